@@ -1,4 +1,4 @@
-import { NavigationGuard } from '@/components/layout/leaving';
+import { NavigationGuard } from '@/components/layout/navigation-guard';
 import { basePath } from '@/lib/queries/paths';
 
 /** Normalizes a URL. Links and the router omit the base path, while `location` includes it and encodes differently. */

@@ -3,7 +3,7 @@ import { cookies, headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { Providers } from '@/components/layout/providers';
-import { GlossaryHost } from '@/components/terms/words-host';
+import { GlossaryHost } from '@/components/terms/glossary-host';
 import { pagePaths } from '@/lib/queries/paths';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { compiledMessagesFor } from '@/lib/i18n/compiled';

@@ -1,5 +1,5 @@
 import { HomeBar } from '@/components/layout/home-bar';
-import { PageNotFound } from '@/components/layout/missing';
+import { PageNotFound } from '@/components/layout/page-not-found';
 
 export default function NotFound() {
   return (

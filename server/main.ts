@@ -1,14 +1,14 @@
 import { isMainThread } from 'node:worker_threads';
-import { failureInjectionVariable } from '@/lib/base/staged-faults';
-import { ConfigError } from '@/server/config/faults';
+import { failureInjectionVariable } from '@/lib/base/injected-failures';
+import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
 import { crcThread, runCrcThread } from '@/server/storage/crc-thread';
 import { StorageError } from '@/server/storage/errors';
 import { ServerFailure, startServer } from './node/node';
-import { tuneHeapGrowth } from './runtime/heap-room';
+import { tuneHeapGrowth } from './runtime/heap-growth';
 import { createLog, type Log } from './runtime/log';
 import { stopOnSignals } from './runtime/stop-signals';
-import { FailureInjector } from './node/staged-faults';
+import { FailureInjector } from './node/failure-injector';
 
 /**
  * The server process: `main.js [-Dname=value …] zoo.cfg`. It exits with 0 after SIGTERM or SIGINT. The other exit codes

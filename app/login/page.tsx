@@ -3,8 +3,8 @@ import { headers } from 'next/headers';
 import { redirect } from 'next/navigation';
 import { LoginPage } from '@/components/account/login-page';
 import { HomeBar } from '@/components/layout/home-bar';
-import { safeRedirectPath } from '@/lib/base/own-path';
-import { storedLoginError } from '@/lib/services/entry/login/faults';
+import { safeRedirectPath } from '@/lib/base/redirect-path';
+import { storedLoginError } from '@/lib/services/entry/login/login-errors';
 import { pageVisitor } from '@/lib/services/entry/login/page-visitor';
 import { pageTitle } from '../c/page-title';
 

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
-import { rolePermissions, type RolePermission } from '@/lib/access/rights';
+import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { AccessQuestion } from '@/lib/queries/access';
 import { useClusters } from '@/lib/queries/clusters';
 

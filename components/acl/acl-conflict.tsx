@@ -4,7 +4,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import type { AclEntry } from '@/lib/api/common';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import type { ClusterView } from '@/lib/api/clusters';
 import { aclCommands } from '@/lib/shell/changes';
 import { AclLines } from './acl-changes';

@@ -2,13 +2,13 @@
 
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { aclCommands } from '@/lib/shell/changes';
 import { AclChanges } from './acl-changes';
 import type { SaveAcl } from './use-save-acl';

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import type { AclEntry } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { ConflictDetails } from '@/lib/api/znodes';
 import { useReasonRequired } from '@/lib/queries/clusters';
 import { useSetAcl } from '@/lib/queries/znodes';

@@ -5,9 +5,9 @@ import { Button } from '@/components/ui/button';
 import { Input, SearchInput } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { useClusters } from '@/lib/queries/clusters';
-import { auditActionNames, useAuditActionLabel, type AuditActionName } from './act-name';
+import { auditActionNames, useAuditActionLabel, type AuditActionName } from './action-names';
 import { auditPeriods } from './periods';
-import type { AuditUrlState } from './use-audit-address';
+import type { AuditUrlState } from './use-audit-url-state';
 
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const all = '*';

@@ -13,11 +13,11 @@ import { Table, type Column } from '@/components/ui/table';
 import type { AuditLineView } from '@/lib/api/audit';
 import { useAudit, type AuditFilters } from '@/lib/queries/audit';
 import { apiPaths } from '@/lib/queries/paths';
-import { useAuditActionLabel } from './act-name';
+import { useAuditActionLabel } from './action-names';
 import { AuditFilter } from './audit-filter';
 import { DetailsCell, ResultCell, WhereCell, WhoCell } from './line-cells';
 import { periodStartOf } from './periods';
-import { useAuditUrlState, type AuditUrlState } from './use-audit-address';
+import { useAuditUrlState, type AuditUrlState } from './use-audit-url-state';
 
 /** Ignores empty filters, and removes trailing slashes from the path. */
 function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {

@@ -14,7 +14,7 @@ import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
-import { useScheduleText } from './use-times-words';
+import { useScheduleText } from './use-schedule-text';
 
 export interface SchedulePanelProps {
   readonly cluster: string;

@@ -5,7 +5,7 @@ import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { hourSteps, weekdays } from '@/lib/base/backup-times';
 import type { ScheduleForm } from './schedule-form';
-import { useWeekdayNames } from './use-times-words';
+import { useWeekdayNames } from './use-schedule-text';
 
 const kinds = ['hours', 'daily', 'weekly', 'cron'] as const;
 

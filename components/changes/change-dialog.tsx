@@ -15,7 +15,7 @@ import type { ChangeResponse } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { undoCommands } from '@/lib/shell/changes';
 import { ChangeFacts, UndoFacts } from './change-facts';
 import { ChangeMenu } from './change-menu';

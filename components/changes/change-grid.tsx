@@ -14,9 +14,9 @@ import type { ZnodeEventKind } from '@/lib/api/live';
 import { useClusters } from '@/lib/queries/clusters';
 import type { EventRow } from '@/lib/queries/live-feed';
 import { Outcome } from './change-table';
-import { eventIcons, useEventDetails, useGapText } from './event-words';
+import { eventIcons, useEventDetails, useGapText } from './event-text';
 import type { ChangeItem } from './merge';
-import { recordedAuthor, useRecordedDetails } from './recorded-words';
+import { recordedAuthor, useRecordedDetails } from './recorded-text';
 
 export interface ChangeGridProps {
   readonly cluster: string;

@@ -9,7 +9,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { RelativeTime } from '@/components/ui/values';
 import type { ChangeOutcome, ChangeRow } from '@/lib/api/changes';
 import { useClusters } from '@/lib/queries/clusters';
-import { recordedAuthor, useRecordedDetails } from './recorded-words';
+import { recordedAuthor, useRecordedDetails } from './recorded-text';
 
 const outcomes = {
   done: { tone: 'neutral', icon: CircleCheck },

@@ -7,7 +7,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatAbsolute, formatClock } from '@/lib/base/format';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { EventRow, GapRow } from '@/lib/queries/live-feed';
-import { eventIcons, useEventDetails, useGapText } from './event-words';
+import { eventIcons, useEventDetails, useGapText } from './event-text';
 
 export const feedColumns =
   'grid grid-cols-[64px_88px_minmax(0,1fr)_24px] gap-x-2 md:grid-cols-[92px_128px_96px_minmax(0,1.4fr)_minmax(0,1fr)_28px] items-center px-3';

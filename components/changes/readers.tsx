@@ -11,7 +11,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReaders } from '@/lib/queries/readers';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 
 const tones: Readonly<Record<ReaderState, Tone>> = {
   again: 'good',

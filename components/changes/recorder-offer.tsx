@@ -13,7 +13,7 @@ import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { pathError } from '@/lib/protocol/path';
 import { browserStore } from '@/lib/queries/browser-store';
 import { useSetRecorder } from '@/lib/queries/recorder';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 
 const store = browserStore('recorderOffer', (text) => text === 'closed');
 

@@ -10,7 +10,7 @@ import { AbsoluteTime } from '@/components/ui/values';
 import type { RecorderView } from '@/lib/api/recorder';
 import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { useSetRecorder } from '@/lib/queries/recorder';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 
 export interface RecorderStateProps {
   readonly cluster: string;

@@ -2,7 +2,7 @@
 
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
 import { useCallback, useSyncExternalStore } from 'react';
-import { truncateForUrl } from '@/lib/base/short-address';
+import { truncateForUrl } from '@/lib/base/url-limit';
 import { browserStore } from '@/lib/queries/browser-store';
 import { parseStoredList, moreText, wholeList } from './watch-address';
 

@@ -8,7 +8,7 @@ import { AbsoluteTime, CopyButton, RelativeTime } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { CheckView } from '@/lib/api/checks';
 import { rootOf } from '@/lib/api/check-grammar';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 import { checkFormOf } from './check-form';
 import { CheckResultSummary } from './result';
 

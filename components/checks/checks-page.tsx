@@ -11,7 +11,7 @@ import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { CheckView } from '@/lib/api/checks';
 import { useCheckChange, useChecks } from '@/lib/queries/checks';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 import { CheckRow } from './check-row';
 
 const CheckDialog = dynamic(() => import('./check-dialog').then((module) => module.CheckDialog), {

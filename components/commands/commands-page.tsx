@@ -7,7 +7,7 @@ import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
 import { Select } from '@/components/ui/select';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
-import { offeredWords } from '@/lib/api/words';
+import { offeredWords } from '@/lib/api/four-letter-words';
 import { useClusters } from '@/lib/queries/clusters';
 import { CommandRunner } from './command-runner';
 import { WordList } from './word-list';

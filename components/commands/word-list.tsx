@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Select } from '@/components/ui/select';
 import type { ChangeRefusal } from '@/lib/api/clusters';
-import { costOf, supportsWord, offeredWords, type FourLetterWord } from '@/lib/api/words';
+import { costOf, supportsWord, offeredWords, type FourLetterWord } from '@/lib/api/four-letter-words';
 
 export interface WordListProps {
   readonly word: FourLetterWord;

@@ -10,7 +10,7 @@ import type { ConsoleResponse } from '@/lib/api/console';
 import { consolePollMs, useConsoleReport } from '@/lib/queries/console';
 import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
-import { ConsoleLimitsPanel } from './bounds-panel';
+import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';

@@ -11,7 +11,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse } from '@/lib/api/guide';
 import { isSceneId, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { useGuide } from '@/lib/queries/guide';
-import { setGuidePosition, type GuidePosition } from '@/lib/queries/guide-place';
+import { setGuidePosition, type GuidePosition } from '@/lib/queries/guide-position';
 import { pagePaths } from '@/lib/queries/paths';
 import { SceneView } from './scene-view';
 import { loadTexts, sceneTexts, type GuideTexts } from './texts';

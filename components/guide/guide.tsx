@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { useRegisterActions } from '@/components/ui/actions';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { useCluster } from '@/lib/queries/clusters';
-import { setGuidePosition, useGuidePosition } from '@/lib/queries/guide-place';
+import { setGuidePosition, useGuidePosition } from '@/lib/queries/guide-position';
 
 const panels = onDemand(() => import('./guide-panel'));
 

@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneOf, type SceneId } from '@/lib/base/scenes';
 import { usePlay } from '@/lib/queries/guide';
-import { setGuidePosition } from '@/lib/queries/guide-place';
+import { setGuidePosition } from '@/lib/queries/guide-position';
 import { pagePaths } from '@/lib/queries/paths';
 import { SceneStory } from './scene-story';
 import { fill, sceneTexts, type GuideTexts } from './texts';

@@ -1,7 +1,7 @@
 'use client';
 
 import { Skeleton } from '@/components/ui/panel';
-import { CommandDetails, CommandLines } from '@/components/ui/same-command';
+import { CommandDetails, CommandLines } from '@/components/ui/equivalent-commands';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { useJobCommands } from '@/lib/queries/jobs';

@@ -20,7 +20,7 @@ import { JobEffects } from './job-effects';
 import { JobFacts, Planning } from './job-facts';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { JobItems } from './job-items';
-import { JobTargets } from './job-places';
+import { JobTargets } from './job-targets';
 import { JobProgress } from './job-progress';
 
 export interface JobWindowProps {

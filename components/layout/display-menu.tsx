@@ -6,7 +6,7 @@ import { useRef, useState } from 'react';
 import { useLocale, useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Menu, MenuChoice, MenuItem, MenuSeparator } from '@/components/ui/menu';
-import { usePreferences } from './choices';
+import { usePreferences } from './preferences';
 
 const ZoneDialog = dynamic(() => import('./zone-dialog').then((module) => module.ZoneDialog));
 

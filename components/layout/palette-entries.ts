@@ -1,5 +1,5 @@
 import type { Action, ActionGroup } from '@/components/ui/actions';
-import type { SavedPaths } from '@/lib/base/places';
+import type { SavedPaths } from '@/lib/base/saved-paths';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import type { PageName } from './pages';
 

@@ -23,12 +23,12 @@ import { clustersQuery } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePlaces } from '@/lib/queries/places';
-import { usePermissions } from '@/lib/queries/rights';
-import { takeBufferedKeys } from './early-keys';
+import { usePermissions } from '@/lib/queries/permissions';
+import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
 import { pages } from './pages';
 import type { SheetProps } from './shortcut-sheet';
-import { useGlobalActions } from './use-everywhere';
+import { useGlobalActions } from './use-global-actions';
 
 export interface PaletteProps extends SheetProps {
   readonly cluster: string;

@@ -15,7 +15,7 @@ import { TooltipLayer } from '@/components/ui/tooltip';
 import type { Locale, Theme, ZoneChoice } from '@/lib/i18n/locale';
 import type { Messages } from '@/lib/i18n/messages';
 import { newQueryClient } from '@/lib/queries/client';
-import { PreferencesProvider } from './choices';
+import { PreferencesProvider } from './preferences';
 
 export interface ProvidersProps {
   readonly locale: Locale;

@@ -7,7 +7,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 import { pageGroups, type PageEntry } from './pages';
 
 export interface RailLinksProps {

@@ -3,7 +3,7 @@
 import { BookOpen } from 'lucide-react';
 import { useRef } from 'react';
 import { useTranslations } from 'use-intl';
-import { openGlossary } from '@/components/terms/words-host';
+import { openGlossary } from '@/components/terms/glossary-host';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { keysOf, shortcutTable, type ShortcutGroup, type ShortcutId } from '@/components/ui/shortcuts';

@@ -10,7 +10,7 @@ import { CopyId, KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import { ClusterSwitcher, MarkStrip } from './cluster-switcher';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
-import { ActiveJobsLink } from './jobs-under-way';
+import { ActiveJobsLink } from './active-jobs-link';
 import { RailSheet } from './rail-sheet';
 import { SessionStatus } from './session-status';
 

@@ -9,7 +9,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
-import { SequenceLimitNote } from '@/components/ui/numbers-note';
+import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { Panel } from '@/components/ui/panel';
 import { useAgo } from '@/components/ui/reading-notes';
 import { EmptyState, ErrorNote } from '@/components/ui/states';

@@ -19,7 +19,7 @@ import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
 import { useReadSessions, useSessions } from '@/lib/queries/sessions';
 import { PathForm } from './path-form';
 import type { LockRelease } from './release';
-import { useLocksUrlState } from './use-locks-address';
+import { useLocksUrlState } from './use-locks-url-state';
 
 const loading = () => <Skeleton className="h-48" />;
 const LockQueues = dynamic(() => import('./lock-queues').then((module) => module.LockQueues), {

@@ -17,7 +17,7 @@ import type { JobView } from '@/lib/api/jobs';
 import type { LockOwner } from '@/lib/api/locks';
 import { joinPath } from '@/lib/protocol/path';
 import { usePlannedJob } from '@/lib/queries/planned-job';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { deleteCommands } from '@/lib/shell/changes';
 
 /** A request to take a lock away from its holder. */

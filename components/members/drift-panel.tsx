@@ -11,7 +11,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { DriftRow, MembersView } from '@/lib/api/members';
 import { termOfSetting } from '@/lib/i18n/terms/terms';
-import type { useMembersUrlState } from './use-members-address';
+import type { useMembersUrlState } from './use-members-url-state';
 
 /** Compares the settings, version and process of all members, and highlights values that should be equal but differ. */
 export function DriftPanel(props: {

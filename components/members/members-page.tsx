@@ -12,7 +12,7 @@ import { useMembers, useReadMembers } from '@/lib/queries/members';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { ProbeList } from './probe-list';
 import { RestartPanel } from './restart/restart-panel';
-import { useMembersUrlState } from './use-members-address';
+import { useMembersUrlState } from './use-members-url-state';
 
 const ReadingView = dynamic(() => import('./reading-view').then((module) => module.ReadingView), {
   ssr: false,

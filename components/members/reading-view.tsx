@@ -7,7 +7,7 @@ import { DigestPanel } from './digest-panel';
 import { DriftPanel } from './drift-panel';
 import { FindingList } from './finding-list';
 import { PacePanel } from './pace-panel';
-import type { useMembersUrlState } from './use-members-address';
+import type { useMembersUrlState } from './use-members-url-state';
 
 /** Shows the members' reports, most important first. */
 export function ReadingView(props: {

@@ -11,7 +11,7 @@ import { ChartPanel } from './chart-panel';
 import { CursorStore } from './cursor';
 import { EventStrip } from './timeline/event-strip';
 import type { MetricsState } from './use-metrics-state';
-import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLineStyle } from './shape';
+import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLineStyle } from './chart-data';
 
 interface GridProps {
   /** Contains only the selected members. */

@@ -3,7 +3,7 @@
 import { useMemo } from 'react';
 import { usePlotArea, useXAxisScale, useYAxisScale, useYAxisTicks } from 'recharts';
 import { useCursor, type CursorStore } from './cursor';
-import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLineStyle } from './shape';
+import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLineStyle } from './chart-data';
 
 /**
  * Chart decorations, drawn with recharts' scales. Its own grid, reference lines and tooltip would be an eighth of the

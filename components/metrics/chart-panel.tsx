@@ -6,7 +6,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { ChartValues } from './chart-values';
 import type { CursorStore } from './cursor';
 import { MetricChart } from './metric-chart';
-import { chartRows, type ChartSpec, type MemberLineStyle } from './shape';
+import { chartRows, type ChartSpec, type MemberLineStyle } from './chart-data';
 
 export interface ChartPanelProps {
   readonly spec: ChartSpec;

@@ -4,9 +4,9 @@ import { useDisplay } from '@/components/ui/display';
 import { formatClock } from '@/lib/base/format';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import { useCursor, type CursorStore } from './cursor';
-import { latestValue, valueAt, type ChartSpec, type MemberLineStyle } from './shape';
+import { latestValue, valueAt, type ChartSpec, type MemberLineStyle } from './chart-data';
 import { Swatch } from './swatch';
-import { useMetricFormatter } from './use-value-words';
+import { useMetricFormatter } from './use-metric-formatter';
 import { type SeriesName } from '@/lib/api/measures';
 
 export interface ChartValuesProps {

@@ -1,5 +1,5 @@
 import { Skeleton } from '@/components/ui/panel';
-import { chartSpecs } from './shape';
+import { chartSpecs } from './chart-data';
 
 export function ChartsSkeleton() {
   return (

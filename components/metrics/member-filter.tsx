@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatDuration } from '@/lib/base/format';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import type { MemberLineStyle } from './shape';
+import type { MemberLineStyle } from './chart-data';
 import { Swatch } from './swatch';
 
 export interface MemberFilterProps {

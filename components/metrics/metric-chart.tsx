@@ -16,8 +16,8 @@ import {
   type ChartRow,
   type ChartSpec,
   type MemberLineStyle,
-} from './shape';
-import { useMetricFormatter } from './use-value-words';
+} from './chart-data';
+import { useMetricFormatter } from './use-metric-formatter';
 
 export interface MetricChartProps {
   readonly spec: ChartSpec;

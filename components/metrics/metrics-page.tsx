@@ -15,7 +15,7 @@ import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { ChartsSkeleton } from './charts-skeleton';
 import { MemberFilter } from './member-filter';
 import { MetricsToolbar } from './metrics-toolbar';
-import { memberLineStyles, shownMembers } from './shape';
+import { memberLineStyles, shownMembers } from './chart-data';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
 import { ValueTable } from './value-table';
 

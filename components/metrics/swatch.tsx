@@ -1,4 +1,4 @@
-import type { MemberLineStyle } from './shape';
+import type { MemberLineStyle } from './chart-data';
 
 /** A sample of a member's line, as the charts draw it. */
 export function Swatch({ look }: { readonly look: MemberLineStyle }) {

@@ -9,9 +9,9 @@ import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { latestValue, unitOf, valueAt, type MemberLineStyle } from './shape';
+import { latestValue, unitOf, valueAt, type MemberLineStyle } from './chart-data';
 import { Swatch } from './swatch';
-import { useMetricFormatter } from './use-value-words';
+import { useMetricFormatter } from './use-metric-formatter';
 import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures';
 
 export interface ValueTableProps {

@@ -6,7 +6,7 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { EmptyState } from '@/components/ui/states';
 import { nodeName, parentPath } from '@/lib/protocol/path';
-import { usePointInTime } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 import { pagePaths } from '@/lib/queries/paths';
 import { LastChange } from './last-change';
 import type { BookmarkState } from './use-bookmark';

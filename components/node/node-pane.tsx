@@ -6,7 +6,7 @@ import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
-import { SequenceLimitNote } from '@/components/ui/numbers-note';
+import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { Tabs } from '@/components/ui/tabs';
 import { Num } from '@/components/ui/values';
@@ -37,7 +37,7 @@ const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatT
 const ChildrenTab = dynamic(() => import('./children-tab').then((module) => module.ChildrenTab), {
   ssr: false,
 });
-const RestrictedState = dynamic(() => import('./way-state').then((module) => module.RestrictedState), {
+const RestrictedState = dynamic(() => import('./restricted-state').then((module) => module.RestrictedState), {
   ssr: false,
   loading: () => <ValueSkeleton />,
 });

@@ -6,7 +6,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
 import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
 import type { NodeResponse } from '@/lib/api/znodes';
-import { usePointInTime } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 
 export interface ProvenanceLineProps {
   readonly node: NodeResponse | undefined;

@@ -4,7 +4,7 @@ import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
-import { bookmarksMax } from '@/lib/base/places';
+import { bookmarksMax } from '@/lib/base/saved-paths';
 import { usePlaces } from '@/lib/queries/places';
 
 export interface BookmarkState {

@@ -3,8 +3,8 @@
 import { useCallback } from 'react';
 import { useTranslations } from 'use-intl';
 import type { ClusterView, Grant } from '@/lib/api/clusters';
-import { usePointInTime } from '@/lib/queries/moment';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePointInTime } from '@/lib/queries/point-in-time';
+import { usePermissions } from '@/lib/queries/permissions';
 
 type Permission = Grant['can'][number];
 

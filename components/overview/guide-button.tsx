@@ -3,7 +3,7 @@
 import { Clapperboard } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { setGuidePosition, useGuidePosition } from '@/lib/queries/guide-place';
+import { setGuidePosition, useGuidePosition } from '@/lib/queries/guide-position';
 
 /** Opens the guided scenes (components/guide). It appears with the sample; otherwise only the palette offers them. */
 export function GuideButton({ cluster }: { readonly cluster: string }) {

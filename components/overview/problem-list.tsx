@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem, Silence } from '@/lib/api/problems';
-import { ProblemButtons, ProblemDescription } from './problem-words';
+import { ProblemButtons, ProblemDescription } from './problem-description';
 
 const styles = {
   danger: { icon: OctagonAlert, box: 'border-danger bg-danger-soft', mark: 'text-danger-text' },

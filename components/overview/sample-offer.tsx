@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
-import { useStartSampleClients } from '@/lib/queries/living';
+import { useStartSampleClients } from '@/lib/queries/sample-clients';
 import { sampleTreePath } from '@/lib/queries/paths';
 import { Banner } from './banner';
 import { GuideButton } from './guide-button';

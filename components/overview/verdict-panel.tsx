@@ -7,7 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { Term } from '@/components/terms/term';
 import { CopyId, Since, Unknown } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
-import { ProblemButtons, ProblemDescription } from './problem-words';
+import { ProblemButtons, ProblemDescription } from './problem-description';
 import {
   epochOf,
   newestZxid,

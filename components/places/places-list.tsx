@@ -7,7 +7,7 @@ import { Button, IconButton } from '@/components/ui/button';
 import { Input } from '@/components/ui/input';
 import { CompactEmptyState } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
-import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/places';
+import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/saved-paths';
 import { usePlaces, type PlacesStore } from '@/lib/queries/places';
 
 export interface PlacesProps {

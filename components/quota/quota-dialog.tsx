@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
@@ -12,7 +12,7 @@ import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { quotaCommands } from '@/lib/shell/changes';
 import { LimitFields } from './limit-fields';
 import { Enforcement, OtherQuotas, QuotaChanges, QuotaUsageFacts } from './quota-facts';

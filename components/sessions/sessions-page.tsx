@@ -16,7 +16,7 @@ import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
 import { ownReadBytesMax } from '@/lib/base/readings';
-import { usePermissions } from '@/lib/queries/rights';
+import { usePermissions } from '@/lib/queries/permissions';
 import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
 import { useReadSessions, useSessions } from '@/lib/queries/sessions';
 import { ReadAgo, ReadingNotes } from '@/components/ui/reading-notes';
@@ -26,7 +26,7 @@ import {
   useSessionsUrlState,
   type SessionsUrlState,
   type SessionView,
-} from './use-sessions-address';
+} from './use-sessions-url-state';
 
 const loading = () => <Skeleton className="m-3 h-80" />;
 const SessionTable = dynamic(() => import('./session-table').then((module) => module.SessionTable), {

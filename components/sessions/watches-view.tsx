@@ -23,7 +23,7 @@ import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
 import { ReadAgo, ReadingNotes, useAgo } from '@/components/ui/reading-notes';
 import { SessionDetail } from './session-detail';
-import { watchSides, type SessionsUrlState, type WatchSide } from './use-sessions-address';
+import { watchSides, type SessionsUrlState, type WatchSide } from './use-sessions-url-state';
 
 /** Shows which sessions watch which paths. Opening it counts the watches, and also lists them if the list is small. */
 export function WatchesView(props: { readonly cluster: string; readonly address: SessionsUrlState }) {

@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { tokenNameMax } from '@/lib/api/limits';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
 import { useNewToken } from '@/lib/queries/tokens';
-import { CheckboxGroup } from './choices';
+import { CheckboxGroup } from './checkbox-group';
 
 export interface NewTokenDialogProps {
   readonly offered: TokensResponse;

@@ -10,7 +10,7 @@ import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTokens } from '@/lib/queries/tokens';
-import { TokenCreatedDialog } from './made-dialog';
+import { TokenCreatedDialog } from './token-created-dialog';
 import { NewTokenDialog } from './new-token-dialog';
 import { TokenTable } from './token-table';
 

@@ -2,7 +2,7 @@
 
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { truncateForUrl } from '@/lib/base/short-address';
+import { truncateForUrl } from '@/lib/base/url-limit';
 import { ancestors, withExpanded, withoutSubtree } from './tree-model';
 
 export interface Expansion {

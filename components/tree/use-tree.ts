@@ -6,7 +6,7 @@ import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
 import { ApiError } from '@/lib/api/errors';
 import { childrenKey, listsKey, useChildLists, type ChildList } from '@/lib/queries/children';
-import { usePointInTime } from '@/lib/queries/moment';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 import { countRows, reachable, visibleRows, type Folder, type TreeCounts, type TreeRow } from './tree-model';
 
 /** Above this many children, the server also applies the filter, so that results do not wait for the whole list. */

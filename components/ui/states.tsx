@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Certainty } from '@/lib/api/certainty';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { Button, buttonClass } from './button';

@@ -1,5 +1,5 @@
 import { patternMatchesPath, patternCoversSubtree } from './path-pattern';
-import type { RolePermission } from './rights';
+import type { RolePermission } from './permissions';
 import { appliesToCluster, roleSubjectsOf, type Claims, type Role } from './roles';
 
 /** Explains why a user has or lacks a permission. The pages and the command line share this code. */

@@ -5,7 +5,7 @@ import {
   mayMatchDescendant,
   type PathPattern,
 } from './path-pattern';
-import type { RolePermission } from './rights';
+import type { RolePermission } from './permissions';
 
 /** Roles only grant permissions. Anything that no role grants is denied. */
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rolePermissions } from '@/lib/access/rights';
+import { rolePermissions } from '@/lib/access/permissions';
 import { loginMethodName } from './login';
 
 /** GET /api/access: what a user's roles allow, and why. Querying another user needs the `audit` permission. */

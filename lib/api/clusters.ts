@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rolePermissions } from '@/lib/access/rights';
+import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
 import { problem } from './problems';
 

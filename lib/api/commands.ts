@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs } from './common';
-import { fourLetterWords } from './words';
+import { fourLetterWords } from './four-letter-words';
 
 /** POST /commands {member, word}: one four-letter word, on demand, rate-limited for the expensive ones. */
 export const commandRequest = z.object({ member: z.string(), word: z.enum(fourLetterWords) });

@@ -2,7 +2,7 @@ import { problemKinds, type OriginMessageKey, type ProblemKind } from '@/lib/api
 import type { Problem } from '@/lib/api/problems';
 import { formatBytes, formatDuration, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
-import type { Explained } from '@/lib/base/words';
+import type { Explained } from '@/lib/base/localized-text';
 
 /** Formats the values of a problem as parameters for its message (`problems` in the catalogue). */
 

@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import { parseMember } from '@/lib/base/connection-string';
 import type { JuteReader } from '@/lib/jute/reader';
-import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { KerberosError } from '@/lib/sasl/kerberos/error';
 import { ops } from '@/lib/protocol/ops';
 import { saslRequest, saslResponse } from '@/lib/protocol/proto';
 import { clientService, DigestClient, type Login } from '@/lib/sasl/digest-md5';

@@ -1,7 +1,7 @@
 import { FilterParser } from 'ldapts';
 import { z } from 'zod';
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
-import { grantedPermissions, rolePermissions } from '@/lib/access/rights';
+import { grantedPermissions, rolePermissions } from '@/lib/access/permissions';
 import type { RuleScope, Role } from '@/lib/access/roles';
 import { isLoopback } from '@/lib/base/loopback';
 import { filePath, secretReference } from './fields';

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import { type ConfigIssue, configIssuesOf } from './faults';
+import { type ConfigIssue, configIssuesOf } from './errors';
 
 /** Collects configuration errors, so that all of them are reported at once. */
 export class ConfigIssueCollector {

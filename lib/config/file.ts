@@ -1,7 +1,7 @@
 import { parseDocument } from 'yaml';
 import { noBreakSpaceLine, tabIndentLine } from '@/lib/base/hidden-spaces';
 import { keepCheckValuesAsWritten } from './check-values';
-import { ConfigError, type ConfigIssue, configIssuesOf } from './faults';
+import { ConfigError, type ConfigIssue, configIssuesOf } from './errors';
 import { configFile, type ConfigFile } from './file-schema';
 
 /** Parses a configuration file as YAML, which includes JSON. Throws `ConfigError`. */

@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { z } from 'zod';
-import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { KerberosError } from '@/lib/sasl/kerberos/error';
 import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
 import { formatPrincipal } from '@/lib/sasl/kerberos/principal';
 import type { ServiceNaming } from '@/lib/sasl/kerberos/service-names';

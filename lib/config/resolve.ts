@@ -2,9 +2,9 @@ import { isLoopback } from '@/lib/base/loopback';
 import { type ConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { backupSettingsOf } from './backup-schema';
 import { bundledAddresses, type BundledPlan, peerPortOffset, bundledPortsError } from './bundled';
-import { checkReferenceIssues } from './check-faults';
+import { checkReferenceIssues } from './check-references';
 import { ConfigIssueCollector } from './collector';
-import { ConfigError } from './faults';
+import { ConfigError } from './errors';
 import {
   basePath,
   type ClusterEntry,

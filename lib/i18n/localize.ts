@@ -1,7 +1,7 @@
 import compile from 'icu-minify/compile';
 import format, { type CompiledMessage, type FormatValues } from 'icu-minify/format';
 import type { ICUArgs, MessageKeys, NestedKeyOf, NestedValueOf } from 'use-intl/core';
-import { type Explained, inLanguage, type LocalizedText } from '@/lib/base/words';
+import { type Explained, inLanguage, type LocalizedText } from '@/lib/base/localized-text';
 import { en } from './en/server';
 import type { Locale } from './locale';
 import type { Translation } from './shape';

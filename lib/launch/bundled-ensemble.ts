@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost, type BundledMember } from '@/lib/config/bundled';
 import { type BundledServers, unusableFolderError, withStartupTimeout, singleFolder } from './bundled-server';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
 import { migrateStandaloneData } from './upgrade-data';

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { bundledHost } from '@/lib/config/bundled';
 import type { BundledControl } from '@/lib/config/bundled-control';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 import { memberControl } from './member-control';
 import { serverCommand, ServerProcess } from './server-process';
 import { zooCfg } from './zoo-cfg';

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Database from 'libsql';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 
 /**
  * Locks the data folder for this console, and returns the unlock function. It uses SQLite's file lock, which the

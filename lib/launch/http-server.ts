@@ -1,6 +1,6 @@
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 import { describeListenError } from './ports';
 import { endWhenStalled } from './stalled-uploads';
 

@@ -1,6 +1,6 @@
 import { createServer } from 'node:net';
 import { bundledHost, type BundledPlan, ensembleMembers, peerPortOffset } from '@/lib/config/bundled';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 
 /** Returns why the port cannot be used, or null. The port is released again. */
 export async function portErrorOf(host: string, port: number): Promise<string | null> {

@@ -1,9 +1,9 @@
 import path from 'node:path';
-import { ConfigError } from '@/lib/config/faults';
+import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 import type { StartOptions } from './options';
 
 /** Gathers the inputs of the configuration. An unreadable file stops the start. */

@@ -12,7 +12,7 @@ import {
 import { connect } from 'node:net';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/staged-faults';
+import { failureInjectionVariable, type InjectedFailureMessage } from '@/lib/base/injected-failures';
 
 /**
  * Supervises one server process, whose output goes to a file. A crash is reported with the last log line, and the

@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { BundledMember } from '@/lib/config/bundled';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { singleFolder } from './bundled-server';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 
 /**
  * Converts a standalone server's data folder to an ensemble's. Every member, including the observer, starts with the

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { StartupError } from './fault';
+import { StartupError } from './startup-error';
 
 /**
  * Returns the default data folder of an installed Zoodeck: the platform's folder for user data. A relative

@@ -1,5 +1,5 @@
 import { shellWord } from '@/lib/base/shell-line';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 
 /** A command of the system itself, which a lens suggests and users copy. */
 export interface Command {

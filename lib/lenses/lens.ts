@@ -1,5 +1,5 @@
 import type { System } from '@/lib/base/systems';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import type { Stat } from '@/lib/protocol/data';
 import type { Command } from './command';
 

@@ -9,7 +9,7 @@ import {
   type LensText,
   type LocalizedText,
 } from './lens';
-import { counted, listSome, figure } from './words';
+import { counted, listSome, figure } from './phrases';
 
 /** Applies two rules to all reports: they list the data that was skipped, and their texts have a maximum length. */
 

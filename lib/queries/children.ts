@@ -2,7 +2,7 @@ import { queryOptions, useQueries, useQuery, type QueryClient } from '@tanstack/
 import type { StatView } from '@/lib/api/common';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { request } from './fetcher';
-import { usePointInTime } from './moment';
+import { usePointInTime } from './point-in-time';
 import { apiPaths } from './paths';
 
 /**

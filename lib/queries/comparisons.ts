@@ -9,7 +9,7 @@ import type {
 } from '@/lib/api/comparisons';
 import type { SavedComparison, SavedResponse } from '@/lib/api/saved-comparisons';
 import { request } from './fetcher';
-import { pollBackoffMs } from './follow';
+import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 
 const pollMaxMs = 500;

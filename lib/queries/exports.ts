@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 import { isApiError } from '@/lib/api/errors';
 import type { ExportFormat, ExportView } from '@/lib/api/transfer';
 import { request } from './fetcher';
-import { pollBackoffMs } from './follow';
+import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 
 /** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */

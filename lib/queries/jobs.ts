@@ -12,7 +12,7 @@ import type {
 } from '@/lib/api/jobs';
 import type { CommandList } from '@/lib/api/commands';
 import { request } from './fetcher';
-import { pollBackoffMs } from './follow';
+import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 

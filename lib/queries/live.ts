@@ -21,9 +21,9 @@ import { LiveClient, liveStart, watchKey, type LiveMessage, type LiveState } fro
 import { FeedStore, coveredBy } from './live-feed';
 import { LiveUpdates } from './live-updates';
 import { nameBrowser } from './browser-name';
-import { usePointInTime } from './moment';
+import { usePointInTime } from './point-in-time';
 import { apiPaths } from './paths';
-import { ReconnectRefetcher } from './read-again';
+import { ReconnectRefetcher } from './reconnect-refetcher';
 import { useRefreshChoice } from './refresh';
 import { RowStats } from './row-stats';
 

@@ -1,6 +1,6 @@
 import type { samplePath } from '@/lib/api/znodes';
 import type { MetricRange } from '@/lib/api/metrics';
-import type { FourLetterWord } from '@/lib/api/words';
+import type { FourLetterWord } from '@/lib/api/four-letter-words';
 
 /** Builds all URLs of the console's pages and HTTP API. */
 

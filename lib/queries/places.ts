@@ -8,7 +8,7 @@ import {
   withoutBookmark,
   withRecentPath,
   type SavedPaths,
-} from '@/lib/base/places';
+} from '@/lib/base/saved-paths';
 import { browserStore } from './browser-store';
 
 /** A cluster's recent paths and bookmarks, stored in the browser. */

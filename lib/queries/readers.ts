@@ -5,7 +5,7 @@ import { ownReadBytesMax } from '@/lib/base/readings';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 import { useWatchesBytes } from './read-on-open';
-import { usePermissions } from './rights';
+import { usePermissions } from './permissions';
 
 /** Queries the members' watches to find the sessions that have read a znode again since a change. */
 export function useReaders(cluster: string) {

@@ -1,7 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SearchRequest, SearchView } from '@/lib/api/searches';
 import { request } from './fetcher';
-import { pollBackoffMs } from './follow';
+import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 
 const pollMaxMs = 500;

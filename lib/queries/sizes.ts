@@ -1,7 +1,7 @@
 import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SizesView } from '@/lib/api/sizes';
 import { request } from './fetcher';
-import { pollBackoffMs } from './follow';
+import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 
 /** The server measures subtree sizes on request. The last result for a path is cached while the page is open. */

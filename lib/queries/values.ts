@@ -1,7 +1,7 @@
 import type { ProtobufHint, ProtobufResponse } from '@/lib/api/protobuf';
 import type { ZstdResponse } from '@/lib/api/values';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
-import type { Schema } from '@/lib/data/values/reading';
+import type { Schema } from '@/lib/data/values/decoded-value';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 

@@ -26,7 +26,7 @@ import type {
 import { parentPath } from '@/lib/protocol/path';
 import { childrenKey } from './children';
 import { request } from './fetcher';
-import { usePointInTime } from './moment';
+import { usePointInTime } from './point-in-time';
 import { apiPaths } from './paths';
 
 /** The reason for a change, which the journal stores. */

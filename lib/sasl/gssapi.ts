@@ -1,5 +1,5 @@
 import type { Accepted, Acceptor } from './kerberos/acceptor';
-import { KerberosError, sanitizePeerText } from './kerberos/fault';
+import { KerberosError, sanitizePeerText } from './kerberos/error';
 import { GssError, type GssContext } from './kerberos/gss';
 import { Initiator } from './kerberos/initiator';
 import { formatPrincipal, type Principal } from './kerberos/principal';

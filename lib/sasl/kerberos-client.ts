@@ -1,4 +1,4 @@
-import { KerberosError } from './kerberos/fault';
+import { KerberosError } from './kerberos/error';
 import { Tickets, type KerberosLogin } from './kerberos/login';
 import { formatPrincipal } from './kerberos/principal';
 import { namesOfHost, serviceNames, type HostNames, type ServiceNaming } from './kerberos/service-names';

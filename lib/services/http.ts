@@ -11,7 +11,7 @@ import {
 import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { RolePermission } from '@/lib/access/rights';
+import type { RolePermission } from '@/lib/access/permissions';
 import { actorOf, asActor, anonymousActorOf, type Actor } from '@/lib/services/core/access/actor';
 import {
   type ClusterAction,
@@ -27,7 +27,7 @@ import {
   currentAuditContext,
   newAuditContext,
   pathsIn,
-} from '@/lib/services/core/audit/asked';
+} from '@/lib/services/core/audit/context';
 import { noteDownload, noteEnd, noteRefusal } from '@/lib/services/core/audit/requests';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { asPurpose, purposeOf } from '@/lib/services/core/meter/meter';

@@ -6,7 +6,7 @@ import { startChecks } from '@/lib/services/health/checks/rounds';
 import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
 import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
 import { startLenses } from '@/lib/services/health/lenses/rounds';
-import { settleOnEachSession } from '@/lib/services/core/journal/left-open';
+import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
 import { startSampler } from '@/lib/services/ensemble/metrics/sampler';
 import { startRecorders } from '@/lib/services/history/recorder/recorder';

@@ -1,5 +1,5 @@
 import { folderBytes } from '@/server/storage/files';
-import { dataFolders, resetStatistics } from './answers';
+import { dataFolders, resetStatistics } from './four-letter-replies';
 import { leader, observerConnectionStatReset, observers, votingView, zabState } from './ensemble-commands';
 import { environment } from './environment';
 import { notServing } from './four-letter-words';

@@ -1,6 +1,6 @@
 import type { PortKind } from '@/server/net/client-port';
 import { fourLetterWords, type FourLetterWord } from '@/server/config/four-letter-words';
-import { fourLetterReplies } from './answers';
+import { fourLetterReplies } from './four-letter-replies';
 import { inPieces } from './pieces';
 import type { ServerView } from './server-view';
 

@@ -1,5 +1,5 @@
 import type { AdminServerConfig } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { int31, readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import type { AuditConfig } from './server-config';
 

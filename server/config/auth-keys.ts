@@ -1,7 +1,7 @@
 import { isPlaceholder } from '@/lib/base/placeholder';
 import { NameRuleError, parseNameRules, type NameRule } from '@/lib/sasl/kerberos/auth-to-local';
 import type { LoginConfig } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import type { AuthConfig, ClientSaslConfig } from './server-config';
 

@@ -1,7 +1,7 @@
 import { isIP, isIPv6 } from 'node:net';
 import type { HostPort } from '@/server/quorum/contract';
 import { longIPv6 } from '@/server/quorum/ipv6';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 
 /** A client port can be set in zoo.cfg, in the server's own line, or in both, which must then agree. */
 

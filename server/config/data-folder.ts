@@ -1,6 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { parseProperties } from '@/lib/base/properties';
 
 /**

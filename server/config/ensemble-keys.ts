@@ -1,5 +1,5 @@
 import type { LearnerType } from '@/server/quorum/contract';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { int31, readersOf, unlessNo, type KeyReader } from './readers';
 
 /** The keys that only ensemble members read. `ensemble` validates their combination. */

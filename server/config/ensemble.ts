@@ -4,7 +4,7 @@ import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract'
 import { isQuorumKey, parseQuorumConfig, QuorumConfigError } from '@/server/quorum/quorum-config';
 import type { EnsembleConfig } from './ensemble-config';
 import type { EnsembleDraft } from './ensemble-keys';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';
 import { makeQuorumTls, makeSasl, type SecurityDraft } from './security-keys';
 import { readTextFile } from '@/lib/store/files/text-file';

@@ -1,4 +1,4 @@
-import { ConfigError } from './faults';
+import { ConfigError } from './errors';
 import { flagsIn, monitoringWarnings, propertiesOf } from './jvm-flags';
 import { parseConfig, type ConfigSource, type ParsedConfig } from './parse';
 import { PropertiesError, propertyPairs, repeatedKeys } from '@/lib/base/properties';

@@ -1,5 +1,5 @@
 import type { HttpPort } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, tlsKeys, type TlsDraft } from './tls-keys';
 

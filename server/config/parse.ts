@@ -19,7 +19,7 @@ import {
   ensemblePropertyKeys,
   type EnsembleDraft,
 } from './ensemble-keys';
-import { ConfigError, ConfigErrors } from './faults';
+import { ConfigError, ConfigErrors } from './errors';
 import {
   makePrometheus,
   metricsDefaults,
@@ -47,7 +47,7 @@ import {
 } from './server-keys';
 import { makeThrottle, throttleDefaults, throttlePropertyKeys, type ThrottleDraft } from './throttle-keys';
 import { tlsDefaults, tlsKeys, type TlsDraft } from './tls-keys';
-import { classifyUnsupportedKey } from './unserved-keys';
+import { classifyUnsupportedKey } from './unsupported-keys';
 
 /**
  * Builds a frozen ServerConfig from zoo.cfg and -D properties (Apache's QuorumPeerConfig, and the system properties

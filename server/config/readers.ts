@@ -1,4 +1,4 @@
-import type { ConfigErrors, Switch } from './faults';
+import type { ConfigErrors, Switch } from './errors';
 
 /** Parses one value into a draft configuration, and collects any errors. */
 export type KeyReader<Draft> = (draft: Draft, key: string, value: string, faults: ConfigErrors) => void;

@@ -1,5 +1,5 @@
 import type { LoginConfig, QuorumSaslConfig, QuorumTlsConfig } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, type TlsDraft } from './tls-keys';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import path from 'node:path';
 import { hourMs } from '@/lib/base/duration';
-import { parseConfigDuration, type ConfigErrors } from './faults';
+import { parseConfigDuration, type ConfigErrors } from './errors';
 import { fourLetterWords } from './four-letter-words';
 import { int31, onlyYes, readersOf, unlessNo, type KeyReader } from './readers';
 import { makeThrottle, throttleDefaults } from './throttle-keys';

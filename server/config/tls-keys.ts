@@ -1,5 +1,5 @@
 import type { StoreConfig, TlsConfig, TlsPrefix } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 import { readPassword } from './password-file';
 import { int31, readersOf, type KeyReader } from './readers';
 import { tlsCiphers, tlsVersions, versionsWithSuites } from './tls-names';

@@ -1,6 +1,6 @@
 import { getCiphers } from 'node:tls';
 import type { TlsPrefix, TlsVersion } from './ensemble-config';
-import type { ConfigErrors } from './faults';
+import type { ConfigErrors } from './errors';
 
 /** Maps Java's names of TLS versions and cipher suites, as used in zoo.cfg, to OpenSSL's. */
 

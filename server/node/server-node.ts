@@ -32,10 +32,10 @@ import { permissionBits } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { AuditLog } from './audit-log';
 import { ContainerSweeper } from './container-sweeper';
-import { openTlsGates, type TlsGates } from './doors';
+import { openTlsGates, type TlsGates } from './tls-gates';
 import { createView } from './node-view';
 import { logMeterOf, meterOf, watchMeterOf } from './pipeline-meter';
-import type { FailureInjector } from './staged-faults';
+import type { FailureInjector } from './failure-injector';
 
 /**
  * The parts that standalone servers and ensemble members share. Only here is the core logic (tree, sessions,

@@ -4,7 +4,7 @@ import { SocketIo } from '@/server/runtime/socket-io';
 import { remoteOf, startingAfter } from '@/server/transport/transport';
 import type { LinkHandler, PeerLink } from '@/server/zab/contract';
 import type { Dialling, QuorumNetwork } from './ports';
-import { QuorumGate, type QuorumGateParts } from './quorum-door';
+import { QuorumGate, type QuorumGateParts } from './quorum-gate';
 
 /** The quorum port: implements the links of server/zab with sockets. Every event runs inside `handle`. */
 

@@ -10,7 +10,7 @@ import { Access } from './access';
 import { Admission } from './admission';
 import type { Audit } from './audit';
 import { makesEphemeral, partsWithStat } from './create-kinds';
-import { SessionConnections } from './attachments';
+import { SessionConnections } from './session-connections';
 import { Authentication } from './authentication';
 import { beginReply, countAnswer, endConnection, endReply, Request, type Client } from './client';
 import type { Database } from './database';

@@ -11,8 +11,8 @@ import type {
   ToRecorder,
   WatchMessage,
 } from '@/lib/data/history/recorder-messages';
-import { ReportingHistoryWriter, ChangeReporter } from './told-changes';
-import { tickMs } from './usual-settings';
+import { ReportingHistoryWriter, ChangeReporter } from './change-reporter';
+import { tickMs } from './fixed-settings';
 
 /**
  * The recorder process. The console starts it, sends it the leader's address, and receives its status. It exits with

@@ -14,7 +14,7 @@ import { startingAfter } from '@/server/transport/transport';
 import { History } from '@/server/zab/history';
 import { FollowedLeader, noEpochs } from './followed-leader';
 import { upToDateLagMsMax } from './lag';
-import { TxnApplier } from './notes';
+import { TxnApplier } from './txn-applier';
 import { OldTree } from './old-tree';
 import { relayed } from './relayed';
 import { ReplacedTree } from './replaced-tree';
@@ -24,7 +24,7 @@ import type {
   RecorderStatus,
   WritesMessage,
 } from '@/lib/data/history/recorder-messages';
-import { storageSettings, tickMs, tlsSettings, zabSettings } from './usual-settings';
+import { storageSettings, tickMs, tlsSettings, zabSettings } from './fixed-settings';
 
 /**
  * Follows a leader as an observer that is not in the configuration, and writes every znode change to the history. Its

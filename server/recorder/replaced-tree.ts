@@ -2,7 +2,7 @@ import type { PeerStorage } from '@/server/peer/peer-storage';
 import type { LoggedTxn, ZabState, ZabStorage } from '@/server/zab/contract';
 import type { History } from '@/server/zab/history';
 import { zxidEpoch, zxidNone } from '@/lib/protocol/zxid';
-import type { TxnApplier } from './notes';
+import type { TxnApplier } from './txn-applier';
 
 /**
  * The recorder's storage and tree, as the learner uses them. Where a member would truncate or reload from disk, the

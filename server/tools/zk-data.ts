@@ -11,7 +11,7 @@ import { printHistory } from './data/history-print';
 import { chopLog, repairLog, type CopyOptions } from './data/log-copy';
 import { printLog } from './data/log-print';
 import { LineOutput, OutputClosedError } from './data/output';
-import { dataLocationOf, logFiles, snapshotFile } from './data/places';
+import { dataLocationOf, logFiles, snapshotFile } from './data/data-location';
 import { ComparePlan } from './data/plan-commands';
 import { runCompare } from './data/run-compare';
 import { compareContents, isPart } from './data/compare-contents';

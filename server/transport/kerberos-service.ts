@@ -1,5 +1,5 @@
 import { Acceptor } from '@/lib/sasl/kerberos/acceptor';
-import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { KerberosError } from '@/lib/sasl/kerberos/error';
 import type { Krb5Config } from '@/lib/sasl/kerberos/krb5-conf';
 import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
 import { loadKrb5Conf, WatchedKeytab } from '@/lib/sasl/kerberos/sources';

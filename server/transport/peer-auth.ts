@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { assert } from '@/lib/base/assert';
-import { KerberosError } from '@/lib/sasl/kerberos/fault';
+import { KerberosError } from '@/lib/sasl/kerberos/error';
 import { formatPrincipal } from '@/lib/sasl/kerberos/principal';
 import { defaultNaming, namesOfHost } from '@/lib/sasl/kerberos/service-names';
 import { DigestClient, DigestServer, quorumService, type Login } from '@/lib/sasl/digest-md5';

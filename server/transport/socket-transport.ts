@@ -5,7 +5,7 @@ import type { KerberosClient } from '@/lib/sasl/kerberos-client';
 import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble-config';
 import { PeerAuth, type IsMemberHost } from './peer-auth';
 import { PeerTls } from './peer-tls';
-import { TlsGate } from './tls-door';
+import { TlsGate } from './tls-gate';
 import type { Address, Attempt, PeerTransport, Verdict } from './transport';
 
 /** The TCP transport: plain, TLS, or both on one port (port unification). */

@@ -3,7 +3,7 @@ import type { JuteWriter } from '@/lib/jute/writer';
 import { formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
-import type { SyncOffer } from './bring-level';
+import type { SyncOffer } from './learner-sync';
 import { Broadcast } from './broadcast';
 import { countLearners } from './census';
 import { Commits } from './commits';

@@ -2,7 +2,7 @@ import { JuteError } from '@/lib/jute/error';
 import type { PeerLink } from './contract';
 import { PacketReader } from './packet-reader';
 import type { QuorumPacket } from './quorum-packet';
-import type { HistoryRewriter } from './taken-history';
+import type { HistoryRewriter } from './history-rewriter';
 
 /**
  * A learner's input from its leader: packets, and the bytes of a snapshot between two packets. Reading pauses while the

@@ -1,5 +1,5 @@
 import { epochOf, formatZxid, makeZxid, zxidCounter } from '@/lib/protocol/zxid';
-import { planLearnerSync, sendLearnerSync, type SyncOffer } from './bring-level';
+import { planLearnerSync, sendLearnerSync, type SyncOffer } from './learner-sync';
 import type { PeerLink } from './contract';
 import { LearnerHandler, type HandlerEvents } from './learner-handler';
 import type { MasterOptions } from './options';

@@ -10,8 +10,8 @@ import type {
   ZabState,
   ZabStorage,
 } from './contract';
-import { LearnerCommits } from './followed-commits';
-import { LearnerLog } from './followed-log';
+import { LearnerCommits } from './learner-commits';
+import { LearnerLog } from './learner-log';
 import type { History } from './history';
 import { LearnerIntake } from './learner-intake';
 import type { ObserverMaster } from './observer-master';
@@ -26,7 +26,7 @@ import {
   type QuorumPacket,
 } from './quorum-packet';
 import { reconfigText, withoutLeader } from './reconfig-txn';
-import { HistoryRewriter } from './taken-history';
+import { HistoryRewriter } from './history-rewriter';
 import { Upstream } from './upstream';
 
 /**

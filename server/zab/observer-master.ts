@@ -2,7 +2,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { ops } from '@/lib/protocol/ops';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
-import type { SyncOffer } from './bring-level';
+import type { SyncOffer } from './learner-sync';
 import type { LoggedTxn } from './contract';
 import { Informs } from './informs';
 import type { LearnerHandler } from './learner-handler';

@@ -16,7 +16,7 @@ import {
   sinceResetSpecs,
   timeTicks,
   valueAt,
-} from '@/components/metrics/shape';
+} from '@/components/metrics/chart-data';
 import { sparkSegments } from '@/components/ui/spark';
 import { ranges } from '@/components/metrics/use-metrics-state';
 import { metricRanges } from '@/lib/api/metrics';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { cellKey, filterRows, isNumeric, tableToJson } from '@/components/commands/answer';
-import { supportsWord, offeredWords } from '@/lib/api/words';
+import { supportsWord, offeredWords } from '@/lib/api/four-letter-words';
 
 test('the words of ClickHouse Keeper are offered for it alone, and those that it lacks for others', () => {
   const ofKeeper = offeredWords.filter((word) => supportsWord(true, word));

@@ -6,7 +6,7 @@ import {
   formatWatchTarget,
   wholeList,
 } from '@/components/changes/watch-address';
-import { truncateForUrl } from '@/lib/base/short-address';
+import { truncateForUrl } from '@/lib/base/url-limit';
 import {
   validateCreateForm,
   emptyForm,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NavigationGuard } from '@/components/layout/leaving';
+import { NavigationGuard } from '@/components/layout/navigation-guard';
 
 const ofRouter = { __NA: true };
 

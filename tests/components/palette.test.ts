@@ -8,7 +8,7 @@ import {
   type PaletteEntry,
 } from '@/components/layout/palette-entries';
 import type { ActionGroup } from '@/components/ui/actions';
-import { noSavedPaths } from '@/lib/base/places';
+import { noSavedPaths } from '@/lib/base/saved-paths';
 
 const pages = [
   { page: 'overview', title: 'Overview' },

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { prettyPrintValue } from '@/components/node/value/reading-text';
+import { prettyPrintValue } from '@/components/node/value/pretty-print';
 import { foldsOf } from '@/components/node/value/reader/folds';
 import { piecesOf } from '@/components/node/value/reader/marks';
 import { layOutJson } from '@/lib/data/values/layout';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { describeSampleActivity } from '@/components/overview/sample/now';
-import type { SampleActivity, SampleActor, SampleRole } from '@/lib/api/living';
+import { describeSampleActivity } from '@/components/overview/sample/activity';
+import type { SampleActivity, SampleActor, SampleRole } from '@/lib/api/sample';
 import { sample as en } from '@/lib/i18n/en/sample';
 import { sample as zhCN } from '@/lib/i18n/zh-CN/sample';
 

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { bookmarksMax } from '@/lib/base/places';
+import { bookmarksMax } from '@/lib/base/saved-paths';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { setScene, type Scene } from './scene';

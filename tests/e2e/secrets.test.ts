@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { costOf, fourLetterWords } from '@/lib/api/words';
+import { costOf, fourLetterWords } from '@/lib/api/four-letter-words';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member } from '../support/member';

@@ -1,7 +1,7 @@
 import { fourLetterWordOf, handleFourLetterWord } from '@/server/admin/four-letter-words';
 import { commandNames, runCommand } from '@/server/admin/commands';
 import { jsonText } from '@/server/admin/json';
-import { ConfigError } from '@/server/config/faults';
+import { ConfigError } from '@/server/config/errors';
 import { parseConfig } from '@/server/config/parse';
 import { PropertiesError, propertyPairs } from '@/lib/base/properties';
 import type { Random } from '../sim/random';

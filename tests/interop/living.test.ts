@@ -1,11 +1,11 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as living from '@/app/api/clusters/[cluster]/living/route';
 import * as source from '@/app/api/clusters/[cluster]/living/source/route';
-import type { SampleActor, SampleRole } from '@/lib/api/living';
+import type { SampleActor, SampleRole } from '@/lib/api/sample';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { listChanges } from '@/lib/services/core/journal/seen-changes';
-import { sampleClientsStatus, stopActor } from '@/lib/services/entry/sample/living';
+import { listChanges } from '@/lib/services/core/journal/visible-changes';
+import { sampleClientsStatus, stopActor } from '@/lib/services/entry/sample/sample-clients';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { memberKinds, startMember, type Member } from '../support/member';

@@ -4,7 +4,7 @@ import { Majority } from '@/server/quorum/verifiers';
 import { DataTree } from '@/server/tree/data-tree';
 import type { Txn } from '@/server/tree/txn';
 import { WatchTable } from '@/server/tree/watch-manager';
-import { LearnerLog } from '@/server/zab/followed-log';
+import { LearnerLog } from '@/server/zab/learner-log';
 import { follows } from '@/server/zab/history';
 import { Proposals } from '@/server/zab/proposals';
 import type { BugName, Bugs } from './faults';

@@ -1,5 +1,5 @@
 import { type Dialer, dialerOver } from '@/lib/client/dialer';
-import { sendFourLetterWord } from '@/lib/services/core/four-letter/ask';
+import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { type EnsembleOptions, MixedEnsemble } from './ensemble-members';
 import type { HiddenNetwork } from './hidden-network';

@@ -2,7 +2,7 @@ import { lenses } from '@/lib/lenses/all';
 import { findRoots } from '@/lib/lenses/find-roots';
 import { HiddenZnodeError } from '@/lib/lenses/hidden';
 import { listMax, type Finding, type LensReader, type Report, type Znode } from '@/lib/lenses/lens';
-import { ZxidTimes } from '@/lib/lenses/moments';
+import { ZxidTimes } from '@/lib/lenses/zxid-times';
 import { readReport } from '@/lib/lenses/read-report';
 import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';

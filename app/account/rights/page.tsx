@@ -1,5 +1,5 @@
 import type { Metadata } from 'next';
-import { PermissionsPage } from '@/components/account/rights-page';
+import { PermissionsPage } from '@/components/account/permissions-page';
 import { HomeBar } from '@/components/layout/home-bar';
 import { pageTitle } from '../../c/page-title';
 

@@ -1,7 +1,7 @@
 import { route, type RouteHandler } from '@/lib/services/http';
 import { z } from 'zod';
 import { consoleHost } from '@/lib/config/host';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/document';

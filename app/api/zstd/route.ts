@@ -1,7 +1,7 @@
 import { route } from '@/lib/services/http';
 import { ApiError } from '@/lib/api/errors';
 import { zstdRequest, zstdResponse } from '@/lib/api/values';
-import { unpackedBytesMax } from '@/lib/data/values/reading';
+import { unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 
 export const dynamic = 'force-dynamic';

@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';

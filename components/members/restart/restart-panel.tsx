@@ -12,7 +12,7 @@ import { RelativeTime } from '@/components/ui/values';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRestartOrder } from '@/lib/queries/members';
 import { useNewestRestart, useRestartAction } from '@/lib/queries/restarts';
-import type { useMembersUrlState } from '../use-members-address';
+import type { useMembersUrlState } from '../use-members-url-state';
 import { RestartAdvice } from './advice';
 import { RestartProgress } from './progress';
 

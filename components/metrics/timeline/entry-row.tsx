@@ -12,7 +12,7 @@ import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { formatAbsolute } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { timelineKindStyles } from './kinds';
-import { useTimelineEntryText } from './use-entry-words';
+import { useTimelineEntryText } from './use-entry-text';
 
 export interface EntryRowProps {
   readonly cluster: string;

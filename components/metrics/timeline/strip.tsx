@@ -6,10 +6,10 @@ import { useDisplay } from '@/components/ui/display';
 import type { TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
 import { formatClock, zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from '../cursor';
-import { timeTicks } from '../shape';
+import { timeTicks } from '../chart-data';
 import { timelineKindStyles, kindOrder } from './kinds';
 import { spanOf } from './lanes';
-import { useTimelineEntryText } from './use-entry-words';
+import { useTimelineEntryText } from './use-entry-text';
 
 export interface StripProps {
   readonly timeline: Pick<TimelineResponse, 'from' | 'to' | 'entries'>;

@@ -7,7 +7,7 @@ import { copyText } from '@/components/ui/values';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import { formatAbsolute, formatDuration } from '@/lib/base/format';
 import { markdownLink, markdownTable } from './markdown';
-import { useTimelineEntryText } from './use-entry-words';
+import { useTimelineEntryText } from './use-entry-text';
 
 /** Copies the shown entries as Markdown, oldest first, with a link to the same range. */
 export function useCopyTimeline(

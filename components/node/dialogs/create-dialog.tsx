@@ -3,7 +3,7 @@
 import { useDeferredValue, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/changed-place';
+import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
@@ -18,11 +18,11 @@ import { useToast } from '@/components/ui/toast';
 import { CopyLine } from '@/components/ui/values';
 import { presetNames, type PresetName } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { parentPath, pathError } from '@/lib/protocol/path';
 import { useCreateModes, useCreateNode, useMissingParents } from '@/lib/queries/znodes';
-import { EquivalentCommands } from '@/components/ui/same-command';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { createCommands } from '@/lib/shell/changes';
 import {
   validateCreateForm,

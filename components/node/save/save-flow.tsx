@@ -5,7 +5,7 @@ import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { useCreateNode } from '@/lib/queries/znodes';
 import { toBase64 } from '@/lib/data/values/bytes';

@@ -2,7 +2,7 @@
 
 import { useState } from 'react';
 import { isApiError } from '@/lib/api/errors';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { ConflictDetails, NodeResponse, SetDataResponse } from '@/lib/api/znodes';
 import { useReasonRequired } from '@/lib/queries/clusters';
 import { useSetData } from '@/lib/queries/znodes';

@@ -6,7 +6,7 @@ import { useEffect, useRef } from 'react';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { editorExtensions } from './editor-setup';
 import type { Shape } from './open-value';
-import type { CaretPosition } from './reader/spot';
+import type { CaretPosition } from './reader/caret-position';
 
 export interface CodeEditorProps {
   readonly text: string;

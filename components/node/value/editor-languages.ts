@@ -12,7 +12,7 @@ import { colorsOf } from './editor-colors';
 import { longLineCharacters } from './long-line';
 import { foldOf, pairAt, stepsAfter, unclosedAt, edgesOf, type Edge } from './nesting';
 import type { Shape } from './open-value';
-import { hasFolds } from './reader/spot';
+import { hasFolds } from './reader/caret-position';
 
 /**
  * Language support for the editor: highlighting, folding, bracket and tag matching, indentation and closing XML tags.

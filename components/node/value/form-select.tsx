@@ -4,7 +4,7 @@ import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Select } from '@/components/ui/select';
-import { encodings, type ValueForm } from '@/lib/data/values/reading';
+import { encodings, type ValueForm } from '@/lib/data/values/decoded-value';
 import type { Draft } from './draft';
 
 const ProtobufDialog = dynamic(() => import('./protobuf/protobuf-dialog'), { ssr: false });

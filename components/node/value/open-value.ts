@@ -2,8 +2,8 @@ import { isReadable } from '@/lib/base/readable';
 import type { ProtobufHint } from '@/lib/api/protobuf';
 import { schemaFor, unpackOnServer } from '@/lib/queries/values';
 import { decodeText, encodeText } from '@/lib/data/values/bytes';
-import type { ValueForm } from '@/lib/data/values/reading';
-import type { EditableDecoding } from './open-reading';
+import type { ValueForm } from '@/lib/data/values/decoded-value';
+import type { EditableDecoding } from './decode-for-editing';
 import { looksLikeProperties } from './properties';
 
 /**
@@ -39,7 +39,7 @@ export async function openValue(stored: Uint8Array, how: OpenValueOptions = {}):
   if (raw || ((form === null || form === 'utf-8') && isPlainText && !isMessage))
     return plainValue(stored, text);
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
-  const { decodeForEditing: openReading } = await import('./open-reading');
+  const { decodeForEditing: openReading } = await import('./decode-for-editing');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);
   const opened = await openReading(stored, { form, path, schema, zstd: unpackOnServer });
   return {

@@ -5,7 +5,7 @@ import { useOnDemand } from '@/components/ui/on-demand';
 import type { CodeEditorProps } from './code-editor';
 import { EditorSkeleton, codeEditor } from './lazy-editors';
 import { isPlain } from './reader/plain';
-import type { CaretPosition } from './reader/spot';
+import type { CaretPosition } from './reader/caret-position';
 import { ValueReader } from './reader/value-reader';
 
 export interface TextValueProps extends Omit<CodeEditorProps, 'spot'> {

@@ -4,8 +4,8 @@ import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { StatView } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import type { ValueForm } from '@/lib/data/values/reading';
-import { useValueViewPreference, type ValueViewPreference } from './choices';
+import type { ValueForm } from '@/lib/data/values/decoded-value';
+import { useValueViewPreference, type ValueViewPreference } from './view-preferences';
 import { inShape, isDirty, newDraft, storedOf, isDraftError, withBytes, type Draft } from './draft';
 import { openValue, type OpenValueOptions, type Shape } from './open-value';
 

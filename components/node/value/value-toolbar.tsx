@@ -11,7 +11,7 @@ import { Select } from '@/components/ui/select';
 import { Tooltip } from '@/components/ui/tooltip';
 import { canFormat } from './format-text';
 import { lineEndings } from './line-separator';
-import type { ValueForm } from '@/lib/data/values/reading';
+import type { ValueForm } from '@/lib/data/values/decoded-value';
 import { FileButtons } from './file-buttons';
 import { FormSelect } from './form-select';
 import { shapes, type OpenValue, type Shape } from './open-value';

@@ -5,9 +5,9 @@ import { useState, type ReactNode } from 'react';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import type { SampleActor, SampleRole } from '@/lib/api/living';
+import type { SampleActor, SampleRole } from '@/lib/api/sample';
 import { pagePaths, sampleTreePath } from '@/lib/queries/paths';
-import { describeSampleActivity } from './now';
+import { describeSampleActivity } from './activity';
 import { ProgramDialog } from './program-dialog';
 import { fill, type SampleTexts } from './texts';
 

@@ -7,8 +7,8 @@ import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { copyText } from '@/components/ui/values';
-import type { SampleRole } from '@/lib/api/living';
-import { useSampleClientSource } from '@/lib/queries/living';
+import type { SampleRole } from '@/lib/api/sample';
+import { useSampleClientSource } from '@/lib/queries/sample-clients';
 import { fill, type SampleTexts } from './texts';
 
 export interface ProgramDialogProps {

@@ -1,4 +1,4 @@
-import { offeredWords } from '@/lib/api/words';
+import { offeredWords } from '@/lib/api/four-letter-words';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { joinPath } from '@/lib/protocol/path';
 import { quoted } from '@/lib/shell/lines';

@@ -1,6 +1,6 @@
 import type { CommandResponse } from '@/lib/api/commands';
 import type { ConfigRole, ReconfigDone, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
-import { costOf, type FourLetterWord } from '@/lib/api/words';
+import { costOf, type FourLetterWord } from '@/lib/api/four-letter-words';
 import { pagePaths } from '@/lib/queries/paths';
 import { usageOf } from '@/lib/shell/grammar';
 import { CommandError } from '@/lib/shell/words';

@@ -1,5 +1,5 @@
 import type { ClusterView } from '@/lib/api/clusters';
-import { offeredWords } from '@/lib/api/words';
+import { offeredWords } from '@/lib/api/four-letter-words';
 import type { LiveClient } from '@/lib/queries/live-client';
 import { readCommand, type CommandName } from '@/lib/shell/grammar';
 import { apacheWords, netcatLine, zkCliLines } from '@/lib/shell/lines';

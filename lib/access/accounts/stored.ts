@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { rolePermissions } from '../rights';
+import { rolePermissions } from '../permissions';
 
 /** The JSON columns of access.db. Jobs and saved comparisons store the same values with their author. */
 

@@ -1,4 +1,4 @@
-import type { RolePermission } from '../rights';
+import type { RolePermission } from '../permissions';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import type { Db } from '@/lib/store/sqlite/open';
 import { hashOf, newToken } from './hashes';

@@ -2,7 +2,7 @@ import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialling } from '@/lib/client/ways';
 import { typeName } from '@/lib/sasl/kerberos/encryption';
-import { KerberosError, formatKerberosSpan, formatKerberosTime } from '@/lib/sasl/kerberos/fault';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from '@/lib/sasl/kerberos/error';
 import { describeKeys, newestKeys, principalsOf } from '@/lib/sasl/kerberos/keytab';
 import { keytabSecret, type KerberosLogin, type Tickets } from '@/lib/sasl/kerberos/login';
 import { readTicket } from '@/lib/sasl/kerberos/messages';

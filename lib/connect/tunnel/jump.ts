@@ -2,7 +2,7 @@ import type { Duplex } from 'node:stream';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { abortable } from './abortable';
 import { ChannelStream } from './channel-stream';
-import { hopError, targetError } from './hop-fault';
+import { hopError, targetError } from './hop-error';
 import type { SshLogin } from './login';
 import type { Hop } from './route';
 

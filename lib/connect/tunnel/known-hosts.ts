@@ -1,5 +1,5 @@
 import { createHash, createHmac } from 'node:crypto';
-import { hopError, type HopError, type NamedHop } from './hop-fault';
+import { hopError, type HopError, type NamedHop } from './hop-error';
 import { matchesWildcard } from './wildcard';
 
 /** Reads OpenSSH's `known_hosts`: plain and hashed names, patterns and `@revoked`. It ignores `@cert-authority`. */

@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { AnyAuthMethod, Client, ServerHostKeyAlgorithm, utils } from 'ssh2';
 import { abortable } from './abortable';
-import { hopError, type HopError, toHopError } from './hop-fault';
+import { hopError, type HopError, toHopError } from './hop-error';
 import { hostKeyError, type KnownKey, knownKeys } from './known-hosts';
 import type { Hop } from './route';
 import { readIfExists } from './ssh-files';

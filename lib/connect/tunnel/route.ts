@@ -3,7 +3,7 @@ import SshConfig from 'ssh-config';
 import { memberName } from '@/lib/base/connection-string';
 import { parseSshTarget, type SshTarget } from '@/lib/base/ssh-target';
 import type { SshSettings } from '@/lib/config/tunnel-schema';
-import { hopError, isHopError } from './hop-fault';
+import { hopError, isHopError } from './hop-error';
 import { knownName, type TrustedHost } from './known-hosts';
 import { configLines, expandHome } from './ssh-files';
 

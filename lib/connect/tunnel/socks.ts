@@ -4,7 +4,7 @@ import type { Way } from '@/lib/client/dialer';
 import { directly } from '@/lib/client/ways';
 import type { SocksSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from './abortable';
-import { hopError, type NamedHop, toHopError, targetError } from './hop-fault';
+import { hopError, type NamedHop, toHopError, targetError } from './hop-error';
 
 /** Connects through a SOCKS5 proxy, which also resolves the members' names. */
 export function throughSocks({ proxy, login }: SocksSettings): Way {

@@ -1,7 +1,7 @@
 import type { Way } from '@/lib/client/dialer';
 import { runAfter } from '@/lib/client/run-after';
 import { abortable } from './abortable';
-import { hopError, type HopError, toHopError } from './hop-fault';
+import { hopError, type HopError, toHopError } from './hop-error';
 import { JumpConnection } from './jump';
 import { sshLogIn } from './login';
 import type { Hop } from './route';

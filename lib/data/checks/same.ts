@@ -1,4 +1,4 @@
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';

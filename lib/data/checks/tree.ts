@@ -1,5 +1,5 @@
 import type { ExpectedValue } from '@/lib/api/checks';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import type { Stat } from '@/lib/protocol/data';
 

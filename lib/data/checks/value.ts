@@ -1,7 +1,7 @@
 import { findNodeAtLocation, type Node, type ParseError, parseTree } from 'jsonc-parser';
 import type { ExpectedValue } from '@/lib/api/checks';
 import { parseValuePath } from '@/lib/api/check-grammar';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 
 /** Compares a value with the expectation. Numbers stay text, so 64-bit ids keep their digits. */

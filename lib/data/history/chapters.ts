@@ -1,5 +1,5 @@
 import type { Db } from '@/lib/store/sqlite/open';
-import { bloomFilterOf, bloomFilterMayHave } from './filter';
+import { bloomFilterOf, bloomFilterMayHave } from './bloom-filter';
 
 /**
  * A chapter is a run of consecutive packed blocks. Its lookup keys are split into parts, each with its own Bloom

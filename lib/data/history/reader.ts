@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { DamagedBlockError, imageOf } from './block';
 import { recordedKinds, type ZnodeImage, type RecordedKind, type StoredChange } from './changes';
 import { Periods, type Period, type PeriodKind } from './periods';
-import { descendantLookupKey, childrenLookupKey, ownLookupKey, sessionLookupKey } from './places';
+import { descendantLookupKey, childrenLookupKey, ownLookupKey, sessionLookupKey } from './lookup-keys';
 import { kindsMask, Segment, type WholeBlock } from './segment';
 import { listSegments } from './segments';
 

@@ -3,9 +3,9 @@ import { openDatabase, type Db } from '@/lib/store/sqlite/open';
 import { DamagedBlockError, readBody, readHead, writeBlock, type BlockBody } from './block';
 import { chaptersTable, ChapterWriter, spansToRead, type ChangeIdRange } from './chapters';
 import { recordedKinds, type DraftWithId, type RecordedKind, type StoredChange } from './changes';
-import { bloomFilterOf, bloomFilterMayHave } from './filter';
+import { bloomFilterOf, bloomFilterMayHave } from './bloom-filter';
 import { periodsTable, readPeriods, writePeriods, type Period, type PeriodKind } from './periods';
-import { lookupKeysOf } from './places';
+import { lookupKeysOf } from './lookup-keys';
 import { removeSegment, unfinishedName } from './segments';
 
 /**

@@ -2,7 +2,7 @@ import type { SearchField } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
-import type { Schema } from '@/lib/data/values/reading';
+import type { Schema } from '@/lib/data/values/decoded-value';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
 

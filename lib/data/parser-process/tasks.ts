@@ -5,7 +5,7 @@ import { compareRules } from '@/lib/data/compare/rules';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
-import type { Schema } from '@/lib/data/values/reading';
+import type { Schema } from '@/lib/data/values/decoded-value';
 import type { SearchCriteria } from './match';
 
 /**
@@ -80,7 +80,7 @@ export const tasks = {
   /** Returns base64, or null if the bytes are not Zstandard or unpack to too much. */
   async unpackZstd(_: null) {
     const { unpackZstd } = await import('@/lib/data/values/zstd');
-    const { unpackedBytesMax } = await import('@/lib/data/values/reading');
+    const { unpackedBytesMax } = await import('@/lib/data/values/decoded-value');
     return (data: Uint8Array) =>
       unpackZstd(data, unpackedBytesMax).then(
         (content) => Buffer.from(content).toString('base64'),

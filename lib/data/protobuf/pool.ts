@@ -16,7 +16,7 @@ import {
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import type { ProtoFileError } from './fault';
+import type { ProtoFileError } from './file-error';
 import { lowerSource } from './lower';
 import { descriptorWith, readFile, unitOf, type ProtoFile, type ProtoUnit } from './read-file';
 import { SourceError, lineOf, type Source } from './source';

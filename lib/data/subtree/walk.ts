@@ -1,4 +1,4 @@
-import type { Visibility } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isConnectionFault } from '@/lib/client/faults';

@@ -2,7 +2,7 @@ import { ByteReader, unzigzag } from './byte-reader';
 import { decodeText, startsWith } from './bytes';
 import { inflate } from './deflate';
 import { wholeNumber, type Plain } from './plain';
-import { ValueFormatError, unpackedBytesMax } from './reading';
+import { ValueFormatError, unpackedBytesMax } from './decoded-value';
 import { unpackSnappy } from './snappy';
 
 /**

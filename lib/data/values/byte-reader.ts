@@ -1,4 +1,4 @@
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /**
  * A sequential byte reader. It limits the number of parts, so that reading ends even if a corrupt value declares

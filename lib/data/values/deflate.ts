@@ -1,6 +1,6 @@
 import { Deflate, Inflate, deflate, gzip, type DeflateOptions, type ZStream } from 'pako';
 import { joinByteArrays, startsWith, uint32LeAt } from './bytes';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /**
  * gzip and zlib. pako is a port of zlib, so the original settings reproduce the original bytes. The browsers'

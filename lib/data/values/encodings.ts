@@ -1,6 +1,6 @@
 import { isReadable } from '@/lib/base/readable';
 import { decodeText, encodeText } from './bytes';
-import type { Encoding } from './reading';
+import type { Encoding } from './decoded-value';
 
 /** Decodes and encodes text in other encodings than UTF-8, with the tables of the browser or Node. */
 

@@ -1,6 +1,6 @@
 import { startsWith, uint32LeAt } from './bytes';
 import { DecompressionBuffer } from './output';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /**
  * Reads the LZ4 frame format and lz4-java's blocks. The existing packages are unmaintained, and trust lengths in the

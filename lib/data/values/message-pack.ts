@@ -1,7 +1,7 @@
 import { ByteReader } from './byte-reader';
 import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** Reads MessagePack. Its package is not used, because it allocates as many items as a corrupt value declares. */
 export function readMessagePack(bytes: Uint8Array): Plain {

@@ -1,4 +1,4 @@
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** A size-limited output buffer for LZ4 and Snappy, with back-references. */
 export class DecompressionBuffer {

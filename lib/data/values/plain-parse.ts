@@ -1,6 +1,6 @@
 import { parseTree, type Node, type ParseError } from 'jsonc-parser';
 import { Digits, wholeNumber, type Plain } from './plain';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** Parses edited JSON, and preserves the key order and every digit, which `JSON.parse` does not. */
 export function parsePlain(text: string): Plain {

@@ -1,4 +1,4 @@
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** A decoded binary value, in a JSON-like form that preserves every digit. */
 export type Plain =

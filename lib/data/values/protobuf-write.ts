@@ -3,7 +3,7 @@ import { encodeText } from './bytes';
 import type { Plain } from './plain';
 import { asDouble, asList, asMap, asText, asWhole, inPart } from './plain-parse';
 import { pairOf, type Kind, type Message } from './protobuf';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** The inverse of `readMessage`. Fields are written in numeric order. */
 export function writeMessage(value: Plain, message: Message): Uint8Array {

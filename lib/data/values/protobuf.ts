@@ -2,7 +2,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader, unzigzag } from './byte-reader';
 import { decodeText } from './bytes';
 import { wholeNumber, type Plain } from './plain';
-import { ValueFormatError, attempt } from './reading';
+import { ValueFormatError, attempt } from './decoded-value';
 
 /** Decodes protobuf with a built-in definition, or without one by field number. */
 

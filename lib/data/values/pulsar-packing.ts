@@ -6,7 +6,7 @@ import { unpackLz4Block } from './lz4';
 import type { Plain } from './plain';
 import { readMessage } from './protobuf';
 import { writeMessage } from './protobuf-write';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 import { unpackSnappy } from './snappy';
 import type { UnpackZstd } from './zstd';
 

@@ -1,7 +1,7 @@
 import { ByteReader } from './byte-reader';
 import { ByteWriter } from './byte-writer';
 import { startsWith } from './bytes';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** The envelope of Curator's queues: version, item marker, length, item, end marker. */
 

@@ -12,7 +12,7 @@ import { parsePlain } from './plain-parse';
 import { readBookkeeper, writeBookkeeper } from './products/bookkeeper';
 import { hadoop } from './products/hadoop';
 import { isHbase, readHbase, writeHbase } from './products/hbase';
-import { readProductMessage, writeProductMessage } from './products/message-form';
+import { readProductMessage, writeProductMessage } from './products/product-messages';
 import { readNifi, writeNifi } from './products/nifi';
 import { pulsar } from './products/pulsar';
 import { readSolr } from './products/solr';
@@ -27,7 +27,7 @@ import {
   type ValueForm,
   type DecodedValue,
   type Schema,
-} from './reading';
+} from './decoded-value';
 import { unpack } from './unpack';
 import { looksLikeThrift, readThrift } from './thrift/read';
 import { readZipList } from './zip';

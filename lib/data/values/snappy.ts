@@ -1,7 +1,7 @@
 import { snappyStreamHeaderBytes, snappyStreamMagic, uncompressBlock } from '@/lib/base/snappy-block';
 import { startsWith } from './bytes';
 import { DecompressionBuffer } from './output';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /**
  * Reads Snappy's frame format, snappy-java's stream and raw blocks. The existing package loops forever on some corrupt

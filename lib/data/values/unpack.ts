@@ -3,7 +3,7 @@ import { decodeText, encodeText, fromBase64, isBase64, sameBytes, toBase64 } fro
 import { deflateKind, deflateLike, inflate } from './deflate';
 import { isJavaText, packJavaText, unpackJavaText } from './java/text';
 import { isLz4, unpackLz4 } from './lz4';
-import { attempt, unpackedBytesMax, type Layer, type Packing } from './reading';
+import { attempt, unpackedBytesMax, type Layer, type Packing } from './decoded-value';
 import { isPulsarPacked, pulsarLike, unpackPulsar } from './pulsar-packing';
 import { isQueueItem, packQueueItem, unpackQueueItem } from './queue-item';
 import { isSnappy, unpackSnappy } from './snappy';

@@ -2,7 +2,7 @@ import { ByteWriter } from './byte-writer';
 import { decodeText, joinByteArrays, startsWith, uint32LeAt } from './bytes';
 import { checksumOf, inflate, rawDeflateLike } from './deflate';
 import type { Plain } from './plain';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** Programs use single-file zips as a compression format, because Java's `ZipOutputStream` makes that easy. */
 

@@ -1,5 +1,5 @@
 import { startsWith } from './bytes';
-import { ValueFormatError } from './reading';
+import { ValueFormatError } from './decoded-value';
 
 /** Zstandard uses the reference decoder as WebAssembly, which respects the output limit. */
 

@@ -7,7 +7,7 @@ import { segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import { sqlText } from '@/lib/store/sqlite/text';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import type { Manifest } from './format';
 
 /** Checks that this release can use the unpacked data, and adapts it to the target folder. */

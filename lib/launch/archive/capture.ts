@@ -3,7 +3,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import Database from 'libsql';
 import { sqlText } from '@/lib/store/sqlite/text';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { copyLog } from './copy-log';
 import { isLockFile, isServerFolder } from './format';
 

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { openPromise, type Entry, type ZipFile } from 'yauzl';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import {
   archiveVersion,
   isSafeName,

@@ -13,7 +13,7 @@ import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { lockDataFolder, restoreMarkOf } from '../data-folder';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { adaptData } from './adapt';
 import { filesAt, namesIn } from './capture';
 import { isLockFile, isOwnFolder, isServerFolder } from './format';

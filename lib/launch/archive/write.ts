@@ -6,7 +6,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { finished, pipeline } from 'node:stream/promises';
 import { ZipFile } from 'yazl';
 import { moveFileNow, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { captureData, filesAt, namesIn } from './capture';
 import {
   archiveFormat,

@@ -1,9 +1,9 @@
 import { Command } from 'commander';
 import { matchedBy, verdictOf, type PermissionQuery, type Verdict } from '@/lib/access/explain';
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
-import { rolePermissions, type RolePermission } from '@/lib/access/rights';
+import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { Claims, Role } from '@/lib/access/roles';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import {
   collect,
   command,

@@ -8,7 +8,7 @@ import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { bundledClusterId, connectedClusterId, dataDirOf } from '@/lib/config/resolve';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { configInputs, withoutStack } from '../read-config';
 
 export interface CliContext {

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import path from 'node:path';
 import type { Command } from 'commander';
 import { formatBytes } from '@/lib/base/format';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import {
   becomeOwner,
   command,

@@ -5,7 +5,7 @@ import { kerberosEntry, kerberosSettingsOf, type KerberosSettings } from '@/lib/
 import { checkKerberos, type CheckStep } from '@/lib/connect/kerberos-check/check';
 import type { ConnectionTls } from '@/lib/client/tls';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { readConfig, withoutStack } from '../read-config';
 import { command, print, type CliContext } from './accounts';
 

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { Command, Option } from 'commander';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import type { CliContext } from './accounts';
 
 /**

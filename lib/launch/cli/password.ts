@@ -2,7 +2,7 @@ import { createInterface } from 'node:readline/promises';
 import { Writable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { passwordLengthMax, passwordLengthMin } from '@/lib/access/accounts/hashes';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import { printToStderr } from './accounts';
 
 function checked(password: string): string {

@@ -5,10 +5,10 @@ import {
   rolePermissions,
   type GrantedPermission,
   type RolePermission,
-} from '@/lib/access/rights';
+} from '@/lib/access/permissions';
 import { isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import {
   checkedName,
   collect,
@@ -21,7 +21,7 @@ import {
   withAccounts,
   type CliContext,
 } from './accounts';
-import { parseExpiry } from './ends';
+import { parseExpiry } from './expiry';
 
 interface Options {
   readonly config?: string;

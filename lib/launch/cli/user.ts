@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import { StartupError } from '../fault';
+import { StartupError } from '../startup-error';
 import {
   checkedName,
   collect,

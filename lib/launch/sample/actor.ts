@@ -1,11 +1,11 @@
 import net from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { SampleActivity, SampleActor } from '@/lib/api/living';
+import type { SampleActivity, SampleActor } from '@/lib/api/sample';
 import type { ConnectionString } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { Group } from '@/lib/recipes/membership';
-import type { SampleClientSpec } from './cast';
+import type { SampleClientSpec } from './clients';
 
 /** One sample client with its own session. Its role restarts whenever it ends. */
 

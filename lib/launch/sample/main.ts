@@ -1,8 +1,8 @@
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { Actor } from './actor';
-import { sampleClientSpecs } from './cast';
+import { sampleClientSpecs } from './clients';
 import { sampleClientsPath, type FromClients, type ToClients } from './messages';
-import { createInitialZnodes } from './stage';
+import { createInitialZnodes } from './initial-znodes';
 
 /**
  * The process of the sample clients: `main.js 127.0.0.1:2181/zoodeck-sample`. The console starts it and receives status

@@ -1,4 +1,4 @@
-import type { SampleActor } from '@/lib/api/living';
+import type { SampleActor } from '@/lib/api/sample';
 
 /** The IPC messages between the console and the sample clients' process. */
 

@@ -2,7 +2,7 @@ import { joinPath, nodeName } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { createdAt, utf8Text } from '../values';
-import { counted, listSome, figure, shorten } from '../words';
+import { counted, listSome, figure, shorten } from '../phrases';
 
 /** Based on BookKeeperConstants.java and ZkLedgerUnderreplicationManager.java. Ledgers are too many to list. */
 

@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader, type Report } from '../lens';
 import { numberOf, utf8Text } from '../values';
-import { figure, shorten } from '../words';
+import { figure, shorten } from '../phrases';
 
 /** A database with the Replicated engine (DatabaseReplicated.cpp): all replicas execute the same query log. */
 

@@ -3,7 +3,7 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import { harmless } from '../command';
 import { say, type Finding, type LensReader, type Report, type Znode } from '../lens';
 import { createdAt, linesOf, utf8Text } from '../values';
-import { listSome, figure, shorten } from '../words';
+import { listSome, figure, shorten } from '../phrases';
 import { quoted } from './sql';
 
 /** The queue of `ON CLUSTER` queries (DDLTask.cpp, DDLWorker.cpp): each host of a query answers below `finished`. */

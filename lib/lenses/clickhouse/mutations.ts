@@ -2,7 +2,7 @@ import { joinPath, nodeName } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { say, type Finding, type LensReader, type Report } from '../lens';
 import { beganAt, linesOf, utf8Text } from '../values';
-import { listSome, shorten } from '../words';
+import { listSome, shorten } from '../phrases';
 import type { Replica } from './replica';
 import { quoted, type Table } from './sql';
 

@@ -1,6 +1,6 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
-import { counted, figure } from '../words';
+import { counted, figure } from '../phrases';
 import type { Replica } from './replica';
 import type { Table } from './sql';
 

@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, type Command } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
 import { createdAt, linesOf, numberOf, utf8Text } from '../values';
-import { counted, listSome, figure, shorten } from '../words';
+import { counted, listSome, figure, shorten } from '../phrases';
 import { quoted, type Table } from './sql';
 
 /** One replica of a table, and the problems that ClickHouse documents (docs/en/operations/system-tables/replicas.md). */

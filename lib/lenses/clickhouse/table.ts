@@ -4,7 +4,7 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { destructive, harmless } from '../command';
 import { say, type Finding, type LensReader, type Report, type Warning } from '../lens';
 import { changedAt, utf8Text } from '../values';
-import { counted, listSome, figure, shorten } from '../words';
+import { counted, listSome, figure, shorten } from '../phrases';
 import { mutationFindings, mutationRows, readMutations, waitingMutations } from './mutations';
 import { partitionFindings } from './partitions';
 import { dropReplica, readReplica, replicaFindings, type Replica } from './replica';

@@ -3,7 +3,7 @@ import { harmless, shell } from '../command';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { groupBy } from '@/lib/base/group-by';
 import { createdAt, fieldsIn, fieldsOf, numberOf, textOf } from '../values';
-import { listSome, figure, shorten } from '../words';
+import { listSome, figure, shorten } from '../phrases';
 
 /**
  * Curator's ServiceDiscovery: `<base>/<service>/<id>`, with JSON that repeats both names. Dubbo and Spring Cloud use it

@@ -2,7 +2,7 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { createdAt, utf8Text } from '../values';
-import { counted, figure, shorten } from '../words';
+import { counted, figure, shorten } from '../phrases';
 
 /** A LeaderLatch and a DistributedQueue. Locks have a page of their own. */
 

@@ -3,7 +3,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { createdAt, utf8Text } from '../values';
-import { listSome, shorten } from '../words';
+import { listSome, shorten } from '../phrases';
 
 /** Druid's leaders and servers, based on docs/design/zookeeper.md and CuratorDruidNodeAnnouncer. */
 

@@ -5,7 +5,7 @@ import { groupBy } from '@/lib/base/group-by';
 import { createdAt } from '../values';
 import { applicationPaths } from './applications';
 import { ruleFindings } from './rules';
-import { counted, listSome, figure, shorten } from '../words';
+import { counted, listSome, figure, shorten } from '../phrases';
 
 /** Dubbo's registry by interface (ZookeeperRegistry.java). The data is in the znode names, which are encoded URLs. */
 

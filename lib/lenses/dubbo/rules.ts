@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { changedAt, utf8Text } from '../values';
-import { listSome, shorten } from '../words';
+import { listSome, shorten } from '../phrases';
 
 /** Rules of the configuration centre (TreePathDynamicConfiguration.java): `config/<group>/<application>.configurators`, as YAML. */
 

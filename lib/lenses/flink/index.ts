@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { changedAt } from '../values';
-import { counted, figure, shorten } from '../words';
+import { counted, figure, shorten } from '../phrases';
 
 /** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 

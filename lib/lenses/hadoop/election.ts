@@ -2,7 +2,7 @@ import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LensReader, type Report } from '../lens';
 import { createdAt, fieldsIn, numberOf, textOf, type Fields } from '../values';
-import { shorten } from '../words';
+import { shorten } from '../phrases';
 
 /**
  * The active node of HDFS or YARN, based on ActiveStandbyElector.java. The lock disappears when the active node stops.

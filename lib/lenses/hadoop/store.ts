@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Finding, type LensReader, type Report } from '../lens';
-import { figure } from '../words';
+import { figure } from '../phrases';
 
 /** The state of YARN's ResourceManager (ZKRMStateStore.java). Its applications often make an ensemble grow. */
 

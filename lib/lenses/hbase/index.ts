@@ -3,7 +3,7 @@ import { destructive, harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Warning } from '../lens';
 import { changedAt, createdAt, fieldsIn, fieldsOf, numberOf, objectIn, textOf } from '../values';
-import { figure, shorten } from '../words';
+import { figure, shorten } from '../phrases';
 import { readReplication, replicationFindings, replicationTable } from './replication';
 
 /** Based on ZNodePaths.java. HBase 2.6 and later store less here, so a missing znode is normal unless noted otherwise. */

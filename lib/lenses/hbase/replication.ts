@@ -3,7 +3,7 @@ import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type LensReader, type Report } from '../lens';
 import { changedAt, fieldsIn, textOf } from '../values';
-import { counted, figure, shorten } from '../words';
+import { counted, figure, shorten } from '../phrases';
 
 /** Write-ahead logs queued for other clusters (ZKReplicationQueueStorage.java). HBase 3 stores the queues in a table. */
 

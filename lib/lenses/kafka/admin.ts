@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { harmless, shell } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
 import { createdAt, fieldsIn, numberOf } from '../values';
-import { listSome, shorten } from '../words';
+import { listSome, shorten } from '../phrases';
 
 const deletionMs = 600_000;
 

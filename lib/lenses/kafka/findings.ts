@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LensReader } from '../lens';
-import { counted, listSome, figure, shorten } from '../words';
+import { counted, listSome, figure, shorten } from '../phrases';
 import type { Broker, Partition, Topic } from './partitions';
 
 export interface Cluster {

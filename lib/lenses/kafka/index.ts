@@ -10,7 +10,7 @@ import {
   type Report,
   type Table,
 } from '../lens';
-import { counted, figure, shorten } from '../words';
+import { counted, figure, shorten } from '../phrases';
 import {
   controllerFindings,
   deletionFindings,

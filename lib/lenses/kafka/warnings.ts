@@ -1,7 +1,7 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Warning } from '../lens';
-import { counted, figure } from '../words';
+import { counted, figure } from '../phrases';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
 

@@ -3,7 +3,7 @@ import { harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
 import { changedAt, fieldsOf, jsonOf, utf8Text, textOf } from '../values';
-import { bytes, figure, shorten } from '../words';
+import { bytes, figure, shorten } from '../phrases';
 
 /** NiFi's leaders (CuratorLeaderElectionManager.java) and the state of its components (ZooKeeperStateProvider.java). */
 

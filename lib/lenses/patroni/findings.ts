@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Finding, type LensReader, type Warning } from '../lens';
 import { changedAt, fieldsIn, isTrue, numberOf, textOf, type Fields } from '../values';
-import { bytes, listSome, shorten } from '../words';
+import { bytes, listSome, shorten } from '../phrases';
 
 /** Problems of a Patroni cluster, and warnings about manual changes (patroni/ha.py). */
 

@@ -11,7 +11,7 @@ import {
   utf8Text,
   textOf,
 } from '../values';
-import { bytes, shorten } from '../words';
+import { bytes, shorten } from '../phrases';
 import {
   behind,
   leaderless,

@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { createdAt, fieldsIn, textOf } from '../values';
-import { figure, shorten } from '../words';
+import { figure, shorten } from '../phrases';
 import { readStorage, storageTable } from './storage';
 
 /** Based on pulsar-broker-common/…/resources. Pulsar may store its bundles in a topic, so missing bundles are normal. */

@@ -1,7 +1,7 @@
 import { joinPath } from '@/lib/protocol/path';
 import { say, type Cell, type LensReader, type Report } from '../lens';
 import { fieldsIn, fieldsOf, listOf, numberOf } from '../values';
-import { bytes, figure } from '../words';
+import { bytes, figure } from '../phrases';
 
 /** How much each namespace stores: the sum of the ledgers of its topics (MLDataFormats.proto, ManagedLedgerInfo). */
 

@@ -2,7 +2,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { destructive, harmless, shell } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Warning } from '../lens';
 import { fieldsIn, isName, textOf } from '../values';
-import { bytes, counted, listSome, figure, shorten } from '../words';
+import { bytes, counted, listSome, figure, shorten } from '../phrases';
 import {
   hasLeader,
   mayLead,

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { findType, seal, typeName, unseal } from './encryption';
-import { KerberosError, formatKerberosSpan, formatKerberosTime } from './fault';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from './error';
 import { contextChecksum, contextFlags, framed, GssContext, tokenKinds, unframed } from './gss';
 import { randomNumber, readPeerMessage } from './kdc-client';
 import { describeKeys, principalsOf, type KeytabEntry } from './keytab';

@@ -1,5 +1,5 @@
 import { randomKey, seal, unseal, type Key } from './encryption';
-import { KerberosError } from './fault';
+import { KerberosError } from './error';
 import {
   contextChecksum,
   contextFlags,

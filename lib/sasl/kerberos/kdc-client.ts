@@ -10,7 +10,7 @@ import {
   unseal,
   type Key,
 } from './encryption';
-import { KerberosError } from './fault';
+import { KerberosError } from './error';
 import { kdcCodes, kerberosErrorFromKdc, type KdcRequestContext } from './kdc-errors';
 import type { KdcTransport } from './kdc-link';
 import * as records from './messages';

@@ -5,7 +5,7 @@ import {
   formatKerberosSpan,
   formatKerberosTime,
   type KerberosReason,
-} from './fault';
+} from './error';
 import type { KdcError } from './messages';
 import { formatPrincipal, type Principal } from './principal';
 

@@ -1,7 +1,7 @@
 import dgram from 'node:dgram';
 import { resolveSrv } from 'node:dns/promises';
 import net from 'node:net';
-import { KerberosError } from './fault';
+import { KerberosError } from './error';
 import type { KdcAddress, Krb5Config } from './krb5-conf';
 
 /** Sends requests to the KDCs of a realm: over UDP first, and over TCP if they are large or UDP gets no response. */

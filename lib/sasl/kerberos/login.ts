@@ -1,4 +1,4 @@
-import { KerberosError, formatKerberosSpan, formatKerberosTime } from './fault';
+import { KerberosError, formatKerberosSpan, formatKerberosTime } from './error';
 import { KdcClient, type ClientSecret, type TicketRequestOptions } from './kdc-client';
 import { kdcLink } from './kdc-link';
 import { describeKeys, newestKeys, principalsOf } from './keytab';

@@ -1,6 +1,6 @@
 import { lookup, lookupService } from 'node:dns/promises';
 import { isIP } from 'node:net';
-import { KerberosError } from './fault';
+import { KerberosError } from './error';
 import { realmOfHost, type Krb5Config } from './krb5-conf';
 import { parsePrincipal, type Principal } from './principal';
 

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
-import { KerberosError } from './fault';
+import { KerberosError } from './error';
 import { readKeytab, type KeytabEntry } from './keytab';
 import { Krb5ConfError, readKrb5Conf, type Krb5Config } from './krb5-conf';
 import { readTicketCache, type TicketCache } from './ticket-cache';

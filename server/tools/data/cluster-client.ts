@@ -1,7 +1,7 @@
 import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';

@@ -23,7 +23,7 @@ import type { Credential } from './cluster-client';
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
-import { dataLocationOf } from './places';
+import { dataLocationOf } from './data-location';
 import { isUnread } from './run-compare';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */

@@ -9,7 +9,7 @@ import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { emptyDatabase } from './empty-database';
 import type { LineOutput } from './output';
-import type { DataLocation } from './places';
+import type { DataLocation } from './data-location';
 import type { Touch } from '@/server/tree/touched';
 import { ZnodeHistory, type Content, type ZnodeChange } from './znode-history';
 

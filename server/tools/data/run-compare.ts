@@ -7,7 +7,7 @@ import { compareTrees, type ComparedTree, type Difference, type NodeRecord } fro
 import { directoryDatabase, treeOf } from './directory-tree';
 import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
-import { dataLocationOf } from './places';
+import { dataLocationOf } from './data-location';
 
 /** Opens the two sides of a whole-tree comparison, and prints the result. */
 

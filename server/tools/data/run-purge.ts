@@ -5,7 +5,7 @@ import { purgeable } from '@/server/storage/purge';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { emptyDatabase } from './empty-database';
 import type { LineOutput } from './output';
-import type { DataLocation } from './places';
+import type { DataLocation } from './data-location';
 
 /**
  * `zkData purge` works like Apache's zkCleanup, but counts a snapshot only after reading it completely. So the older

@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { listLogs, listSnapshots } from '@/server/storage/files';
-import type { DataLocation } from './places';
+import type { DataLocation } from './data-location';
 
 /** error: a server fails to start, or data is lost. warning: a server repairs or ignores it. note: information. */
 export type Level = 'error' | 'warning' | 'note';

@@ -10,7 +10,7 @@ import { entryStart } from '@/server/storage/log-format';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
 import { emptyDatabase } from './empty-database';
-import type { DataLocation } from './places';
+import type { DataLocation } from './data-location';
 import { checkNames } from './verify-names';
 import type { Level } from './verify-names';
 

@@ -1,4 +1,4 @@
-import { dataLocationOf } from '../data/places';
+import { dataLocationOf } from '../data/data-location';
 import { runPurge } from '../data/run-purge';
 import { exitDone, exitFailed, type Toolkit } from './toolkit';
 

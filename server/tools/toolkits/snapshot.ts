@@ -1,7 +1,7 @@
 import { statPersisted } from '@/lib/protocol/data';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
 import type { LineOutput } from '../data/output';
-import { snapshotFile } from '../data/places';
+import { snapshotFile } from '../data/data-location';
 import { printSnapshot } from '../data/snapshot-print';
 import { exitDone, exitInvocation, type Toolkit } from './toolkit';
 

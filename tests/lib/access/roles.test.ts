@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedPermissions, type GrantedPermission } from '@/lib/access/rights';
+import { grantedPermissions, type GrantedPermission } from '@/lib/access/permissions';
 import {
   intersectPermissions,
   isAssignedTo,

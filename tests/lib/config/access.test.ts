@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConfigError } from '@/lib/config/faults';
+import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig } from '@/lib/config/resolve';
 import { caPem } from '../../support/tls-certificates';

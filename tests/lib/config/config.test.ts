@@ -1,7 +1,7 @@
 import { inspect } from 'node:util';
 import { describe, expect, test } from 'vitest';
 import { ensembleMembers } from '@/lib/config/bundled';
-import { ConfigError } from '@/lib/config/faults';
+import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { type ConfigInputs, resolveConfig } from '@/lib/config/resolve';
 import * as certificates from '../../support/tls-certificates';

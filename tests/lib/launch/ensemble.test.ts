@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import path from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { ensembleMembers } from '@/lib/config/bundled';
-import { StartupError } from '@/lib/launch/fault';
+import { StartupError } from '@/lib/launch/startup-error';
 import { migrateStandaloneData, refuseEnsembleData } from '@/lib/launch/upgrade-data';
 import { memberZooCfg, zooCfg } from '@/lib/launch/zoo-cfg';
 import { removeDir, tempDir } from '../../support/temp';

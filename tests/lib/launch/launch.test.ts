@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { lockDataFolder } from '@/lib/launch/data-folder';
-import { StartupError } from '@/lib/launch/fault';
+import { StartupError } from '@/lib/launch/startup-error';
 import { contentSecurityPolicy, newNonce } from '@/lib/launch/headers';
 import { readable } from '@/lib/launch/log';
 import { nodeFault, oldestNode } from '@/lib/launch/node-version.mjs';

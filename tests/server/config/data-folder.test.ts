@@ -7,7 +7,7 @@ import { DynamicConfigStore } from '@/server/config/dynamic-config';
 import { loadConfig } from '@/server/config/load';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { locateServer } from '@/server/tools/server-process';
-import { dataLocationOf } from '@/server/tools/data/places';
+import { dataLocationOf } from '@/server/tools/data/data-location';
 
 /** A zoo.cfg in UTF-8 whose dataDir has letters beyond ASCII: Apache's server reads the name as ISO-8859-1. */
 

@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { DynamicConfigStore } from '@/server/config/dynamic-config';
-import { ConfigError } from '@/server/config/faults';
+import { ConfigError } from '@/server/config/errors';
 import { loadConfig } from '@/server/config/load';
 import type { ParsedConfig } from '@/server/config/parse';
 import { parseQuorumText } from '@/server/quorum/quorum-config';

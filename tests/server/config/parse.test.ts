@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConfigError } from '@/server/config/faults';
+import { ConfigError } from '@/server/config/errors';
 import { parseConfig, type ParsedConfig } from '@/server/config/parse';
 import { parseProperties } from '@/lib/base/properties';
 

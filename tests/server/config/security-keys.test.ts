@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ConfigErrors } from '@/server/config/faults';
+import { ConfigErrors } from '@/server/config/errors';
 import { makeQuorumTls, securityDefaults } from '@/server/config/security-keys';
 import { tlsDefaults } from '@/server/config/tls-keys';
 

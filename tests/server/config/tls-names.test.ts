@@ -1,6 +1,6 @@
 import { getCiphers } from 'node:tls';
 import { expect, test } from 'vitest';
-import { ConfigErrors } from '@/server/config/faults';
+import { ConfigErrors } from '@/server/config/errors';
 import { tlsCiphers, tlsVersions, versionsWithSuites } from '@/server/config/tls-names';
 
 /** Java's names in zoo.cfg, OpenSSL's names in Node. */

@@ -6,7 +6,7 @@ import { JuteWriter } from '@/lib/jute/writer';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import type { Database } from '@/server/processors/database';
-import { TxnApplier } from '@/server/recorder/notes';
+import { TxnApplier } from '@/server/recorder/txn-applier';
 import { OldTree } from '@/server/recorder/old-tree';
 import { removeDir, tempDir } from '../../support/temp';
 import { create, multi, newDatabase, payload, remove, set, startMs, told, txn, type TxnFacts } from './stage';

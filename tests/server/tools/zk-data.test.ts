@@ -6,7 +6,7 @@ import { openAcl, type Acl } from '@/lib/protocol/data';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 import { printLog } from '@/server/tools/data/log-print';
 import { LineOutput } from '@/server/tools/data/output';
-import { dataLocationOf, logFiles, snapshotFile } from '@/server/tools/data/places';
+import { dataLocationOf, logFiles, snapshotFile } from '@/server/tools/data/data-location';
 import { runCompare } from '@/server/tools/data/run-compare';
 import { runPurge } from '@/server/tools/data/run-purge';
 import { printSnapshot } from '@/server/tools/data/snapshot-print';

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { printHistory } from '@/server/tools/data/history-print';
-import { dataLocationOf } from '@/server/tools/data/places';
+import { dataLocationOf } from '@/server/tools/data/data-location';
 import { connectTo } from '@/tests/support/connect';
 import { startInProcess } from '@/tests/support/in-process';
 import { Lines } from '@/tests/support/lines';

@@ -5,7 +5,7 @@ import { shortcutOf } from '@/components/ui/shortcuts';
 import type { Shape } from '../open-value';
 import { foldsOf } from './folds';
 import { Line } from './line';
-import { hasFolds, type CaretPosition } from './spot';
+import { hasFolds, type CaretPosition } from './caret-position';
 import { linesOf } from './tokens';
 
 export interface ValueReaderProps {

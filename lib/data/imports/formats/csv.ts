@@ -1,7 +1,7 @@
 import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
 import { isTtlMs } from '@/lib/protocol/owners';
 import { nodeName } from '@/lib/protocol/path';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { CellError, valueOf } from '../csv-values';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 import {

@@ -1,4 +1,4 @@
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { linesOf } from '../decode';
 import { importError, type ParsedImport } from '../imported';
 import { SettingNodes } from './setting-nodes';

@@ -1,6 +1,6 @@
 import { createScanner } from 'jsonc-parser';
 import { jobNodesMax } from '@/lib/api/jobs';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { importError } from '../imported';
 import { requireNewKey, type Entry, type Tree } from './tree';
 

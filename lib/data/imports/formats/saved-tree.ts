@@ -3,7 +3,7 @@ import type { AclEntry } from '@/lib/api/common';
 import type { ApiError } from '@/lib/api/errors';
 import { aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
 /** Code shared by the parsers of other tools' backups, which have absolute paths, numeric ACLs and system znodes. */

@@ -1,5 +1,5 @@
 import { joinPath, parentPath } from '@/lib/protocol/path';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { linesOf } from '../decode';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 

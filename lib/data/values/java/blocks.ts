@@ -2,7 +2,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '../byte-reader';
 import { looksLikeNumber, readNumber } from '../numbers';
 import { wholeNumber, type Plain } from '../plain';
-import { attempt } from '../reading';
+import { attempt } from '../decoded-value';
 import { fromModified } from './text';
 
 /** Reads the format of `DataOutput.writeUTF`: a two-byte length, then modified UTF-8. */

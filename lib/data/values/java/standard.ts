@@ -1,7 +1,7 @@
 import { ByteReader } from '../byte-reader';
 import { Digits, Entries, entriesOf, wholeNumber, type Plain } from '../plain';
-import { ValueFormatError } from '../reading';
-import { inet4Text, inet6Text, localeText, socketText, urlText } from './places';
+import { ValueFormatError } from '../decoded-value';
+import { inet4Text, inet6Text, localeText, socketText, urlText } from './addresses';
 import { Block, shownPart, type Part } from './object';
 import { fraction, timeIn } from './time';
 

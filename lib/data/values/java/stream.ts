@@ -1,10 +1,10 @@
 import { ByteReader } from '../byte-reader';
 import { startsWith } from '../bytes';
 import { wholeNumber, type Plain } from '../plain';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 import { readUtf } from './blocks';
 import { Block, isShort, shownPart, type JavaClassData, type Part } from './object';
-import { legible, renderJavaObject } from './shown';
+import { legible, renderJavaObject } from './render';
 import { fromModified } from './text';
 
 /**

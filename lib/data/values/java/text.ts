@@ -1,5 +1,5 @@
 import { decodeText, encodeText, joinByteArrays, startsWith } from '../bytes';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 
 /** A single serialized Java string. This is zkclient's default value format. */
 

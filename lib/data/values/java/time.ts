@@ -1,6 +1,6 @@
 import { ByteReader } from '../byte-reader';
 import type { Plain } from '../plain';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 import { readUtf } from './blocks';
 
 /** All `java.time` values are serialized by the class `Ser`: a type byte, then the fields. They are shown as in Java. */

@@ -2,7 +2,7 @@ import { ByteWriter } from '../byte-writer';
 import { joinByteArrays } from '../bytes';
 import { Digits, type Plain } from '../plain';
 import { asDouble, asText, asWhole } from '../plain-parse';
-import { ValueFormatError, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../decoded-value';
 import { readJavaObject, type Leaf } from './stream';
 import { toModified } from './text';
 

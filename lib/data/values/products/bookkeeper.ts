@@ -5,8 +5,8 @@ import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
 import { readMessage } from '../protobuf';
 import { writeMessage } from '../protobuf-write';
-import { ValueFormatError } from '../reading';
-import { readProductMessage, writeProductMessage, type ProductMessages } from './message-form';
+import { ValueFormatError } from '../decoded-value';
+import { readProductMessage, writeProductMessage, type ProductMessages } from './product-messages';
 
 /** Apache BookKeeper's binary values: ledger metadata (format version 3), and the service info of bookies. */
 

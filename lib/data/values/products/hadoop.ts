@@ -1,5 +1,5 @@
 import { defineMessages } from '../definitions';
-import type { ProductMessages } from './message-form';
+import type { ProductMessages } from './product-messages';
 
 /** Hadoop's protobuf values: the active node of HDFS and YARN, and the application state of YARN's ResourceManager. */
 

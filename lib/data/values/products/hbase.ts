@@ -2,8 +2,8 @@ import { joinByteArrays, startsWith } from '../bytes';
 import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
 import { readWire } from '../protobuf';
-import { ValueFormatError, attempt } from '../reading';
-import { readProductMessage, writeProductMessage, type ProductMessages } from './message-form';
+import { ValueFormatError, attempt } from '../decoded-value';
+import { readProductMessage, writeProductMessage, type ProductMessages } from './product-messages';
 
 /** Apache HBase stores protobuf messages after a magic prefix. The definitions come from its sources. */
 

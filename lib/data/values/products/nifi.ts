@@ -4,7 +4,7 @@ import { readUtf } from '../java/blocks';
 import { toModified } from '../java/text';
 import { entriesOf, type Plain } from '../plain';
 import { asMap, asText, inPart } from '../plain-parse';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 
 /** The state of an Apache NiFi component: a version, a count, then keys and values, each after a presence flag. */
 

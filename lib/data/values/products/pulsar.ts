@@ -1,6 +1,6 @@
 import { defineMessages } from '../definitions';
 import type { Plain } from '../plain';
-import type { ProductMessages } from './message-form';
+import type { ProductMessages } from './product-messages';
 
 /** Apache Pulsar's protobuf values: the ledgers of topics, the cursors of subscriptions, and schema locators. */
 

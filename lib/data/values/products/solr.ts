@@ -1,7 +1,7 @@
 import { ByteReader } from '../byte-reader';
 import { decodeText } from '../bytes';
 import { entriesOf, wholeNumber, type Plain } from '../plain';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 
 /** Responses of Apache Solr's Overseer in the javabin format: a version, then values that each start with a type tag. */
 

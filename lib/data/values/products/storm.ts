@@ -1,5 +1,5 @@
 import type { Plain } from '../plain';
-import { ValueFormatError, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../decoded-value';
 import { readThrift } from '../thrift/read';
 import { defineStructs, type Struct } from '../thrift/types';
 import { writeThrift } from '../thrift/write';

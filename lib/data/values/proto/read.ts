@@ -3,7 +3,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '../byte-reader';
 import { decodeText, fromBase64 } from '../bytes';
 import { wholeNumber, type Plain } from '../plain';
-import { ValueFormatError, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../decoded-value';
 import { wellKnown } from './well-known';
 import { readWireValue, scalarOf, wireOf, wires, type Field, type WireValue } from './wire';
 

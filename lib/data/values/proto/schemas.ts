@@ -10,7 +10,7 @@ import { FileDescriptorSetSchema } from '@bufbuild/protobuf/wkt';
 import { isReadable } from '@/lib/base/readable';
 import { decodeText } from '../bytes';
 import { plainText } from '../plain';
-import { attempt, type Schema } from '../reading';
+import { attempt, type Schema } from '../decoded-value';
 import { readDescribed } from './read';
 
 /** Protobuf support for user-defined schemas. This module is only loaded if there are any. */

@@ -1,6 +1,6 @@
 import { fromBinary, toJson, type DescMessage, type JsonValue } from '@bufbuild/protobuf';
 import type { Plain } from '../plain';
-import { attempt } from '../reading';
+import { attempt } from '../decoded-value';
 
 /** Google's well-known types with a special JSON form, such as timestamps. */
 const special = new Set(

@@ -2,7 +2,7 @@ import { ScalarType, type DescExtension, type DescField } from '@bufbuild/protob
 import { ByteReader, unzigzag } from '../byte-reader';
 import { decodeText, toBase64 } from '../bytes';
 import type { Plain } from '../plain';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 
 /** Protobuf's wire types, and their conversion to protobuf's JSON form. */
 

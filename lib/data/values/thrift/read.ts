@@ -2,7 +2,7 @@ import { isReadable } from '@/lib/base/readable';
 import { ByteReader } from '../byte-reader';
 import { decodeText } from '../bytes';
 import { entriesOf, wholeNumber, type Plain } from '../plain';
-import { ValueFormatError, attempt } from '../reading';
+import { ValueFormatError, attempt } from '../decoded-value';
 import { elementsOf, wireOf, wires, type Struct, type Type } from './types';
 
 /** Reads Thrift's binary protocol with a struct definition, or without one by field number. */

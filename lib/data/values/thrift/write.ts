@@ -2,7 +2,7 @@ import { ByteWriter } from '../byte-writer';
 import type { Plain } from '../plain';
 import { asDouble, asList, asMap, asText, asWhole, inPart } from '../plain-parse';
 import { bytesOf } from '../protobuf-write';
-import { ValueFormatError } from '../reading';
+import { ValueFormatError } from '../decoded-value';
 import { wireOf, wires, type Struct, type Type } from './types';
 
 /** The inverse of `readThrift`. Fields are written in numeric order. */

@@ -9,8 +9,8 @@ import { backupHeadOf } from '@/lib/data/backup/read';
 import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { setAuditPaths } from '@/lib/services/core/audit/asked';
-import { mayAccessBackup } from './may-have';
+import { setAuditPaths } from '@/lib/services/core/audit/context';
+import { mayAccessBackup } from './access';
 import { backupStore, type Schedule } from './schedules';
 import { requireRevealed } from './secrets';
 

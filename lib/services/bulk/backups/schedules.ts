@@ -11,7 +11,7 @@ import { pathError } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { BackupStore } from './backup-store';
-import { mayAccessBackup } from './may-have';
+import { mayAccessBackup } from './access';
 
 /** The schedules of a cluster: first those from the configuration file, then those created in the console. */
 

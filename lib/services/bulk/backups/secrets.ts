@@ -8,7 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isSign, possibleRoots } from '@/lib/lenses/secrets';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** A backup has the real values. The file itself decides what is masked in it, because the cluster may have changed since. */
 

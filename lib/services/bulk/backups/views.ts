@@ -7,7 +7,7 @@ import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { dueAt, problemOf, type BackupRunHistory } from './due';
 import { lastFolderListing, accessibleFiles, readFolder, type FolderListing } from './files';
-import { mayAccessBackup } from './may-have';
+import { mayAccessBackup } from './access';
 import { clusterReplacedAt } from './run';
 import { backupScheduler } from './scheduler';
 import { allowedFolders, backupStore, accessibleSchedules, schedulesOf, type Schedule } from './schedules';

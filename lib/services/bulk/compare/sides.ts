@@ -10,7 +10,7 @@ import { findSchedule } from '../backups/schedules';
 import { backupGate } from '../backups/secrets';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { uploadedFile } from '../transfer/uploads';
 import { newSideState, absolutePathOf, type SideWriter, type Side, type SideState } from './side';

@@ -13,9 +13,9 @@ import type { KnownAcl } from '@/lib/services/core/redaction/hidden-images';
 import { isValueKnown, Rewind, type ChangeTrail } from '@/lib/services/history/changes/rewind';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { imageOf } from '@/lib/services/core/journal/image';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
-import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/reach';
+import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/time-range';
 import type { SideNode } from './pairs';
 import { absolutePathOf, relativePathOf, tooLarge, type SideWriter, type SideState } from './side';
 

@@ -9,7 +9,7 @@ import { createFlags } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import type { JournaledWrite } from '@/lib/services/core/clusters/told-writes';
+import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import type { JobItem, NewItem } from './job-items';
 import { checkPlannedChange } from '@/lib/data/subtree/planned-change';

@@ -4,7 +4,7 @@ import type { ApprovalRequest, ApprovalView, JobRunRequest, JobView } from '@/li
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, type Actor } from '@/lib/services/core/access/actor';
-import { setAuditPaths } from '@/lib/services/core/audit/asked';
+import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { JobRecord } from './job-store';
 import { findJob, jobs, mayDecide, viewOf } from './registry';

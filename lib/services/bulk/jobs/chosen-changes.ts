@@ -8,13 +8,13 @@ import { completenessOf } from '@/lib/services/history/changes/completeness';
 import { Rewind } from '@/lib/services/history/changes/rewind';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
 import {
   waitForRecorder,
   requireRecorderInSync,
   requirePointInTime,
-} from '@/lib/services/history/recorder/reach';
+} from '@/lib/services/history/recorder/time-range';
 import { historyQuery } from '@/lib/services/history/recorder/recorded-rows';
 import { idAfter } from '@/lib/services/history/recorder/transactions';
 import type { PlanBuilder } from './plan';

@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { findCluster } from '@/lib/services/core/clusters/find';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
 import { clusterWatches } from '@/lib/services/ensemble/sessions/watch-reading';
 import { plannedOf } from './read-jobs';

@@ -15,7 +15,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { visibleChange } from '@/lib/services/core/journal/seen-changes';
+import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { addCheckedItems, inverseOf, targetOf } from './plan-restore';

@@ -12,7 +12,7 @@ import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { aclHash, readParts, type ImageParts } from '@/lib/services/core/journal/image';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';

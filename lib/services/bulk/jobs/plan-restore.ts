@@ -5,7 +5,7 @@ import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { journal } from '@/lib/services/core/journal/journal';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';

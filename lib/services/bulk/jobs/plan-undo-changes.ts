@@ -13,7 +13,7 @@ import {
 } from '@/lib/services/history/changes/rewind';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { busyPaths } from '@/lib/services/history/recorder/busy-paths';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { chosenChanges, type UndoRequest } from './chosen-changes';

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { RolePermission } from '@/lib/access/rights';
+import type { RolePermission } from '@/lib/access/permissions';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { ApiError } from '@/lib/api/errors';
 import type { JobKind, JobOp, JobRequest } from '@/lib/api/jobs';

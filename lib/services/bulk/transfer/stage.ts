@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import path from 'node:path';
 import type { PlanSkipReason } from '@/lib/api/jobs';
 import { BackupError } from '@/lib/data/backup/error';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { importError, withFileNameInErrors } from '@/lib/data/imports/imported';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import type { ParseOptions } from '@/lib/data/imports/parse';

@@ -9,7 +9,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { callerKey } from '@/lib/services/core/access/asker';
+import { callerKey } from '@/lib/services/core/access/caller';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 

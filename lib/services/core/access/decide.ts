@@ -1,5 +1,5 @@
 import 'server-only';
-import { rolePermissions, type RolePermission } from '@/lib/access/rights';
+import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeRefusal } from '@/lib/api/clusters';
 import { ApiError } from '@/lib/api/errors';

@@ -1,6 +1,6 @@
 import 'server-only';
 import { pathPattern, intersectPatterns, type PathPattern } from '@/lib/access/path-pattern';
-import { grantedPermissions } from '@/lib/access/rights';
+import { grantedPermissions } from '@/lib/access/permissions';
 import { appliesToCluster, isAssignedTo, roleSubjectsOf } from '@/lib/access/roles';
 import type { TokenLimits } from '@/lib/access/accounts/tokens';
 import type { Grant } from '@/lib/api/clusters';

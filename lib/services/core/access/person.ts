@@ -1,7 +1,7 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedPermissions } from '@/lib/access/rights';
+import { grantedPermissions } from '@/lib/access/permissions';
 import {
   intersectPermissions,
   appliesToCluster,

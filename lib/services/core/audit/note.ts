@@ -6,7 +6,7 @@ import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { accounts } from '../access/accounts';
 import { currentActor, type Actor, type Author } from '../access/actor';
 import { nameOf } from '../access/person';
-import { currentAuditContext } from './asked';
+import { currentAuditContext } from './context';
 import { forwardLines } from './forward';
 
 /** Adds lines to the audit log. The caller, address and reason come from the request. */

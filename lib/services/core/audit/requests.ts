@@ -3,7 +3,7 @@ import { isApiError } from '@/lib/api/errors';
 import { consoleHost } from '@/lib/config/host';
 import type { Actor } from '../access/actor';
 import type { ClusterAction } from '../access/decide';
-import type { AuditContext } from './asked';
+import type { AuditContext } from './context';
 import { recordAuditEvent } from './note';
 import { deniedRequestLog } from './refusals';
 

@@ -1,8 +1,8 @@
 import 'server-only';
-import { visibleRoots, type Visibility } from '@/lib/access/sight';
+import { visibleRoots, type Visibility } from '@/lib/access/visibility';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { KeeperError } from '@/lib/protocol/errors';
-import { currentVisibility, requireVisible } from '../access/sight';
+import { currentVisibility, requireVisible } from '../access/visibility';
 import { requirePath } from './views';
 import { withApiErrors } from './failures';
 import { clusterSession } from './sessions';

@@ -18,7 +18,7 @@ import { lineageOf } from './lineage';
 import { LongLists } from './long-lists';
 import { memberVersion } from './member-versions';
 import { OwnWrites } from './own-writes';
-import { deniedReads } from './refusals';
+import { deniedReads } from './denied-reads';
 import { requestLimit } from './request-limit';
 import { WritingClient } from './writing-client';
 

@@ -1,9 +1,9 @@
 import 'server-only';
-import type { Visibility } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/visibility';
 import { ApiError } from '@/lib/api/errors';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { walkTree, type TreeReader, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { clusterSession } from './sessions';
 import { pacesOf } from './paces';

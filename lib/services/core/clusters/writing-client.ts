@@ -11,7 +11,7 @@ import { ops } from '@/lib/protocol/ops';
 import type { LongLists } from './long-lists';
 import type { OwnWrites } from './own-writes';
 import { alwaysAcceptedBytes, type RequestLimit } from './request-limit';
-import { currentJournaledWrite } from './told-writes';
+import { currentJournaledWrite } from './journaled-writes';
 
 /**
  * The client of the console's session. It tracks its writes, rejects requests that are too large for the members, and

@@ -1,4 +1,4 @@
-import { supportsWord, type FourLetterWord } from '@/lib/api/words';
+import { supportsWord, type FourLetterWord } from '@/lib/api/four-letter-words';
 
 /** Distinguishes a real reply to a four-letter word from the two error texts that servers send instead. */
 export type ReplyKind = 'answer' | 'refused' | 'notServing';

@@ -1,5 +1,5 @@
 import type { CommandResponse } from '@/lib/api/commands';
-import type { FourLetterWord } from '@/lib/api/words';
+import type { FourLetterWord } from '@/lib/api/four-letter-words';
 import { connectionPattern } from './connections';
 import { wholeLines } from './text';
 import { parseWchs } from './watches';

@@ -3,7 +3,7 @@ import { Readable } from 'node:stream';
 import { ApiError } from '@/lib/api/errors';
 import { JsonSize } from '@/lib/api/json-size';
 import { processSingleton } from '@/lib/config/host';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Reads request bodies, with limits per request and in total (docs/limits.md). */
 

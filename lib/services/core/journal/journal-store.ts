@@ -15,7 +15,7 @@ import { nextChangeId } from '@/lib/data/history/change-ids';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Author } from '../access/actor';
-import type { JournaledWrite } from '../clusters/told-writes';
+import type { JournaledWrite } from '../clusters/journaled-writes';
 import { countWithin } from '../databases/within-bytes';
 import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
 import { imageFrom, storedImage, type StoredImage } from './stored-image';

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ChangeKind, ChangeOutcome, NodeImage } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import { outcomeCheckOf } from '@/lib/api/lost-check';
+import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
@@ -13,7 +13,7 @@ import { journalDatabase } from '../databases/journal-database';
 import { currentActor } from '../access/actor';
 import { requireNoApprovalNeeded } from '../access/second-person';
 import { recordAuditEvent } from '../audit/note';
-import { asJournaled, type JournaledWrite } from '../clusters/told-writes';
+import { asJournaled, type JournaledWrite } from '../clusters/journaled-writes';
 import { JournalStore, type Settlement, type JournalEvent } from './journal-store';
 import type { IntendedResult } from './outcome-of';
 

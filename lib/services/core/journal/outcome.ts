@@ -3,9 +3,9 @@ import { ApiError } from '@/lib/api/errors';
 import type { OutcomeEvidence, OutcomeCheck } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
-import { currentVisibility } from '../access/sight';
+import { currentVisibility } from '../access/visibility';
 import type { ClusterSession } from '../clusters/sessions';
-import { observeChange, type ObservedNodeWithStat } from './look';
+import { observeChange, type ObservedNodeWithStat } from './observe';
 import { outcomeOf, type ObservedState, type Outcome, type SentChange } from './outcome-of';
 
 /**

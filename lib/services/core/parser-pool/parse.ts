@@ -4,7 +4,7 @@ import { BackupError } from '@/lib/data/backup/error';
 import { consoleHost } from '@/lib/config/host';
 import { receivedError, sizeOf, type ParserReply } from '@/lib/data/parser-process/messages';
 import type { streams, tasks } from '@/lib/data/parser-process/tasks';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parserPool } from './process';
 
 /** Parses values and files in another process, with time and memory limits (docs/limits.md). */

@@ -3,7 +3,7 @@ import type { BlindSpot } from '@/lib/api/overview';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/ask';
+import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
 import { mntrLinesPattern } from '../command-output/monitor-keys';
 import { parseMntr, parseSrvr } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';

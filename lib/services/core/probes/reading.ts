@@ -1,6 +1,6 @@
 import { counters, gauges, type CounterName, type GaugeName } from '@/lib/api/measures';
 import type { BlindSpot, MemberRole, MemberView, ProbeSource } from '@/lib/api/overview';
-import type { Explained } from '@/lib/base/words';
+import type { Explained } from '@/lib/base/localized-text';
 import { kindOfVersion } from '@/lib/client/capabilities';
 import type { MovedName } from '@/lib/client/dial-fault';
 import { numberOf, type SrvrAnswer } from '../command-output/state';

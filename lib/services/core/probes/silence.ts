@@ -1,7 +1,7 @@
-import type { Explained } from '@/lib/base/words';
+import type { Explained } from '@/lib/base/localized-text';
 import type { DialFault, MovedName } from '@/lib/client/dial-fault';
-import { isHopError } from '@/lib/connect/tunnel/hop-fault';
-import { isClientCertificateError, type WordError } from '../four-letter/ask';
+import { isHopError } from '@/lib/connect/tunnel/hop-error';
+import { isClientCertificateError, type WordError } from '../four-letter/send';
 
 /** The reason why a member did not answer. */
 export type Silence =

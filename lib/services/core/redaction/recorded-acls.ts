@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { KnownAcl } from './hidden-images';
 import { ownIdentities, reportedIdentities } from '../acls/identities';
 import type { Identity } from '../acls/lockout';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 

@@ -6,7 +6,7 @@ import type { LensRoot } from '@/lib/lenses/find-roots';
 import { isSystemAt, possibleRoots } from '@/lib/lenses/secrets';
 import { clusterSession } from '../clusters/sessions';
 import { shownStat } from '../clusters/shown-stat';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { recordedHistoryOf } from '../journal/recorded-history';
 import { fromChroot } from '../clusters/chroot';
 import { journalDatabase } from '../databases/journal-database';

@@ -5,7 +5,7 @@ import { isApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { callerKey } from '../access/asker';
+import { callerKey } from '../access/caller';
 import { asApiError } from '../clusters/failures';
 import { clusterSession } from '../clusters/sessions';
 

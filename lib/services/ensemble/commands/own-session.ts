@@ -1,7 +1,7 @@
 import 'server-only';
 import type { OwnEphemerals, OwnIdentities } from '@/lib/api/commands';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { currentVisibility } from '@/lib/services/core/access/sight';
+import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 

@@ -1,6 +1,6 @@
 import 'server-only';
 import { type CommandRequest, type CommandResponse } from '@/lib/api/commands';
-import { costOf, type FourLetterWord, isKeeperWord } from '@/lib/api/words';
+import { costOf, type FourLetterWord, isKeeperWord } from '@/lib/api/four-letter-words';
 import { ApiError } from '@/lib/api/errors';
 import type { Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
@@ -11,7 +11,7 @@ import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { findMember } from '@/lib/services/core/clusters/find';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
-import { WordError, sendFourLetterWord, type WordAnswer } from '@/lib/services/core/four-letter/ask';
+import { WordError, sendFourLetterWord, type WordAnswer } from '@/lib/services/core/four-letter/send';
 import { keeperRefusal, replyKind, whitelistLine } from '@/lib/services/core/command-output/refusals';
 import { tableOf } from '@/lib/services/core/command-output/tables';
 import { currentPermissions, requireAllowed } from '@/lib/services/core/access/decide';

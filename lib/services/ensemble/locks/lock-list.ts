@@ -21,7 +21,7 @@ import { clusterSessions, type SessionReading } from '../sessions/session-readin
 import { longWaits } from './lock-watch';
 import { deadlocksView, ownersAt } from './owners';
 import { shortValue } from './short-value';
-import { readCurrentQueue } from './standing';
+import { readCurrentQueue } from './current-queue';
 
 /** Lists a cluster's locks without walking its tree, from the ephemerals in the session reading. */
 

@@ -6,7 +6,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { deadlocksAmong, type TrackedDeadlock } from './model/circles';
+import { deadlocksAmong, type TrackedDeadlock } from './model/tracked-deadlocks';
 import type { HeldLock } from './model/deadlocks';
 import { locksAmong } from './model/ephemerals';
 import { isCrowded, longWaitOf, type LongWait } from './model/long-waits';
@@ -26,12 +26,12 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { BackgroundReads } from '@/lib/services/core/running/quiet-reads';
+import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { clusterSessions, type SessionReading } from '../sessions/session-reading';
 import { ownersAt } from './owners';
 import { lockQueuesAt } from './read-queues';
 import { shortValue } from './short-value';
-import { readCurrentQueue } from './standing';
+import { readCurrentQueue } from './current-queue';
 
 /**
  * Monitors a cluster's locks in the background, to detect stuck ones. With few sessions, one session reading every half

@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { withDefaultNames } from '@/lib/services/core/command-output/monitor-keys';
 import { parseMntr } from '@/lib/services/core/command-output/state';
 import { whitelistLine } from '@/lib/services/core/command-output/refusals';
-import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 import { adminReply, adminTarget, flatten } from '@/lib/services/core/probes/admin-server';
 import { type DigestLog, hashFromJson, parseHash } from './digests';

@@ -13,7 +13,7 @@ import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { aclGrants } from '@/lib/services/core/acls/lockout';
-import { observedNodeOf } from '@/lib/services/core/journal/look';
+import { observedNodeOf } from '@/lib/services/core/journal/observe';
 import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
 import { settingInForce } from './line-in-force';
 import { memberView } from '@/lib/services/core/probes/member-row';

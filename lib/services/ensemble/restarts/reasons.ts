@@ -1,4 +1,4 @@
-import type { Explained } from '@/lib/base/words';
+import type { Explained } from '@/lib/base/localized-text';
 import { type Arguments, localizeKey, type ServerTexts } from '@/lib/i18n/localize';
 
 /** Why a rolling restart waits, stops or does not start. */

@@ -5,7 +5,7 @@ import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step 
 import { isNewProcess, markOf } from './process-mark';
 import { absence, type EnsembleSnapshot, serves, whyNotReady, whyUnhealthy } from './readiness';
 import { reason, type Reason } from './reasons';
-import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './return';
+import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './verify-member';
 
 /**
  * Runs one plan until it finishes or stops. Invariants: a member restarts only directly after a snapshot showed a

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 import type { Way } from '@/lib/client/dialer';
 import { abortable } from '@/lib/connect/tunnel/abortable';
-import { hopError } from '@/lib/connect/tunnel/hop-fault';
+import { hopError } from '@/lib/connect/tunnel/hop-error';
 import { sshLogIn } from '@/lib/connect/tunnel/login';
 import type { Hop } from '@/lib/connect/tunnel/route';
 import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';

@@ -1,7 +1,7 @@
 import type { RestartView } from '@/lib/api/restarts';
-import { inLanguage, type LocalizedText } from '@/lib/base/words';
+import { inLanguage, type LocalizedText } from '@/lib/base/localized-text';
 import { explanation, localize } from '@/lib/i18n/localize';
-import type { Targets } from './look';
+import type { Targets } from './ensemble-snapshot';
 import { nextStep, type Plan, type Step } from './plan';
 import { leaderOf, type EnsembleSnapshot } from './readiness';
 

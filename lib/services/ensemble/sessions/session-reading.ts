@@ -11,7 +11,7 @@ import {
 import { dumpFromJson, type DumpFacts, parseDump } from '@/lib/services/core/command-output/dump';
 import { joinSessions, type SessionFacts } from '@/lib/services/core/command-output/join';
 import { clusterProber } from '@/lib/services/core/probes/prober';
-import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
 /** Reads the sessions of all members, with their connections and ephemerals, only on request. */

@@ -17,7 +17,7 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { visibleSessions, visibleWatches } from './seen-clients';
+import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
 

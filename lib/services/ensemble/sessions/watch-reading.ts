@@ -12,7 +12,7 @@ import {
   type WatchedPaths,
   watchesByPathFromJson,
 } from '@/lib/services/core/command-output/watches';
-import { queryMember, type MemberQuery } from '@/lib/services/core/probes/ask-member';
+import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import { clusterReading, type SharedReading } from '@/lib/services/core/probes/shared-reading';
 
 /** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */

@@ -9,7 +9,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
-import { visibleSessions, visibleWatches } from './seen-clients';
+import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
 /** Builds the API responses from the last watch reading. */

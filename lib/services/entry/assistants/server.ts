@@ -6,7 +6,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import { currentActor } from '@/lib/services/core/access/actor';
-import { currentAuditContext } from '@/lib/services/core/audit/asked';
+import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { noteRefusal } from '@/lib/services/core/audit/requests';
 import { answerText, dataNotice, failureAnswer } from './answer';
 import { clientTools } from './client-tools';

@@ -1,13 +1,13 @@
 import 'server-only';
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
-import type { RolePermission } from '@/lib/access/rights';
+import type { RolePermission } from '@/lib/access/permissions';
 import type { PartError } from '@/lib/api/common';
 import type { Purpose } from '@/lib/api/console';
 import { ApiError, type ApiErrorCode } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
-import { currentAuditContext, pathsIn } from '@/lib/services/core/audit/asked';
+import { currentAuditContext, pathsIn } from '@/lib/services/core/audit/context';
 import { findCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import type { ToolAnswer } from './answer';

@@ -8,7 +8,7 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { sampleClientsStatus } from '../sample/living';
+import { sampleClientsStatus } from '../sample/sample-clients';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { scripts } from './scripts';
 import { isEnsembleServing, SceneError, Stage } from './stage';

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { SceneId } from '@/lib/base/scenes';
 import { ensembleScripts } from './ensemble-scripts';
-import { sampleClientScripts } from './living-scripts';
+import { sampleClientScripts } from './sample-client-scripts';
 import type { Script } from './stage';
 import { znodeScripts } from './znode-scripts';
 

@@ -5,9 +5,9 @@ import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { beginLogin, refuseLogin, type AuthenticatedUser } from './begin';
-import { LoginThrottle, type LoginAttempter } from './guesses';
+import { LoginThrottle, type LoginAttempter } from './login-throttle';
 import { passwordChecks, type PasswordCheck } from './password-checks';
-import { ConcurrencyLimiter } from './turnstile';
+import { ConcurrencyLimiter } from './concurrency-limiter';
 
 const waitingMax = 50;
 

@@ -2,7 +2,7 @@ import 'server-only';
 import type { z } from 'zod';
 import { matchedBy, verdictOf, type PermissionQuery } from '@/lib/access/explain';
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
-import type { RolePermission } from '@/lib/access/rights';
+import type { RolePermission } from '@/lib/access/permissions';
 import { appliesToCluster, type Claims, type ClusterPermissions, type Role } from '@/lib/access/roles';
 import type { AccessResponse, AccessRole, accessQuery } from '@/lib/api/access';
 import { ApiError } from '@/lib/api/errors';

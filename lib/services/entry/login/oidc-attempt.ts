@@ -1,6 +1,6 @@
 import 'server-only';
 import { createHash, randomBytes } from 'node:crypto';
-import { safeRedirectPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/redirect-path';
 import { consoleHost } from '@/lib/config/host';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 

@@ -6,7 +6,7 @@ import type { OidcLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import { oneLine } from '@/lib/services/core/access/one-line';
 import type { AuthenticatedUser } from './begin';
-import { ProviderLoginError } from './fault-words';
+import { ProviderLoginError } from './provider-login-error';
 
 type Tokens = Awaited<ReturnType<typeof authorizationCodeGrant>>;
 

@@ -6,15 +6,15 @@ import {
   type Configuration,
 } from 'openid-client';
 import { ApiError } from '@/lib/api/errors';
-import { safeRedirectPath } from '@/lib/base/own-path';
-import { inLanguage } from '@/lib/base/words';
+import { safeRedirectPath } from '@/lib/base/redirect-path';
+import { inLanguage } from '@/lib/base/localized-text';
 import type { OidcLogin } from '@/lib/config/access-settings';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { beginLogin, refuseLogin } from './begin';
-import { ProviderLoginError } from './fault-words';
-import { storeLoginError } from './faults';
+import { ProviderLoginError } from './provider-login-error';
+import { storeLoginError } from './login-errors';
 import {
   resumeAttempt,
   oidcCallbackUrl,
@@ -25,7 +25,7 @@ import {
   type OidcState,
 } from './oidc-attempt';
 import { clockToleranceSeconds, providerOf } from './oidc-client';
-import { clockSkewError, toProviderLoginError, isClientRefused } from './oidc-faults';
+import { clockSkewError, toProviderLoginError, isClientRefused } from './oidc-errors';
 import { identityOf } from './oidc-identity';
 
 /** OpenID Connect login: the redirect to the provider, and the callback. Both reply with a redirect, even on failure. */

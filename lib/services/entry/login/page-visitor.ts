@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Visitor } from '@/lib/api/login';
-import { safeRedirectPath } from '@/lib/base/own-path';
+import { safeRedirectPath } from '@/lib/base/redirect-path';
 import { pageHeader } from '@/lib/config/host';
 import { personOf, type RequestWithHeaders } from '@/lib/services/core/access/identify';
 import type { Person } from '@/lib/services/core/access/person';

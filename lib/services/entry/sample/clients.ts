@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ChildProcess } from 'node:child_process';
-import type { SampleActor } from '@/lib/api/living';
+import type { SampleActor } from '@/lib/api/sample';
 import { consoleHost } from '@/lib/config/host';
 import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
 

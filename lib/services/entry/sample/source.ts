@@ -1,7 +1,7 @@
 import 'server-only';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import type { SampleRole, SampleSourceResponse } from '@/lib/api/living';
+import type { SampleRole, SampleSourceResponse } from '@/lib/api/sample';
 import { consoleHost } from '@/lib/config/host';
 
 /** Returns a role's source, with imports as a user of Zoodeck's client package would write them. */

@@ -1,6 +1,6 @@
 import 'server-only';
 import { pathPatternError } from '@/lib/access/path-pattern';
-import { rolePermissions, type RolePermission } from '@/lib/access/rights';
+import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';

@@ -14,7 +14,7 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import { alertedOf } from './conditions';
 import { Delivery } from './delivery';
 import type { Condition } from './rounds';
-import { receiversOf, migrateSentAlerts } from './told';
+import { receiversOf, migrateSentAlerts } from './sent-alerts';
 
 /** Sends the problems of the clusters to the configured targets. It uses cached readings, and queries no member. */
 

@@ -6,7 +6,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { Attempts } from './attempts';
 import { AlertRounds, type Condition, type Notice } from './rounds';
 import { send } from './send';
-import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './told';
+import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './sent-alerts';
 
 /** Sends notices to one target until it accepts them. Each recipient of an e-mail is tracked separately. */
 

@@ -8,7 +8,7 @@ import {
   type CheckView,
 } from '@/lib/api/checks';
 import { ApiError } from '@/lib/api/errors';
-import { inLanguage } from '@/lib/base/words';
+import { inLanguage } from '@/lib/base/localized-text';
 import { rootOf } from '@/lib/api/check-grammar';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { LRUCache } from 'lru-cache';
 import { fullAccess } from '@/lib/access/roles';
 import type { ExpectedValue } from '@/lib/api/checks';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { type CheckedTree, type CheckedValue, UnreadableError } from '@/lib/data/checks/tree';
 import { valueMismatch } from '@/lib/data/checks/value';
 import { localize } from '@/lib/i18n/localize';
@@ -19,7 +19,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 

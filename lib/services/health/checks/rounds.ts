@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Check } from '@/lib/api/checks';
-import { evaluateCheck, type CheckVerdict } from '@/lib/data/checks/judge';
+import { evaluateCheck, type CheckVerdict } from '@/lib/data/checks/evaluate';
 import { UnreadableError } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
 import { isConnectionFault } from '@/lib/client/faults';

@@ -1,7 +1,7 @@
 import type { Problem } from '@/lib/api/problems';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { clientHints, type ClientHints, type Hint } from './client-hints';
-import { ownHost, shortSessionHost, requestRates, reconnectingHosts } from './client-looks';
+import { ownHost, shortSessionHost, requestRates, reconnectingHosts } from './client-hosts';
 import type { Facts, ProblemDetector } from './facts';
 import { heavyNamespace, mostReadZnode, type HeavyNamespace } from './heavy-reads';
 import { averagesOf } from '@/lib/services/core/probes/intervals';

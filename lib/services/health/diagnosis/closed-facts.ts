@@ -8,7 +8,7 @@ import { permissions, type Acl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { identitiesOf } from '@/lib/services/core/acls/identities';
 import { aclGrants } from '@/lib/services/core/acls/lockout';
-import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/refusals';
+import { deniedReads, type DeniedRead } from '@/lib/services/core/clusters/denied-reads';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { SharedReading } from '@/lib/services/core/probes/shared-reading';

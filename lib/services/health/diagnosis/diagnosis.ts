@@ -21,7 +21,7 @@ import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { driftFacts } from '@/lib/services/core/databases/comparison-store';
 import { consoleDatabase } from '@/lib/services/core/databases/database';
-import { origins } from './ask-origin';
+import { origins } from './find-origin';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
 import { diagnose } from './diagnose';

@@ -6,7 +6,7 @@ import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import type { QuorumView } from '@/lib/services/core/probes/quorum';
 import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
-import type { ClientsSnapshot } from './client-looks';
+import type { ClientsSnapshot } from './client-hosts';
 import type { LargeBelow, NamespaceSnapshot } from './heavy-reads';
 import type { LimitFacts } from './limits';
 import type { ClosedSubtree } from './closed-facts';

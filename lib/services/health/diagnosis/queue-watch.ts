@@ -8,8 +8,8 @@ import { joinPath } from '@/lib/protocol/path';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { BackgroundReads } from '@/lib/services/core/running/quiet-reads';
-import { growthTreeReader } from './ask-origin';
+import { BackgroundReads } from '@/lib/services/core/running/background-reads';
+import { growthTreeReader } from './find-origin';
 import { backlogLeast, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from './queue-uses';
 import { treeGrowth } from './tree-growth';
 

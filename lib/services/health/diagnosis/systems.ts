@@ -1,6 +1,6 @@
 import { systems } from '@/lib/base/systems';
 import type { Problem } from '@/lib/api/problems';
-import type { LocalizedText } from '@/lib/base/words';
+import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import type { SystemFinding } from '../lenses/problems';
 import type { ProblemDetector } from './facts';

@@ -2,7 +2,7 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { clusterRecorder } from '@/lib/services/history/recorder/recorder';
 
 /** Gets the changed znodes from a recorder that follows the leader, so that lenses read only those again. */

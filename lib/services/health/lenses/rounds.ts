@@ -14,12 +14,12 @@ import { rememberSecretRoots } from '@/lib/services/core/redaction/system-secret
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { liveHub } from '@/lib/services/tree/live/feeds';
 import { asPurpose } from '@/lib/services/core/meter/meter';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
-import { LensZnodeCache } from './known-znodes';
+import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
 
 /**

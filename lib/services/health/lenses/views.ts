@@ -10,7 +10,7 @@ import type {
   LensWarnings,
   SuggestedCommand,
 } from '@/lib/api/lenses';
-import { inLanguage } from '@/lib/base/words';
+import { inLanguage } from '@/lib/base/localized-text';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';

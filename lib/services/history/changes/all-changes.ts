@@ -4,11 +4,11 @@ import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
-import { currentVisibility } from '@/lib/services/core/access/sight';
+import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { listChanges, visibleChange } from '@/lib/services/core/journal/seen-changes';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { listChanges, visibleChange } from '@/lib/services/core/journal/visible-changes';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';

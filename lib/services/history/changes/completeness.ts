@@ -5,7 +5,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import type { Period } from '@/lib/data/history/periods';
 import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '../recorder/coverage';
 
 /** Whether the history has all changes that match a filter. Lists and plans warn if it may not. */

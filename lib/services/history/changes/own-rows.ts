@@ -15,10 +15,10 @@ import {
   changesInTransaction,
   findChangeWithoutZxid,
   type MatchedChange,
-} from '@/lib/services/core/journal/places';
+} from '@/lib/services/core/journal/transaction-match';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { visibleChange } from '@/lib/services/core/journal/seen-changes';
+import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { rowOf } from '../recorder/recorded-rows';
 import { clientOf, sessionsOf } from '../recorder/session-clients';
 import { isOwnSession, isJournaledWrite } from '@/lib/services/core/databases/own-sessions';

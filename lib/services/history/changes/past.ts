@@ -2,7 +2,7 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import pMap from 'p-map';
 import { fullAccess } from '@/lib/access/roles';
-import type { Visibility } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/visibility';
 import { certaintyOf, type Certainty, type Past } from '@/lib/api/certainty';
 import { journalAclEntriesMax, type NodeImage } from '@/lib/api/changes';
 import type { Provenance, StatView } from '@/lib/api/common';
@@ -28,20 +28,20 @@ import { requirePermission } from '@/lib/services/core/access/decide';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { requireVisible } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/visibility';
 import { sortChildren } from '@/lib/services/tree/browse/child-order';
 import { matchingNames, visibleChildNames, type ChildrenOptions } from '@/lib/services/tree/browse/children';
 import { readNode, type NodeOptions } from '@/lib/services/tree/browse/node';
 import { readAccessError } from '@/lib/services/tree/browse/stats';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
-import { namedChildren } from '@/lib/services/core/clusters/seen-children';
+import { namedChildren } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath, statView } from '@/lib/services/core/clusters/views';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { protobufAt } from '@/lib/services/tree/protobuf/schemas';
-import { syncFor, unknownPastError } from '../recorder/reach';
-import { PointInTimeView, type PastZnode } from './moments';
+import { syncFor, unknownPastError } from '../recorder/time-range';
+import { PointInTimeView, type PastZnode } from './point-in-time';
 
 /** Browses the tree at a point in time, with the same responses as lib/services/tree/browse. */
 

@@ -24,7 +24,7 @@ import { writeQuota } from '@/lib/services/tree/quota/quota';
 import { limitsView } from '@/lib/services/tree/quota/tree';
 import { readParts } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
-import { visibleChange } from '@/lib/services/core/journal/seen-changes';
+import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { busyPaths } from '../recorder/busy-paths';
 import { Coverage } from '../recorder/coverage';

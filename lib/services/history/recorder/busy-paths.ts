@@ -3,7 +3,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 
 /** Finds znodes that an application writes constantly, such as offsets. A restored value would soon be overwritten. */

@@ -23,7 +23,7 @@ import { RecorderProcess } from './process';
 import { noteSessions } from './session-clients';
 import { choose, chosenSubtrees, isWanted } from './wanted';
 import { WatchRecorder, type HistoryScope } from './watch-recorder';
-import { speakTls, findQuorumAddresses } from './way-to-leader';
+import { speakTls, findQuorumAddresses } from './quorum-addresses';
 
 /**
  * Manages the recorder of a cluster. The recorder gets all quorum addresses. Only the leader listens on its address, so

@@ -14,7 +14,7 @@ import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 import { HistoryWriter } from '@/lib/data/history/writer';
-import { retryOnConnectionLoss } from '@/lib/data/subtree/again';
+import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { isBelow } from '@/lib/data/subtree/roots';
 import { walkTree } from '@/lib/data/subtree/walk';
 import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
@@ -26,7 +26,7 @@ import { asPurpose } from '@/lib/services/core/meter/meter';
 import { KnownTree } from './known-tree';
 import { ReportedZnodes } from './reported';
 import { changesBetween, soleChangeTime, type ZnodeObservation } from './seen-changes';
-import { withAuthorSessions } from './signatures';
+import { withAuthorSessions } from './authors';
 import { everywhere, UnreadableZnodes } from './unreadable';
 
 /**

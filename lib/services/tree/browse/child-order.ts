@@ -1,4 +1,4 @@
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /**
  * Sorts children by the text before a trailing number, then by that number, then by the whole name. So broker 2 comes

@@ -1,6 +1,6 @@
 import 'server-only';
 import pMap from 'p-map';
-import type { Visibility } from '@/lib/access/sight';
+import type { Visibility } from '@/lib/access/visibility';
 import { isApiError } from '@/lib/api/errors';
 import type { PartError } from '@/lib/api/common';
 import type { ChildSummary, StatsResponse } from '@/lib/api/znodes';
@@ -8,10 +8,10 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
-import { requireVisible } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/visibility';
 import { asApiError, withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
-import { visibleStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { requirePath } from '@/lib/services/core/clusters/views';
 

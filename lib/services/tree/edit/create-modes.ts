@@ -9,7 +9,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { type Op, ops } from '@/lib/protocol/ops';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { requireVisible } from '@/lib/services/core/access/sight';
+import { requireVisible } from '@/lib/services/core/access/visibility';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';

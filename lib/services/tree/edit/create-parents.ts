@@ -23,10 +23,14 @@ import {
 } from '@/lib/services/core/journal/journal';
 import type { Settlement } from '@/lib/services/core/journal/journal-store';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/told-writes';
+import { asJournaled, type JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { observedNodeOf, observeChange, type ObservedNodeWithStat } from '@/lib/services/core/journal/look';
+import {
+  observedNodeOf,
+  observeChange,
+  type ObservedNodeWithStat,
+} from '@/lib/services/core/journal/observe';
 import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
 import type { CreateContext, ObservedState, SentChange } from '@/lib/services/core/journal/outcome-of';
 import { parentsMax } from '@/lib/api/limits';

@@ -12,12 +12,12 @@ import { provenanceOf } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { enableTtl, someMemberLacks } from './create-modes';
 import { createNodeWithParents } from './create-parents';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
-import { readCreateContext } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
 const sequential: readonly string[] = [

@@ -9,7 +9,7 @@ import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/imag
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession, type ClusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 

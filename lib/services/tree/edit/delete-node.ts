@@ -7,7 +7,7 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
-import { visibleStat } from '@/lib/services/core/clusters/seen-children';
+import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 

@@ -10,7 +10,7 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { walk } from '@/lib/services/core/clusters/walk';
 import { intendedOf } from '@/lib/services/core/journal/image';
-import { readCreateContext } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { isSampleMarker, sampleNodes, type SampleNode } from './sample-tree';
 

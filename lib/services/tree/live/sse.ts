@@ -1,6 +1,6 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { callerValidator } from '@/lib/services/core/access/asker';
+import { callerValidator } from '@/lib/services/core/access/caller';
 import { liveHub } from './feeds';
 import { HeldStreams } from './held-streams';
 import type { LiveStream, StreamSink } from './stream';

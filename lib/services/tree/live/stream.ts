@@ -1,5 +1,5 @@
 import 'server-only';
-import { fullVisibility, type Visibility } from '@/lib/access/sight';
+import { fullVisibility, type Visibility } from '@/lib/access/visibility';
 import type { SessionView } from '@/lib/api/clusters';
 import type {
   DroppedEvent,
@@ -11,9 +11,9 @@ import type {
 } from '@/lib/api/live';
 import { clock } from '@/lib/config/clock';
 import type { Listener } from './audience';
-import { encryptedEventIds, plainEventIds } from './event-places';
+import { encryptedEventIds, plainEventIds } from './event-ids';
 import type { EventRing, RingEntry } from './event-ring';
-import { visibleEvent, visibleTargets } from './seen-events';
+import { visibleEvent, visibleTargets } from './visible-events';
 import { StreamQueue } from './stream-queue';
 import { targetForEvent, targetKey } from './targets';
 

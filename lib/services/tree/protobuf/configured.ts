@@ -3,7 +3,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { protoFileBytesMax, protoFilesMax } from '@/lib/api/limits';
 import type { ProtobufSettings } from '@/lib/config/protobuf-schema';
-import type { ProtoFileError } from '@/lib/data/protobuf/fault';
+import type { ProtoFileError } from '@/lib/data/protobuf/file-error';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 
 /** Reads the configured files. A folder is searched recursively for `.proto` files. */

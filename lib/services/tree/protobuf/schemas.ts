@@ -11,7 +11,7 @@ import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 import { configuredFiles } from './configured';
-import { protoErrorText, type ProtoFileError } from '@/lib/data/protobuf/fault';
+import { protoErrorText, type ProtoFileError } from '@/lib/data/protobuf/file-error';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import { ruleFor, type Rule } from '@/lib/data/values/proto/rules';
 import { forgetFile, storeFiles, storeRule, storedFiles, storedRules } from './store';

@@ -15,7 +15,7 @@ import { imageOf, intendedOf, readParts, type ImageParts } from '@/lib/services/
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { readCreateContext } from '@/lib/services/core/journal/look';
+import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import type { SentChange } from '@/lib/services/core/journal/outcome-of';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { DamagedBlockError, imageOf, readBody, readHead, writeBlock } from '@/lib/data/history/block';
 import { nextChangeId } from '@/lib/data/history/change-ids';
 import type { ZnodeImage, DraftWithId, StoredImage } from '@/lib/data/history/changes';
-import { bloomFilterOf, bloomFilterMayHave } from '@/lib/data/history/filter';
+import { bloomFilterOf, bloomFilterMayHave } from '@/lib/data/history/bloom-filter';
 import {
   descendantLookupKey,
   childrenLookupKey,
   ownLookupKey,
   lookupKeysOf,
   sessionLookupKey,
-} from '@/lib/data/history/places';
+} from '@/lib/data/history/lookup-keys';
 import { thinned } from '@/lib/data/history/thin';
 import { Random } from '../../../sim/random';
 import { below, draft, image, someDrafts } from './drafts';

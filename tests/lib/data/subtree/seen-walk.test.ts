@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
 import { permissionsOfRoles } from '@/lib/access/roles';
-import { visibleRoots, visibilityOf } from '@/lib/access/sight';
+import { visibleRoots, visibilityOf } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { createdStat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';

@@ -7,7 +7,7 @@ import { encodeText, joinByteArrays } from '@/lib/data/values/bytes';
 import { isReadable } from '@/lib/base/readable';
 import { encodeAs } from '@/lib/data/values/encodings';
 import { encoderOf, readValue, textAs } from '@/lib/data/values/read';
-import { forms, isEncoding, unpackedBytesMax } from '@/lib/data/values/reading';
+import { forms, isEncoding, unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
 
 /** No value, however broken, hangs the reader or takes more than the bound; a test that hangs runs into its limit. */

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { encodeText, toBase64 } from '@/lib/data/values/bytes';
 import { encodeAs } from '@/lib/data/values/encodings';
 import { encoderOf, readValue } from '@/lib/data/values/read';
-import type { Encoding } from '@/lib/data/values/reading';
+import type { Encoding } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
 
 const hex = (digits: string): Uint8Array => Uint8Array.from(Buffer.from(digits.replace(/\s/g, ''), 'hex'));

@@ -10,7 +10,7 @@ import {
   unusedHere,
   type SettingId,
 } from '@/lib/i18n/terms/settings';
-import { ConfigError } from '@/server/config/faults';
+import { ConfigError } from '@/server/config/errors';
 import { parseConfig } from '@/server/config/parse';
 import { referenceKeys } from '@/tests/support/reference-keys';
 import { removeDir, tempDir } from '@/tests/support/temp';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { fourLetterWords } from '@/lib/api/words';
+import { fourLetterWords } from '@/lib/api/four-letter-words';
 import { locales } from '@/lib/i18n/locale';
 import { texts as en } from '@/lib/i18n/terms/en';
 import { allTerms, findTerms, piecesOf } from '@/lib/i18n/terms/explain';

@@ -1,7 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { check, checksResponse, checkView } from '@/lib/api/checks';
 import { listChecks, checkScopeOf, saveCheck } from '@/lib/services/health/checks/checks';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 
 export const dynamic = 'force-dynamic';
 

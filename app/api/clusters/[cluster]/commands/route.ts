@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { commandRequest, commandResponse } from '@/lib/api/commands';
-import { costOf } from '@/lib/api/words';
+import { costOf } from '@/lib/api/four-letter-words';
 import { runCommand } from '@/lib/services/ensemble/commands/run-command';
 
 export const dynamic = 'force-dynamic';

@@ -1,11 +1,11 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
-import { sampleClientsResponse } from '@/lib/api/living';
+import { sampleClientsResponse } from '@/lib/api/sample';
 import { sampleResponse } from '@/lib/api/znodes';
 import {
   sampleClientsStatus,
   removeSampleClients,
   startSampleClients,
-} from '@/lib/services/entry/sample/living';
+} from '@/lib/services/entry/sample/sample-clients';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

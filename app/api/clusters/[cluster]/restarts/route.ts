@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { restartOptions, restartsResponse, restartStarted } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { startRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';

@@ -3,7 +3,7 @@ import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
-import { TimeSlice } from '@/lib/data/subtree/turn';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';

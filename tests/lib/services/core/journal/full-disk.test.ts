@@ -10,7 +10,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobView } from '@/lib/api/jobs';
 import { openAcl } from '@/lib/protocol/data';
-import { settleUnknownOutcomes } from '@/lib/services/core/journal/left-open';
+import { settleUnknownOutcomes } from '@/lib/services/core/journal/unsettled';
 import { changeKinds, treeOf, type Ask } from '../../../../support/change-kinds';
 import { callRoute, cluster, type RouteReply } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';

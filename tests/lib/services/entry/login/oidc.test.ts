@@ -9,7 +9,7 @@ import { Secret } from '@/lib/config/secret';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { cookieOf, loginCookie, personOf } from '@/lib/services/core/access/identify';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
-import { storedLoginError } from '@/lib/services/entry/login/faults';
+import { storedLoginError } from '@/lib/services/entry/login/login-errors';
 import { logoutAddress } from '@/lib/services/entry/login/logout-address';
 import { makeToken } from '@/lib/services/entry/tokens/tokens';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';

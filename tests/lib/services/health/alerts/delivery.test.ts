@@ -5,7 +5,7 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { Secret } from '@/lib/config/secret';
 import { Delivery } from '@/lib/services/health/alerts/delivery';
 import type { Condition } from '@/lib/services/health/alerts/rounds';
-import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/told';
+import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sent-alerts';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 

@@ -6,7 +6,7 @@ import { POST as preview } from '@/app/api/clusters/[cluster]/checks/preview/rou
 import * as all from '@/app/api/clusters/[cluster]/checks/route';
 import { GET as overview } from '@/app/api/clusters/[cluster]/overview/route';
 import { check, type CheckView } from '@/lib/api/checks';
-import { evaluateCheck } from '@/lib/data/checks/judge';
+import { evaluateCheck } from '@/lib/data/checks/evaluate';
 import { openAcl } from '@/lib/protocol/data';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { AlertRounds } from '@/lib/services/health/alerts/rounds';

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { ConnectionFacts } from '@/lib/services/core/command-output/connections';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
-import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/client-looks';
+import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/client-hosts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import type { ClientFacts } from '@/lib/services/health/diagnosis/facts';
 import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/heavy-reads';

@@ -3,7 +3,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
-import { DeniedReads } from '@/lib/services/core/clusters/refusals';
+import { DeniedReads } from '@/lib/services/core/clusters/denied-reads';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { closedFacts, type ClosedSubtree } from '@/lib/services/health/diagnosis/closed-facts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';

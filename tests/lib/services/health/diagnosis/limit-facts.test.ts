@@ -6,7 +6,7 @@ import { limitsPath, limitsText, noLimits, statsPath, unusedText } from '@/lib/p
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { limitFacts, watchNearLimits } from '@/lib/services/health/diagnosis/limit-facts';
-import { sendFourLetterWord } from '@/lib/services/core/four-letter/ask';
+import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
 import { Secret } from '@/lib/config/secret';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';

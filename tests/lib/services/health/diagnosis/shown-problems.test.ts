@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { pathPattern } from '@/lib/access/path-pattern';
-import { grantedPermissions, type RolePermission } from '@/lib/access/rights';
+import { grantedPermissions, type RolePermission } from '@/lib/access/permissions';
 import { noAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import { problemKindNames } from '@/lib/api/problem-kinds';

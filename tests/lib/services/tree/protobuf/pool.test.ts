@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { protoErrorText } from '@/lib/data/protobuf/fault';
+import { protoErrorText } from '@/lib/data/protobuf/file-error';
 import { makePool } from '@/lib/data/protobuf/pool';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';

@@ -1,7 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { check, checkView } from '@/lib/api/checks';
 import { checkScopeOf, removeCheck, saveCheck } from '@/lib/services/health/checks/checks';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 
 export const dynamic = 'force-dynamic';
 

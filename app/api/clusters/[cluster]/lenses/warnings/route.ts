@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { lensWarnings, lensWarningsQuery } from '@/lib/api/lenses';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { lensWarningsOf } from '@/lib/services/health/lenses/views';
 
 export const dynamic = 'force-dynamic';

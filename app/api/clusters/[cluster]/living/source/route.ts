@@ -1,5 +1,5 @@
 import { clusterGet } from '@/lib/services/http';
-import { sampleSourceQuery, sampleSourceResponse } from '@/lib/api/living';
+import { sampleSourceQuery, sampleSourceResponse } from '@/lib/api/sample';
 import { requireBundled } from '@/lib/services/core/access/bundled';
 import { sampleClientSource } from '@/lib/services/entry/sample/source';
 

@@ -1,6 +1,6 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { restartOptions, restartView } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { continueRestart, findRestart, stopRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 

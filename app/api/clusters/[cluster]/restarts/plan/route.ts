@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { restartPreview } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { previewRestart } from '@/lib/services/ensemble/restarts/restarts';
 
 export const dynamic = 'force-dynamic';

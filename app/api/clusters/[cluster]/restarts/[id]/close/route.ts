@@ -1,6 +1,6 @@
 import { clusterRoute } from '@/lib/services/http';
 import { restartView } from '@/lib/api/restarts';
-import { languageOf } from '@/lib/services/health/lenses/language';
+import { languageOf } from '@/lib/i18n/request-locale';
 import { closeRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 

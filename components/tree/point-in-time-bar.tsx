@@ -1,0 +1,83 @@
+'use client';
+
+import { FolderClock, History, Undo2, X } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { Button, IconButton } from '@/components/ui/button';
+import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
+import { useRecorder } from '@/lib/queries/recorder';
+import { PointInTimePicker } from './point-in-time-picker';
+
+export interface PointInTimeBarProps {
+  readonly cluster: string;
+  readonly at: number;
+  /** The selected znode, whose subtree a restore applies to. */
+  readonly path: string;
+  /** Null returns to the live tree. */
+  readonly onMoment: (at: number | null) => void;
+  /** Why a restore is not allowed. Null if it is. */
+  readonly refused: string | null;
+  readonly onBringBack: () => void;
+}
+
+/** A banner for the tree at a point in time. It offers to return to the live tree, or to restore the subtree. */
+export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBack }: PointInTimeBarProps) {
+  const t = useTranslations('tree.moment');
+  const since = useRecorder(cluster).data?.kept?.since ?? null;
+  return (
+    <section
+      aria-label={t('title')}
+      className="flex flex-wrap items-center gap-x-3 gap-y-1.5 border-b border-line-strong bg-warn-soft px-3 py-1.5 text-sm"
+    >
+      <FolderClock aria-hidden size={15} className="shrink-0 text-warn-text" />
+      <p className="min-w-0">
+        <span className="font-medium text-warn-text">{t('title')}</span>{' '}
+        <AbsoluteTime at={at} toSecond={at % 1_000 === 0} className="font-medium" />{' '}
+        <span className="text-ink-2">
+          (<RelativeTime at={at} />) · {t('readOnly')}
+        </span>
+      </p>
+      <span className="ml-auto flex flex-wrap gap-2">
+        {since !== null && (
+          <PointInTimePicker
+            key={at}
+            at={at}
+            since={since}
+            onChange={onMoment}
+            trigger={<Button icon={History}>{t('other')}</Button>}
+          />
+        )}
+        <Button
+          icon={Undo2}
+          disabled={refused !== null}
+          title={refused ?? t('bringBackHint', { path })}
+          onClick={onBringBack}
+        >
+          {t('bringBack')}
+        </Button>
+        <Button tone="primary" icon={X} onClick={() => onMoment(null)}>
+          {t('now')}
+        </Button>
+      </span>
+    </section>
+  );
+}
+
+export interface PointInTimeButtonProps {
+  readonly cluster: string;
+  readonly onMoment: (at: number) => void;
+}
+
+/** Opens the picker for a point in time. Renders nothing if no history is recorded. */
+export function PointInTimeButton({ cluster, onMoment }: PointInTimeButtonProps) {
+  const t = useTranslations('tree.moment');
+  const since = useRecorder(cluster).data?.kept?.since ?? null;
+  if (since === null) return null;
+  return (
+    <PointInTimePicker
+      at={null}
+      since={since}
+      onChange={onMoment}
+      trigger={<IconButton icon={FolderClock} label={t('choose')} />}
+    />
+  );
+}

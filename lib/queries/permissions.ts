@@ -1,0 +1,37 @@
+import { pathPattern } from '@/lib/access/path-pattern';
+import { fullAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
+import { homePathOf, visibilityOf } from '@/lib/access/visibility';
+import type { Grant } from '@/lib/api/clusters';
+import { useCluster } from './clusters';
+
+const permissionsByGrants = new WeakMap<readonly Grant[], ClusterPermissions>();
+
+function permissionsOfGrants(grants: readonly Grant[]): ClusterPermissions {
+  const known = permissionsByGrants.get(grants);
+  if (known !== undefined) return known;
+  const reach = permissionsOfRoles(
+    grants.map(({ can, paths }) => ({
+      name: '',
+      who: [],
+      clusters: null,
+      can: new Set(can),
+      paths: paths?.map(pathPattern) ?? null,
+    })),
+  );
+  permissionsByGrants.set(grants, reach);
+  return reach;
+}
+
+/**
+ * Returns the user's permissions in the cluster: `usePermissions(cluster).at('edit', path)`. They only decide what
+ * pages offer; the server checks again. Allows everything until the clusters are loaded.
+ */
+export function usePermissions(cluster: string): ClusterPermissions {
+  const grants = useCluster(cluster)?.grants ?? null;
+  return grants === null ? fullAccess : permissionsOfGrants(grants);
+}
+
+/** Returns the start path for a user who sees only one subtree, or null for the root. */
+export function useHome(cluster: string): string | null {
+  return homePathOf(visibilityOf(usePermissions(cluster)));
+}

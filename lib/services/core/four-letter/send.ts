@@ -1,0 +1,177 @@
+import 'server-only';
+import type { Duplex } from 'node:stream';
+import type { FourLetterWord } from '@/lib/api/four-letter-words';
+import { type Member, memberName } from '@/lib/base/connection-string';
+import { type DialFault, isDialFault } from '@/lib/client/dial-fault';
+import type { Dialer } from '@/lib/client/dialer';
+import { foreignAnswer } from '@/lib/client/foreign';
+import { countWord } from '../meter/meter';
+
+/**
+ * All four-letter words are sent from here, each on its own connection. One deadline covers connecting and reading, so
+ * a hung member causes only a bounded delay.
+ */
+
+export interface SendWordOptions {
+  readonly dialer: Dialer;
+  readonly timeoutMs: number;
+  readonly bytesMax: number;
+}
+
+export interface WordAnswer {
+  readonly text: string;
+  readonly bytes: number;
+  /** The reply was cut off at `bytesMax`. */
+  readonly truncated: boolean;
+}
+
+/**
+ * `silent`: the connection was accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper
+ * server.
+ */
+export type WordErrorKind = 'unreachable' | 'timeout' | 'silent' | 'foreign';
+
+export class WordError extends Error {
+  override readonly name = 'WordError';
+
+  constructor(
+    readonly kind: WordErrorKind,
+    message: string,
+    options?: ErrorOptions,
+    /** Whether something accepted the connection. */
+    readonly accepted = false,
+  ) {
+    super(message, options);
+  }
+
+  /** Whether a retry may succeed: a packet was lost, or a name server or jump host was slow. A refusal is final. */
+  get isTransient(): boolean {
+    const code = (this.cause as NodeJS.ErrnoException | undefined)?.code;
+    return this.kind === 'timeout' || code === 'EAI_AGAIN' || code === 'silent';
+  }
+}
+
+/** Messages by Node error code. Other errors are reported with their code. */
+const reasons: Readonly<Record<string, string>> = {
+  ECONNREFUSED: 'refuses connections',
+  ENOTFOUND: 'has a host name that does not resolve',
+  EAI_AGAIN: 'has a host name that no name server answers for',
+  EHOSTUNREACH: 'has no route to it',
+  ENETUNREACH: 'has no route to it',
+};
+
+/** Whether a TLS error code means that the peer does not speak TLS. */
+export const isNoTls = (code: string): boolean => /^(EPROTO|ERR_SSL_(?!.*ALERT))/.test(code);
+/** Whether a TLS error code means that the peer rejected our certificate or requires one. */
+export const isClientCertificateError = (code: string): boolean =>
+  /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
+
+function unreachable(member: Member, error: NodeJS.ErrnoException): WordError {
+  const { code = '', message } = error;
+  const { step = null, address = null } = isDialFault(error) ? error : {};
+  const name = memberName(member);
+  const options = { cause: error };
+  if (step === 'hop') return new WordError('unreachable', message, options);
+  if (isNoTls(code))
+    return new WordError(
+      'foreign',
+      `${name} does not speak TLS: name its secureClientPort, or remove tls for this cluster.`,
+      options,
+    );
+  const reason =
+    reasons[code] ??
+    (step === 'certificate'
+      ? `has a certificate that the console does not trust (${code})`
+      : isClientCertificateError(code)
+        ? `does not accept the console’s certificate (${code})`
+        : `cannot be reached (${code || message})`);
+  // Show the address only if it differs from the host name.
+  const at = address === null || address === member.host ? '' : ` (${address})`;
+  return new WordError('unreachable', `${name}${at} ${reason}.`, options);
+}
+
+/**
+ * A member accepts and closes connections while it looks for a leader, when it is at maxClientCnxns, or when its TLS
+ * port receives plain text.
+ */
+function silent(member: Member, cause?: NodeJS.ErrnoException): WordError {
+  const isTls = isDialFault(cause) && cause.step === 'tls';
+  const message =
+    `${memberName(member)} accepts connections and closes them without an answer: it may be looking for a leader, have ` +
+    `reached maxClientCnxns, or ${isTls ? 'not speak' : 'expect'} TLS.`;
+  return new WordError('silent', message, { cause }, true);
+}
+
+function timedOut(member: Member, accepted: boolean, timeoutMs: number, cause?: DialFault): WordError {
+  const within = `within ${timeoutMs} ms`;
+  const what = accepted
+    ? `accepted the connection but did not answer ${within}: it hangs, or speaks another protocol (TLS, HTTP)`
+    : `did not accept a connection ${within}`;
+  return new WordError('timeout', `${memberName(member)} ${what}.`, { cause }, accepted);
+}
+
+/** A reset implies that the connection was accepted, even if it arrives before the connect event. */
+const isReset = (code: string | undefined): boolean => code === 'ECONNRESET' || code === 'EPIPE';
+
+async function open(member: Member, { dialer, timeoutMs }: SendWordOptions): Promise<Duplex> {
+  try {
+    return await dialer.connect(member, { withinMs: timeoutMs });
+  } catch (error) {
+    if (!isDialFault(error)) throw error;
+    if (error.code === 'ETIMEDOUT') throw timedOut(member, error.step === 'tls', timeoutMs, error);
+    throw isReset(error.code) ? silent(member, error) : unreachable(member, error);
+  }
+}
+
+/** Sends one four-letter word and reads the whole reply. Throws `WordError`. */
+export async function sendFourLetterWord(
+  member: Member,
+  word: FourLetterWord,
+  options: SendWordOptions,
+): Promise<WordAnswer> {
+  countWord();
+  const startedAt = performance.now();
+  const stream = await open(member, options);
+  const leftMs = Math.max(1, options.timeoutMs - (performance.now() - startedAt));
+  return new Promise((resolve, reject) => {
+    // V8 collects a closed socket and its listeners late, so the listeners must release the reply.
+    let waiting: { resolve: typeof resolve; reject: typeof reject } | null = { resolve, reject };
+    let chunks: Buffer[] = [];
+    let bytes = 0;
+    const settle = (outcome: WordAnswer | WordError) => {
+      const asker = waiting;
+      waiting = null;
+      chunks = [];
+      clearTimeout(deadline);
+      stream.destroy();
+      if (outcome instanceof WordError) asker?.reject(outcome);
+      else asker?.resolve(outcome);
+    };
+    const deadline = setTimeout(() => settle(timedOut(member, true, options.timeoutMs)), leftMs);
+    const answer = (truncated: boolean) => {
+      const kept = Buffer.concat(chunks).subarray(0, options.bytesMax);
+      const foreign = foreignAnswer(kept);
+      if (foreign !== null) settle(new WordError('foreign', `${memberName(member)} ${foreign}.`));
+      else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated });
+    };
+    const over = () => {
+      if (waiting === null) return;
+      if (bytes > 0) answer(false);
+      else settle(silent(member));
+    };
+    stream.on('data', (chunk: Buffer) => {
+      chunks.push(chunk);
+      bytes += chunk.length;
+      if (bytes > options.bytesMax) answer(true);
+    });
+    stream.once('error', (error: NodeJS.ErrnoException) => {
+      // A server that answers and resets instead of closing has still answered.
+      if (bytes > 0) return over();
+      settle(isReset(error.code) ? silent(member, error) : unreachable(member, error));
+    });
+    // An aborted connection emits `close` without `end`.
+    stream.once('end', over).once('close', over);
+    if (stream.destroyed) over();
+    else stream.write(word);
+  });
+}

@@ -1,0 +1,113 @@
+import 'server-only';
+import { type Member, memberName } from '@/lib/base/connection-string';
+import { shellLine } from '@/lib/base/shell-line';
+import type { LocalizedText } from '@/lib/base/localized-text';
+import { bundledControl } from '@/lib/config/bundled-control';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { defaultSshSettings } from '@/lib/config/tunnel-schema';
+import { isHopError } from '@/lib/connect/tunnel/hop-error';
+import { lastHop } from '@/lib/connect/tunnel/route';
+import { localize } from '@/lib/i18n/localize';
+import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
+import { fetchOutbound } from '@/lib/services/core/http/outbound';
+import { fillPlaceholders, type Placeholders } from './command';
+import { reason } from './reasons';
+import type { RestartOutcome } from './rolling';
+import { type Exit, runLocally, runOverSsh, type CommandControl } from './run-command';
+
+const outputMax = 4_000;
+const lastLineMax = 200;
+
+export interface Target {
+  readonly member: Member;
+  readonly values: Placeholders;
+}
+
+/** Returns why it failed, or null. */
+async function attempt(
+  cluster: ClusterSettings,
+  { member, values }: Target,
+  running: CommandControl,
+): Promise<LocalizedText | null> {
+  const { restart } = cluster;
+  switch (restart.way) {
+    case 'person':
+      return null;
+    case 'bundled':
+      if (bundledControl()?.stop(memberName(member), 0) === true) return null;
+      return localize('restarts.failures.notOwnProcess');
+    case 'console':
+      return exitFailure(
+        await runLocally(fillPlaceholders(restart.run, values).words, restart.folder, running),
+      );
+    case 'ssh': {
+      const ssh = cluster.ssh ?? defaultSshSettings;
+      const hop = lastHop(ssh, { host: member.host, user: restart.user, port: restart.port });
+      const host = {
+        hop,
+        way: clusterTunnels(cluster).transportTo(member.host),
+        passphrase: ssh.passphrase?.reveal(),
+      };
+      return exitFailure(
+        await runOverSsh(shellLine(fillPlaceholders(restart.run, values).words), host, running),
+      );
+    }
+    case 'webhook': {
+      const { ok, status, body } = await fetchOutbound(
+        fillPlaceholders([restart.url.reveal()], values).words[0]!,
+        {
+          method: 'POST',
+          headers: { 'content-type': 'application/json' },
+          body: JSON.stringify({
+            cluster: cluster.id,
+            member: memberName(member),
+            ...values,
+            port: member.port,
+          }),
+          signal: running.signal,
+          redirect: 'manual',
+        },
+      );
+      await body?.cancel();
+      return ok ? null : localize('restarts.failures.webhook', { status });
+    }
+  }
+}
+
+function exitFailure(exit: Exit): LocalizedText | null {
+  if (exit === 0) return null;
+  return localize(`restarts.failures.${typeof exit === 'string' ? 'signal' : 'exitCode'}`, { exit });
+}
+
+/** These error codes prove that the restart was not started. */
+const notStarted = ['ENOENT', 'EACCES', 'ECONNREFUSED', 'ENOTFOUND'];
+
+export async function restartMember(
+  cluster: ClusterSettings,
+  target: Target,
+  seconds: number,
+): Promise<RestartOutcome> {
+  const member = memberName(target.member);
+  const signal = AbortSignal.timeout(seconds * 1000);
+  let output = '';
+  const print = (text: string): void => void (output = (output + text).slice(-outputMax));
+  try {
+    const failure = await attempt(cluster, target, { signal, print });
+    if (failure === null) return { output, fault: null };
+    const line = output.trim().split('\n').at(-1)!.slice(0, lastLineMax);
+    const why = line === '' ? failure : localize('restarts.failures.withOutput', { why: failure, line });
+    return { output, fault: reason('commandFailed', { member, why }) };
+  } catch (error) {
+    if (isHopError(error)) {
+      const { is: why, next } = error.explained;
+      return { output, fault: { ...reason('commandFailed', { member, why }), next } };
+    }
+    if (signal.aborted) {
+      const { is: why, next: advice } = reason('commandRuns', { member });
+      return { output, fault: reason('notBack', { member, seconds, why, advice }), mayAct: true };
+    }
+    const { code = '', message } = ((error as Error).cause ?? error) as NodeJS.ErrnoException;
+    const fault = reason('commandFailed', { member, why: message || code });
+    return { output, fault, mayAct: !notStarted.includes(code) };
+  }
+}

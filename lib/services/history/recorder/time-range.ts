@@ -1,0 +1,127 @@
+import 'server-only';
+import type { Certainty, Doubt } from '@/lib/api/certainty';
+import { ApiError } from '@/lib/api/errors';
+import { clock } from '@/lib/config/clock';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { fromChroot } from '@/lib/services/core/clusters/chroot';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { Coverage } from './coverage';
+import { clusterRecorder } from './recorder';
+import type { HistoryScope } from './watch-recorder';
+
+/** The time range of the recorded history: from its oldest point in time up to what the console has seen. */
+
+/** How long to wait for the recorder to catch up. It flushes every 200 ms. */
+const catchUpMs = 3_000;
+const pollEveryMs = 25;
+/** How far a browser's clock may be ahead. */
+const aheadMs = 600_000;
+
+function unknownTimeError(atMs: number, oldest: number | null, why: string, more: object = {}): ApiError {
+  const from = oldest === null ? '' : ` The oldest point in time is ${new Date(oldest).toISOString()}.`;
+  const message = `The state at ${new Date(atMs).toISOString()} is not known: ${why}.${from}`;
+  return new ApiError('MOMENT_UNKNOWN', message, { oldest, ...more });
+}
+
+const explanations: Readonly<Record<Doubt, string>> = {
+  thinned: 'the history left out some of its many writes',
+  gap: 'nothing was recorded at that time',
+  beforeHistory: 'the recorded history begins later',
+  behind: 'the recorder does not have the latest changes',
+  notWatched: 'it is outside the subtrees that are recorded',
+  watch: 'a watch reported a change near that time, and not exactly when',
+  acl: 'watches do not report changes of ACLs',
+  unreadable: 'watches could not read all znodes there',
+  clocks: 'it was changed near that time, and the clocks of the console and the leader differ',
+  damaged: 'a part of the history is damaged',
+  addresses: 'not all sessions of the client are known',
+};
+
+/** Creates the error for a znode whose state is unknown at a point in time that the history covers. */
+export function unknownPastError(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
+  const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
+  const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');
+  const message = `The state of ${path} at ${new Date(atMs).toISOString()} is not known: ${why}.`;
+  return new ApiError('MOMENT_UNKNOWN', message, { path, certainty });
+}
+
+/**
+ * Returns the oldest point in time that can be reconstructed, or null. Nothing is known from before a gap whose trees
+ * could not be compared.
+ */
+async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
+  const oldest = recordedHistoryOf(cluster).sinceMs;
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'] })) {
+    await turn.yieldIfDue();
+    const gap = some.find(({ before }) => before === undefined);
+    if (gap !== undefined) return Math.max(oldest ?? 0, gap.atMs + 1);
+  }
+  return oldest;
+}
+
+/** Rejects a point in time that is before the history, in a gap, or in the future. */
+export async function requirePointInTime(cluster: ClusterSettings, atMs: number): Promise<void> {
+  await lineageOf(cluster.id).requireSameSince(atMs, 'This point in time');
+  const oldest = await oldestOf(cluster);
+  if (oldest === null) throw unknownTimeError(atMs, null, 'no recorder follows this cluster');
+  if (atMs > clock.now() + aheadMs) throw unknownTimeError(atMs, oldest, 'it is in the future');
+  if (atMs < oldest) throw unknownTimeError(atMs, oldest, 'the recorded history begins later');
+  const turn = new TimeSlice();
+  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
+    await turn.yieldIfDue();
+    const gap = some.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
+    if (gap === undefined) continue;
+    const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
+    const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;
+    throw unknownTimeError(atMs, oldest, `nothing was recorded from ${times}`, { gap: { from, to } });
+  }
+}
+
+/** Also rejects a subtree of which nothing is recorded. */
+export async function requirePast(cluster: ClusterSettings, path: string, at: number): Promise<void> {
+  await requirePointInTime(cluster, at);
+  if (Coverage.of(recordedHistoryOf(cluster)).of(fromChroot(cluster, path), at) === 'none')
+    throw unknownPastError(path, at, ['notWatched']);
+}
+
+/** A new epoch has a zxid before its first transaction. */
+const isFirstOfEpoch = (zxid: bigint): boolean => BigInt.asUintN(32, zxid) === 0n;
+
+/** A member may lag behind the leader, but not for longer than this. */
+const recentMs = 60_000;
+
+/** Lets the console's member catch up, so that its replies include all changes before the point in time. */
+export async function syncFor(cluster: ClusterSettings, atMs: number): Promise<void> {
+  // Only the cheap check. The search for gaps runs after the history was read.
+  if (atMs < (recordedHistoryOf(cluster).sinceMs ?? Infinity)) await requirePointInTime(cluster, atMs);
+  if (atMs > clock.now() - recentMs) await clusterSession(cluster).use().sync('/');
+}
+
+/** Waits until the history has all that the console has seen, so that no change is missed. False on timeout. */
+export async function waitForRecorder(cluster: ClusterSettings, checked: HistoryScope): Promise<boolean> {
+  const zxid = clusterSession(cluster).use().lastZxid;
+  const recorder = clusterRecorder(cluster);
+  for (const until = performance.now() + catchUpMs; ;) {
+    // A watch only reports transactions that change a znode, so its position cannot be compared with the zxid.
+    if (recorder.isWatching && (await recorder.catchUp(checked))) return true;
+    const hasAll = (recordedHistoryOf(cluster).position ?? -1n) >= zxid;
+    if (!recorder.isWatching && (hasAll || (recorder.isInSync && isFirstOfEpoch(zxid)))) return true;
+    if (performance.now() > until) return false;
+    await new Promise((resolve) => setTimeout(resolve, pollEveryMs));
+  }
+}
+
+export async function requireRecorderInSync(
+  cluster: ClusterSettings,
+  atMs: number,
+  checked: HistoryScope,
+): Promise<void> {
+  if (await waitForRecorder(cluster, checked)) return;
+  const behind = formatZxid(clusterSession(cluster).use().lastZxid);
+  throw unknownTimeError(atMs, await oldestOf(cluster), explanations.behind, { behind });
+}

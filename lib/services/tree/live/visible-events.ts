@@ -1,0 +1,38 @@
+import type { Visibility } from '@/lib/access/visibility';
+import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
+import { joinPath } from '@/lib/protocol/path';
+
+/** Filters events and watch targets for a user who sees only part of the tree. */
+
+/**
+ * Returns the event as the user may see it, or null. If only a znode's name is visible, only its creation and deletion
+ * are reported. Changes of a list with hidden children are dropped, because they would reveal those.
+ */
+export function visibleEvent(visibility: Visibility, event: ZnodeEvent): ZnodeEvent | null {
+  const { path, kind } = event;
+  if (visibility.seesBelow(path)) return event;
+  if (kind === 'childrenChanged')
+    return visibility.showsName(path) && visibility.children(path) === null
+      ? { ...event, stat: null, zxid: null }
+      : null;
+  if (visibility.sees(path)) return { ...event, stat: null };
+  const isOfName = kind === 'created' || kind === 'deleted';
+  return isOfName && visibility.showsName(path) ? { ...event, stat: null, zxid: null } : null;
+}
+
+/**
+ * Replaces a partly visible target with targets for the children that the roles name, which report their own creation
+ * and deletion. Returns nothing for a hidden target.
+ */
+export function visibleTargets(visibility: Visibility, target: WatchTarget): WatchTarget[] {
+  const { path, mode } = target;
+  if (visibility.seesBelow(path)) return [target];
+  if (!visibility.showsName(path)) return [];
+  const names = visibility.children(path);
+  if (names === null) return [target];
+  const children = [...names].map((name): WatchTarget => ({ path: joinPath(path, name), mode }));
+  return [
+    { path, mode: 'node' },
+    ...(mode === 'node' ? children : children.flatMap((child) => visibleTargets(visibility, child))),
+  ];
+}

@@ -1,0 +1,56 @@
+import {
+  parseInjectedFailure,
+  slowDiskMs,
+  type InjectedFailureMessage,
+  type InjectedFailure,
+} from '@/lib/base/injected-failures';
+import type { Log } from '@/server/runtime/log';
+import { CuttableTransport } from '@/server/transport/cuttable-transport';
+import type { PeerTransport } from '@/server/transport/transport';
+
+/**
+ * Injects failures into a bundled member for the console's guided scenes. A timer in this process ends each one, so it
+ * also ends if the console is gone.
+ */
+export class FailureInjector {
+  private transport: CuttableTransport | null = null;
+  private readonly ends = new Map<InjectedFailure, NodeJS.Timeout>();
+
+  constructor(private readonly log: Log) {}
+
+  /** Listens for messages from the parent process. */
+  listenTo(parent: Pick<NodeJS.Process, 'on' | 'channel'>): void {
+    parent.on('message', (message: unknown) => {
+      const fault = parseInjectedFailure(message);
+      if (fault !== null) this.begin(fault);
+    });
+    // The listener must not keep the process alive.
+    parent.channel?.unref();
+  }
+
+  begin({ fault, forMs }: InjectedFailureMessage): void {
+    clearTimeout(this.ends.get(fault));
+    if (forMs === 0) return this.end(fault);
+    this.ends.set(
+      fault,
+      setTimeout(() => this.end(fault), forMs),
+    );
+    this.log.warn('A guided scene disturbs this member.', { fault, ms: forMs });
+    if (fault === 'cutOff') this.transport?.cut();
+  }
+
+  private end(fault: InjectedFailure): void {
+    if (!this.ends.delete(fault)) return;
+    this.log.info('The disturbance ended.', { fault });
+    if (fault === 'cutOff') this.transport?.join();
+  }
+
+  /** Wraps the transport to other members, so that it can be cut. */
+  over(transport: PeerTransport): PeerTransport {
+    this.transport = new CuttableTransport(transport);
+    return this.transport;
+  }
+
+  /** Returns the current extra delay of a log write. */
+  readonly diskDelayMs = (): number => (this.ends.has('slowDisk') ? slowDiskMs : 0);
+}

@@ -1,0 +1,322 @@
+import { Fifo } from '@/lib/base/fifo';
+import { ops } from '@/lib/protocol/ops';
+import { formatZxid } from '@/lib/protocol/zxid';
+import type { ChangeDraft } from '@/lib/data/history/changes';
+import { toleranceMs } from '@/lib/data/history/leader-clock';
+import type { HistoryWriter } from '@/lib/data/history/writer';
+import type { Database } from '@/server/processors/database';
+import { readTxn, type Txn } from '@/server/tree/txn';
+import { RecordingGap } from './gap';
+import type { OldTree } from './old-tree';
+import { SessionLifetimes } from './session-lifetimes';
+import { TreeChanges } from './tree-changes';
+
+/**
+ * Applies received transactions, and writes their changes to the history. They wait in a queue, because reading from
+ * the leader has priority: a leader buffers everything that a learner has not read yet.
+ */
+
+/** The longest time before yielding to the event loop. */
+const sliceMs = 8;
+/** The minimum interval between resyncs after a mismatch, because digests of Apache's members can differ anyway. */
+const resyncEveryMs = 3_600_000;
+
+/** A leader pings more often than this. After a longer silence, arriving data may be stale. */
+const silenceMs = 3_000;
+
+interface Received {
+  readonly payload: Buffer;
+  readonly receivedMs: number;
+  readonly isLive: boolean;
+}
+
+export interface BeganSession {
+  readonly id: string;
+  readonly atMs: number;
+}
+
+export interface TxnApplierParts {
+  readonly database: Database;
+  readonly writer: HistoryWriter;
+  readonly oldTree: OldTree;
+  /** Called when the tree differs from the leader's, and needs a full resync. */
+  readonly doubts: (reason: string) => void;
+  readonly failed: (error: Error) => void;
+  readonly warn: (sentence: string) => void;
+  /** The console's clock. */
+  readonly nowMs: () => number;
+}
+
+export class TxnApplier {
+  private readonly waiting = new Fifo<Received | (() => Promise<void>)>();
+  private waitingBytes = 0;
+  private isScheduled = false;
+  /** An asynchronous task is working on the tree. */
+  private isHeld = false;
+  private readonly changes: TreeChanges;
+  private began: BeganSession[] = [];
+  private whenEmpty: (() => void)[] = [];
+  private gap: RecordingGap | null = null;
+  /** The tree in memory is incomplete or missing. */
+  private isPartial = false;
+  /** The changes that did not match the tree. No later transaction is applied. */
+  private doubted: ChangeDraft[] | null = null;
+  private doubtedMs = -Infinity;
+  private mismatch = false;
+  private readonly sessions: SessionLifetimes;
+  private isInSync = false;
+  /** The leader has sent everything that was missing. Some of it may still be queued here. */
+  private isLive = false;
+  private heardMs = 0;
+  private confirmedMs = 0;
+  private steadySinceMs = 0;
+
+  constructor(private readonly parts: TxnApplierParts) {
+    this.changes = new TreeChanges(parts.database);
+    this.sessions = new SessionLifetimes((period) => parts.writer.note(period));
+    parts.database.onDigestMismatch = () => void (this.mismatch = true);
+  }
+
+  get queuedBytes(): number {
+    return this.waitingBytes;
+  }
+
+  get lastApplied(): bigint {
+    return this.parts.database.lastApplied;
+  }
+
+  /** Whether the tree is complete, and has no known mismatch. */
+  get hasTree(): boolean {
+    return !this.isPartial && this.doubted === null;
+  }
+
+  /** How long the oldest unapplied transaction has waited. */
+  get waitedMs(): number {
+    const oldest = this.waiting.at(0);
+    return typeof oldest === 'object' ? this.parts.nowMs() - oldest.receivedMs : 0;
+  }
+
+  /** Called for any data from the leader. Transactions of the last `unconfirmedMs` may still be in transit. */
+  heard(unconfirmedMs: number): void {
+    const nowMs = this.parts.nowMs();
+    if (nowMs - this.heardMs > silenceMs) this.steadySinceMs = nowMs;
+    this.heardMs = nowMs;
+    this.confirmedMs = nowMs - Math.max(Math.ceil(unconfirmedMs), toleranceMs);
+  }
+
+  push(payload: Buffer): void {
+    this.waiting.push({ payload, receivedMs: this.parts.nowMs(), isLive: this.isLive });
+    this.waitingBytes += payload.length;
+    this.schedule();
+  }
+
+  private schedule(): void {
+    if (this.isScheduled || this.isHeld) return;
+    this.isScheduled = true;
+    setImmediate(() => {
+      this.isScheduled = false;
+      try {
+        this.work(performance.now() + sliceMs);
+      } catch (error) {
+        this.parts.failed(error as Error);
+      }
+    });
+  }
+
+  private work(untilMs: number): void {
+    for (let next = this.waiting.shift(); next !== undefined; next = this.waiting.shift()) {
+      if (typeof next === 'function') return this.hold(next);
+      this.waitingBytes -= next.payload.length;
+      this.apply(next);
+      if (performance.now() < untilMs) continue;
+      this.schedule();
+      break;
+    }
+    if (this.isIdle) for (const done of this.whenEmpty.splice(0)) done();
+  }
+
+  private get isIdle(): boolean {
+    return this.waiting.size === 0 && !this.isHeld;
+  }
+
+  private hold(work: () => Promise<void>): void {
+    this.isHeld = true;
+    work().then(() => {
+      this.isHeld = false;
+      this.schedule();
+    }, this.parts.failed);
+  }
+
+  /** Applies a transaction from the recorder's own log. */
+  replay(payload: Buffer): void {
+    this.apply({ payload, receivedMs: this.parts.nowMs(), isLive: false });
+  }
+
+  /** Applies a transaction, and records its changes unless the history already has them. */
+  private apply({ payload, receivedMs, isLive }: Received): void {
+    if (this.doubted !== null) return;
+    const { database, writer } = this.parts;
+    const txn = readTxn(payload);
+    const { position } = writer;
+    if (this.gap === null && position !== null && txn.zxid <= position) return void database.apply(txn);
+    const { lastApplied } = database;
+    this.mismatch = false;
+    const beforeMs = writer.clock.lastMs;
+    const atMs = writer.clock.date({ leaderMs: txn.timeMs, receivedMs, isLive });
+    const changes = this.changes.apply(txn, atMs);
+    if ((this.mismatch || this.changes.isMisfit) && this.doubt(txn, changes, lastApplied, beforeMs)) return;
+    if (txn.type === ops.createSession.code) this.began.push({ id: formatZxid(txn.clientId), atMs });
+    this.sessions.add(txn, atMs, changes.length > 0);
+    if (this.gap !== null) return this.gap.add(changes);
+    for (const change of changes) writer.add(change);
+    if (writer.isLarge) this.flush();
+  }
+
+  private doubt({ zxid }: Txn, changes: ChangeDraft[], before: bigint, beforeMs: number): boolean {
+    const what = this.mismatch ? 'the digest of' : 'the state before';
+    const reason = `${what} ${formatZxid(zxid)} does not match the recorded tree`;
+    const nowMs = performance.now();
+    if (nowMs - this.doubtedMs < resyncEveryMs) return false;
+    this.doubtedMs = nowMs;
+    if (this.gap === null) this.parts.writer.flush(before, beforeMs);
+    this.doubted = changes;
+    this.parts.warn(`The recorder syncs the whole tree again: ${reason}.`);
+    this.parts.doubts(reason);
+    return true;
+  }
+
+  /** Returns the sessions that began since the last call. */
+  takeBegan(): BeganSession[] {
+    return this.began.splice(0);
+  }
+
+  /** Calls `done` once everything received is applied, perhaps at once. */
+  whenApplied(done: () => void): void {
+    if (this.isIdle) done();
+    else this.whenEmpty.push(done);
+  }
+
+  /** Writes the applied changes to the history. */
+  flush(): void {
+    const { database } = this.parts;
+    // There is no position before the first tree has arrived. A new ensemble is in sync at zxid 0.
+    const hasNone = database.lastApplied <= 0n && !this.isInSync;
+    if (hasNone || this.isPartial || this.gap !== null || this.doubted !== null) return;
+    this.write();
+  }
+
+  private write(): void {
+    const { database, writer, nowMs } = this.parts;
+    if (writer.watched !== null) writer.setWatched(null, nowMs());
+    writer.flush(database.lastApplied, this.knownMs);
+  }
+
+  /** The history is complete up to its last transaction or, while pings arrive steadily, the last answered probe. */
+  private get knownMs(): number {
+    const { writer, nowMs } = this.parts;
+    const { confirmedMs } = this;
+    const isCurrent =
+      this.isInSync && this.isIdle && !writer.clock.isLate && confirmedMs >= this.steadySinceMs;
+    return Math.max(writer.clock.lastMs, writer.knownMs ?? nowMs(), isCurrent ? confirmedMs : 0);
+  }
+
+  /** Called when the connection ends. Changes may be missed from now on. */
+  left(): void {
+    this.flush();
+    this.isInSync = this.isLive = false;
+    this.parts.writer.clock.disconnected();
+  }
+
+  // --- replacing the tree -----------------------------------------------------------------------------------------
+
+  /** Flushes first, because the transactions in a snapshot are never replayed. */
+  beginSnapshot() {
+    this.flush();
+    return this.parts.database.beginSnapshot();
+  }
+
+  /** Saves the current tree before the leader's snapshot arrives, so that the two can be compared. */
+  async keepTree(): Promise<void> {
+    const { database, writer, oldTree } = this.parts;
+    if (this.isPartial || this.gap !== null || writer.position === null || database.lastApplied < 0n) return;
+    this.flush();
+    await oldTree.keep(database);
+  }
+
+  /** Called before the new tree is written to disk. Call the returned function when that is done. */
+  install(): () => void {
+    this.parts.oldTree.replacedBy(this.lastApplied);
+    // The history must not be ahead of the disk.
+    this.isPartial = true;
+    return () => void (this.isPartial = false);
+  }
+
+  beginRestore(from: 'leader' | 'disk') {
+    const { database } = this.parts;
+    const sink = database.beginRestore();
+    this.isPartial = this.changes.isFuzzy = true;
+    if (from === 'leader') this.beginGap();
+    return {
+      ...sink,
+      finish: (zxid: bigint) => {
+        sink.finish(zxid);
+        this.isPartial = zxid < 0n;
+        this.doubted = null;
+        this.gap?.extend(this.parts.nowMs());
+        if (from === 'disk') this.findGap(zxid);
+      },
+    };
+  }
+
+  private beginGap(): void {
+    const { knownMs, clock } = this.parts.writer;
+    this.sessions.forget();
+    if (knownMs === null) return;
+    clock.lastMs = Math.max(clock.lastMs, knownMs);
+    this.gap ??= new RecordingGap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
+  }
+
+  /** Detects a gap left by an earlier process that ended while it was replacing the tree. */
+  private findGap(zxid: bigint): void {
+    const { oldTree, writer } = this.parts;
+    const { position } = writer;
+    const isReplaced = oldTree.isReplacedAt(zxid);
+    if (!isReplaced) oldTree.drop();
+    if (position !== null && (isReplaced || zxid > position)) this.beginGap();
+  }
+
+  /** Called when everything on disk is applied. */
+  recovered(): void {
+    if (this.gap === null) this.isExact();
+  }
+
+  private isExact(): void {
+    this.changes.isFuzzy = false;
+    this.parts.database.markExact();
+  }
+
+  /**
+   * Called when the leader has sent everything. Once that is applied, the tree is exact and can be compared. `isStill`
+   * then reports whether the recorder still follows that leader.
+   */
+  level(isStill: () => boolean): void {
+    this.isLive = true;
+    this.waiting.push(async () => {
+      if (this.doubted !== null) return;
+      this.isExact();
+      await this.closeGap();
+      this.isInSync = isStill();
+    });
+    this.schedule();
+  }
+
+  private async closeGap(): Promise<void> {
+    const { gap } = this;
+    const { database, oldTree, writer } = this.parts;
+    if (gap === null) return;
+    await gap.close(database, oldTree, writer, this.parts.nowMs());
+    this.gap = null;
+    this.write();
+    oldTree.drop();
+  }
+}

@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { openAcl } from '@/lib/protocol/data';
+import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
+import type { FromRecorder } from '@/lib/data/history/recorder-messages';
+import { packStat, ChangeReporter } from '@/server/recorder/change-reporter';
+import { until } from '../../support/wait';
+
+/** What a recorder tells at once of the znodes that somebody looks at. */
+
+const image = (zxid: bigint, isOpen = true): ZnodeImage => ({
+  data: null,
+  acl: isOpen ? openAcl : [{ perms: 31, scheme: 'digest', id: 'bob:x' }],
+  stat: {
+    ...{ czxid: zxid, mzxid: zxid, pzxid: zxid, ctime: 0n, mtime: 0n, version: 0, cversion: 0, aversion: 0 },
+    ...{ ephemeralOwner: 0n, dataLength: 0, numChildren: 0 },
+  },
+});
+const change = (kind: ChangeDraft['kind'], path: string, zxid: bigint, isOpen = true): ChangeDraft => {
+  const isGone = kind === 'delete';
+  const now = image(zxid, isOpen);
+  return { kind, path, zxid, atMs: 0, session: 1n, sinceMs: null, before: now, after: isGone ? null : now };
+};
+
+async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees: string[]) {
+  const heard: FromRecorder[] = [];
+  const told = new ChangeReporter(
+    () => image(99n),
+    (message) => void heard.push(message),
+  );
+  told.watch({ type: 'watch', id: 1, nodes, subtrees, ended: { nodes: [], subtrees: [] } }, 7n, true);
+  expect(heard).toMatchObject([{ type: 'watched', id: 1, zxid: '0x7' }]);
+  for (const one of changes) told.add(one);
+  return until('changes are told', () => {
+    const last = heard.at(-1)!;
+    return last.type === 'changed' ? last : undefined;
+  });
+}
+
+test('a znode, its children and a subtree are told once a kind, with all zxids and the last Stat', async () => {
+  const { changes } = await toldOf(
+    [
+      change('set', '/a', 1n),
+      change('set', '/other', 2n),
+      change('set', '/a', 3n),
+      change('create', '/a/b', 4n),
+      change('delete', '/tree/x/y', 5n),
+    ],
+    ['/a'],
+    ['/tree'],
+  );
+  expect(changes).toEqual([
+    { path: '/a', kind: 'dataChanged', zxids: ['0x1', '0x3'], stat: packStat(image(3n).stat), acl: null },
+    { path: '/a', kind: 'childrenChanged', zxids: ['0x4'], stat: packStat(image(99n).stat), acl: null },
+    { path: '/tree/x/y', kind: 'deleted', zxids: ['0x5'], stat: null, acl: null },
+  ]);
+});
+
+test('the ACL comes along where not everybody may read', async () => {
+  const { changes } = await toldOf([change('set', '/a', 1n, false)], [], ['/']);
+  expect(changes[0]!.acl).toEqual([{ perms: 31, scheme: 'digest', id: 'bob:x' }]);
+});
+
+test('more than can be told one by one is told as missed', async () => {
+  const many = Array.from({ length: 3_000 }, (_, index) => change('create', `/n${index}`, BigInt(index)));
+  expect(await toldOf(many, [], ['/'])).toEqual({ type: 'changed', changes: [], isMissed: true });
+});
