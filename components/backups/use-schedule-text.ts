@@ -1,10 +1,10 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { parseBackupTimes, weekdays, type BackupTimes, type Weekday } from '@/lib/base/backup-times';
+import { dayMs } from '@/lib/base/duration';
 
 /** 1 February 2026 is a Sunday. */
 const sunday = Date.UTC(2026, 1, 1);
-const dayMs = 86_400_000;
 
 export function useWeekdayNames(): (day: Weekday) => string {
   const { locale } = useDisplay();

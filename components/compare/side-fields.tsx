@@ -11,6 +11,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { TimeField } from '@/components/ui/time-field';
 import { AbsoluteTime } from '@/components/ui/values';
 import type { ComparedSide } from '@/lib/api/comparisons';
+import { dayMs } from '@/lib/base/duration';
 import { pathError } from '@/lib/protocol/path';
 import { useBackups } from '@/lib/queries/backups';
 import { useClusters } from '@/lib/queries/clusters';
@@ -25,7 +26,6 @@ export interface SideFieldsProps {
 }
 
 const kinds = ['tree', 'backup', 'upload'] as const;
-const dayMs = 86_400_000;
 
 /** Selects one side: a subtree (now or at a point in time), a backup, or an uploaded file. */
 export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {

@@ -1,5 +1,6 @@
 import { findings, gauges, type SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { minuteMs } from '@/lib/base/duration';
 
 /** Pure functions that turn stored metrics into chart data. A gap (null) always stays a gap. */
 
@@ -198,7 +199,6 @@ export function nearestIndex(times: readonly number[], at: number): number | nul
 
 /** A chart is about 300 px wide, so marks that are closer than 1/150 of the range would touch. */
 const marksApart = 150;
-const minuteMs = 60_000;
 const tickSteps = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360].map((minutes) => minutes * minuteMs);
 
 /** Returns at most `ticksMax` round times for the axis, aligned to the time zone's hours. */

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatClock, zoneOffsetMs } from '@/lib/base/format';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { dayMs } from '@/lib/base/duration';
 import { ChartBackdrop, ChartCursor, LonePoints } from './chart-overlay';
 import type { CursorStore } from './cursor';
 import {
@@ -34,7 +35,6 @@ export interface MetricChartProps {
 const heightPx = 132;
 const ticksMax = 6;
 const tick = { fontSize: 11, fill: 'var(--ink-3)' };
-const dayMs = 86_400_000;
 
 export function MetricChart(props: MetricChartProps) {
   const { spec, rows, from, to, marks, looks, cursor, held, onHold } = props;

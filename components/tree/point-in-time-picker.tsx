@@ -7,9 +7,8 @@ import { useNow } from '@/components/ui/now';
 import { Popover } from '@/components/ui/popover';
 import { TimeField } from '@/components/ui/time-field';
 import { AbsoluteTime } from '@/components/ui/values';
+import { dayMs, minuteMs } from '@/lib/base/duration';
 
-const minuteMs = 60_000;
-const dayMs = 1_440 * minuteMs;
 const presetOffsetsMs = { minutes: 10 * minuteMs, hour: 60 * minuteMs, day: dayMs, week: 7 * dayMs } as const;
 type PresetOffset = keyof typeof presetOffsetsMs;
 

@@ -1,11 +1,10 @@
 'use client';
 
+import { dayMs } from '@/lib/base/duration';
 import { formatAbsolute, formatAge, formatClock } from '@/lib/base/format';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import { useNow } from './now';
-
-const dayMs = 86_400_000;
 
 export interface ClockAgeProps {
   readonly at: number;

@@ -1,3 +1,5 @@
+import { dayMs, hourMs, minuteMs, secondMs } from './duration';
+
 /**
  * Formats numbers and times for display. The functions are pure: the locale and the time are arguments. Bytes use
  * binary prefixes (KiB = 1024), like ZooKeeper's limits.
@@ -46,11 +48,6 @@ export function formatCompact(value: number, locale: string): string {
 export function formatList(words: readonly string[], locale: string): string {
   return words.join(locale.startsWith('zh') ? '、' : ', ');
 }
-
-const secondMs = 1000;
-const minuteMs = 60 * secondMs;
-const hourMs = 60 * minuteMs;
-const dayMs = 24 * hourMs;
 
 export type DurationPart = { readonly unit: 'day' | 'hour' | 'minute' | 'second'; readonly value: number };
 

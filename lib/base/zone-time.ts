@@ -1,3 +1,5 @@
+import { dayMs } from './duration';
+
 /**
  * Converts between instants and the wall-clock time of a time zone. A wall-clock time is represented as the epoch
  * milliseconds that it would have in UTC, so that it supports arithmetic.
@@ -51,5 +53,3 @@ export class ZoneTime {
     return from;
   }
 }
-
-const dayMs = 24 * 3_600_000;

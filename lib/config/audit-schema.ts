@@ -1,8 +1,7 @@
 import { z } from 'zod';
+import { dayMs } from '@/lib/base/duration';
 
 /** `audit` in the configuration file: the retention of the audit log, and where it is forwarded. */
-
-const dayMs = 86_400_000;
 
 /** A syslog server, or a local socket such as `/dev/log`. */
 export type SyslogAddress =

@@ -1,3 +1,4 @@
+import { minuteMs } from '@/lib/base/duration';
 import type { Pipeline } from '@/server/processors/pipeline';
 
 export interface SweepSettings {
@@ -9,7 +10,6 @@ export interface SweepSettings {
 
 /** The shortest interval between batches of deletions, so that a high rate does not need a timer every millisecond. */
 const stepMs = 100;
-const minuteMs = 60_000;
 
 /**
  * Finds empty containers and expired TTL znodes every `znode.container.checkIntervalMs`, and deletes them at an even

@@ -1,3 +1,4 @@
+import { hourMs } from '@/lib/base/duration';
 import { zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
 import { systemDisk, type Disk } from './disk';
@@ -51,8 +52,6 @@ export interface StorageEvents {
   /** A snapshot could not be written. As with a log error, the server must stop (Apache exits with 10). */
   onSnapshotFailure(error: Error): void;
 }
-
-const hourMs = 3_600_000;
 
 /**
  * One server's storage: the folders and their locks, recovery, the log, snapshots and purging. `open` locks the

@@ -4,6 +4,7 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import type { TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
+import { dayMs } from '@/lib/base/duration';
 import { formatClock, zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from '../cursor';
 import { timeTicks } from '../chart-data';
@@ -19,7 +20,6 @@ export interface StripProps {
 }
 
 const ticksMax = 8;
-const dayMs = 86_400_000;
 
 /**
  * Shows the entries on a time axis, one lane per kind, and shares the charts' cursor. It is for pointer users only: the

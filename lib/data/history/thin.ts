@@ -1,3 +1,4 @@
+import { minuteMs } from '@/lib/base/duration';
 import type { DraftWithId } from './changes';
 
 /**
@@ -8,7 +9,6 @@ import type { DraftWithId } from './changes';
 
 /** Up to this many writes per path and minute are all kept, so a user who corrects a value finds every version. */
 const writesMax = 10;
-const minuteMs = 60_000;
 
 /** The fast check: usually no path is busy, and there is nothing to thin. */
 function hasBusyPath(changes: readonly DraftWithId[]): boolean {

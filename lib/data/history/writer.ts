@@ -1,4 +1,5 @@
 import { chmodSync, mkdirSync } from 'node:fs';
+import { dayMs, minuteMs } from '@/lib/base/duration';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { DamagedBlockError, imageOf, type BlockBody } from './block';
 import { nextChangeId } from './change-ids';
@@ -29,9 +30,7 @@ const openBytesMax = 8 << 20;
 const burst = 4_096;
 /** Fewer changes than this may stay unpacked for longer than a minute. */
 const worthPacking = 1_000;
-const minuteMs = 60_000;
 const openAgeMaxMs = 60 * minuteMs;
-const dayMs = 24 * 60 * minuteMs;
 /** Files are deleted whole, so each must be a small share of the size limit. */
 const segmentShare = 1 / 16;
 /** How often the `known` time is written while nothing changes. */

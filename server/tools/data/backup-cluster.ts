@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { hourMs } from '@/lib/base/duration';
 import { BackupError } from '@/lib/data/backup/error';
 import { toFolderError, listBackups, surplusBackupsOf, type BackupOwner } from '@/lib/data/backup/folder';
 import { checkBackup, makeBackup, writeBackupFile, type SubtreeBackupProgress } from '@/lib/data/backup/make';
@@ -109,8 +110,6 @@ async function filesOf(location: string): Promise<string[]> {
 export interface CheckOptions {
   readonly maxAgeHours?: number;
 }
-
-const hourMs = 3_600_000;
 
 /** Reads backups completely. Returns the number of damaged files, plus locations without a recent backup. */
 export async function runCheckBackup(

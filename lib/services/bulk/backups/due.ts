@@ -1,8 +1,8 @@
 import type { BackupProblem, BackupRun } from '@/lib/api/backups';
+import { minuteMs } from '@/lib/base/duration';
 
 /** Decides when a backup is due, and when a missing one is a problem. Pure. */
 
-const minuteMs = 60_000;
 const firstRetryMs = 10 * minuteMs;
 const retryMaxMs = 6 * 60 * minuteMs;
 /** A backup may take a long time, or wait for another one. */

@@ -2,6 +2,7 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { searchNodesMax } from '@/lib/api/searches';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
+import { dayMs } from '@/lib/base/duration';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { tooManyZnodesError, walk } from '@/lib/services/core/clusters/walk';
@@ -10,8 +11,6 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { countOf } from '@/lib/services/tree/edit/count';
 
 /** Measures the size of a subtree and of each child's subtree. One measurement runs per cluster at a time. */
-
-const dayMs = 86_400_000;
 
 const none: SubtreeSize = { znodes: 0, bytes: 0, newZnodes: 0, newBytes: 0 };
 

@@ -4,6 +4,7 @@ import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import type { NewTokenResponse, newTokenRequest, TokensResponse, TokenView } from '@/lib/api/tokens';
+import { dayMs } from '@/lib/base/duration';
 import type { z } from 'zod';
 import { clock } from '@/lib/config/clock';
 import { accounts } from '@/lib/services/core/access/accounts';
@@ -14,8 +15,6 @@ import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 
 /** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
-
-const dayMs = 86_400_000;
 
 function personNow(): Person | null {
   const { person } = currentActor();

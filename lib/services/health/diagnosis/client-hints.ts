@@ -1,3 +1,4 @@
+import { minuteMs } from '@/lib/base/duration';
 import type { ClientCounts, ProbeReading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { intervalsBetween, type Interval, type OngoingCondition } from '@/lib/services/core/probes/intervals';
@@ -23,7 +24,6 @@ export interface ClientHints {
 
 const heavyBytesPerSecond = 3_000_000;
 const passingPerSecond = 5;
-const minuteMs = 60_000;
 /** The clients of a restarting member reconnect in less time than this. */
 const returnsForMs = 25_000;
 

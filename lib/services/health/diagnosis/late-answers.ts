@@ -1,5 +1,6 @@
 import { median } from '@/lib/base/median';
 import type { Problem } from '@/lib/api/problems';
+import { minuteMs } from '@/lib/base/duration';
 import { formatNumber } from '@/lib/base/format';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
@@ -25,7 +26,6 @@ const lateTimesBusy = 6;
 /** The number of probes to compare, about half a minute. */
 const answersCompared = 6;
 const answersLeast = 3;
-const minuteMs = 60_000;
 /** A network delay is about the same for each probe. */
 const steadyTimes = 1.5;
 /** The member's own processing time may be at most this share of a network delay. */

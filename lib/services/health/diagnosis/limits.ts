@@ -1,4 +1,5 @@
 import type { Problem } from '@/lib/api/problems';
+import { dayMs } from '@/lib/base/duration';
 import type { NearLimit } from '@/lib/services/core/clusters/large-znodes';
 import type { Validity } from '@/lib/services/core/clusters/certificates';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
@@ -22,7 +23,6 @@ export interface LimitFacts {
 }
 
 const nearShare = 0.9;
-const dayMs = 86_400_000;
 /** Short-lived certificates are always close to expiry, so the threshold is at most this share of their lifetime. */
 const certificateShare = 0.2;
 const certificateMs = 21 * dayMs;

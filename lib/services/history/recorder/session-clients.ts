@@ -1,4 +1,5 @@
 import 'server-only';
+import { dayMs } from '@/lib/base/duration';
 import { hostOf } from '@/lib/services/core/command-output/connections';
 import { connectionsBytes } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
@@ -31,7 +32,6 @@ const soonestMs = 500;
 const bytesPerMs = 50;
 /** Larger connection lists are not read in the background. */
 const readBytesMax = 1_000_000;
-const dayMs = 86_400_000;
 const knownMax = 100_000;
 
 /** Merges new information about sessions into the stored rows. */
