@@ -22,7 +22,7 @@ import { KeyHint } from '@/components/ui/values';
 import { clustersQuery } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
-import { usePlaces } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/places';
 import { usePermissions } from '@/lib/queries/permissions';
 import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
@@ -172,7 +172,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
         ...(name === 'changes' && { once: t('changesOnce') }),
       })),
     offers: useRegisteredActions(),
-    kept: usePlaces(cluster).places,
+    kept: useSavedPaths(cluster).places,
     everywhere: useGlobalActions(onSheet),
     members: clusters.find(({ id: own }) => own === cluster)?.members ?? [],
     clusters: clusters

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { bookmarksMax } from '@/lib/base/saved-paths';
-import { usePlaces } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/places';
 
 export interface BookmarkState {
   readonly is: boolean;
@@ -16,7 +16,7 @@ export interface BookmarkState {
 export function useBookmark(cluster: string, path: string, exists: boolean): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();
-  const places = usePlaces(cluster);
+  const places = useSavedPaths(cluster);
   const { visit } = places;
   useEffect(() => {
     if (exists) visit(path);

@@ -6,19 +6,21 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import type { PlacesProps } from './places-list';
+import type { SavedPathsProps } from './places-list';
 
-const PlacesList = dynamic(() => import('./places-list').then((module) => module.PlacesList), { ssr: false });
+const SavedPathsPopup = dynamic(() => import('./places-list').then((module) => module.SavedPathsList), {
+  ssr: false,
+});
 
 /** Opens bookmarks and recent paths in a dialog. */
-export function PlacesButton({ cluster, onGo }: PlacesProps) {
+export function SavedPathsButton({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');
   const [open, setOpen] = useState(false);
   return (
     <>
       <IconButton icon={Bookmark} label={t('title')} onClick={() => setOpen(true)} />
       <Dialog open={open} onOpenChange={setOpen} title={t('title')}>
-        <PlacesList
+        <SavedPathsPopup
           cluster={cluster}
           onGo={(path) => {
             setOpen(false);

@@ -8,17 +8,17 @@ import { Input } from '@/components/ui/input';
 import { CompactEmptyState } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/saved-paths';
-import { usePlaces, type PlacesStore } from '@/lib/queries/places';
+import { useSavedPaths, type SavedPathsStore } from '@/lib/queries/places';
 
-export interface PlacesProps {
+export interface SavedPathsProps {
   readonly cluster: string;
   readonly onGo: (path: string) => void;
 }
 
 /** Lists bookmarks and recently visited paths. */
-export function PlacesList({ cluster, onGo }: PlacesProps) {
+export function SavedPathsList({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');
-  const store = usePlaces(cluster);
+  const store = useSavedPaths(cluster);
   const { bookmarks, recent } = store.places;
   const full = bookmarks.length >= bookmarksMax;
   return (
@@ -100,7 +100,7 @@ function GoButton({
 
 interface BookmarkRowProps {
   readonly bookmark: Bookmark;
-  readonly store: PlacesStore;
+  readonly store: SavedPathsStore;
   readonly onGo: (path: string) => void;
 }
 

@@ -4,11 +4,11 @@ import { FolderTree } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
 
-import { PlacesList } from './places-list';
-import type { PlacesProps } from './places-list';
+import { SavedPathsList } from './places-list';
+import type { SavedPathsProps } from './places-list';
 
 /** Shows bookmarks and recent paths while no znode is selected. */
-export function StartPane({ cluster, onGo }: PlacesProps) {
+export function StartPane({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');
   return (
     <section aria-label={t('start')} className="h-full overflow-y-auto bg-surface">
@@ -16,7 +16,7 @@ export function StartPane({ cluster, onGo }: PlacesProps) {
         {t('startNext')}
       </EmptyState>
       <div className="mx-auto max-w-[640px] px-4 pb-6">
-        <PlacesList cluster={cluster} onGo={onGo} />
+        <SavedPathsList cluster={cluster} onGo={onGo} />
       </div>
     </section>
   );

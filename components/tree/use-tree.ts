@@ -109,10 +109,10 @@ function folderOf(result: Result | undefined, serverFilter: string): Folder {
     matching: data?.matching ?? null,
     serverFilter,
     loading: isFetching,
-    fault: error === null ? null : faultOf(error),
+    fault: error === null ? null : rowErrorOf(error),
   };
 }
 
-function faultOf(error: Error): { code: string; message: string } {
+function rowErrorOf(error: Error): { code: string; message: string } {
   return { code: error instanceof ApiError ? error.code : 'INTERNAL', message: error.message };
 }

@@ -36,7 +36,7 @@ const { STATES } = ConnectionManager;
 /** A shorter connection counts as a failed attempt, so that the client backs off from a member that drops it. */
 const steadyAfterMs = 5_000;
 /** How long the client stays on a read-only member before it looks for a writable one again. */
-const readOnlySpellMs = 60_000;
+const readOnlyPeriodMs = 60_000;
 const closeWaitMs = 1_000;
 
 export class Connection extends PackageConnection {
@@ -252,7 +252,7 @@ export class Connection extends PackageConnection {
     this.connectedAt = Date.now();
     this.lostAt = null;
     this.pulse.begin(this.pingTimeout);
-    if (takesNoWrites) this.after(readOnlySpellMs, () => this.drop('looking for a writable member'));
+    if (takesNoWrites) this.after(readOnlyPeriodMs, () => this.drop('looking for a writable member'));
     else this.lease.begin(this.helloAt, timeoutMs);
     // A session on a read-only member is not valid on other members.
     this.newSession = takesNoWrites;

@@ -30,7 +30,7 @@ export function accessOf(
   const content = inputs.file?.content;
   if (content === undefined) return openAccess;
   const { publicUrl = null, roles, masked, approval } = content;
-  const fault = (field: string, message: string): void =>
+  const addError = (field: string, message: string): void =>
     void collect.faults.push({ source: inputs.file?.name ?? '', field, message });
   const rules: readonly (readonly [string, readonly RuleScope[]])[] = [
     ['roles', roles],
@@ -39,24 +39,24 @@ export function accessOf(
   ];
   for (const [name, places] of rules) {
     if (content.login === undefined && places.length > 0)
-      fault(name, 'works only with login: without it the console cannot identify the user');
+      addError(name, 'works only with login: without it the console cannot identify the user');
     places.forEach((place, index) => {
       const unknown = place.clusters?.find((id) => !clusters.includes(id));
       const field = `${name}[${index}]${name === 'roles' ? '.on' : ''}.clusters`;
       if (unknown !== undefined)
-        fault(field, `names the cluster "${unknown}"; there are ${clusters.join(', ')}`);
+        addError(field, `names the cluster "${unknown}"; there are ${clusters.join(', ')}`);
     });
   }
   if (content.login === undefined) return { ...openAccess, publicUrl };
   if (roles.length === 0)
-    fault(
+    addError(
       'roles',
       "is missing: nobody could do anything. An example: { name: operators, who: ['*'], can: [all] }",
     );
   if (content.login.proxy !== undefined && !trustsProxy)
-    fault('login.proxy', 'needs trustedProxies: headers from other addresses are not trusted');
+    addError('login.proxy', 'needs trustedProxies: headers from other addresses are not trusted');
   if (content.login.oidc !== undefined && publicUrl === null)
-    fault('publicUrl', 'is missing: the provider needs it to redirect users back');
+    addError('publicUrl', 'is missing: the provider needs it to redirect users back');
   return { publicUrl, login: loginOf(content.login, inputs, collect), roles, masked, approval };
 }
 

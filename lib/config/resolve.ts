@@ -340,14 +340,14 @@ function kerberosOf(
   collect: ConfigIssueCollector,
 ): KerberosSettings | null {
   if (entry.kerberos === undefined) return null;
-  const fault = (message: string): null => {
+  const addError = (message: string): null => {
     collect.faults.push({ source: file?.name ?? '', field: `clusters[${index}].kerberos`, message });
     return null;
   };
-  if (entry.sasl !== undefined) return fault('cannot be used together with sasl: a session has one login');
+  if (entry.sasl !== undefined) return addError('cannot be used together with sasl: a session has one login');
   const paths = { absolutePath: (path: string) => absolutePath(path, 'file'), readText };
   const settings = kerberosSettingsOf(entry.kerberos, paths);
-  return typeof settings === 'string' ? fault(settings) : settings;
+  return typeof settings === 'string' ? addError(settings) : settings;
 }
 
 function protobufOf(own: ClusterEntry['protobuf'], { file, absolutePath }: ConfigInputs): ProtobufSettings {

@@ -24,25 +24,25 @@ export function secretOf(
 ): string | null {
   const source = inputs.file?.name ?? '';
   const name = reference.secretEnv !== undefined ? 'secretEnv' : 'secretFile';
-  const fault = (message: string): null => {
+  const addError = (message: string): null => {
     collect.faults.push({ source, field: `${field}.${name}`, message });
     return null;
   };
   let text: string | null;
   if (reference.secretEnv !== undefined) {
     text = inputs.env[reference.secretEnv] ?? null;
-    if (text === null || text === '') return fault(`the variable ${reference.secretEnv} is not set`);
+    if (text === null || text === '') return addError(`the variable ${reference.secretEnv} is not set`);
   } else {
     const path = reference.secretFile ?? '';
     text = collect.attempt(source, `${field}.secretFile`, () => inputs.readText(path));
     if (text === null) return null;
     text = text.replace(/[\r\n]+$/, '');
-    if (text === '') return fault(`${path} is empty`);
+    if (text === '') return addError(`${path} is empty`);
   }
-  if (Buffer.byteLength(text) > secretBytesMax) return fault(`is longer than ${secretBytesMax} bytes`);
-  if (isPlaceholder(text)) return fault('contains a placeholder such as ${NAME} that was not expanded');
+  if (Buffer.byteLength(text) > secretBytesMax) return addError(`is longer than ${secretBytesMax} bytes`);
+  if (isPlaceholder(text)) return addError('contains a placeholder such as ${NAME} that was not expanded');
   const wrong = validate(text);
-  return wrong === null ? text : fault(wrong);
+  return wrong === null ? text : addError(wrong);
 }
 
 export function prometheusOf(

@@ -18,7 +18,7 @@ function write(cluster: string, places: SavedPaths): void {
   writeText(cluster, JSON.stringify(places));
 }
 
-export interface PlacesStore {
+export interface SavedPathsStore {
   readonly places: SavedPaths;
   readonly visit: (path: string) => void;
   readonly forget: () => void;
@@ -28,7 +28,7 @@ export interface PlacesStore {
   readonly rename: (path: string, name: string) => void;
 }
 
-export function usePlaces(cluster: string): PlacesStore {
+export function useSavedPaths(cluster: string): SavedPathsStore {
   const places = useSyncExternalStore(
     subscribe,
     useCallback(() => read(cluster), [cluster]),

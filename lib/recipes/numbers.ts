@@ -107,7 +107,7 @@ export async function renewNumbers(
     const { children, stat } = (await client.getChildren(parent, owner)).value;
     if (stat.czxid > since) return true;
     if (children.length > 0 && !children.some(options.isInLine)) throw new NumbersUsedUp(parent);
-    const isNew = children.length === 0 && (await makeAnew(client, parent, options));
+    const isNew = children.length === 0 && (await recreate(client, parent, options));
     return isNew || (options.isPatient ? undefined : false);
   };
   try {
@@ -120,7 +120,7 @@ export async function renewNumbers(
 }
 
 /** Deletes and creates in one transaction, so the parent is never missing. Returns false if it has a new child. */
-async function makeAnew(client: ZooKeeperClient, path: string, { parents }: ZnodeOptions): Promise<boolean> {
+async function recreate(client: ZooKeeperClient, path: string, { parents }: ZnodeOptions): Promise<boolean> {
   const { data, stat } = (await client.getData(path)).value;
   const { acl } = (await client.getACL(path)).value;
   if (acl.some(isHidden)) throw new NumbersUsedUp(path);

@@ -6,7 +6,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 
 /** Decides whether a planned change still applies, and sends it. The console's jobs, `zkData apply` and `zkData restore` share this. */
 
-export interface PlannedChange {
+export interface PlannedWrite {
   readonly op: 'create' | 'set' | 'acl' | 'delete';
   readonly data?: Buffer | null | undefined;
   readonly acl?: readonly NamedAcl[] | undefined;
@@ -42,15 +42,15 @@ function hasAcl({ acl }: CurrentZnode, wanted: readonly NamedAcl[] = []): boolea
   return acl !== null && unordered(aclView(acl)) === unordered(wanted);
 }
 
-function checkDelete({ version = -1, aversion, mzxid }: PlannedChange, stat: Stat): 'send' | PlanConflict {
+function checkDelete({ version = -1, aversion, mzxid }: PlannedWrite, stat: Stat): 'send' | PlanConflict {
   if (aversion !== undefined && stat.aversion !== aversion) return 'CHANGED';
   if (mzxid !== undefined && formatZxid(stat.mzxid) !== mzxid) return 'CHANGED';
   return version === -1 || version === stat.version ? 'send' : 'BADVERSION';
 }
 
 /** Returns `done` if the znode already is as the change would leave it. `current` is null if the znode does not exist. */
-export function checkPlannedChange(
-  change: PlannedChange,
+export function checkPlannedWrite(
+  change: PlannedWrite,
   current: CurrentZnode | null,
 ): 'send' | 'done' | PlanConflict {
   const { op, czxid, version } = change;
@@ -70,10 +70,10 @@ export function checkPlannedChange(
 }
 
 /** Sends one change with its version. A znode without an ACL in the plan gets the open ACL. */
-export async function sendPlannedChange(
+export async function sendPlannedWrite(
   client: ZooKeeperClient,
   path: string,
-  change: PlannedChange,
+  change: PlannedWrite,
 ): Promise<void> {
   const { op, data = null, version = 0, ttlMs } = change;
   const acl = change.acl === undefined ? undefined : aclOf(change.acl);

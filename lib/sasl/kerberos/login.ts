@@ -37,13 +37,13 @@ export function keytabSecret(
 ): { readonly principal: Principal; readonly secret: ClientSecret } {
   const entries = loadKeytab(path);
   const all = principalsOf(entries);
-  const fault = (message: string): KerberosError => new KerberosError(message, 'file');
-  if (all.length === 0) throw fault(`the keytab ${path} has no keys`);
+  const fileError = (message: string): KerberosError => new KerberosError(message, 'file');
+  if (all.length === 0) throw fileError(`the keytab ${path} has no keys`);
   if (named === null && all.length > 1)
-    throw fault(`the keytab ${path} has keys of ${all.join(', ')}: name one of them as the principal`);
+    throw fileError(`the keytab ${path} has keys of ${all.join(', ')}: name one of them as the principal`);
   const principal = parsePrincipal(named ?? all[0]!, realm ?? '');
   if (principal === null)
-    throw fault(`${named} is not a valid principal, or has no realm and krb5.conf has no default_realm`);
+    throw fileError(`${named} is not a valid principal, or has no realm and krb5.conf has no default_realm`);
   const keys = newestKeys(entries, principal);
   if (keys.length === 0) {
     const own = entries.filter((entry) => isSamePrincipal(entry.principal, principal));
@@ -52,7 +52,9 @@ export function keytabSecret(
           `the keytab ${path} has only ${describeKeys(own)} of ${formatPrincipal(principal)}, and these types are not supported`,
           'encryptionType',
         )
-      : fault(`the keytab ${path} has no key of ${formatPrincipal(principal)}, only of ${all.join(', ')}`);
+      : fileError(
+          `the keytab ${path} has no key of ${formatPrincipal(principal)}, only of ${all.join(', ')}`,
+        );
   }
   const secret: ClientSecret = {
     types: keys.map(({ key }) => key.type),

@@ -14,7 +14,7 @@ import {
   type PlannedLine,
 } from '@/lib/data/compare/plan-file';
 import type { CompareRules } from '@/lib/data/compare/rules';
-import { checkPlannedChange, sendPlannedChange } from '@/lib/data/subtree/planned-change';
+import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-change';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { StorageError } from '@/server/storage/errors';
@@ -135,13 +135,13 @@ async function apply(
   dry: Map<string, number> | null,
 ): Promise<string | null> {
   const { value: stat } = await client.exists(path);
-  const result = checkPlannedChange(line, stat && { stat, data: 'noAuth', acl: null });
+  const result = checkPlannedWrite(line, stat && { stat, data: 'noAuth', acl: null });
   if (result !== 'send') return conflictTexts[result];
   if (line.op === 'delete') {
     if (stat!.numChildren > (dry?.get(path) ?? 0)) return 'it has children';
     dry?.set(parentPath(path), (dry.get(parentPath(path)) ?? 0) + 1);
   }
-  if (dry === null) await sendPlannedChange(client, path, line);
+  if (dry === null) await sendPlannedWrite(client, path, line);
   return null;
 }
 

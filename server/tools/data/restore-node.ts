@@ -1,6 +1,6 @@
 import type { BackupNode } from '@/lib/data/backup/format';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { sendPlannedChange } from '@/lib/data/subtree/planned-change';
+import { sendPlannedWrite } from '@/lib/data/subtree/planned-change';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -54,7 +54,7 @@ export const isEphemeralZnode = ({ stat }: LiveZnode): boolean =>
   nodeKindOf(stat.ephemeralOwner).kind === 'ephemeral';
 
 export async function create(client: ZooKeeperClient, path: string, node: BackupNode): Promise<void> {
-  await sendPlannedChange(client, path, {
+  await sendPlannedWrite(client, path, {
     ...node,
     op: 'create',
     data: dataOf(node),
@@ -71,6 +71,6 @@ export async function replace(
   difference: Difference,
 ): Promise<void> {
   const { version, aversion } = now.stat;
-  if (difference.data) await sendPlannedChange(client, path, { op: 'set', data: dataOf(node), version });
-  if (difference.acl) await sendPlannedChange(client, path, { op: 'acl', acl: node.acl!, version: aversion });
+  if (difference.data) await sendPlannedWrite(client, path, { op: 'set', data: dataOf(node), version });
+  if (difference.acl) await sendPlannedWrite(client, path, { op: 'acl', acl: node.acl!, version: aversion });
 }

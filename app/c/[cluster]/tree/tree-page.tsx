@@ -9,7 +9,7 @@ import { useTranslations } from 'use-intl';
 import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
 import { useRefusal } from '@/components/node/use-refusal';
 import { useLeaveGuard, type LeaveGuard } from '@/components/node/use-leave-guard';
-import { PlacesButton } from '@/components/places/places-button';
+import { SavedPathsButton } from '@/components/places/places-button';
 import { PointInTimeBar, PointInTimeButton } from '@/components/tree/point-in-time-bar';
 import { TreePane } from '@/components/tree/tree-pane';
 
@@ -24,7 +24,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { pagePaths } from '@/lib/queries/paths';
-import { usePlaces } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/places';
 import { useHome } from '@/lib/queries/permissions';
 import { useInvalidateNode } from '@/lib/queries/znodes';
 import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
@@ -198,7 +198,7 @@ function PastBar({ cluster, path, onAsk }: PastBarProps) {
 
 /** On a first visit there are no bookmarks or recent paths to offer, so the page shows the start znode instead. */
 function useFirstVisit(cluster: string, start: string): boolean {
-  const { places } = usePlaces(cluster);
+  const { places } = useSavedPaths(cluster);
   const [isFirst] = useState(
     () =>
       places.bookmarks.length === 0 && places.recent.every((recent) => recent === '/' || recent === start),
@@ -226,7 +226,7 @@ function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
         onClick={() => router.push(pagePaths.search(cluster, path, filter))}
       />
       {moment === null && <PointInTimeButton cluster={cluster} onMoment={(at) => void setMoment(at)} />}
-      <PlacesButton cluster={cluster} onGo={onGo} />
+      <SavedPathsButton cluster={cluster} onGo={onGo} />
     </>
   );
 }

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
 import { diskFull, isDiskFull } from '../transfer/uploads';
-import { judge } from './judge';
+import { classifyPairs } from './judge';
 import type { ComparisonStore, SideName } from './pairs';
 import { isOneTreeAtTwoTimes, SideWriter, type Side } from './side';
 
@@ -118,7 +118,7 @@ export class Comparison extends Run {
       const own: ComparisonRules = this.rules;
       used = own;
       this.counts = null;
-      const counts = await judge(this.pairs, {
+      const counts = await classifyPairs(this.pairs, {
         rules: own,
         cancelled: () => this.stopAsked || this.rules !== own,
         sees: { left: left.sees, right: right.sees },

@@ -14,7 +14,7 @@ import type { Pair, ComparisonStore, SideName, StagedNode } from './pairs';
 
 /** Compares the stored znodes of both sides, and stores the results. */
 
-export interface JudgeOptions {
+export interface ClassifyOptions {
   readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
   /** Whether the caller may see a path on each side. */
@@ -49,7 +49,7 @@ interface Both {
 const hasOtherBytes = ({ left, right }: Both): boolean =>
   left.dataId !== right.dataId && ![left, right].some(({ isUnknown, isImplied }) => isUnknown || isImplied);
 
-function judged({ left, right }: Both, hasSameValue: boolean): Verdict {
+function classify({ left, right }: Both, hasSameValue: boolean): Verdict {
   const isRestSame =
     (left.aclId === right.aclId || left.aclId === null || right.aclId === null) && isSameKind(left, right);
   const parts: DifferencePart[] = isRestSame ? [] : differingParts(left.content(), right.content(), true);
@@ -62,9 +62,9 @@ function judged({ left, right }: Both, hasSameValue: boolean): Verdict {
   return { is: isOpen ? 'equal' : 'unread' };
 }
 
-export async function judge(
+export async function classifyPairs(
   pairs: ComparisonStore,
-  { rules, cancelled, sees }: JudgeOptions,
+  { rules, cancelled, sees }: ClassifyOptions,
 ): Promise<ComparisonCounts> {
   const hasAll = rules.all;
   const { ignores } = compareRules(rules.ignore, rules.substitute);
@@ -105,7 +105,7 @@ export async function judge(
     if (known === null) continue;
     // Values that exceed a limit of the parser differ, because their bytes do.
     const verdict =
-      'is' in known ? known : judged(known, outcome === null || ('value' in outcome && outcome.value));
+      'is' in known ? known : classify(known, outcome === null || ('value' in outcome && outcome.value));
     counts[verdict.is] += 1;
     if (verdict.is !== 'equal') pairs.addFound(verdict.is, path, verdict.in ?? []);
   }

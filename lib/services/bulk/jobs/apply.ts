@@ -12,7 +12,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import type { JobItem, NewItem } from './job-items';
-import { checkPlannedChange } from '@/lib/data/subtree/planned-change';
+import { checkPlannedWrite } from '@/lib/data/subtree/planned-change';
 import type { ReadWindow } from '@/lib/data/subtree/read-window';
 
 /**
@@ -25,7 +25,7 @@ export interface ItemFailure {
   readonly message: string;
 }
 
-export interface Applied {
+export interface AppliedItem {
   readonly item: JobItem;
   readonly fault: ItemFailure | null;
   /** `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. */
@@ -77,7 +77,7 @@ export function checkItem({
   now,
   data,
 }: Omit<PreparedItem, 'item'> & { readonly item: NewItem }): Verdict {
-  const result = checkPlannedChange({ ...item.args, op: item.op, data }, now);
+  const result = checkPlannedWrite({ ...item.args, op: item.op, data }, now);
   if (result === 'send' || result === 'done') return result;
   return result === 'CHANGED' ? changedFailure : failureForCode(result);
 }
@@ -134,7 +134,7 @@ function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): N
 
 const beforeOf = ({ now }: PreparedItem): NodeImage | null => (now === null ? null : imageOf(now));
 
-function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): Applied {
+function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
   return {
     item: one.item,
     fault: null,
@@ -145,7 +145,7 @@ function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): Appl
   };
 }
 
-function notDone(one: PreparedItem, fault: ItemFailure): Applied {
+function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
   return { item: one.item, fault, how: 'not', before: beforeOf(one), after: null };
 }
 
@@ -153,7 +153,7 @@ function notDone(one: PreparedItem, fault: ItemFailure): Applied {
 const sessionErrors: readonly ErrorName[] = ['NOTREADONLY', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP'];
 
 /** A transaction cannot contain setACL, so each is a separate request. */
-async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
+async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
   return Promise.all(
     items.map(async (one) => {
       const { path, args } = one.item;
@@ -170,7 +170,7 @@ async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[])
 }
 
 /** Sends one transaction, and splits it if it exceeds jute.maxbuffer. */
-async function sendTogether(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
+async function sendTogether(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
   try {
     return await transact(client, items);
   } catch (error) {
@@ -183,8 +183,8 @@ async function sendTogether(client: ZooKeeperClient, items: readonly PreparedIte
   }
 }
 
-async function transact(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<Applied[]> {
-  const out: Applied[] = [];
+async function transact(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
+  const out: AppliedItem[] = [];
   let left = [...items];
   while (left.length > 0) {
     const { value, zxid } = await client.tryMulti(left.map(operationOf));
@@ -256,9 +256,9 @@ export async function applyChunk(
   client: ZooKeeperClient,
   items: readonly JobItem[],
   context: ChunkContext,
-): Promise<Applied[]> {
+): Promise<AppliedItem[]> {
   const prepared = await context.window.map(items, (item) => prepareItem(client, item, context));
-  const out: Applied[] = [];
+  const out: AppliedItem[] = [];
   const sending: PreparedItem[] = [];
   prepared.forEach((one, index) => {
     if ('code' in one) {

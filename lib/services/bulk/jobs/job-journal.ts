@@ -12,7 +12,7 @@ import {
   type SentChange,
 } from '@/lib/services/core/journal/outcome-of';
 import type { JournalStore, NewChange, Settled } from '@/lib/services/core/journal/journal-store';
-import type { Applied, PendingItem } from './apply';
+import type { AppliedItem, PendingItem } from './apply';
 import type { JobItem } from './job-items';
 import type { JobRecord } from './job-store';
 
@@ -39,7 +39,7 @@ interface OpenEntry {
 
 const outcomes = { notApplied: 'failed', unclear: 'unknown' } as const;
 
-function lostOutcome({ item, before: now }: Applied, { before }: OpenEntry): Outcome {
+function lostOutcome({ item, before: now }: AppliedItem, { before }: OpenEntry): Outcome {
   const { op, path, args, data } = item;
   // The value of a copy is only read when it runs.
   if (now === null || (args.source !== undefined && op !== 'delete'))
@@ -92,7 +92,7 @@ export class JobJournal {
     );
   }
 
-  settle(results: readonly Applied[]): void {
+  settle(results: readonly AppliedItem[]): void {
     if (this.kept === 'nothing') return;
     const settled: Settled[] = [];
     const dropped: number[] = [];
@@ -116,7 +116,7 @@ export class JobJournal {
   }
 
   /** `lost` is the entry of an attempt whose reply was lost. A failed retry does not prove that this attempt failed. */
-  private settlementOf(result: Applied, lost: OpenEntry | null): Omit<Settled, 'id'> {
+  private settlementOf(result: AppliedItem, lost: OpenEntry | null): Omit<Settled, 'id'> {
     const { item, fault, after, place } = result;
     if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };
     const { code, message } = fault;

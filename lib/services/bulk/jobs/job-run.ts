@@ -6,7 +6,7 @@ import { readParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
 import { meter } from '@/lib/services/core/meter/meter';
-import { applyChunk, dependencyFailure, type Applied } from './apply';
+import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
 import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
 import type { JobRecord, JobStore } from './job-store';
@@ -96,7 +96,7 @@ export class JobRun {
   private async perform(cluster: ClusterSettings, chunk: readonly JobItem[]): Promise<void> {
     const blocked = chunk.filter((item) => this.failedDependencyOf(item) !== null);
     const free = chunk.filter((item) => !blocked.includes(item));
-    const results: Applied[] = blocked.map((item) => ({
+    const results: AppliedItem[] = blocked.map((item) => ({
       item,
       fault: dependencyFailure(this.failedDependencyOf(item) ?? ''),
       how: 'not' as const,
@@ -107,7 +107,7 @@ export class JobRun {
     this.settle(cluster, results);
   }
 
-  private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<Applied[]> {
+  private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<AppliedItem[]> {
     const { job, cancelled, clusterOf } = this.context;
     return withReconnectRetry(cluster, cancelled, async (client) => {
       if (this.mayBeBehind) await client.sync(items[0]!.path);
@@ -140,7 +140,7 @@ export class JobRun {
     return null;
   }
 
-  private settle(cluster: ClusterSettings, results: readonly Applied[]): void {
+  private settle(cluster: ClusterSettings, results: readonly AppliedItem[]): void {
     const { job, store } = this.context;
     this.journal.settle(results);
     for (const { item, fault } of results) {

@@ -37,7 +37,7 @@ function fromKeeperError(error: KeeperError, path: string): ApiError | null {
   return new ApiError(known[0], known[1](about), { path: about, keeperCode: error.code }, { cause: error });
 }
 
-const faultCodes: Record<ConnectionFault['kind'], ApiErrorCode> = {
+const errorCodes: Record<ConnectionFault['kind'], ApiErrorCode> = {
   disconnected: 'DISCONNECTED',
   sessionEnded: 'DISCONNECTED',
   closed: 'DISCONNECTED',
@@ -68,7 +68,7 @@ function fromConnectionError(fault: ConnectionFault, session: ClusterSession, pa
     busy: 'The console has too much to do on this cluster; nothing was sent',
   }[fault.kind];
   const details = { path, state, nextAttemptAt, size: fault.size, limit: fault.limit };
-  return new ApiError(faultCodes[fault.kind], `${what}: ${fault.message}.`, details, { cause: fault });
+  return new ApiError(errorCodes[fault.kind], `${what}: ${fault.message}.`, details, { cause: fault });
 }
 
 /** Converts a failure to an `ApiError`. An unexpected error is returned unchanged and becomes INTERNAL. */

@@ -30,14 +30,14 @@ function requireAudit(where: readonly string[]): void {
   });
 }
 
-interface Asked {
+interface AccessQuery {
   readonly claims: Claims;
   readonly person: AccessResponse['person'];
   /** Null if the caller asks about another user. */
   readonly self: Person | null;
 }
 
-function other(name: string, typed: readonly string[] | undefined): Asked {
+function other(name: string, typed: readonly string[] | undefined): AccessQuery {
   const { users, logins } = accounts();
   const login = typed === undefined ? logins.latestOf(name) : null;
   const groups = typed ?? login?.groups ?? users.find(name)?.groups ?? [];
@@ -48,7 +48,7 @@ function other(name: string, typed: readonly string[] | undefined): Asked {
   };
 }
 
-function self(): Asked {
+function self(): AccessQuery {
   const { person } = currentActor();
   if (person === null || person === 'console')
     throw new ApiError('BAD_REQUEST', 'This console has no login, so everybody may do everything.');
