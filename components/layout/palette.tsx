@@ -22,7 +22,7 @@ import { KeyHint } from '@/components/ui/values';
 import { clustersQuery } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
-import { useSavedPaths } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { useToast } from '@/components/ui/toast';
 import { bookmarksMax } from '@/lib/base/saved-paths';
-import { useSavedPaths } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/saved-paths';
 
 export interface BookmarkState {
   readonly is: boolean;

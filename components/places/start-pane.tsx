@@ -4,8 +4,8 @@ import { FolderTree } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
 
-import { SavedPathsList } from './places-list';
-import type { SavedPathsProps } from './places-list';
+import { SavedPathsList } from '@/components/saved-paths/saved-paths-list';
+import type { SavedPathsProps } from '@/components/saved-paths/saved-paths-list';
 
 /** Shows bookmarks and recent paths while no znode is selected. */
 export function StartPane({ cluster, onGo }: SavedPathsProps) {

@@ -14,7 +14,7 @@ import {
   type PlannedLine,
 } from '@/lib/data/compare/plan-file';
 import type { CompareRules } from '@/lib/data/compare/rules';
-import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-change';
+import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { StorageError } from '@/server/storage/errors';

@@ -1,6 +1,6 @@
 import type { BackupNode } from '@/lib/data/backup/format';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { sendPlannedWrite } from '@/lib/data/subtree/planned-change';
+import { sendPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';

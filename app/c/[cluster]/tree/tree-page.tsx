@@ -9,7 +9,7 @@ import { useTranslations } from 'use-intl';
 import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
 import { useRefusal } from '@/components/node/use-refusal';
 import { useLeaveGuard, type LeaveGuard } from '@/components/node/use-leave-guard';
-import { SavedPathsButton } from '@/components/places/places-button';
+import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
 import { PointInTimeBar, PointInTimeButton } from '@/components/tree/point-in-time-bar';
 import { TreePane } from '@/components/tree/tree-pane';
 
@@ -24,7 +24,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { pagePaths } from '@/lib/queries/paths';
-import { useSavedPaths } from '@/lib/queries/places';
+import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { useHome } from '@/lib/queries/permissions';
 import { useInvalidateNode } from '@/lib/queries/znodes';
 import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';

@@ -4,7 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
 import { diskFull, isDiskFull } from '../transfer/uploads';
-import { classifyPairs } from './judge';
+import { classifyPairs } from './classify';
 import type { ComparisonStore, SideName } from './pairs';
 import { isOneTreeAtTwoTimes, SideWriter, type Side } from './side';
 

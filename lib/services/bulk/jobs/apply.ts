@@ -12,7 +12,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import type { JobItem, NewItem } from './job-items';
-import { checkPlannedWrite } from '@/lib/data/subtree/planned-change';
+import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
 import type { ReadWindow } from '@/lib/data/subtree/read-window';
 
 /**

@@ -8,7 +8,7 @@ import { Input } from '@/components/ui/input';
 import { CompactEmptyState } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import { bookmarkNameMax, bookmarksMax, type Bookmark } from '@/lib/base/saved-paths';
-import { useSavedPaths, type SavedPathsStore } from '@/lib/queries/places';
+import { useSavedPaths, type SavedPathsStore } from '@/lib/queries/saved-paths';
 
 export interface SavedPathsProps {
   readonly cluster: string;

@@ -6,9 +6,9 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
-import type { SavedPathsProps } from './places-list';
+import type { SavedPathsProps } from './saved-paths-list';
 
-const SavedPathsPopup = dynamic(() => import('./places-list').then((module) => module.SavedPathsList), {
+const SavedPathsPopup = dynamic(() => import('./saved-paths-list').then((module) => module.SavedPathsList), {
   ssr: false,
 });
 
