@@ -12,7 +12,6 @@ import { useLogIn } from './use-log-in';
 const subscribeToNothing = () => () => undefined;
 
 export interface LoginFormProps {
-  /** Prefills the user name. */
   readonly name?: string;
   readonly onDone: (me: Me) => void;
 }

@@ -26,7 +26,6 @@ export function useAccessUrlState() {
   };
   return {
     question,
-    /** Changes whenever the query changes. */
     key: JSON.stringify(query),
     ask: (next: AccessQuestion) =>
       void setQuery({

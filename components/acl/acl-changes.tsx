@@ -12,7 +12,6 @@ const tones: Record<AclChange['kind'], Tone> = {
   changed: 'warn',
 };
 
-/** Shows the difference between two ACLs, entry by entry. */
 export function AclChanges({
   before,
   after,

@@ -14,7 +14,6 @@ export interface DigestDialogProps {
   readonly onUse: (id: string) => void;
 }
 
-/** Turns a user and a password into the id that the digest scheme stores. */
 export function DigestDialog({ cluster, onClose, onUse }: DigestDialogProps) {
   const t = useTranslations('acl.digest');
   const common = useTranslations('common');

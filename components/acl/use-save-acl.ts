@@ -25,7 +25,6 @@ export type AclStep =
   | { readonly kind: 'conflict'; readonly entries: readonly AclEntry[]; readonly details: ConflictDetails };
 
 export interface SaveAcl {
-  /** The reason for the change. Some clusters require one. */
   readonly reason: {
     readonly required: boolean;
     readonly text: string;

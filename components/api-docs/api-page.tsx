@@ -29,7 +29,6 @@ function callsOf({ paths }: ApiDescription): Call[] {
 
 const isOfCluster = ({ path }: Call): boolean => path.includes('{cluster}');
 
-/** Lists every API route, with examples that are ready to paste. */
 export function ApiPage() {
   const t = useTranslations('apiDocs');
   const { data, error, refetch } = useDescription();

@@ -12,7 +12,6 @@ import type { AuditUrlState } from './use-audit-url-state';
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const all = '*';
 
-/** The audit log's filters. Each one is also stored in the URL. */
 export function AuditFilter({ query, isFiltered, set, clear }: AuditUrlState) {
   const t = useTranslations('audit');
   const nameOf = useAuditActionLabel();

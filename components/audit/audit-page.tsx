@@ -34,7 +34,6 @@ function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {
   };
 }
 
-/** The audit log, newest entries first. */
 export function AuditPage() {
   const t = useTranslations('audit');
   const address = useAuditUrlState();

@@ -7,7 +7,6 @@ import { auditPeriods } from './periods';
 const results = ['done', 'started', 'refused', 'failed', 'unknown'] as const;
 const noFilter = { q: null, who: null, act: null, result: null, cluster: null, path: null, since: null };
 
-/** The filters of the audit log, stored in the URL. */
 export function useAuditUrlState() {
   const [query, setQuery] = useQueryStates(
     {

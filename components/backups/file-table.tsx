@@ -25,7 +25,6 @@ export interface FileTableProps {
   readonly onRestore: ((file: RestoredFile) => void) | null;
 }
 
-/** The backup files of a schedule, newest first. */
 export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
   const t = useTranslations('backups.files');
   const [showsAll, setShowsAll] = useState(false);

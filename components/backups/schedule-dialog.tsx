@@ -30,7 +30,6 @@ export interface ScheduleDialogProps {
   readonly onClose: () => void;
 }
 
-/** Creates or edits a backup schedule. */
 export function ScheduleDialog({ cluster, schedule, path, offered, onClose }: ScheduleDialogProps) {
   const t = useTranslations('backups.form');
   const common = useTranslations('common');

@@ -23,7 +23,6 @@ export interface SchedulePanelProps {
   readonly onRestore: FileTableProps['onRestore'];
 }
 
-/** One schedule, with its status, actions and files. */
 export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: SchedulePanelProps) {
   const t = useTranslations('backups');
   const step = useBackupStep(cluster);

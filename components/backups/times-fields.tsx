@@ -14,7 +14,6 @@ export interface TimesFieldsProps {
   readonly onForm: (change: Partial<ScheduleForm>) => void;
 }
 
-/** The backup frequency, and the extra fields that it needs. */
 export function TimesFields({ form, onForm }: TimesFieldsProps) {
   const t = useTranslations('backups.form');
   const dayName = useWeekdayNames();

@@ -12,7 +12,6 @@ export function useWeekdayNames(): (day: Weekday) => string {
   return (day) => names.format(sunday + weekdays.indexOf(day) * dayMs);
 }
 
-/** Returns a function that describes a schedule's times in the user's language. */
 export function useScheduleText(): (when: string, timeZone: string) => string {
   const t = useTranslations('backups.times');
   const dayName = useWeekdayNames();

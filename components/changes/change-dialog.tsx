@@ -31,7 +31,6 @@ export interface ChangeDialogProps {
   readonly onOpen: (id: number) => void;
   /** Plans the undo of a whole job. Null if that is not offered. */
   readonly onRestore: ((job: string) => void) | null;
-  /** Shows the znodes of a job. */
   readonly onJob: (job: string) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }

@@ -87,7 +87,6 @@ function When({ change }: { readonly change: ChangeRow }) {
   );
 }
 
-/** Shows the author and the reason of a change made in this console. */
 function Person({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('journal');
   return (

@@ -19,7 +19,6 @@ export interface FeedListProps {
   readonly glow: boolean;
 }
 
-/** Renders the visible rows, newest first. */
 export function FeedList({ rows, pinned, onPin, onUnpin, onOpen, glow }: FeedListProps) {
   const t = useTranslations('live');
   const scroller = useRef<HTMLDivElement>(null);

@@ -12,7 +12,6 @@ export interface JournalTabProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** Lists the recorded changes of one znode, by any client. */
 export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps) {
   const [shown, setShown] = useState<number | null>(null);
   return (

@@ -6,7 +6,6 @@ import { Badge } from '@/components/ui/badge';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
 
-/** Shows whether live updates are arriving. */
 export function LiveBadge({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('live.state');
   const { connection } = useLiveState();

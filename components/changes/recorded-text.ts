@@ -11,7 +11,6 @@ export function recordedAuthor({ recorded, client, session }: ChangeRow): string
   return recorded?.user ?? client ?? session ?? null;
 }
 
-/** Formats the details column for another client's change. */
 export function useRecordedDetails(): (change: ChangeRow) => string {
   const t = useTranslations('changes.recorded');
   const { locale } = useDisplay();

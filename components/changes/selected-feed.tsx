@@ -8,7 +8,6 @@ import { FeedPanel } from './feed-panel';
 
 const rowsMax = 200;
 
-/** Shows live events for the selected znode and its list of children. */
 export function SelectedFeed({
   path,
   onOpen,

@@ -13,7 +13,6 @@ import { useClock } from './use-clock';
 const spans = { '15m': 15 * minuteMs, '1h': 60 * minuteMs, '24h': 1_440 * minuteMs, '7d': 10_080 * minuteMs };
 type Span = keyof typeof spans;
 
-/** Selects a time range, from presets or with two fields. */
 export function TimeFilter({ address, onAddress }: FilterProps) {
   const t = useTranslations('changes.time');
   const clock = useClock();

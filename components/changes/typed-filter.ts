@@ -1,5 +1,3 @@
-/** The parsed input of the changes filter. */
-
 export interface TypedFilter {
   readonly path: string | null;
   readonly session: string | null;

@@ -47,8 +47,8 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   }, [live, key]);
 
   useEffect(() => {
-    // Restores the user's previous choice (not the default) to the URL. The write is deferred, because nuqs drops URL
-    // updates while the navigation to this page finishes.
+    // Restores the previous choice (not the default) to the URL. Deferred, because nuqs drops URL updates while the
+    // navigation to this page finishes.
     if (isNeeded && inAddress === null && kept !== null && key !== wholeTree.map(formatWatchTarget).join())
       queueMicrotask(() => setInAddress(kept));
     // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when the page opens

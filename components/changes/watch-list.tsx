@@ -17,7 +17,6 @@ export interface WatchListProps {
   readonly onChange: (targets: readonly WatchTarget[]) => void;
 }
 
-/** Lists the watches with their status, and has a form to add one. */
 export function WatchList({ targets, onChange }: WatchListProps) {
   const t = useTranslations('live');
   const state = useLiveState();

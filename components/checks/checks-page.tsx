@@ -18,7 +18,6 @@ const CheckDialog = dynamic(() => import('./check-dialog').then((module) => modu
   ssr: false,
 });
 
-/** Lists the checks, which verify that znodes are in the expected state. */
 export function ChecksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('checks');
   const { data, error, refetch } = useChecks(cluster, useDisplay().locale);

@@ -6,7 +6,6 @@ import { formatBytes, formatNumber, formatRelative } from '@/lib/base/format';
 import { useNow } from '@/components/ui/now';
 import type { CommandResponse } from '@/lib/api/commands';
 
-/** Shows the size, duration and age of a response. */
 export function AnswerNote({ answer }: { readonly answer: CommandResponse }) {
   const t = useTranslations('commands');
   const { locale } = useDisplay();

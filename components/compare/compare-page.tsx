@@ -81,7 +81,6 @@ function useComparing(cluster: string) {
   };
 }
 
-/** Compares two trees. The URL holds both sides and the rules, so it can be shared. */
 export function ComparePage({ cluster, valueChange, onBring }: ComparePageProps) {
   const t = useTranslations('compare');
   const { address, setAddress, choice, isAsked, isKnown, view, compare, apply, add, ...comparing } =

@@ -49,7 +49,6 @@ export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoic
   all,
 });
 
-/** Returns the URL parameters that define the comparison. */
 export const addressOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
   left: formatComparedSide(left),
   right: formatComparedSide(right),

@@ -13,7 +13,6 @@ type Cost = ConsoleResponse['clusters'][number];
 
 export interface ClusterCostsProps {
   readonly report: ConsoleResponse;
-  /** The ID of the selected cluster. */
   readonly current: string;
 }
 

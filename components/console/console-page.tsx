@@ -15,7 +15,6 @@ import { ClusterCosts } from './cluster-costs';
 import { ProcessPanel } from './process-panel';
 import { PurposeTable } from './purpose-table';
 
-/** Shows the console's own load on the clusters and on its machine. */
 export function ConsolePage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('console');
   const choice = useRefreshChoice();

@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
 
-/** Names and values in two columns. */
 export function Facts({ facts }: { readonly facts: readonly (readonly [string, ReactNode])[] }) {
   return (
     <dl className="grid grid-cols-[1fr_auto] gap-x-6 gap-y-1 text-sm">

@@ -8,7 +8,6 @@ import { Bytes, Duration, Num } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { Facts } from './facts';
 
-/** Shows the limits on the console's load on a cluster, and how long the console retains data. */
 export function ConsoleLimitsPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { locale } = useDisplay();

@@ -9,7 +9,6 @@ import { Bytes, Num, Since } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { Facts } from './facts';
 
-/** Shows the console process's memory, CPU use, event loop delay and database sizes. */
 export function ProcessPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { locale } = useDisplay();

@@ -21,7 +21,6 @@ export interface CopyDialogProps {
   readonly onPlan: (target: string, request: JobRequest) => void;
 }
 
-/** Asks for the destination of a copy or move, in the same cluster or another one. */
 export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps) {
   const t = useTranslations('jobs.copy');
   const common = useTranslations('common');

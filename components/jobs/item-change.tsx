@@ -21,7 +21,6 @@ export interface ItemChangeProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** Shows a znode's value and ACL before and after a job. */
 export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) {
   const t = useTranslations('jobs.items');
   const { data, error, refetch } = useJobItem(cluster, job, seq);

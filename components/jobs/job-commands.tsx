@@ -17,7 +17,6 @@ function Loaded({ cluster, id }: JobCommandsProps) {
   return data === undefined ? <Skeleton className="h-20" /> : <CommandLines cluster={cluster} list={data} />;
 }
 
-/** Shows a plan as zkCli commands. */
 export function JobCommands(props: JobCommandsProps) {
   return <CommandDetails>{() => <Loaded {...props} />}</CommandDetails>;
 }

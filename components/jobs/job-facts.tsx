@@ -41,7 +41,6 @@ export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>)
   );
 }
 
-/** Summarizes a plan and its side effects. */
 export function JobFacts({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
@@ -163,7 +162,6 @@ function LeftOut({ view }: { readonly view: JobView }) {
   );
 }
 
-/** Lists the quotas that the plan would exceed. */
 function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
   const t = useTranslations('jobs.quotas');
   const { locale } = useDisplay();
@@ -238,7 +236,6 @@ function Forecast({ view }: { readonly view: JobView }) {
   );
 }
 
-/** Returns how much of the job can be undone. */
 function undoCoverage({ undo, ops, items, lostCount, ...view }: JobView) {
   // Undoing a create or an ACL change needs no stored values.
   const needsValues = ops.delete > 0 || ops.set > 0;

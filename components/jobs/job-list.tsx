@@ -41,7 +41,6 @@ export interface JobListProps {
   readonly onOpen: (id: string) => void;
 }
 
-/** Lists a cluster's jobs in all states, newest first. */
 export function JobList({ cluster, onOpen }: JobListProps) {
   const t = useTranslations('jobs.list');
   const columns = useColumns(onOpen);

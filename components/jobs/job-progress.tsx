@@ -9,7 +9,6 @@ import { ProgressBar } from '@/components/ui/progress-bar';
 /** Shorter durations are not worth showing. */
 const shownSecondsMin = 20;
 
-/** Shows a job's progress and its failed operations. */
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();

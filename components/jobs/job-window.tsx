@@ -39,7 +39,6 @@ export interface JobWindowProps {
   /** Plans the undo of the whole job. Null if that is not offered. */
   readonly onRestore: (() => void) | null;
   readonly valueChange: ComponentType<ValueChangeProps>;
-  /** Warnings about systems that use the znodes. */
   readonly warnings?: ReactNode;
 }
 

@@ -10,7 +10,6 @@ import { usePreferences } from './preferences';
 
 const ZoneDialog = dynamic(() => import('./zone-dialog').then((module) => module.ZoneDialog));
 
-/** The menu for theme, time zone and language. */
 export function DisplayMenu() {
   const t = useTranslations('frame.display');
   const { theme, zone, setTheme, setZone, setLocale } = usePreferences();

@@ -1,7 +1,4 @@
-/**
- * Buffers the keys typed between opening the palette and its input getting the focus. The first time, that lasts until
- * the palette's code has loaded.
- */
+/** Buffers the keys typed before the palette's input has the focus, for example while its code is loading. */
 const timeoutMs = 30_000;
 
 let end: (() => string) | null = null;

@@ -16,11 +16,10 @@ export type PaletteEntry =
 export interface PalettePage {
   readonly page: PageName;
   readonly title: string;
-  /** The names of pages that this one replaced, so that a search for them still finds it. */
+  /** The names of replaced pages, so that searching for them finds this one. */
   readonly once?: string;
 }
 
-/** The destinations and actions that the palette offers in addition to paths and sessions. */
 export interface PaletteSources {
   readonly pages: readonly PalettePage[];
   /** The current page's actions for its selection. */
@@ -31,12 +30,11 @@ export interface PaletteSources {
   readonly everywhere: ActionGroup;
   /** Names of the cluster's members, `host:port`. */
   readonly members: readonly string[];
-  /** The other clusters. */
   readonly clusters: readonly { readonly id: string; readonly title: string }[];
 }
 
 const entriesMax = 40;
-/** The most bookmarks, and the most recent paths, that are offered for an empty text. */
+/** The limit on bookmarks, and on recent paths, when the text is empty. */
 const savedMax = 5;
 
 /**

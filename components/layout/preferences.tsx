@@ -12,7 +12,6 @@ import {
 } from '@/lib/i18n/locale';
 import { setCookie } from './cookies';
 
-/** The user's display preferences, and their setters. */
 export interface Preferences {
   readonly theme: Theme;
   readonly zone: ZoneChoice;

@@ -16,7 +16,6 @@ export interface SheetProps {
   readonly onOpenChange: (open: boolean) => void;
 }
 
-/** Lists all keyboard shortcuts. */
 export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
   const t = useTranslations('frame');
   const list = useRef<HTMLDivElement>(null);

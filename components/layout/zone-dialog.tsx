@@ -14,7 +14,6 @@ export interface ZoneDialogProps {
   readonly open: boolean;
   readonly onOpenChange: (open: boolean) => void;
   readonly onZone: (zone: string) => void;
-  /** The element to focus after closing. */
   readonly returnTo: RefObject<HTMLElement | null>;
 }
 

@@ -40,7 +40,6 @@ interface FindingListProps {
   readonly findings: readonly (LensView['findings'][number] & { readonly path?: string })[];
 }
 
-/** Lists a system's problems, each with its start time and a suggested command. */
 export function FindingList({ cluster, findings }: FindingListProps) {
   const t = useTranslations('lenses');
   return (

@@ -20,7 +20,6 @@ export interface SystemReportProps {
   readonly root: string;
 }
 
-/** The full report on one system: its problems, its key values, and tables that link to znodes and sessions. */
 export function SystemReport({ cluster, system, root }: SystemReportProps) {
   const t = useTranslations('lenses');
   const { data, error, refetch } = useLensReport(cluster, system, root);

@@ -11,7 +11,6 @@ import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
 import { systemKeyOf, systemLabelOf, systemStateOf, systemNames, worstFirst } from './system-names';
 
-/** Lists the systems that use the cluster, worst first, with the report on the selected one. */
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const [{ system, root }, choose] = useQueryStates({ system: parseAsString, root: parseAsString });

@@ -35,7 +35,6 @@ export interface LockQueuesProps {
   readonly onRelease: ((release: LockRelease) => void) | null;
 }
 
-/** Shows the holders and waiters under one znode. */
 export function LockQueues(props: LockQueuesProps) {
   const { cluster, locks, searched, onRefresh, onBack, onRelease } = props;
   const t = useTranslations('locks');

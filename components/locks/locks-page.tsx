@@ -38,7 +38,6 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
   loading,
 });
 
-/** Shows the holders, leaders and waiters of locks and elections, and can release a stuck lock. */
 export function LocksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');

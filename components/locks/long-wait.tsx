@@ -5,7 +5,6 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Since } from '@/components/ui/values';
 
-/** Marks a lock whose waiters have waited longer than usual. */
 export function LongWait({ since }: { readonly since: number }) {
   const t = useTranslations('locks');
   return (

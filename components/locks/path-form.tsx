@@ -14,7 +14,6 @@ export interface PathFormProps {
   readonly onScan: (path: string) => void;
 }
 
-/** A form for the path of a lock, or of a subtree to search. */
 export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) {
   const t = useTranslations('locks');
   const [text, setText] = useState(initial);

@@ -127,7 +127,6 @@ function foundNothing({ state, items, leftCount, error }: JobView): boolean {
   return error === null ? state === 'planned' && items + leftCount === 0 : error.code === 'NO_NODE';
 }
 
-/** Shows why the lock cannot be released, or why releasing it failed. */
 function Problems(props: { readonly errors: readonly (Error | null)[]; readonly view: JobView | undefined }) {
   const jobs = useTranslations('jobs');
   const { error = null, faults = [], left = [] } = props.view ?? {};

@@ -31,7 +31,6 @@ const titles = {
   failed: 'scanFailed',
 } as const;
 
-/** Shows a lock search with its progress, results and deadlocks. */
 export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProps) {
   const t = useTranslations('locks');
   const common = useTranslations('common');

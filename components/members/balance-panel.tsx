@@ -14,7 +14,6 @@ import { pagePaths } from '@/lib/queries/paths';
 type MemberRow = BalanceView['members'][number];
 type HostRow = NonNullable<BalanceView['hosts']>['rows'][number];
 
-/** Shows how clients are distributed over the members, and which hosts are close to their connection limit. */
 export function BalancePanel({
   cluster,
   balance,

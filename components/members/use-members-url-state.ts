@@ -2,7 +2,6 @@
 
 import { parseAsBoolean, parseAsInteger, useQueryStates } from 'nuqs';
 
-/** The Members page's state in the URL. */
 export function useMembersUrlState() {
   const [query, setQuery] = useQueryStates({
     all: parseAsBoolean.withDefault(false),
@@ -13,7 +12,6 @@ export function useMembersUrlState() {
     /** Whether to also show the settings on which all members agree. */
     all: query.all,
     setAll: (all: boolean) => void setQuery({ all }),
-    /** Whether the membership dialog is open. */
     members: query.members,
     setMembers: (members: boolean) => void setQuery({ members }, { history: 'push' }),
     /** When a restart of all members began, in epoch ms. */

@@ -45,7 +45,6 @@ export function ChartBackdrop({ marks, held }: ChartBackdropProps) {
 export interface ChartCursorProps {
   readonly cursor: CursorStore;
   readonly rows: readonly ChartRow[];
-  /** The number of series per member. */
   readonly lines: number;
   readonly looks: readonly MemberLineStyle[];
 }

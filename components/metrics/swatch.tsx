@@ -1,6 +1,5 @@
 import type { MemberLineStyle } from './chart-data';
 
-/** A sample of a member's line, as the charts draw it. */
 export function Swatch({ look }: { readonly look: MemberLineStyle }) {
   return (
     <svg aria-hidden width={14} height={4} className="shrink-0">

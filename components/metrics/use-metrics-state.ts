@@ -30,7 +30,6 @@ export interface MetricsState {
   readonly showCharts: (at: number) => void;
 }
 
-/** The Metrics page's state in the URL. */
 export function useMetricsState(): MetricsState {
   const [query, setQuery] = useQueryStates({
     view: parseAsStringLiteral(views).withDefault('charts'),

@@ -18,7 +18,6 @@ const heads = ['name', 'kind', 'size', 'children', 'version', 'modified'] as con
 const sizeHeads = ['znodes', 'bytes', 'added'] as const;
 const measuredHeads = ['name', ...sizeHeads, 'kind', 'size', 'children'] as const;
 
-/** The header row of the children table. Clicking a column sorts by it. */
 export function ChildrenHead(props: {
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;

@@ -243,7 +243,6 @@ function ChildCells({
   );
 }
 
-/** Totals for the child's whole subtree. */
 function SizeCells({ size }: { readonly size: SubtreeSize | null }) {
   return (
     <>

@@ -12,7 +12,6 @@ export interface ChangedBannerProps {
   readonly onCompare: () => void;
 }
 
-/** Warns that the znode changed while there are unsaved edits. The edits are kept. */
 export function ChangedBanner({ value, node, onCompare }: ChangedBannerProps) {
   const t = useTranslations('node.changed');
   if (value.behind === null || value.draft === null) return null;

@@ -57,7 +57,6 @@ export interface NodePaneProps {
   readonly onGo: (path: string) => void;
   readonly onWatch: (path: string) => void;
   readonly onLocks: (path: string) => void;
-  /** Shows who watches the znode. */
   readonly onWatchers: (path: string) => void;
   readonly onSession: (id: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
@@ -66,15 +65,12 @@ export interface NodePaneProps {
   readonly onBack: () => void;
   readonly acl: (node: NodeResponse) => ReactNode;
   readonly history: (path: string) => ReactNode;
-  /** Actions on the znode's whole subtree. */
   readonly moreActions: (node: NodeResponse | undefined) => readonly Action[];
-  /** Renders the owner of an ephemeral znode. */
   readonly owner: (node: NodeResponse) => ReactNode;
   /** Is notified of unsaved edits. */
   readonly guard: LeaveGuard;
 }
 
-/** Shows one znode: its path, when and where it was read, and its tabs. */
 export function NodePane(props: NodePaneProps) {
   const { cluster, path } = props;
   const t = useTranslations('node');
@@ -171,7 +167,6 @@ interface ReadErrorProps extends NodePaneProps {
   readonly onRetry: () => void;
 }
 
-/** Explains why the znode could not be read. */
 function ReadError({ cluster, path, error, onGo, onRetry }: ReadErrorProps) {
   if (isApiError(error, 'FORBIDDEN'))
     return <RestrictedState cluster={cluster.id} path={path} error={error} onGo={onGo} />;

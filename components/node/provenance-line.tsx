@@ -14,7 +14,6 @@ export interface ProvenanceLineProps {
   readonly pending: boolean;
   readonly sync: boolean;
   readonly onSync: (sync: boolean) => void;
-  /** Further details, shown after the member and the time. */
   readonly children?: ReactNode;
 }
 

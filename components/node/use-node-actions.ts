@@ -39,14 +39,12 @@ export interface NodeActionsInput {
   readonly onLocks: () => void;
   readonly onWatchers: () => void;
   readonly onSession: (id: string) => void;
-  /** Additional actions on the whole subtree. */
   readonly more: readonly Action[];
 }
 
 export interface NodeActionGroups {
   readonly create: Action;
   readonly refresh: Action;
-  /** Groups of menu items, shown with separators. */
   readonly menu: readonly (readonly Action[])[];
 }
 

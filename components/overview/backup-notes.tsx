@@ -13,7 +13,6 @@ export interface BackupNotesProps {
   readonly problems: readonly BackupProblem[];
 }
 
-/** Warns about scheduled backups that have a problem. */
 export function BackupNotes({ cluster, problems }: BackupNotesProps) {
   const t = useTranslations('backups.problems');
   return problems.map(({ schedule, name, kind, message, lastGoodAt }) => (

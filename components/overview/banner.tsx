@@ -7,11 +7,9 @@ export interface BannerProps {
   readonly title: string;
   readonly text: string;
   readonly error?: unknown;
-  /** The buttons. */
   readonly children: ReactNode;
 }
 
-/** A banner with a suggestion or a note, and action buttons. */
 export function Banner({ icon: Icon, title, text, error = null, children }: BannerProps) {
   return (
     <section

@@ -93,7 +93,6 @@ function useColumns(cluster: string, members: readonly MemberView[]): readonly M
   }, [cluster, members, t, trend]);
 }
 
-/** The member's name, ID and role, and how long it has been up or down. */
 function identityColumns(t: Translate, cluster: string, members: readonly MemberView[]): MemberColumn[] {
   const id: MemberColumn = {
     key: 'id',
@@ -157,7 +156,6 @@ function countColumns(t: Translate): MemberColumn[] {
   ];
 }
 
-/** The product and version, and how the console probed the member. */
 function versionColumn(t: Translate): MemberColumn {
   return {
     key: 'version',

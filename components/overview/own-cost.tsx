@@ -12,7 +12,6 @@ export interface OwnCostProps {
   readonly cost: OverviewResponse['cost'];
 }
 
-/** Shows the load that the console itself puts on the cluster. */
 export function OwnCost({ cluster, cost }: OwnCostProps) {
   const t = useTranslations('overview.cost');
   const facts = [

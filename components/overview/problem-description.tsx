@@ -16,8 +16,6 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useRecorder } from '@/lib/queries/recorder';
 import { SilenceButton } from './silence-button';
 
-/** The page to open for each kind of problem. */
-
 const pages = {
   metrics: (cluster: string, { member }: Problem) =>
     pagePaths.metrics(cluster, member === null ? {} : { member }),

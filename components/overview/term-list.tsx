@@ -126,7 +126,6 @@ function Departure({
   );
 }
 
-/** The time without a leader before this term. */
 function WithoutLeader({ term }: { readonly term: LeaderTerm }) {
   const t = useTranslations('overview.terms');
   const { locale } = useDisplay();

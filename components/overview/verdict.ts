@@ -92,7 +92,6 @@ export function lagOfMember(
   return distance?.kind === 'behind' && isWithinTolerance ? { kind: 'inStep' } : distance;
 }
 
-/** Returns the highest of the hex zxids, or null if there are none. */
 export function newestZxid(zxids: readonly (string | null)[]): string | null {
   return zxids.reduce<string | null>((best, zxid) => {
     if (zxid === null) return best;
@@ -100,7 +99,6 @@ export function newestZxid(zxids: readonly (string | null)[]): string | null {
   }, null);
 }
 
-/** Returns a zxid's epoch as text, or null if the zxid is unknown. */
 export function epochOf(zxid: string | null): string | null {
   return zxid === null ? null : String(BigInt(zxid) >> epochShift);
 }

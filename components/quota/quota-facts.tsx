@@ -8,7 +8,6 @@ import { Bytes, CopyLine, Num } from '@/components/ui/values';
 import type { QuotaResponse } from '@/lib/api/quotas';
 import { exceeded, isCount, isHard, type LimitName, type QuotaPlan } from './quota-form';
 
-/** Shows the usage that the members counted for the path. */
 export function QuotaUsageFacts({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   if (quota.used === null) return <p className="text-sm text-ink-2">{t('notCounted')}</p>;
@@ -44,7 +43,6 @@ export function OtherQuotas({ quota }: { readonly quota: QuotaResponse }) {
   );
 }
 
-/** Shows whether the members enforce hard limits. */
 export function Enforcement({ quota }: { readonly quota: QuotaResponse }) {
   const t = useTranslations('quota');
   const common = useTranslations('common');

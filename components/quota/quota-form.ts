@@ -1,7 +1,5 @@
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 
-/** The model of the quota form: input, validation and the resulting changes. */
-
 export const limitNames = ['count', 'countHard', 'bytes', 'bytesHard'] as const;
 export type LimitName = (typeof limitNames)[number];
 export type QuotaForm = Readonly<Record<LimitName, string>>;

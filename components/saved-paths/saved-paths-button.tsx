@@ -12,7 +12,6 @@ const SavedPathsPopup = dynamic(() => import('./saved-paths-list').then((module)
   ssr: false,
 });
 
-/** Opens bookmarks and recent paths in a dialog. */
 export function SavedPathsButton({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');
   const [open, setOpen] = useState(false);

@@ -15,7 +15,6 @@ export interface SavedPathsProps {
   readonly onGo: (path: string) => void;
 }
 
-/** Lists bookmarks and recently visited paths. */
 export function SavedPathsList({ cluster, onGo }: SavedPathsProps) {
   const t = useTranslations('places');
   const store = useSavedPaths(cluster);

@@ -16,10 +16,7 @@ import { useSearch, useStartSearch, useStopSearch } from '@/lib/queries/searches
 import { SearchForm, type SearchChoice } from './search-form';
 import { SearchResults } from './search-results';
 
-/**
- * Searches a subtree by name, path or value. The URL holds the search and its run, so that Back and reload show the
- * results again.
- */
+/** Searches by name, path or value. The URL holds the search and its run, so Back and reload keep the results. */
 export function SearchPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('search');
   const [choice, setChoice] = useQueryStates({

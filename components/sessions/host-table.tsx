@@ -28,7 +28,6 @@ const counts = [
   ['sent', '92px'],
 ] as const satisfies readonly (readonly [keyof HostRow, string])[];
 
-/** One row per client host. Opening a row shows its sessions. */
 export function HostTable({ rows, sort, onSort, onOpen }: HostTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();

@@ -87,7 +87,6 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
   );
 }
 
-/** The owner in one line. */
 function Holder({ found }: { readonly found: SessionResponse }) {
   const t = useTranslations('sessions.owner');
   const ago = useAgo();

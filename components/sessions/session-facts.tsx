@@ -22,7 +22,6 @@ import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
 import { ReadAgo } from '@/components/ui/reading-notes';
 
-/** Shows all details of a session, with its ephemeral znodes and watches. */
 export function SessionFacts({
   cluster,
   found,
@@ -174,7 +173,6 @@ interface SessionPathsProps {
   readonly children: ReactNode;
 }
 
-/** Lists a session's paths as links into the tree. */
 function SessionPaths({ cluster, title, paths, empty, note, children }: SessionPathsProps) {
   const t = useTranslations('sessions.detail');
   const { locale } = useDisplay();

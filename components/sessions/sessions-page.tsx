@@ -45,7 +45,6 @@ const WatchesView = dynamic(() => import('./watches-view').then((module) => modu
   loading,
 });
 
-/** Shows the ensemble's clients, with their ephemeral znodes and watches. */
 export function SessionsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions');
   const address = useSessionsUrlState();

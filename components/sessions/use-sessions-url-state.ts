@@ -10,7 +10,6 @@ export type WatchSide = (typeof watchSides)[number];
 
 const typed = { history: 'replace', throttleMs: 200 } as const;
 
-/** The Sessions page's state in the URL. */
 export function useSessionsUrlState() {
   const [query, setQuery] = useQueryStates({
     view: parseAsStringLiteral(sessionViews).withDefault('clients'),
@@ -24,10 +23,8 @@ export function useSessionsUrlState() {
     view: query.view,
     q: query.q,
     sort: sortFromText(query.sort),
-    /** The selected session. */
     id: query.id,
     by: query.by,
-    /** The selected watched path. */
     watched: query.watched,
     setView: (view: SessionView) =>
       void setQuery({ view, sort: null, q: null, id: null, watched: null }, { history: 'push' }),

@@ -80,7 +80,6 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
   return <ErrorNote error={output.failure} className="my-1 max-w-3xl" />;
 }
 
-/** One command line and its output. */
 export const EntryView = memo(function EntryView(props: {
   readonly entry: TerminalEntry;
   readonly jobBrief: JobBrief;

@@ -10,7 +10,6 @@ export interface CheckboxGroupProps {
   readonly onChosen: (chosen: readonly string[] | null) => void;
 }
 
-/** A checkbox for "all", or else one checkbox per option. */
 export function CheckboxGroup({ label, all, options, chosen, onChosen }: CheckboxGroupProps) {
   const tick = (value: string, isOn: boolean): void => {
     const others = (chosen ?? []).filter((one) => one !== value);

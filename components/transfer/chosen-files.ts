@@ -1,9 +1,7 @@
 import type { Zippable } from 'fflate';
 import { isJunk, topFolderOf } from '@/lib/base/file-trees';
 
-/**
- * The files of an import. The server parses a single file. Several files, a folder or a zip become one znode per file.
- */
+/** The server parses a single import file. Several files, a folder or a zip become one znode per file. */
 
 export interface ChosenFile {
   /** The relative path, including the selected folder: `conf/lang/stopwords.txt`. An empty folder ends with a slash. */

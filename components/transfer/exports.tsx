@@ -5,7 +5,6 @@ import { useFollowedExports } from '@/lib/queries/exports';
 
 const panels = onDemand(() => import('./exports-panel'));
 
-/** Shows the progress of this tab's exports on every page. */
 export function Exports() {
   const exports = useFollowedExports();
   const panel = useOnDemand(panels, exports.length > 0);

@@ -12,7 +12,6 @@ import { droppedFiles, listedFiles, type FileSelection } from './chosen-files';
 import { useChosenFiles, type FileToSend } from './use-chosen-files';
 
 export interface FileChoiceProps {
-  /** The target path. */
   readonly to: string;
   readonly input: RefObject<HTMLInputElement | null>;
   /** Also called when a switch changes. The argument is null if nothing is selected. */

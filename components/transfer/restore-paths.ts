@@ -14,8 +14,8 @@ export function subtreeInBackup(root: string, path: string): string | null {
 }
 
 /**
- * A target below the subtree gets a copy of the whole subtree, and so of itself. People who type that usually want only that part.
- * Returns where the copy of the target would be, or null if the target is elsewhere.
+ * Restoring a subtree to a path inside itself nests a copy of that path, which users rarely intend. Returns the path of
+ * the nested copy, or null if the target is outside the subtree.
  */
 export function nestedCopy(subtree: string, target: string): string | null {
   const below = subtreeInBackup(subtree, target);

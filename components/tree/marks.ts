@@ -20,14 +20,12 @@ export function toggled(marks: Marks, path: string): Marks {
   return new Set([...marks].filter((other) => other !== path));
 }
 
-/** Returns the paths of the rows from `from` to `to`, inclusive and in that direction. */
 export function pathsBetweenRows(rows: readonly TreeRow[], from: number, to: number): string[] {
   const part = rows.slice(Math.min(from, to), Math.max(from, to) + 1);
   const paths = part.flatMap((row) => (row.kind === 'node' ? [row.path] : []));
   return from <= to ? paths : paths.reverse();
 }
 
-/** Returns the path and its listed siblings. */
 export function siblings(rows: readonly TreeRow[], path: string): string[] {
   const parent = parentPath(path);
   return rows.flatMap((row) =>

@@ -21,7 +21,6 @@ export interface PointInTimePickerProps {
   readonly onChange: (at: number) => void;
 }
 
-/** Selects a point in time, from presets or by date. */
 export function PointInTimePicker({ trigger, at, since, onChange }: PointInTimePickerProps) {
   const t = useTranslations('tree.moment');
   return (

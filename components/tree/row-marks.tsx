@@ -14,7 +14,6 @@ export function sequenceOf(name: string): string | null {
   return /(?:^|\D)(\d{10})$/.exec(name)?.[1] ?? null;
 }
 
-/** The indicators beside a znode's name in the tree. */
 export function RowMarks({
   path,
   name,

@@ -19,13 +19,11 @@ export type TreeCommand =
 
 export interface KeyContext {
   readonly rows: readonly TreeRow[];
-  /** The focused row. */
   readonly index: number;
   /** Rows per screen, at least 1. */
   readonly pageRows: number;
   /** Whether the znode is known to have no children. A leaf cannot be expanded or collapsed. */
   readonly isLeaf: (row: NodeRow) => boolean;
-  /** Whether anything is marked. */
   readonly marked: boolean;
 }
 

@@ -71,7 +71,6 @@ export interface TreeCounts {
   readonly known: number;
 }
 
-/** Returns the rows in display order. */
 export function visibleRows(input: TreeInput): TreeRow[] {
   const rows: TreeRow[] = [];
   const expanded = input.expanded.has(input.root);

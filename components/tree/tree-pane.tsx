@@ -25,7 +25,6 @@ export interface TreePaneProps {
   readonly onFilter: (filter: string) => void;
   readonly onSelect: (path: string) => void;
   readonly menu: TreeMenuActions;
-  /** Returns the bulk actions for the marked paths. */
   readonly onMarked: (paths: readonly string[]) => readonly Action[];
   /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;

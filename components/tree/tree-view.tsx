@@ -116,7 +116,6 @@ export function TreeView(props: TreeViewProps) {
   );
 }
 
-/** Performs the commands from keys and clicks. */
 function useTreeCommands(
   props: TreeViewProps,
   active: string,

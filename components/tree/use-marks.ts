@@ -9,7 +9,6 @@ import type { Folder } from './tree-model';
 export interface Marking {
   readonly marks: Marks;
   readonly toggle: (path: string) => void;
-  /** Replaces the selection. */
   readonly set: (paths: readonly string[]) => void;
   readonly clear: () => void;
 }

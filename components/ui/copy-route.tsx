@@ -9,7 +9,6 @@ import { VisibleText } from './visible-text';
 
 export interface CopyRouteProps {
   readonly copy: CopyEndpoints;
-  /** The destination cluster. */
   readonly target: string;
   readonly clusters: readonly ClusterView[];
 }

@@ -4,7 +4,6 @@ import { createContext, useContext } from 'react';
 import { useLocale } from 'use-intl';
 import type { Zone } from '../../lib/base/format';
 
-/** The user's display settings: the time zone for absolute times. */
 export interface Display {
   readonly zone: Zone;
 }

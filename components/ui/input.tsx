@@ -66,7 +66,6 @@ export interface FieldProps {
   readonly children: ReactElement<{ id?: string; 'aria-describedby'?: string; 'aria-invalid'?: boolean }>;
 }
 
-/** Links a control to its label, help text and error. */
 export function Field({ label, help, error, className, children }: FieldProps) {
   const id = useId();
   const wrong = error !== undefined && error !== null && error !== '';

@@ -72,7 +72,6 @@ export function MenuItem({ icon: Icon, onSelect, disabled, danger, hint, childre
   );
 }
 
-/** A labelled radio group. */
 export function MenuChoice<Value extends string>({
   label,
   value,

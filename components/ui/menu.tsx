@@ -23,7 +23,6 @@ export function MenuItem(props: MenuItemProps) {
   return impl && <impl.MenuItem {...props} />;
 }
 
-/** A labelled radio group. */
 export function MenuChoice<Value extends string>(props: MenuChoiceProps<Value>) {
   const impl = useOnDemand(menus, true);
   return impl && <impl.MenuChoice {...props} />;

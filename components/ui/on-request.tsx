@@ -14,12 +14,10 @@ interface Read {
   mutate(): void;
 }
 
-/** The translation function of the surrounding page. */
 type Translate = (key: 'read' | 'readAgain' | 'cost') => string;
 
 export function ReadButton(props: {
   readonly read: Read;
-  /** Whether the data has been read before. */
   readonly again: boolean;
   readonly text: Translate;
 }) {

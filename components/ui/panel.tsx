@@ -12,7 +12,6 @@ export interface PanelProps {
   readonly children: ReactNode;
 }
 
-/** A titled card. */
 export function Panel({ title, note, actions, flush = false, className, children }: PanelProps) {
   return (
     <section className={cx('min-w-0 overflow-clip rounded-base border border-line bg-surface', className)}>
@@ -28,7 +27,6 @@ export function Panel({ title, note, actions, flush = false, className, children
   );
 }
 
-/** A page's title and toolbar. */
 export function PageHeader(props: {
   readonly title: ReactNode;
   readonly note?: ReactNode;

@@ -8,7 +8,6 @@ import { useNow } from '@/components/ui/now';
 import { CopyLine } from '@/components/ui/values';
 import type { ReadingSource } from '@/lib/api/reading';
 
-/** Shows how long ago the data was read, and keeps updating. */
 export function ReadAgo({ at }: { readonly at: number }) {
   const t = useTranslations('sessions');
   const ago = useAgo();

@@ -11,7 +11,6 @@ export interface ReasonFieldProps {
   readonly onChange: (reason: string) => void;
 }
 
-/** The input for the reason of a change. */
 export function ReasonField({ required, value, onChange }: ReasonFieldProps) {
   const t = useTranslations('common');
   if (!required) return null;

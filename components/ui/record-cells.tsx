@@ -4,14 +4,12 @@ import { VisibleText } from './visible-text';
 /** Cells shared by the journal table and the job list, which show who did what to which znode, and why. */
 
 export interface OpenCellProps {
-  /** The name of the action. */
   readonly children: string;
   /** The accessible name, which also distinguishes this row from the others. */
   readonly label: string;
   readonly onOpen: () => void;
 }
 
-/** Shows the action as a button that opens its details. */
 export function OpenCell({ children, label, onOpen }: OpenCellProps) {
   return (
     <button

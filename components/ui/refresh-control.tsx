@@ -20,7 +20,6 @@ export interface RefreshControlProps {
   readonly onChoice: (choice: RefreshChoice) => void;
 }
 
-/** Shows the time of the last refresh, a refresh button and the auto-refresh interval. */
 export function RefreshControl(props: RefreshControlProps) {
   const { at, busy, everyMs, onRefresh, choice, onChoice } = props;
   const t = useTranslations('common.refreshing');

@@ -68,7 +68,6 @@ export type ShortcutGroup = keyof typeof shortcutTable;
 export type ShortcutOf<Group extends ShortcutGroup> = keyof (typeof shortcutTable)[Group];
 export type ShortcutId = { [Group in ShortcutGroup]: ShortcutOf<Group> }[ShortcutGroup];
 
-/** The fields of a keyboard event that determine its chord. */
 export interface KeyPress {
   readonly key: string;
   readonly ctrlKey?: boolean;

@@ -17,7 +17,6 @@ import { CopyLine } from './values';
 
 export interface EmptyStateProps {
   readonly icon?: LucideIcon;
-  /** Explains why there is no content. */
   readonly title: ReactNode;
   /** The suggested next step. */
   readonly children?: ReactNode;

@@ -1,7 +1,5 @@
 import type { ReactNode } from 'react';
 
-/** The state and position of the current tooltip. */
-
 export type TooltipSide = 'top' | 'bottom' | 'left' | 'right';
 
 export interface ShownTooltip {

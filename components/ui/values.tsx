@@ -123,7 +123,6 @@ export interface CopyProps {
   readonly className?: string;
 }
 
-/** Copies a text to the clipboard and briefly confirms it. */
 export function CopyButton({ text, what, className }: CopyProps) {
   const t = useTranslations('common');
   const [copied, setCopied] = useState(false);
@@ -187,7 +186,6 @@ export function CopyId({
   );
 }
 
-/** A configuration line or a command, with a copy button. */
 export function CopyLine({ line, what }: { readonly line: string; readonly what: string }) {
   return (
     <span className="inline-flex max-w-full items-center gap-1 rounded-base bg-sunken py-0.5 pr-0.5 pl-2 ring-1 ring-line ring-inset">

@@ -34,10 +34,7 @@ export interface VirtualTableProps<Row> {
   readonly className?: string;
 }
 
-/**
- * A table of any length that renders only the visible rows. It is a single tab stop. The arrow keys, Page Up, Page
- * Down, Home and End move through the rows, and Enter opens one.
- */
+/** Renders only the visible rows. It is one tab stop: navigation keys move through the rows, and Enter opens one. */
 export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
   const { label, columns, rows, rowKey, onOpen, openKey = null, glowKey = null } = props;
   const scroller = useRef<HTMLDivElement>(null);

@@ -235,8 +235,8 @@ export class Connection extends PackageConnection {
     if (isReplaced) this.lastZxid = 0n;
     this.drop(
       end.kind === 'expired'
-        ? 'the session expired; a new one is opened'
-        : `${this.member} is behind what this session has seen; a new session is opened`,
+        ? 'the session expired; opening a new session'
+        : `${this.member} is behind the last zxid that this session has seen; opening a new session`,
     );
   }
 
@@ -382,7 +382,7 @@ export class Connection extends PackageConnection {
     if (this.status.fault === null) {
       const fault = wasAttached
         ? 'closed the connection'
-        : 'closed the connection without opening a session: it may expect TLS, be at maxClientCnxns, or be behind what this session has seen';
+        : 'closed the connection without opening a session: it may expect TLS, be at maxClientCnxns, or be behind the last zxid that this session has seen';
       this.setStatus({ fault: `${this.member} ${fault}` });
     }
     // After a trial the same session resumes at once, so the requests that waited for the trial stay queued.

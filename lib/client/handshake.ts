@@ -67,7 +67,7 @@ export class Handshake {
     this.isIdentified = offer.isKnown;
   }
 
-  /** The member has not replied yet, and may turn out to use another protocol. */
+  /** The member has not replied yet, so it may not speak ZooKeeper's protocol. */
   get isFirst(): boolean {
     return this.phase === 'hello';
   }

@@ -1,7 +1,6 @@
 /** Reports an error that a caller's listener threw. */
 export type FaultReport = (error: unknown) => void;
 
-/** The default reporter, which emits a process warning. */
 export const warnOf: FaultReport = (error) => {
   const shown = error instanceof Error ? error : new Error(String(error));
   process.emitWarning(`A listener of the ZooKeeper client failed: ${shown.message}`, {

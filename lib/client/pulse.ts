@@ -28,7 +28,6 @@ export class Pulse {
     this.timer = null;
   }
 
-  /** Sends a ping now. */
   ask(): void {
     this.sentAt = Date.now();
     this.pingsSentAt.push(presentMoment());

@@ -15,7 +15,6 @@ const saslXid = 0;
 
 const tokenFrame = (token: Buffer): Buffer => frameOf(saslXid, ops.sasl.code, saslRequest.encode({ token }));
 
-/** The peer of a connection. */
 export interface SaslTarget {
   readonly host: string;
   /** Null if the connection goes through a tunnel. */
@@ -69,7 +68,7 @@ class PasswordLogin implements SaslLogin {
 
 const refusal = (error: unknown): Move => {
   if (!(error instanceof KerberosError)) throw error;
-  return { fault: `cannot be logged in to by Kerberos: ${error.message}` };
+  return { fault: `is not accessible because the Kerberos login failed: ${error.message}` };
 };
 
 /** GSSAPI: sends the ticket, verifies the member's proof, and declines the security layers that it offers. */

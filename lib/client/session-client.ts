@@ -325,7 +325,7 @@ export class SessionClient extends PackageClientClass {
     if (frameBytes > this.requestBytesMax) {
       throw new ConnectionFault(
         'tooLarge',
-        `the request has ${frameBytes} bytes, members take at most ${this.requestBytesMax} (jute.maxbuffer)`,
+        `the request has ${frameBytes} bytes, but members accept at most ${this.requestBytesMax} (jute.maxbuffer)`,
         frameBytes,
         this.requestBytesMax,
       );

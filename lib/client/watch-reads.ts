@@ -39,7 +39,6 @@ export function missedEvent(kind: OneTimeKind, stat: Stat | null, since: bigint)
   return stat.mzxid > since ? 'NodeDataChanged' : null;
 }
 
-/** The number of concurrent reads. */
 const sideBySide = 100;
 
 /** Calls `onMissed` for each missed event. Rejects if the connection is lost meanwhile. */

@@ -1,5 +1,3 @@
-/** Selects the language of a request, and reads the cookies with the user's display preferences. */
-
 export const locales = ['en', 'zh-CN'] as const;
 export type Locale = (typeof locales)[number];
 export const themes = ['light', 'dark', 'system'] as const;

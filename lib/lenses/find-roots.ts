@@ -68,7 +68,7 @@ class Search {
         for (const name of names) this.add(lens, joinPath(path, name));
     if (depth >= deepest || found.some(({ lens, root }) => lens.owns === 'all' && root === path))
       return found.length > 0;
-    // A root was recognised above this znode, and the other children here would match it again.
+    // A root was recognised above this znode, so the other children would only match it again.
     if (found.some(({ root }) => root !== path)) return true;
     const owned = new Set(found.flatMap(({ lens }) => lens.owns));
     const others = names.filter((name) => !owned.has(name) && !(path === '/' && name === 'zookeeper'));

@@ -56,7 +56,6 @@ export interface Finding {
   readonly kind: string;
   readonly tone: Tone;
   readonly is: LocalizedText;
-  /** What to do. */
   readonly next: LocalizedText;
   /** Null if the znodes do not show when it began. */
   readonly since: number | null;

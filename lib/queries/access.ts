@@ -11,7 +11,6 @@ export interface AccessQuestion {
   readonly path?: string | undefined;
 }
 
-/** Returns the permissions that roles grant to a user, with the reasons. */
 export function useAccess(question: AccessQuestion) {
   const query = { ...question };
   return useQuery({

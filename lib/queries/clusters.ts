@@ -11,7 +11,6 @@ export const clustersQuery = queryOptions({
   refetchInterval: pollMs,
 });
 
-/** The configured clusters with the console's session to each. */
 export function useClusters() {
   return useQuery(clustersQuery);
 }
@@ -22,7 +21,6 @@ export function useCluster(cluster: string): ClusterView | undefined {
     .data;
 }
 
-/** Whether changes to the cluster require a reason. */
 export function useReasonRequired(cluster: string): boolean {
   return useCluster(cluster)?.requireReason ?? false;
 }
@@ -34,7 +32,6 @@ export function writeZxid(client: QueryClient, cluster: string, zxid: string): v
   writeSession(client, cluster, { ...held.session, zxid });
 }
 
-/** Writes a session state from the live stream to the cached clusters. */
 export function writeSession(client: QueryClient, cluster: string, session: SessionView): void {
   client.setQueryData(clustersQuery.queryKey, (previous) =>
     previous === undefined

@@ -6,7 +6,6 @@ import { apiPaths } from './paths';
 
 export const consolePollMs = 5_000;
 
-/** Returns the console's load on the clusters and its own resource usage. */
 export function useConsoleReport(refresh: RefreshChoice) {
   return useQuery({
     queryKey: ['console'],

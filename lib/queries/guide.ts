@@ -9,7 +9,6 @@ const playingPollMs = 500;
 const restingPollMs = 5_000;
 const keyOf = (cluster: string) => ['guide', cluster] as const;
 
-/** Returns the cluster's scenes and the progress of the running one. */
 export function useGuide(cluster: string) {
   return useQuery({
     queryKey: keyOf(cluster),

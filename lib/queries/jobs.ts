@@ -16,8 +16,6 @@ import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** Queries and mutations for jobs, which change many znodes. */
-
 const pollMaxMs = 400;
 const listPollMs = 2_000;
 const restingListPollMs = 15_000;
@@ -84,7 +82,6 @@ export function useJobItem(cluster: string, id: string, seq: number) {
   });
 }
 
-/** Returns the plan as zkCli commands. */
 export function useJobCommands(cluster: string, id: string) {
   return useQuery({
     queryKey: ['jobCommands', cluster, id],
@@ -114,7 +111,6 @@ export function useJobStep(cluster: string) {
   });
 }
 
-/** Approves or rejects another user's plan. */
 export function useDecision(cluster: string, id: string) {
   const client = useQueryClient();
   return useMutation({
@@ -127,7 +123,6 @@ export function useDecision(cluster: string, id: string) {
   });
 }
 
-/** Queries the members for the watches and sessions that a plan affects. */
 export function useJobEffects(cluster: string, id: string) {
   return useMutation({
     mutationFn: () =>

@@ -202,7 +202,6 @@ export class LiveClient {
     this.start();
   };
 
-  /** Called when the tab is hidden or shown. */
   visible(shown: boolean): void {
     clearTimeout(this.sleepTimer);
     if (shown) {

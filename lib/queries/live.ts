@@ -27,7 +27,6 @@ import { ReconnectRefetcher } from './reconnect-refetcher';
 import { useRefreshChoice } from './refresh';
 import { RowStats } from './row-stats';
 
-/** The context that `LiveProvider` provides. */
 interface Live {
   readonly client: LiveClient;
   readonly rows: RowStats;
@@ -129,7 +128,6 @@ export function useLive(): Live {
   return live;
 }
 
-/** Returns the state of the stream and its watches. */
 export function useLiveState(): LiveState {
   const { client } = useLive();
   return useSyncExternalStore(client.onState, client.getState, () => liveStart);

@@ -2,8 +2,6 @@ import type { samplePath } from '@/lib/api/znodes';
 import type { MetricRange } from '@/lib/api/metrics';
 import type { FourLetterWord } from '@/lib/api/four-letter-words';
 
-/** Builds all URLs of the console's pages and HTTP API. */
-
 const encode = encodeURIComponent;
 
 export interface ChangesLink {
@@ -79,7 +77,6 @@ export const pagePaths = {
   compare: (cluster: string, options: { left?: string; right?: string } = {}) =>
     withQuery(page(cluster, 'compare'), options),
   jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'changes'), { view: 'jobs', opened }),
-  /** Opens the details of one change. */
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),
   api: () => '/api-docs',

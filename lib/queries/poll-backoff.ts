@@ -1,9 +1,6 @@
 const firstMs = 50;
 
-/**
- * Returns the next poll interval for a job or search. Most finish almost immediately, so the interval starts short and
- * doubles up to `atMostMs`.
- */
+/** The poll interval starts short and doubles up to `atMostMs`, because most jobs and searches finish quickly. */
 export function pollBackoffMs(atMostMs: number, { dataUpdateCount }: { readonly dataUpdateCount: number }) {
   return Math.min(firstMs * 2 ** Math.max(0, dataUpdateCount - 1), atMostMs);
 }

@@ -4,8 +4,6 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** Reads a path's quota when its form opens. */
-
 export function useQuota(cluster: string, path: string) {
   return useQuery({
     queryKey: ['quota', cluster, path],

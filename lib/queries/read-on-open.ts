@@ -39,7 +39,7 @@ export function useReadOnOpen(read: Read, cluster: string, bytes: number | null 
   return bytes !== undefined && !isSmall;
 }
 
-/** Estimates the bytes that reading all sessions costs, from the probes' figures. */
+/** Estimates the bytes that reading all sessions costs, from the probes' metrics. */
 export function useSessionsBytes(cluster: string): number | null | undefined {
   const { data, error } = useOverview(cluster, 'off');
   if (data !== undefined) return sessionsBytes(data.members);

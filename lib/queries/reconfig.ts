@@ -4,8 +4,6 @@ import { request } from './fetcher';
 import { apiPaths } from './paths';
 import type { WithReason } from './znodes';
 
-/** Reads the members of the ensemble's configuration when the form opens. */
-
 export function useReconfig(cluster: string) {
   return useQuery({
     queryKey: ['reconfig', cluster],

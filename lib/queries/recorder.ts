@@ -3,8 +3,6 @@ import type { RecorderRequest, RecorderState, RecorderView } from '@/lib/api/rec
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-/** Queries and mutations for the recorder, which records all clients' changes. */
-
 const transitionPollMs = 1_000;
 const stablePollMs = 15_000;
 

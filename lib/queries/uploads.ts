@@ -10,9 +10,9 @@ import { apiPaths } from './paths';
 const firstBytes = 524_288;
 const largestBytes = 8 * 1_048_576;
 const smallestBytes = 65_536;
-/** Parts grow while they are faster than this, so that the progress updates about once per second. */
+/** Parts grow while each takes less than this, so that the progress updates about once per second. */
 const quickMs = 700;
-/** Parts shrink if they are slower than this, because some proxies abort a request after 30 s. */
+/** Parts shrink if one takes longer than this, because some proxies abort a request after 30 s. */
 const slowMs = 5_000;
 const partTimeoutMs = 120_000;
 const triesMax = 5;

@@ -13,7 +13,6 @@ export function useWatchReading(cluster: string, filter: string) {
   });
 }
 
-/** Queries all members for their watches. */
 export function useReadWatches(cluster: string) {
   const client = useQueryClient();
   return useMutation({

@@ -94,7 +94,6 @@ export function useNode(
   return at === null ? now : past;
 }
 
-/** Invalidates a znode and its list of children. */
 export function invalidateNode(client: QueryClient, cluster: string, path: string): Promise<unknown> {
   return Promise.all([
     client.invalidateQueries({ queryKey: nodeKey(cluster, path) }),

@@ -216,7 +216,6 @@ export class Cache {
     return this.names.get(parentPath(path));
   }
 
-  /** Evicts the znode and its descendants. */
   private forget(path: string): void {
     for (const name of this.names.get(path) ?? []) this.forget(joinPath(path, name));
     this.names.delete(path);

@@ -28,9 +28,7 @@ export class Claim {
     this.guard = new SessionGuard(client);
   }
 
-  /**
-   * Returns the item's data, or null if it is taken or the session ended. Rejects with NONODE if the parent is missing.
-   */
+  /** Returns the item's data, or null if it is taken or the session ended. Rejects with NONODE without a parent. */
   async take(acl: readonly Acl[]): Promise<Buffer | null> {
     try {
       const found = (await this.mark(acl)) ? await valueOf(this.client, this.item) : null;

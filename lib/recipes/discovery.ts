@@ -57,9 +57,7 @@ export class Balancer {
     return best;
   }
 
-  /**
-   * Resolves when at least `count` instances are registered. Rejects if the balancer is ended or the client is closed.
-   */
+  /** Resolves once `count` instances are registered. Rejects if the balancer is ended or the client is closed. */
   async atLeast(count: number, { signal }: WaitOptions = {}): Promise<readonly Instance[]> {
     const ends = AbortSignal.any([this.ending.signal, ...(signal === undefined ? [] : [signal])]);
     while (this.instances.length < count) await this.nextList(ends);

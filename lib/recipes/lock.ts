@@ -120,7 +120,7 @@ export class Lock {
     }
   }
 
-  /** Returns the children, or none if the parent does not exist. */
+  /** Returns the children, or an empty list if the parent does not exist. */
   private async queue(signal?: AbortSignal): Promise<string[]> {
     const { client, path } = this;
     try {

@@ -181,7 +181,7 @@ class Membership implements Joined {
       session === 0n
         ? 'it is not ephemeral, so it stays until it is deleted'
         : `session 0x${session.toString(16)} has this id`;
-    return new IdTaken(`${this.path} is not this member's: ${owner}`);
+    return new IdTaken(`${this.path} does not belong to this member: ${owner}`);
   }
 
   /** Creates and watches the znode. Returns null on success, or the other session that owns it. */

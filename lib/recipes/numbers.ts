@@ -36,8 +36,8 @@ export class NumbersUsedUp extends Error {
     options?: ErrorOptions,
   ) {
     super(
-      `${path} has used up its ${sequenceMax} numbers for sequential znodes, so there is no order any more. ` +
-        'Use another path, or delete this znode and create it again',
+      `${path} has used up its ${sequenceMax} sequence numbers, so new znodes can no longer be ordered. ` +
+        'Use another path, or delete and recreate this znode',
       options,
     );
   }
@@ -71,8 +71,7 @@ export function watchNumbers(
   const parent = parentPath(path);
   let callOff = (): void => undefined;
   const lookAt = (next: number): void => {
-    if (next >= holdsEnd)
-      return guard.lose(`the numbers for sequential znodes of ${parent} are nearly used up`);
+    if (next >= holdsEnd) return guard.lose(`the sequence numbers of ${parent} are nearly used up`);
     callOff = runAfter(Math.max(lookAgainMs, (holdsEnd - next) / createsPerMsMax), () => void look());
   };
   const look = async (): Promise<void> => {

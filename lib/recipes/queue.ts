@@ -94,7 +94,7 @@ export class Queue {
     return undefined;
   }
 
-  /** Returns none if the parent is missing: members delete empty containers, and the next item recreates them. */
+  /** A missing parent counts as empty: members delete empty containers, and the next item recreates them. */
   private async namesIn(path: string, owner: WatchOwner): Promise<string[]> {
     for (;;) {
       try {

@@ -1,4 +1,3 @@
-/** The limit on concurrent reads per call. */
 const readsMax = 32;
 
 /** Maps the items in order, with limited concurrency, because the client would reject thousands of reads at once. */

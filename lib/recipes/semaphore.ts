@@ -32,7 +32,7 @@ export class Semaphore {
     private readonly options: ZnodeOptions = {},
   ) {
     if (!Number.isSafeInteger(permits) || permits < 1)
-      throw new RangeError(`a semaphore has at least 1 lease, not ${permits}`);
+      throw new RangeError(`a semaphore needs at least 1 lease, not ${permits}`);
     this.leases = joinPath(path, 'leases');
     this.turn = new Lock(client, joinPath(path, 'locks'), options);
   }
@@ -81,9 +81,7 @@ export class Semaphore {
     }
   }
 
-  /**
-   * Creates a lease's znode. Returns null if that requires waiting for new sequence numbers, and `isPatient` is false.
-   */
+  /** Creates a lease's znode. Returns null if it would have to wait for new sequence numbers without `isPatient`. */
   private stand(
     data: Uint8Array | null,
     signal: AbortSignal | undefined,

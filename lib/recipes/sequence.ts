@@ -117,7 +117,6 @@ async function findOrRemove(
   }
 }
 
-/** Returns the znode whose name has this prefix, or null. */
 async function find(
   client: ZooKeeperClient,
   parent: string,

@@ -13,9 +13,7 @@ export class SessionLost extends Error {
  */
 export type Hold = 'certain' | 'suspended' | 'lost';
 
-/**
- * The safety margin as a share of the session timeout. It gives the holder time to stop before the session can expire.
- */
+/** The safety margin, as a share of the session timeout. It lets the holder stop before the session can expire. */
 const marginShare = 0.1;
 
 /**

@@ -17,7 +17,6 @@ export interface MemberLinesProps {
   readonly onChange: (edits: MembershipEdits) => void;
 }
 
-/** One row per member, with its ID, role, state, addresses and a remove button. */
 export function MemberLines({ config, edits, locked, onChange }: MemberLinesProps) {
   const t = useTranslations('reconfig');
   return (

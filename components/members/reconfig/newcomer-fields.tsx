@@ -15,7 +15,6 @@ export interface NewcomerFieldsProps {
 
 const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
 
-/** The fields for a new member: its ID, role, host and ports. */
 export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps) {
   const t = useTranslations('reconfig');
   const newcomer = edits.newcomer ?? emptyNewcomer;

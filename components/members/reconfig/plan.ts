@@ -1,7 +1,5 @@
 import type { ConfigMember, ConfigRole, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 
-/** Pure functions that predict the effect of a membership change before it is requested. */
-
 /** A new member, as typed into the form. */
 export interface Newcomer {
   readonly id: string;
@@ -38,7 +36,6 @@ function isPort(text: string): boolean {
   return /^\d{1,5}$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535;
 }
 
-/** Puts an IPv6 address in brackets. */
 function shownHost(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
@@ -85,7 +82,6 @@ export function reconfigRequestOf(
   return version === null || joining.length + leaving.length === 0 ? null : { joining, leaving, version };
 }
 
-/** Formats the request as a zkCli command. */
 export function commandOf({ joining, leaving, version }: ReconfigRequest): string {
   const lines = joining.map(({ id, role, peers, client }) => `${id}=${peers}:${role};${client}`);
   return [

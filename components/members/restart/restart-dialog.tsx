@@ -24,7 +24,6 @@ interface RestartDialogProps {
   readonly onClose: () => void;
 }
 
-/** Shows what a rolling restart will do, and starts or continues it. */
 export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps) {
   const t = useTranslations('members.restart.form');
   const common = useTranslations('common');

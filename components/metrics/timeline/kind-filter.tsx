@@ -13,7 +13,6 @@ export interface KindFilterProps {
   readonly onChange: (kinds: string[] | null) => void;
 }
 
-/** Filters the timeline by kind of entry, and shows the count for each kind. */
 export function KindFilter({ entries, shown, onChange }: KindFilterProps) {
   const t = useTranslations('timeline');
   const isShown = (kind: TimelineKind) => shown === null || shown.includes(kind);

@@ -1,5 +1,3 @@
-/** Formats a timeline as a Markdown table, for a postmortem. */
-
 /** Control characters, and characters that change the text direction. */
 const invisible = /[\p{Cc}\u202a-\u202e\u2066-\u2069]/gu;
 

@@ -107,7 +107,6 @@ function Lane({ entries, range, onChoose }: LaneProps) {
   );
 }
 
-/** Marks the time under the pointer, which all charts share. */
 function Cursor({
   cursor,
   from,

@@ -28,7 +28,6 @@ export interface TimelineViewProps {
   readonly state: MetricsState;
 }
 
-/** Shows the events in the charts' time range, on a time axis and as a list. */
 export function TimelineView({ cluster, state }: TimelineViewProps) {
   const { data, error, refetch } = useTimeline(cluster, { ...state, refresh: useRefreshChoice() });
   if (data === undefined) {

@@ -17,7 +17,6 @@ export interface TimelineEntryText {
 type Change = Extract<TimelineEntry, { kind: 'change' }>['change'];
 type MemberEntry = Extract<TimelineEntry, { kind: 'member' }>;
 
-/** Returns a function that describes a timeline entry, for the list and for Markdown. */
 export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryText {
   const t = useTranslations('timeline');
   const { is } = useProblemText();

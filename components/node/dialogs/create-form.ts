@@ -4,8 +4,6 @@ import { joinPath, pathError } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { ttlMsMax } from '@/lib/api/limits';
 
-/** The model of the create form: validation, the target path and the request. */
-
 export const dataNotations = ['null', 'text', 'hex', 'base64'] as const;
 export type DataNotation = (typeof dataNotations)[number];
 

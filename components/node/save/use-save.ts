@@ -20,7 +20,6 @@ export type SaveStep =
 export type Saved = Pick<SetDataResponse, 'path' | 'stat'>;
 
 export interface Save {
-  /** The reason for the change. Some clusters require one. */
   readonly reason: {
     readonly required: boolean;
     readonly text: string;

@@ -24,9 +24,7 @@ export interface EditableDecoding {
   readonly otherForms: readonly ValueForm[];
   /** Packs other content in the same way. Null if packing does not reproduce the original bytes. */
   readonly pack: ((content: Uint8Array) => Uint8Array) | null;
-  /**
-   * Encodes a text, or returns null if it cannot. The field is null if encoding does not reproduce the original bytes.
-   */
+  /** Encodes a text, or returns null if it cannot. Null itself if encoding does not reproduce the original bytes. */
   readonly encode: ((text: string) => Uint8Array | null) | null;
   readonly decode: (content: Uint8Array) => string | null;
   /** Returns why a text cannot be encoded, if the form reports more than a position. */

@@ -81,7 +81,6 @@ class Colors {
   }
 }
 
-/** Returns the syntax highlighting extension for a shape. */
 export function colorsOf(shape: Shape): Extension {
   return ViewPlugin.define((view) => new Colors(view, shape), {
     decorations: (plugin) => plugin.decorations,

@@ -19,7 +19,6 @@ export interface FileButtonsProps {
   readonly onFile: ((bytes: Uint8Array) => Promise<void>) | null;
 }
 
-/** Downloads the value as a file, or replaces it with an uploaded file. */
 export function FileButtons({ draft, onFile }: FileButtonsProps) {
   const t = useTranslations('node.value.file');
   const name = nodeName(draft.path);

@@ -24,10 +24,8 @@ export interface ValueDraft {
   readonly setForm: (form: ValueForm | null) => void;
   readonly choice: ValueViewPreference;
   readonly choose: (change: ValueViewPreference) => void;
-  /** Replaces the value with a file's bytes. */
   readonly setBytes: (bytes: Uint8Array) => Promise<void>;
   readonly setToNull: () => void;
-  /** Starts editing a null value. */
   readonly startFromNull: () => void;
   /** Discards the edits and shows the current value. */
   readonly discard: () => void;
@@ -137,13 +135,13 @@ async function rebased(
   const theirs = stored ?? new Uint8Array(0);
   const open = await openValue(theirs, how);
   if (open.pack === null || open.encode === null) {
-    // Their value cannot be edited in decoded form, so continue with the bytes that my draft would store.
+    // Their value cannot be edited in decoded form, so continue with the bytes that the draft would store.
     const mine = await storedOf(draft);
     const bare = await openValue(theirs, { raw: true });
     if (mine !== null && !isDraftError(mine)) return withBytes({ ...draft, stored, version }, bare, mine);
   }
   const based = newDraft({ ...draft, version }, stored, open, { raw: how.raw === true, shape: draft.shape });
-  // If their value is not text, convert my draft to the same byte notation.
+  // If their value is not text, convert the draft to the same byte notation.
   const { text, marked } = (based.shape === draft.shape ? null : inShape(draft, based.shape)) ?? draft;
   return { ...based, text, marked, toNull: draft.toNull, started: true };
 }

@@ -33,7 +33,6 @@ export interface ValueTabProps {
   readonly onSave: () => void;
 }
 
-/** Shows the toolbar and the value, raw or decoded. */
 export function ValueEditor(props: ValueTabProps) {
   const { draft } = props.value;
   return draft && <DraftEditor {...props} value={{ ...props.value, draft }} />;

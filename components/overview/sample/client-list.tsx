@@ -15,7 +15,6 @@ export interface ClientListProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
   readonly actors: readonly SampleActor[];
-  /** Additional buttons. */
   readonly children: ReactNode;
 }
 

@@ -56,7 +56,6 @@ export function SamplePanel(props: SamplePanelProps) {
 interface ClientsProps {
   readonly cluster: string;
   readonly texts: SampleTexts;
-  /** Additional buttons. */
   readonly children: ReactNode;
 }
 

@@ -10,7 +10,6 @@ export async function loadTexts(locale: string): Promise<SampleTexts> {
     : (await import('@/lib/i18n/en/sample')).sample;
 }
 
-/** Replaces each `{name}` placeholder with its value. */
 export function fill(text: string, values: Readonly<Record<string, string>>): string {
   return text.replace(/\{(\w+)\}/g, (slot, name: string) => values[name] ?? slot);
 }

@@ -33,7 +33,6 @@ export interface SendOptions extends Omit<RequestOptions, 'signal'> {
   readonly query?: Readonly<Record<string, string | number>>;
 }
 
-/** Sends a request to a resource of the cluster. */
 export type Send = <Reply>(resource: string, options?: SendOptions) => Promise<Reply>;
 
 export type WatchKind = 'data' | 'children' | 'persistent' | 'persistentRecursive';

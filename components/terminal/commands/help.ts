@@ -3,7 +3,6 @@ import { commands } from '@/lib/shell/grammar';
 /** Unsupported commands: they would change the session that all users share. */
 export const sessionCommands: readonly string[] = ['addauth', 'connect', 'close', 'quit'];
 
-/** The usage line of each supported command, by name. */
 export const usages: ReadonlyMap<string, string> = new Map([
   ...[...commands]
     .filter(([name]) => !sessionCommands.includes(name))

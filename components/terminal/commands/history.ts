@@ -1,7 +1,5 @@
 import { commands } from '@/lib/shell/grammar';
 
-/** The maximum number of lines in the history. */
-
 export const historyMax = 200;
 
 const hasValue = /^(create|set|setAcl|addauth)$/;

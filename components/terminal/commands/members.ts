@@ -9,8 +9,6 @@ import { TerminalRefusal, type TerminalContext, type Run } from './context';
 import { printLong, printStat } from './output';
 import { nodeAt, reads } from './reads';
 
-/** The commands for members: their configuration, and the four-letter words. */
-
 const configPath = '/zookeeper/config';
 
 function configText({ members, version }: Pick<ReconfigResponse, 'members' | 'version'>): string {

@@ -12,8 +12,6 @@ import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type Run } from './context';
 import { between, keeperFailure, linkTo, namesShownMax, printLong, printStat, throwIfFailed } from './output';
 
-/** The commands that read and watch znodes. */
-
 export async function nodeAt({ send }: TerminalContext, path: string, sync = 0): Promise<NodeResponse> {
   const node = await send<NodeResponse | AncestorOnlyResponse>('node', { query: { path, sync } });
   if ('isWay' in node) throw new TerminalRefusal({ note: 'onlyBelow' });

@@ -21,8 +21,6 @@ import { reads } from './reads';
 import { Watches } from './watches';
 import { writes } from './writes';
 
-/** A command line and its output. */
-
 export interface TerminalEntry {
   readonly id: number;
   /** Null for watch events. */

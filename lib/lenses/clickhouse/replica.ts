@@ -12,7 +12,7 @@ export interface Replica {
   readonly name: string;
   readonly isActive: boolean;
   readonly isLost: boolean;
-  /** Owns `is_active`. */
+  /** The session that owns `is_active`. */
   readonly session: bigint | null;
   /** When it became inactive, estimated from zxids. */
   readonly awaySince: number | null;

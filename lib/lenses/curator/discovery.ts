@@ -18,7 +18,7 @@ export interface Instance {
   readonly flavour: Flavour;
   readonly address: string;
   readonly host: string;
-  /** Clients skip it. */
+  /** Whether clients skip this instance. */
   readonly isOff: boolean;
   readonly since: number;
   readonly session: bigint;

@@ -40,7 +40,7 @@ function decoded(name: string): string {
   }
 }
 
-/** `dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.shop.Stock%3Fversion%3D1` */
+/** Parses a name such as `dubbo%3A%2F%2F10.0.0.1%3A20880%2Fcom.shop.Stock%3Fversion%3D1`. */
 function entryOf(parent: string, name: string): Entry | null {
   const text = decoded(name);
   const match = /^([\w+.-]+):\/\/([^/?]*)[^?]*(?:\?(.*))?$/s.exec(text);

@@ -24,7 +24,7 @@ const first = (partitions: readonly Partition[]): string => partitions[0]!.path;
 const isNotDeleted = ({ topic }: Partition): boolean => !topic.isDeleted;
 
 export const isOffline = (partition: Partition): boolean => isNotDeleted(partition) && partition.leader < 0;
-/** Partition.isUnderReplicated */
+/** Mirrors Kafka's Partition.isUnderReplicated. */
 export const isUnderReplicated = (partition: Partition): boolean =>
   isNotDeleted(partition) && partition.leader >= 0 && partition.inSync.length < partition.replicas.length;
 

@@ -37,7 +37,7 @@ const known = [
   'status',
   'sync',
 ];
-/** `postgres://10.0.0.1:5432/postgres` */
+/** Extracts the host from a URL such as `postgres://10.0.0.1:5432/postgres`. */
 const hostIn = (url: string): string => /^[a-z]+:\/\/(?:[^@/]*@)?([^/?]+)/.exec(url)?.[1] ?? '';
 
 async function readMembers(reader: LensReader, root: string): Promise<Member[]> {

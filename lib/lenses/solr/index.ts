@@ -19,7 +19,7 @@ const queueMax = 1_000;
 const stateBytesMax = 900_000;
 const findingsMax = 5;
 
-/** `10.0.0.1:8983_solr` */
+/** Extracts the host from a node name such as `10.0.0.1:8983_solr`. */
 const hostOf = (node: string): string => node.replace(/_[^_]*$/, '');
 
 /** No start command is suggested: only the node's own settings have the correct ZooKeeper address (SOLR-13396). */

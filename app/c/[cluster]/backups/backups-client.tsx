@@ -17,7 +17,6 @@ const RestoreDialog = dynamic(
   { ssr: false },
 );
 
-/** The Backups page, with the dialogs that restore a backup. */
 export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {
   const known = useCluster(cluster);
   const [file, setFile] = useState<RestoredFile | null>(null);

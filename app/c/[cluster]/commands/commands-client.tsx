@@ -4,7 +4,6 @@ import { CommandsPage } from '@/components/commands/commands-page';
 import { JobBrief } from '@/components/jobs/job-brief';
 import { TerminalPanel } from '@/components/terminal/terminal-panel';
 
-/** The Commands page, with the terminal above the four-letter words. */
 export function CommandsWithTerminal({ cluster }: { readonly cluster: string }) {
   return (
     <CommandsPage

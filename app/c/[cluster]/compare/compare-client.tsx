@@ -17,7 +17,6 @@ interface PendingSync {
   readonly again: () => void;
 }
 
-/** The Compare page, with the job dialog that syncs differences. */
 export function CompareWithJobs({ cluster }: { readonly cluster: string }) {
   const clusters = useClusters().data?.clusters ?? [];
   const [pendingSync, setPendingSync] = useState<PendingSync | null>(null);

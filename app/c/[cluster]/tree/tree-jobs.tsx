@@ -71,7 +71,6 @@ export interface TreeJobsProps {
   readonly onDone: (request: JobRequest, view: JobView) => void;
 }
 
-/** Renders the dialogs for jobs that are started from the tree. */
 export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps) {
   const clusters = useClusters().data?.clusters ?? [];
   const refusal = useRefusal(cluster);
@@ -149,7 +148,6 @@ function useExportTo(cluster: string): (paths: readonly string[], format: Export
     );
 }
 
-/** Returns the menu actions that search or compare the subtree on another page. */
 function useReadingActions(cluster: string, path: string): readonly Action[] {
   const search = useTranslations('search');
   const compare = useTranslations('compare');
@@ -170,7 +168,6 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
   ];
 }
 
-/** Returns the menu actions for a znode's whole subtree. */
 export function useJobActions(
   cluster: ClusterView,
   path: string,
@@ -257,7 +254,6 @@ export function useJobActions(
   };
 }
 
-/** Returns the menu actions for the znodes that are selected in the tree. */
 export function useMarkedActions(
   cluster: ClusterView,
   onAsk: (asking: SubtreeDialog) => void,

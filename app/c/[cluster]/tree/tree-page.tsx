@@ -213,7 +213,6 @@ interface TreeToolsProps {
   readonly onGo: (path: string) => void;
 }
 
-/** The toolbar above the tree: search, point in time and bookmarks. */
 function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
   const [moment, setMoment] = useTreePointInTime();
   const t = useTranslations('search');
@@ -355,7 +354,6 @@ function useTreeMenu(
   );
 }
 
-/** The page's state in the URL, so that a link opens the same view. */
 function useTreeUrlState() {
   const [address, setAddress] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
   const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));

@@ -4,8 +4,8 @@ import { useEffect, useState } from 'react';
 import type { LeaveGuard } from '@/components/node/use-leave-guard';
 
 /**
- * Returns the path to show. It follows the URL, however that changes (a row, a breadcrumb, the back button). With
- * unsaved edits, it waits until the user agrees to discard them, and restores the URL if the user declines.
+ * Returns the path to show, which follows the URL. With unsaved edits, it waits until the user agrees to discard them,
+ * and restores the URL if the user declines.
  */
 export function useShownPath(address: string, guard: LeaveGuard, restore: (path: string) => void): string {
   const [shown, setShown] = useState(address);

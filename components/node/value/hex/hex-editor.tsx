@@ -151,7 +151,6 @@ interface StatusLineProps {
   readonly readOnly: boolean;
 }
 
-/** Shows the cursor's offset, the selection and the input mode. */
 function StatusLine({ state, selection, readOnly }: StatusLineProps) {
   const t = useTranslations('node.value.hex');
   const { cursor, bytes, pane } = state;

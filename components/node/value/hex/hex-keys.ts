@@ -47,7 +47,6 @@ export function stepFor(
   }
 }
 
-/** Handles the keys that move the cursor or select. */
 function moveFor(
   shortcut: ReturnType<typeof shortcutOf<'hex'>>,
   press: KeyPress,

@@ -18,7 +18,6 @@ export interface MessageFilesProps {
   readonly change: ReturnType<typeof useChangeProtobuf>;
 }
 
-/** Lists the protobuf definition files with their errors, and lets the user add more. */
 export function MessageFiles({ files, change }: MessageFilesProps) {
   const t = useTranslations('protobuf');
   const { locale } = useDisplay();

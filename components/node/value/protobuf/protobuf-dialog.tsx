@@ -26,7 +26,6 @@ export interface ProtobufDialogProps {
   readonly onSaved: () => void;
 }
 
-/** Assigns a protobuf message to the values below a path, and manages the definition files. */
 export default function ProtobufDialog(props: ProtobufDialogProps) {
   const t = useTranslations('protobuf');
   const common = useTranslations('common');

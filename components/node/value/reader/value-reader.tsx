@@ -13,7 +13,6 @@ export interface ValueReaderProps {
   readonly shape: Shape;
   readonly wrapLines: boolean;
   readonly label: string;
-  /** Whether the editor is loading. */
   readonly busy: boolean;
   /** Called on hover or focus, to preload the editor. Null if the text is read-only. */
   readonly onNear: (() => void) | null;

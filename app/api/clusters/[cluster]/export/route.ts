@@ -35,7 +35,6 @@ const needs = {
   type: 'application/octet-stream',
 } as const;
 
-/** Downloads subtrees as a file. */
 export const GET = rawClusterRoute(needs, async (cluster, request) => {
   const { searchParams } = new URL(request.url);
   const rawQuery = { ...Object.fromEntries(searchParams), path: searchParams.getAll('path') };
