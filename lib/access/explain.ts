@@ -2,14 +2,11 @@ import { patternMatchesPath, patternCoversSubtree } from './path-pattern';
 import type { RolePermission } from './permissions';
 import { appliesToCluster, roleSubjectsOf, type Claims, type Role } from './roles';
 
-/** Explains why a user has or lacks a permission. The pages and the command line share this code. */
-
 export interface PermissionQuery {
   readonly cluster: string;
   readonly right: RolePermission;
   /** Null for the whole cluster. */
   readonly path: string | null;
-  /** Includes the znode's descendants. */
   readonly isDeep: boolean;
 }
 

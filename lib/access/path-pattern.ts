@@ -8,7 +8,6 @@ export interface PathPattern {
   readonly text: string;
   /** Null matches any name. */
   readonly names: readonly (string | null)[];
-  /** Whether descendants match too. */
   readonly isDeep: boolean;
 }
 

@@ -1,6 +1,6 @@
 import { fullAccess, type ClusterPermissions } from './roles';
 
-/** Checks and comparisons of one cluster can name others. So a user's permissions in all clusters decide whether they see one. */
+/** Checks and comparisons can name other clusters, so the user's permissions in all clusters decide which are visible. */
 export interface Viewer {
   /** The permissions in the cluster that is being viewed. */
   readonly reach: ClusterPermissions;

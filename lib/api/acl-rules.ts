@@ -1,7 +1,5 @@
 import type { AclEntry, PermissionName } from '@/lib/api/common';
 
-/** Validation, diffs and presets for ACLs. */
-
 export const schemes = ['world', 'auth', 'digest', 'ip', 'sasl', 'x509'] as const;
 export type Scheme = (typeof schemes)[number];
 

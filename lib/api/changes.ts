@@ -20,7 +20,7 @@ export const keptJobBytesMax = 536_870_912;
 
 /**
  * How each kind of change is undone: by another change of the znode, only with its whole job (`wholeJob`), or not at
- * all (`noWay`). An entry covers one znode, or summarizes several: a job, or a znode created with its parents.
+ * all (`noWay`). An entry covers one znode, or summarizes a job or a znode created with its parents.
  */
 export const undoOf = {
   create: 'delete',
@@ -165,7 +165,6 @@ export const changesResponse = z.object({
 });
 export type ChangesResponse = z.infer<typeof changesResponse>;
 
-/** Why a change cannot be undone. */
 export const undoBlock = z.enum([
   'notDone',
   'alreadyUndone',
@@ -189,7 +188,6 @@ export const undoBlock = z.enum([
   'notGranted',
 ]);
 export type UndoBlock = z.infer<typeof undoBlock>;
-/** The things that an undo does not restore. */
 export const undoLoss = z.enum([
   ...(['czxid', 'mzxid', 'versions', 'sequence', 'kind', 'children', 'value'] as const),
   /** An application writes the znode all the time, and will soon write it again. */

@@ -58,7 +58,7 @@ const expectation = z
   })
   .refine(hasAny, { error: 'must have exists, children, value, ageBelow or sameAs' })
   .refine(({ exists, ...more }) => exists !== false || !hasAny(more), {
-    error: 'can have nothing else beside exists: false',
+    error: 'cannot combine exists: false with other conditions',
   });
 
 export const check = z
@@ -114,7 +114,6 @@ export type CheckView = z.infer<typeof checkView>;
 
 export const checksResponse = z.object({
   checks: z.array(checkView),
-  /** The time between two rounds. */
   everyMs: z.number(),
   /** The last round could not reach the cluster. */
   isStale: z.boolean(),

@@ -40,7 +40,6 @@ export const fourLetterWords = Object.keys(words) as FourLetterWord[];
 export const offeredWords: readonly FourLetterWord[] = fourLetterWords.filter((word) => word !== 'stmk');
 
 export const costOf = (word: FourLetterWord): WordCost => words[word].cost;
-/** Whether only ClickHouse Keeper has the word. */
 export const isKeeperWord = (word: FourLetterWord): boolean => words[word].product === 'keeper';
 
 /** Whether the server supports the word: ClickHouse Keeper if `isKeeper`, otherwise Apache's or the bundled one. */

@@ -93,11 +93,9 @@ export const jobRequest = z.discriminatedUnion('kind', [
   }),
   z.object({
     kind: z.literal('import'),
-    /** The target of the import. ZooNavigator's trees and zkui's absolute paths are created below it. */
+    /** The import target. ZooNavigator's trees and zkui's absolute paths are created below it. */
     path: znodePath,
-    /**
-     * Either the file itself, within the request size limit, or the id of an upload of any size (lib/api/transfer.ts).
-     */
+    /** Either the file itself, within the request size limit, or the id of an upload of any size (transfer.ts). */
     file: base64.optional(),
     upload: z.string().max(100).optional(),
     /** Imports only this subtree to `path`. It is relative to the file's root. */
@@ -130,7 +128,6 @@ export const jobState = z.enum([
 ]);
 export type JobState = z.infer<typeof jobState>;
 
-/** Why a znode is not in the plan. */
 export const planSkipReason = z.enum([
   'unreadable',
   'ephemeral',
@@ -304,7 +301,6 @@ export const jobView = z.object({
 });
 export type JobView = z.infer<typeof jobView>;
 
-/** The operation on one znode, and its result. */
 export const jobItemRow = z.object({
   seq: z.int(),
   op: z.enum(jobOps),

@@ -152,7 +152,6 @@ export const restartStep = z.object({
   member: z.string(),
   role: z.enum(['observer', 'follower', 'leader']),
   state: z.enum(['done', 'restarting', 'next', 'waiting']),
-  /** When the restart was observed. */
   doneAt: epochMs.nullable(),
 });
 export type RestartStep = z.infer<typeof restartStep>;

@@ -45,7 +45,6 @@ export const metricsResponse = z.object({
   oldest: epochMs.nullable(),
   sampleEveryMs: z.number(),
   source: z.enum(['console', 'prometheus']),
-  /** Why the Prometheus query failed. */
   sourceFault: z.string().nullable(),
   /** Warnings from the Prometheus server, such as that the result is partial. */
   sourceNotes: z.array(z.string()).default([]),

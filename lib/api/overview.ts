@@ -133,9 +133,7 @@ export const leaderDeparture = z.object({
     /** It responded to every probe. Either it hung too briefly to be noticed, or it lost the other members. */
     'lostQuorum',
   ]),
-  /**
-   * How long it was unresponsive between two successful probes. Null if it always responded, or is still unresponsive.
-   */
+  /** How long it was unresponsive between two successful probes. Null if it never was, or still is. */
   silence: z.object({ leastMs: z.number(), mostMs: z.number() }).nullable(),
   /** How long no write was acknowledged. `mostMs` is null if only the lower bound is known. */
   withoutWrites: z.object({ leastMs: z.number(), mostMs: z.number().nullable() }).nullable(),
@@ -188,7 +186,7 @@ export const overviewResponse = z.object({
   silences: z.array(silence).nullable(),
   /** Backups that failed, are overdue or are missing. */
   backups: z.array(backupProblem),
-  /** `emptyTree`: the tree has only ZooKeeper's own znodes. */
+  /** The tree has only ZooKeeper's own znodes. */
   emptyTree: z.boolean().nullable(),
   sampleLoaded: z.boolean().nullable(),
   refreshedAt: epochMs,

@@ -52,9 +52,7 @@ export const problem = z.object({
   words: z.record(z.string(), z.string()).optional(),
   /** Absent until the members have been queried, or if the query would be too expensive. */
   origin: problemOrigin.optional(),
-  /**
-   * For comparisons and checks: the subtrees that they read besides `origin`. A null path means the cluster's backups.
-   */
+  /** For comparisons and checks: the subtrees read besides `origin`. A null path means the cluster's backups. */
   sources: z.array(z.object({ cluster: z.string(), path: z.string().nullable() })).optional(),
 });
 export type Problem = z.infer<typeof problem>;

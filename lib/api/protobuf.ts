@@ -62,7 +62,6 @@ export type SetProtobufPath = z.infer<typeof setProtobufPath>;
 export const protobufHint = z.object({
   message: z.string(),
   revision: z.string(),
-  /** Why the message type cannot be resolved. */
   fault: z.string().nullable(),
 });
 export type ProtobufHint = z.infer<typeof protobufHint>;

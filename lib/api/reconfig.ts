@@ -57,6 +57,5 @@ export const reconfigRequest = z.object({
   version: z.string().regex(/^[0-9a-f]{1,16}$/),
 });
 export type ReconfigRequest = z.infer<typeof reconfigRequest>;
-/** The configuration that was committed. */
 export const reconfigDone = z.object({ version: z.string(), members: z.array(configMember) });
 export type ReconfigDone = z.infer<typeof reconfigDone>;

@@ -67,7 +67,6 @@ export const recorderView = z.object({
   pause: z.object({ cause: z.enum(['slowLink', 'snapshots']), until: epochMs }).nullable(),
   /** The configuration file controls the recorder, so the page cannot. */
   isConfigured: z.boolean(),
-  /** The addresses that it connects to. */
   addresses: z.array(z.string()),
   /** The recorder's id in the leader's log and in `mntr`. It appears as an observer outside the configuration. */
   serverId: z.int(),

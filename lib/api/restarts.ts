@@ -67,7 +67,6 @@ export const restartPreview = z.object({
   way: restartMethodName,
   returnSeconds: z.int(),
   steps: z.array(plannedStep),
-  /** Why the restart cannot begin. */
   refusal: z.string().nullable(),
   /** Things that the plan omits or cannot check. */
   notes: z.array(z.string()),

@@ -27,7 +27,6 @@ export const savedRun = z.object({
   at: epochMs,
   endedAt: epochMs,
   counts: comparisonCounts.nullable(),
-  /** Why the run failed. */
   fault: z.string().nullable(),
 });
 export type SavedRun = z.infer<typeof savedRun>;

@@ -7,7 +7,6 @@ import { readingHead } from './reading';
  * (`cons` on every member, `dump` on one), at most once per `readingEveryMs` across all browsers.
  */
 export const sessionsShownMax = 20_000;
-/** The number of paths listed per session. */
 export const sessionPathsMax = 500;
 
 export const sessionRow = z.object({

@@ -24,9 +24,7 @@ export const note = z.object({
 });
 export type Note = z.infer<typeof note>;
 
-/**
- * Rejects bidirectional overrides, and control characters other than line feed and tab. They would garble nearby text.
- */
+/** Rejects bidirectional overrides and control characters (except LF and tab), which would garble nearby text. */
 const plain = /^(?:[^\p{Cc}\u202a-\u202e\u2066-\u2069]|[\n\t])*$/u;
 
 export const noteInput = z.strictObject({

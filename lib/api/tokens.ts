@@ -31,7 +31,6 @@ export const tokensResponse = z.object({
   /** The clusters that a new token can be limited to. */
   clusters: z.array(z.string()),
   seesAll: z.boolean(),
-  /** Why the caller cannot create tokens. */
   block: z.enum(['noLogin', 'isToken']).nullable(),
 });
 export type TokensResponse = z.infer<typeof tokensResponse>;

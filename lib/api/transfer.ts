@@ -38,7 +38,6 @@ export const exportView = z.object({
   unread: z.int(),
   /** The size of the values. */
   bytes: z.int(),
-  /** Why the export did not finish. */
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
 });
 export type ExportView = z.infer<typeof exportView>;
@@ -51,7 +50,6 @@ export type ExportView = z.infer<typeof exportView>;
 export const uploadQuery = z.object({ at: z.coerce.number().int().nonnegative().default(0) });
 export const uploadView = z.object({
   id: z.string(),
-  /** Received so far. */
   bytes: z.int(),
   /** The root znode of a backup. Null for other files. */
   root: z.string().nullable(),

@@ -31,11 +31,9 @@ export const nodeResponse = z.object({
   data: base64.nullable(),
   dataOmitted: z.enum(['tooLarge', 'noAuth', 'masked']).nullable(),
   acl: z.array(aclEntry).nullable(),
-  /** Why the ACL is null. */
   aclFault: partError.nullable(),
   /** A system znode such as /zookeeper, which cannot be deleted. */
   system: z.boolean(),
-  /** The protobuf message type that is assigned to this path. */
   protobuf: protobufHint.nullable(),
   provenance,
   certainty: certainty.optional(),

@@ -109,7 +109,6 @@ function parsePlain(text: string): ConnectionString | string {
   return { members, chroot };
 }
 
-/** The inverse of `parseConnectionString`. */
 export function formatConnectionString(connection: ConnectionString): string {
   return connection.members.map(memberName).join(',') + connection.chroot;
 }

@@ -43,7 +43,6 @@ export function protectCell(text: string): string {
   return isRewritten(text.replace(/^'+/, '')) ? `'${text}` : text;
 }
 
-/** The inverse of `protectCell`. */
 export function unprotectCell(cell: string): string {
   return cell.startsWith("'") && isRewritten(cell.replace(/^'+/, '')) ? cell.slice(1) : cell;
 }

@@ -1,5 +1,3 @@
-/** Helpers for importing the files of a folder or a zip as znodes. */
-
 /** The file in a folder that holds the value of the folder's own znode. */
 export const ownValueName = '.znode';
 

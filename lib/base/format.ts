@@ -44,7 +44,6 @@ export function formatCompact(value: number, locale: string): string {
   return new Intl.NumberFormat(locale, { notation: 'compact', maximumFractionDigits: 1 }).format(value);
 }
 
-/** Joins words with the locale's comma. */
 export function formatList(words: readonly string[], locale: string): string {
   return words.join(locale.startsWith('zh') ? '、' : ', ');
 }
@@ -115,7 +114,6 @@ function relative(value: number, unit: DurationPart['unit'], locale: string): st
   return value < 0 ? `${size} ago` : `in ${size}`;
 }
 
-/** The tolerated clock skew. */
 const aheadMs = 5_000;
 
 /** Whether a past event has a timestamp in the future, which means that one of the two clocks is wrong. */
@@ -131,7 +129,6 @@ export function formatAge(at: number, now: number, locale: string): string {
 /** `local` (the browser's zone), `utc`, or an IANA name such as `Europe/Berlin`. */
 export type Zone = string;
 
-/** Whether this names a zone that the runtime knows. */
 export function isZone(name: string): boolean {
   if (name === 'local' || name === 'utc') return true;
   if (!name.includes('/')) return false;

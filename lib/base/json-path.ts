@@ -7,7 +7,6 @@ export interface JsonPathStep {
 
 const stepPattern = /\.([^.[\]]+)|\[(?:(\d+|\*)|'([^']*)'|"([^"]*)")\]/gy;
 
-/** Returns null if the text is not a valid path. */
 export function parseJsonPath(path: string): JsonPathStep[] | null {
   const matches = [...path.slice(1).matchAll(stepPattern)];
   if (`$${matches.map(([whole]) => whole).join('')}` !== path) return null;

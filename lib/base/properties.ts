@@ -1,4 +1,4 @@
-/** Java's .properties syntax, which is what zoo.cfg is written in. A later line wins over an earlier one of the same key. */
+/** Java's .properties syntax, which zoo.cfg uses. If a key appears twice, the later line wins. */
 
 const separators = /[=:\s]/;
 
@@ -74,10 +74,7 @@ export interface PropertyLine {
   readonly line: number;
 }
 
-/**
- * Returns the entries in file order, and ignores a byte order mark. Like Java, it throws on a `\u` without four hex
- * digits.
- */
+/** Returns the entries in file order, and ignores a BOM. Like Java, throws on a `\u` without four hex digits. */
 export function propertyLines(text: string): PropertyLine[] {
   return logicalLines(text.replace(/^\ufeff/, '')).map(({ text: whole, line }) => {
     const end = keyEnd(whole);
@@ -104,7 +101,6 @@ export function parseProperties(text: string): Map<string, string> {
   return properties;
 }
 
-/** Returns the keys that appear more than once. */
 export function repeatedKeys(pairs: readonly (readonly [key: string, value: string])[]): string[] {
   const seen = new Set<string>();
   const repeated = new Set<string>();

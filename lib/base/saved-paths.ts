@@ -1,5 +1,3 @@
-/** A user's recent paths and bookmarks in one cluster. */
-
 export const recentMax = 20;
 export const bookmarksMax = 200;
 export const bookmarkNameMax = 100;

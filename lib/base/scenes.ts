@@ -1,14 +1,8 @@
-/**
- * Defines the guided scenes. Their actions are in `lib/services/entry/guide`, and their texts in
- * `lib/i18n/<language>/guide.ts`.
- */
+/** The guided scenes. Actions are in `lib/services/entry/guide`, and texts in `lib/i18n/<language>/guide.ts`. */
 
 export interface Scene {
-  /** The page that shows the scene. */
   readonly page: 'overview' | 'tree' | 'locks';
-  /** Whether it also works with a standalone server. */
   readonly standalone: boolean;
-  /** It needs the sample clients. */
   readonly sample?: true;
   /** The events in order. Each is reported when the console observes it. */
   readonly moments: readonly string[];

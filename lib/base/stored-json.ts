@@ -21,7 +21,6 @@ export function parseStored<Value>(schema: z.ZodType<Value>, text: string, subje
   throw damaged(path.length === 0 ? message : `${path.join('.')}: ${message}`);
 }
 
-/** For a column that may be NULL. */
 export const parseStoredOrNull = <Value>(
   schema: z.ZodType<Value>,
   text: string | null,

@@ -5,7 +5,6 @@
 
 const encodedMax = 2_000;
 
-/** Returns the leading items that fit into a URL. */
 export function truncateForUrl(texts: readonly string[]): readonly string[] {
   let length = 0;
   const end = texts.findIndex((text) => (length += encodeURIComponent(text).length + 3) > encodedMax);

@@ -22,7 +22,6 @@ export class ZoneTime {
     });
   }
 
-  /** Returns the wall-clock time at an instant. */
   clockAt(instant: number): number {
     const parts = new Map(this.format.formatToParts(instant).map(({ type, value }) => [type, Number(value)]));
     const part = (type: Intl.DateTimeFormatPartTypes): number => parts.get(type) ?? 0;

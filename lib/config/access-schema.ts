@@ -163,7 +163,7 @@ const role = z
   })
   .refine((entry) => entry.on.paths === undefined || !entry.can.includes('members'), {
     path: ['can'],
-    error: 'has members, which concerns the whole cluster: it needs a role without paths',
+    error: 'includes members, which applies to the whole cluster and needs a role without paths',
   })
   .transform(({ name, who: names, on, can }): Role => {
     const granted = new Set(grantedPermissions(can));

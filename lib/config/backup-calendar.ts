@@ -31,7 +31,6 @@ export class BackupCalendar {
     }
   }
 
-  /** Returns the next run time after `at`. */
   after(at: number): number | null {
     const { cron, zone } = this;
     if (zone === null) return cron.nextRun(new Date(at))?.getTime() ?? null;

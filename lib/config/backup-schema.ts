@@ -5,8 +5,6 @@ import { pathError } from '@/lib/protocol/path';
 import { BackupCalendar, systemTimeZone } from './backup-calendar';
 import { filePath } from './fields';
 
-/** `backups:` of a cluster in the configuration file. */
-
 const backedUpPath = z.string().superRefine((path, context) => {
   const message = pathError(path);
   if (message !== null)

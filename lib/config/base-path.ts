@@ -1,5 +1,3 @@
-/** The base path of the console, for proxies that serve several applications on one host. */
-
 const lengthMax = 200;
 /** The first segments of the console's own URLs. A base path that starts with one would be ambiguous. */
 const ownSegments = ['api', 'c', '_next'];

@@ -45,7 +45,6 @@ export function ensembleMembers({ serverPort, peerPort }: BundledPlan): BundledM
   }));
 }
 
-/** Returns the client addresses. */
 export function bundledAddresses(plan: BundledPlan): Member[] {
   const ports =
     plan.kind === 'single' ? [plan.serverPort] : ensembleMembers(plan).map(({ clientPort }) => clientPort);

@@ -1,6 +1,5 @@
 import type { z } from 'zod';
 
-/** One error in the configuration. */
 export interface ConfigIssue {
   /** The file, option or environment variable that has the error. */
   readonly source: string;

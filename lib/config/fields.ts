@@ -1,7 +1,5 @@
 import { z } from 'zod';
 
-/** Fields that several parts of the configuration file have. */
-
 export const filePath = z.string().min(1).max(4096);
 
 const environmentName = z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, {

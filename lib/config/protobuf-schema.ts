@@ -23,7 +23,6 @@ export interface ProtobufSettings {
   readonly messages: readonly { readonly path: string; readonly message: string }[];
 }
 
-/** Merges the global entry and a cluster's entry. */
 export function protobufSettingsOf(
   entries: readonly z.output<typeof protobufEntry>[],
   absolutePath: (name: string) => string,

@@ -7,7 +7,6 @@ import { pemOf } from './tls';
 
 type Inputs = SecretInputs & { readonly absolutePath: (name: string, from: 'file') => string };
 
-/** Resolves the recorder's Kerberos login for the quorum ports. */
 function kerberosOf(
   entry: KerberosEntry,
   field: string,
@@ -22,7 +21,6 @@ function kerberosOf(
   return null;
 }
 
-/** Resolves a cluster's `history` entry and reads its credentials. */
 export function historyOf(
   entry: HistoryEntry,
   field: string,

@@ -4,8 +4,6 @@ import type { ClusterEntry } from './file-schema';
 import { Secret } from './secret';
 import type { ClusterCredential, ClusterSasl, PrometheusSettings } from './settings';
 
-/** Reads the passwords and tokens that the configuration references by variable or file. */
-
 const secretBytesMax = 65_536;
 
 export interface SecretInputs {

@@ -12,8 +12,6 @@ import type { RestartSettings } from './restart-schema';
 import type { Secret } from './secret';
 import type { SocksSettings, SshSettings } from './tunnel-schema';
 
-/** The validated settings that the services use. */
-
 export type ClusterColor = (typeof clusterColors)[number];
 
 export interface ClusterTls {
@@ -71,7 +69,6 @@ export interface ClusterSettings {
   readonly chroot: string;
   readonly tls: ClusterTls | null;
   readonly credentials: readonly ClusterCredential[];
-  /** SASL DIGEST-MD5 credentials. */
   readonly sasl: ClusterSasl | null;
   /** Kerberos credentials, as an alternative to `sasl`. */
   readonly kerberos: KerberosSettings | null;
@@ -107,7 +104,6 @@ export interface ConsoleSettings {
   readonly userHeader: string | null;
   readonly access: AccessSettings;
   readonly audit: AuditSettings;
-  /** Whether `/api/mcp` is enabled. */
   readonly mcp: boolean;
   /** The absolute path of the data folder. */
   readonly dataDir: string;

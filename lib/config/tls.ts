@@ -3,8 +3,6 @@ import { createSecureContext } from 'node:tls';
 import type { ConfigIssueCollector } from './collector';
 import { Secret } from './secret';
 
-/** Loads the certificates and keys that the configuration references. */
-
 const certificateHeader = /-----BEGIN (TRUSTED )?CERTIFICATE-----/;
 const keyHeader = /-----BEGIN ([A-Z]+ )?PRIVATE KEY-----/;
 
@@ -26,7 +24,6 @@ interface PemInputs {
   readonly readText: (path: string) => string;
 }
 
-/** Reads and validates the PEM files of `field`, and records any errors. */
 export function pemOf(
   files: PemFiles,
   field: string,

@@ -12,7 +12,6 @@ export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
   return `http://${host.includes(':') ? `[${host}]` : host}:${port}${basePath}`;
 }
 
-/** Prints the addresses of the console, the servers and the clusters. */
 export function announce(settings: ConsoleSettings, servers: BundledServers | undefined): void {
   printLine(`Console:           ${consoleUrl(settings)}`);
   if (servers !== undefined) printLine(servers.summary);

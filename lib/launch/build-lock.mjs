@@ -29,7 +29,6 @@ function isAlive(pid) {
   }
 }
 
-/** Runs `work` with an exclusive lock on the folder. */
 export async function alone(folder, work) {
   mkdirSync(folder, { recursive: true });
   const lock = path.join(folder, 'build.lock');

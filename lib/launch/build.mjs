@@ -95,10 +95,7 @@ function filesBelow(name) {
   return entries.filter((entry) => entry.isFile()).map((entry) => path.join(entry.parentPath, entry.name));
 }
 
-/**
- * Hashes the names and contents of the sources. The Node version is omitted, because a build runs on all supported
- * ones.
- */
+/** Hashes the sources' names and contents. Omits the Node version, because a build runs on all supported ones. */
 function fingerprint(sources) {
   const hash = createHash('sha256');
   for (const source of sources) {
@@ -213,8 +210,7 @@ async function buildWithNext(stop) {
   });
   done(code === 0 ? 'built' : 'stopped');
   if (stop?.aborted) throw new BuildError('Stopped while building.');
-  if (code !== 0)
-    throw new BuildError(`${output.trim()}\nThe build of the console failed; the lines above say why.`);
+  if (code !== 0) throw new BuildError(`${output.trim()}\nThe console build failed. See the output above.`);
 }
 
 if (process.argv[1] && path.resolve(process.argv[1]) === fileURLToPath(import.meta.url)) {

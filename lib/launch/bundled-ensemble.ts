@@ -18,9 +18,7 @@ export interface EnsembleOptions {
   readonly root: string;
   readonly dataDir: string;
   readonly members: readonly BundledMember[];
-  /** Prints a line for the operator. */
   readonly printLine: (line: string) => void;
-  /** Cancels the start. */
   readonly signal: AbortSignal;
   /** Returns the server command for a configuration file. The default is the bundled server. */
   readonly command?: (configFile: string) => [string, ...string[]];
@@ -58,7 +56,6 @@ export function memberFolder(dataDir: string, member: BundledMember): string {
   return path.join(dataDir, member.name);
 }
 
-/** Creates the member's folder, myid and zoo.cfg. */
 function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): void {
   const folder = memberFolder(dataDir, member);
   const configFile = path.join(folder, 'zoo.cfg');
@@ -126,5 +123,5 @@ async function untilServing(
   // A failed member is reported when it is restarted.
   const all = await withStartupTimeout(Promise.race([Promise.all(each), impossible]), signal);
   if (all === null)
-    throw new StartupError('The ensemble did not serve in time; see server.log of its members.');
+    throw new StartupError('The ensemble did not start in time. See the server.log of each member.');
 }

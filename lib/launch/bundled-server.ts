@@ -24,9 +24,7 @@ export interface BundledOptions {
   readonly root: string;
   readonly dataDir: string;
   readonly port: number;
-  /** Prints a line for the operator. */
   readonly printLine: (line: string) => void;
-  /** Cancels the start. */
   readonly signal: AbortSignal;
 }
 

@@ -72,9 +72,7 @@ interface Hops {
   readonly clients: readonly string[];
 }
 
-/**
- * X-Forwarded headers take precedence, because a proxy that sets them passes on a client's Forwarded header unchanged.
- */
+/** X-Forwarded headers win, because a proxy that sets them passes on a client's Forwarded header unchanged. */
 function hopsOf(headers: IncomingHttpHeaders): Hops {
   const hosts = listOf(headers['x-forwarded-host']);
   const clients = listOf(headers['x-forwarded-for']);

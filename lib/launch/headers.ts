@@ -1,7 +1,5 @@
 import { randomBytes } from 'node:crypto';
 
-/** The security headers of every response. */
-
 /** 144 random bits, new for each request. */
 export function newNonce(): string {
   return randomBytes(18).toString('base64');

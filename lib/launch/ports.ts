@@ -51,7 +51,7 @@ export async function requireFreePorts(
 }
 
 function connectHint(port: number, start: string): string {
-  return `If that is a ZooKeeper to look at: ${start} --connect ${bundledHost}:${port}.`;
+  return `To connect to a ZooKeeper on that port: ${start} --connect ${bundledHost}:${port}.`;
 }
 
 async function requireFreeServerPort(port: number, start: string): Promise<void> {

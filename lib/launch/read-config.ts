@@ -36,7 +36,6 @@ export function withoutStack<T>(read: () => T): T {
   }
 }
 
-/** Reads the configuration from command line, environment and file. */
 export function readConfig(
   options: StartOptions,
   env: NodeJS.ProcessEnv,

@@ -22,7 +22,6 @@ const compressedFromBytes = 1_024;
 const brotliQualities = { once: 5, kept: 10 } as const;
 const rewritten = /^(text\/html|text\/x-component|text\/css|(text|application)\/javascript)\b/;
 
-/** Returns the best encoding that the browser accepts. */
 export function encodingOf(accept: string | undefined): Encoding {
   const offers = (accept ?? '').split(',').map((part) => part.trim().toLowerCase());
   const takes = (name: string) =>

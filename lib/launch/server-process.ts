@@ -38,13 +38,11 @@ export interface ServerProcessOptions {
   readonly name: string;
   readonly host: string;
   readonly port: number;
-  /** The working directory. */
   readonly folder: string;
   /** Created if missing. It holds the pid file, as with zkServer. */
   readonly dataDir: string;
   readonly logFile: string;
   readonly command: readonly [program: string, ...args: string[]];
-  /** Prints a line for the operator. */
   readonly printLine: (line: string) => void;
   /** Defaults to `process.platform`. */
   readonly platform?: string;

@@ -42,10 +42,7 @@ ol + p { display: flex; font-variant-numeric: tabular-nums }
 @keyframes turn { to { rotate: 360deg } }
 @media (prefers-reduced-motion: reduce) { li[data-state=running]::before { border-color: var(--accent); animation: none } }`;
 
-/**
- * The stream ends with `ready` or `failed`. A running console has no such stream, so the EventSource closes
- * permanently.
- */
+/** The stream ends with `ready` or `failed`. A running console has no such stream, so the EventSource stays closed. */
 const script = `
 const { events, states } = JSON.parse(document.body.dataset.settings);
 const show = (id) => {

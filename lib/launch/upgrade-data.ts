@@ -24,7 +24,6 @@ function storeOf(dataDir: string, member: BundledMember): string {
   return path.join(dataDir, member.name);
 }
 
-/** Detects whether the data folder has standalone or ensemble data. */
 function dataOf(dataDir: string, members: readonly BundledMember[]) {
   const has = (name: string) =>
     members.filter((member) => existsSync(path.join(storeOf(dataDir, member), name)));
@@ -68,7 +67,7 @@ export async function migrateStandaloneData(
   } catch (cause) {
     if (cause instanceof StartupError) throw cause;
     const { code, message } = cause as NodeJS.ErrnoException;
-    throw new StartupError(`The data of ${single} cannot be handed to the ensemble (${code ?? message}).`, {
+    throw new StartupError(`The data of ${single} cannot be copied to the ensemble (${code ?? message}).`, {
       cause,
     });
   }
@@ -88,7 +87,7 @@ async function copyToAll(dataDir: string, single: string, members: readonly Bund
     syncFolderNow(path.dirname(copy));
   }
   const kept = path.join(singleFolder(dataDir), keptName);
-  if (existsSync(kept)) throw new StartupError(`${kept} is there already; move it away first.`);
+  if (existsSync(kept)) throw new StartupError(`${kept} already exists; move it away first.`);
   await rename(single, kept);
   syncFolderNow(singleFolder(dataDir));
 }
@@ -107,8 +106,8 @@ function refuseSeparateLog(configFile: string): void {
   const line = /^\s*dataLogDir\s*[=:].*$/m.exec(readFileSync(configFile, 'utf8'))?.[0].trim();
   if (line === undefined) return;
   throw new StartupError(
-    `${configFile} keeps the log elsewhere (${line}), so its data cannot be handed to an ensemble as it is. ` +
-      'Go on with --single, or move the log into the data folder and remove that line.',
+    `${configFile} keeps the log elsewhere (${line}), so its data cannot be copied to an ensemble. ` +
+      'Continue with --single, or move the log into the data folder and remove that line.',
   );
 }
 

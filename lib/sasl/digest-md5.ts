@@ -5,7 +5,6 @@ import { createHash, randomBytes, timingSafeEqual } from 'node:crypto';
  * per connection. The protocol requires MD5, so only TLS protects the exchange from eavesdroppers.
  */
 
-/** DIGEST-MD5 credentials. */
 export interface Login {
   readonly username: string;
   readonly password: string;
@@ -80,7 +79,6 @@ const isSame = (one: string, other: string): boolean =>
 /** The same length as in Java. */
 const newNonce = (): string => randomBytes(30).toString('base64');
 
-/** Sanitizes text from a peer for an error message. */
 const shown = (text: string | undefined): string =>
   text === undefined ? 'nobody' : `"${text.slice(0, 80).replace(/[^\x20-\x7e]/g, '?')}"`;
 

@@ -12,7 +12,6 @@ import type { Credential } from './kerberos/ticket-cache';
 
 const noLayer = 1;
 
-/** Converts a GssError to a KerberosError. */
 function withKerberosErrors<Result>(work: () => Result): Result {
   try {
     return work();
@@ -74,7 +73,6 @@ export class GssapiServer {
     private readonly readsAuthzid = true,
   ) {}
 
-  /** Processes one token from the client. */
   step(token: Buffer): GssapiStep {
     try {
       return withKerberosErrors(() => this.move(token));

@@ -112,7 +112,7 @@ export function parseJaas(text: string): ReadonlyMap<string, readonly JaasModule
     while (!isNext('}')) modules.push(moduleNext());
     mark('}');
     if (isNext(';')) mark(';');
-    if (sections.has(section)) throw new JaasSyntaxError(`section ${section} is there twice`);
+    if (sections.has(section)) throw new JaasSyntaxError(`section ${section} appears twice`);
     sections.set(section, modules);
   }
   return sections;

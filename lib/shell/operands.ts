@@ -126,9 +126,8 @@ export function watchModeOf(given: Arguments): 'persistent' | 'persistentRecursi
   return mode;
 }
 
-/** Returns the watch type for `removewatches`. */
 export function watchKindOf(given: Arguments): 'children' | 'data' | 'any' {
   const wanted = ['c', 'd', 'a'].filter((letter) => given.flags.has(letter));
-  if (wanted.length > 1) throw new CommandError('-c, -d and -a exclude each other');
+  if (wanted.length > 1) throw new CommandError('-c, -d and -a are mutually exclusive');
   return wanted[0] === 'c' ? 'children' : wanted[0] === 'd' ? 'data' : 'any';
 }

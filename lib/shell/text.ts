@@ -35,7 +35,7 @@ export function parseAcl(text: string): Acl[] {
     for (const letter of entry.slice(last + 1)) {
       const bit = permissionBits.find(([known]) => known === letter)?.[1];
       if (bit === undefined)
-        throw new CommandError(`unknown permission ${letter} in ${entry}; there are c, d, r, w and a`);
+        throw new CommandError(`unknown permission ${letter} in ${entry}; use c, d, r, w or a`);
       perms |= bit;
     }
     return { scheme: entry.slice(0, first), id: entry.slice(first + 1, last), perms };

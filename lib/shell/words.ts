@@ -1,5 +1,3 @@
-/** Splits a line into words, and a command's words into options and operands. */
-
 /** In order: double-quoted with escapes, double-quoted literally, single-quoted, and unquoted with literal quotes. */
 const wordForms = [/"((?:[^"\\]|\\[^])*)"(?!\S)/y, /"([^"]*)"(?!\S)/y, /'([^']*)'(?!\S)/y, /([^"'\s]\S*)/y];
 

@@ -9,8 +9,6 @@ import {
   type ScryptOptions,
 } from 'node:crypto';
 
-/** Generates, hashes and encrypts the console's secrets. */
-
 /** Each attempt takes about 50 ms and 16 MiB. */
 const cost: ScryptOptions = { N: 16_384, r: 8, p: 1, maxmem: 64 * 1_048_576 };
 const keyBytes = 32;

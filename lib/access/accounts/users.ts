@@ -3,8 +3,6 @@ import type { Db } from '@/lib/store/sqlite/open';
 import { hashPassword, isPassword } from './hashes';
 import { storedGroups } from './stored';
 
-/** Local users, whose password hashes the console stores. */
-
 export interface LocalUser {
   readonly name: string;
   readonly groups: readonly string[];

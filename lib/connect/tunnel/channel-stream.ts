@@ -23,7 +23,7 @@ export class ChannelStream extends Duplex {
   }
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: (error?: Error | null) => void): void {
-    // The other side closed. What it sent before must still be read.
+    // The other side closed, but the data that it already sent must still be read.
     if (this.channel.writableEnded) done();
     else this.channel.write(chunk, done);
   }

@@ -11,7 +11,6 @@ const [prohibited, connectFailed] = [1, 2];
 
 export class JumpConnection {
   readonly channels = new Set<Duplex>();
-  /** True while `ping` waits for its answer. */
   isPingPending = false;
 
   constructor(

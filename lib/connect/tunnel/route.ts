@@ -121,7 +121,7 @@ export function jumpsTo(settings: SshSettings, host: string): Hop[] {
     for (; before[0] !== undefined; before = proxyJumpOf(settings, before[0])) {
       jumps.unshift(...before);
       if (jumps.length > hopsMax)
-        throw new Error(`ProxyJump leads through more than ${hopsMax} hosts, or in a circle`);
+        throw new Error(`ProxyJump leads through more than ${hopsMax} hosts, or forms a loop`);
     }
     return jumps.map((jump) => hopOf(settings, jump, 'jump'));
   });

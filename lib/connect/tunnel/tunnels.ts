@@ -23,7 +23,6 @@ export class Tunnels {
 
   readonly transport: Way = async (target, how) => this.transportTo(target.host)(target, how);
 
-  /** Returns the transport for connections to this host. */
   transportTo(host: string): Way {
     const hops = this.routeTo(host);
     if (hops.length === 0) return this.first;

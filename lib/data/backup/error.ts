@@ -1,4 +1,4 @@
-/** Says why a file is not valid. The message is a clause without a full stop, such as `its checksum differs`. */
+/** The message is a clause without a full stop, such as `its checksum differs`. */
 export class BackupError extends Error {
   override readonly name = 'BackupError';
 

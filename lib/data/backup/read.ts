@@ -12,7 +12,7 @@ import {
 import { requireLinePath } from './line-path';
 import { linesOf, type Chunks } from './text-lines';
 
-/** Part of a backup that is read as a stream. The end of the file can still show that the whole file is invalid. */
+/** Backups are read as a stream, so the end of a file can still show that the whole file is invalid. */
 
 export interface BackupBatch {
   /** In file order, with line numbers. */

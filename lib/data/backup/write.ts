@@ -7,7 +7,6 @@ import { backupVersion, type BackupNode } from './format';
 /** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
 const partChars = 262_144;
 
-/** Counters that are updated while a backup is written. */
 export interface BackupProgress {
   nodes: number;
   unread: number;

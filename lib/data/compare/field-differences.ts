@@ -60,7 +60,7 @@ function differingFields(left: SelectedText, right: SelectedText): FieldDifferen
       const own = isMerge === true ? [] : repeated.has(name) ? [name, String(position)] : [name];
       look(ourIds!.get(id), theirIds!.get(id), [...names, ...own], family);
     }
-    // Only the order of the elements is left.
+    // Only the order of the elements can still differ.
     if (one.kind === 'element' && found.length === before && isDifferent()) report();
   };
   look(left.root, right.root, [], []);
@@ -87,7 +87,7 @@ function wordsFor({ left, right }: FieldDifference): readonly [string, string] |
   return edited(left.text, replacementsIn(left.text, [{ from, to }])) === right.text ? words : null;
 }
 
-/** Numbers, and words such as `true`, appear in many fields that have nothing to do with each other. */
+/** Numbers and words such as `true` appear in many unrelated fields. */
 const isCommon = (word: string): boolean =>
   /^([-+]?[\d.]+[a-z%]{0,3}|true|false|yes|no|on|off|null|.)$/i.test(word) || !/\p{L}/u.test(word);
 

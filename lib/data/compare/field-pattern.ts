@@ -43,7 +43,7 @@ export function fieldPatternText(names: readonly string[], isExact: boolean): st
   return `$${steps.join('')}`;
 }
 
-/** Whether a text that has no fields could still contain what the pattern means. `after` must follow the name. */
+/** Whether unstructured text could still contain the pattern's field. `after` must follow the name. */
 export function isMentioned({ names }: FieldPattern, text: string, after = '(?![a-z0-9])'): boolean {
   const name = names.findLast((one) => one !== null && !/^(\d+|#text)$/.test(one))?.replace(/^@/, '');
   if (name === undefined) return true;
@@ -108,7 +108,7 @@ function enter<Pattern extends FieldPattern>(
 export interface Selection<Pattern> {
   /** The selected fields with their patterns. */
   readonly fields: ReadonlyMap<Field, readonly Pattern[]>;
-  /** Fields that are not selected but seem to contain what a pattern means, such as JSON in a string. A sync must not change them. */
+  /** Fields that are not selected but seem to contain a match, such as JSON in a string. A sync must not change them. */
   readonly opaque: ReadonlySet<Field>;
   /** The ancestors of both. */
   readonly above: ReadonlySet<Field>;

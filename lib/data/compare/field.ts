@@ -1,4 +1,4 @@
-/** The tree that every format is read into: what a value means, and where each part is in its text. Pure. */
+/** The tree that every format is parsed into: the meaning of each field, and its position in the text. Pure. */
 
 export type Span = readonly [start: number, end: number];
 
@@ -28,7 +28,7 @@ export interface Field {
   readonly isMerge?: boolean;
 }
 
-/** What a format's reader returns. Only YAML can have several documents. */
+/** The result of a format's parser. Only YAML can have several documents. */
 export interface Documents {
   /** Values of different dialects are never equal, because a program may read only one of them. */
   readonly dialect: string;
@@ -44,7 +44,7 @@ export const noChildren: readonly Field[] = [];
 
 export const lineEndOf = (text: string): string => /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
 
-/** The blanks before an offset; null if its line has other text before it. */
+/** The indentation before an offset, or null if its line has other text before it. */
 export function indentAt(text: string, offset: number): string | null {
   let start = offset;
   while (text[start - 1] === ' ' || text[start - 1] === '\t') start -= 1;

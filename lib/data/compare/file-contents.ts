@@ -114,7 +114,6 @@ export function pathWithin(path: string, root: string): string | null {
   return isBelow(path, root) ? path.slice(root.length) : null;
 }
 
-/** Keeps only the subtree at `root`. */
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {
   for await (const { contents, unread } of parts)
     yield {

@@ -128,7 +128,7 @@ class Merger {
     this.edits.push({ span: field.entry, text });
   }
 
-  /** A field goes with the separator after it, or with the one before it if no field follows. */
+  /** Removes a field with the separator after it, or with the one before it if no field follows. */
   private remove({ children, kind }: Field, removed: ReadonlySet<Field>): void {
     if (removed.size === 0 || children.some(({ entry }) => entry === null)) return;
     const lastKept = children.findLastIndex((child) => !removed.has(child));

@@ -81,7 +81,6 @@ export function planLineText({ op, path, data, ...more }: PlannedLine): string {
   return `${JSON.stringify({ op, path, ...encodedValue, ...more })}\n`;
 }
 
-/** Decodes the value of a line to bytes. */
 export function plannedOf(line: PlanLine): PlannedLine {
   if (line.op === 'acl' || line.op === 'delete') return line;
   const { text, data = null, ...more } = line;

@@ -15,7 +15,6 @@ export interface Replacement {
 
 export type FieldReplacement = FieldRule & Replacement;
 
-/** The rules that apply to the value of one znode. */
 export interface ValueRules {
   readonly ignored: readonly FieldRule[];
   readonly inFields: readonly FieldReplacement[];
@@ -23,7 +22,6 @@ export interface ValueRules {
 }
 
 export interface CompareRules {
-  /** Whether the whole znode is left out. */
   readonly ignores: (path: string) => boolean;
   readonly forValue: (path: string) => ValueRules;
 }

@@ -57,7 +57,7 @@ function editsInFields(source: string, rules: readonly FieldReplacement[]): Edit
     if (isShared || field.value === null) return false;
     const found = replacementsIn(source, own, field.value);
     for (const edit of found) edits.push(edit);
-    // The numbers differ if an escape or a line break is inside a word.
+    // The counts differ if an escape or a line break is inside a word.
     return found.length === wanted;
   };
   return visit(root, [], false) ? inOrder(edits) : null;

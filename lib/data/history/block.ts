@@ -54,7 +54,6 @@ function writeNumber(writer: JuteWriter, value: number): void {
 
 const readNumber = (reader: JuteReader): number => reader.int() * long + (reader.int() >>> 0);
 
-/** Assigns an index to each value and ACL. */
 class Contents {
   private readonly values: (Buffer | null)[] = [];
   private readonly acls = new Map<readonly Acl[], number>();
@@ -143,7 +142,8 @@ export function writeBlock(changes: readonly DraftWithId[], packed: boolean): Hi
 }
 
 /**
- * Returns the changes, oldest first. Skips unwanted paths undecoded, in a tenth of the time. Throws DamagedBlockError.
+ * Returns the changes, oldest first. Skipping an unwanted path is ten times faster than decoding it. Throws
+ * DamagedBlockError.
  */
 export function readHead(
   bytes: Buffer,

@@ -24,7 +24,6 @@ export function firstIdAt(atMs: number): number {
 /** Far above every sequential id, and far below every time-based id. */
 const countedMax = 2 ** 48;
 
-/** Returns the process that assigned the id. */
 export function makerOf(id: number): IdMaker {
   return id % 2 === 1 || id < countedMax ? 'console' : 'recorder';
 }

@@ -11,7 +11,6 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 export const recordedKinds = ['create', 'set', 'acl', 'delete', 'sessionEnd', 'gap'] as const;
 export type RecordedKind = (typeof recordedKinds)[number];
 
-/** The state of a znode at one point in time. */
 export interface ZnodeImage {
   readonly stat: Stat;
   readonly data: Buffer | null;

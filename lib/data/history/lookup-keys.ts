@@ -29,7 +29,6 @@ function hashKey(text: string): number {
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 
-/** Returns the distinct lookup keys of the changes. */
 export function lookupKeysOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 'session'>[]): number[] {
   const own = new Set<string>();
   const parents = new Set<string>();

@@ -39,7 +39,6 @@ export interface Images {
 /** Newest first. All ids from `from` upwards were searched. `isDamaged` means that some could not be read. */
 export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDamaged: boolean };
 
-/** The number of decoded blocks that are cached. */
 const cachedBlocksMax = 8;
 /** Later than every id and time. */
 const never = Number.MAX_SAFE_INTEGER;
@@ -132,7 +131,6 @@ export class HistoryReader {
     }
   }
 
-  /** Returns the change with this id, or null if it is not stored. */
   get(id: number): ReadChange | null {
     const change = this.blockWith(id)?.changes.find((one) => one.id === id);
     return change === undefined ? null : { ...change, images: () => this.images(id) };

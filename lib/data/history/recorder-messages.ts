@@ -29,7 +29,6 @@ export interface RecorderSettings {
 
 /** PEM texts. */
 export interface RecorderTls {
-  /** The CAs that issue the members' certificates. */
   readonly ca: string;
   /** The client certificate, or null if members require none. The key is not encrypted. */
   readonly cert: string | null;

@@ -27,7 +27,6 @@ export const segmentMigrations: readonly string[] = [
 export const kindsMask = (kinds: readonly RecordedKind[]): number =>
   kinds.reduce((mask, kind) => mask | (1 << recordedKinds.indexOf(kind)), 0);
 
-/** Selects the blocks that may contain matches. */
 export interface BlockQuery {
   /** Only changes with lower ids. */
   readonly before: number;

@@ -56,13 +56,11 @@ const state = {
 
 export class HistoryWriter {
   readonly clock: LeaderClock;
-  /** Periods that are not written yet. */
   private readonly periods = new Periods();
   /** The open `watch` period, while changes are recorded with watches. */
   private watch: Period | null;
   private segment: Segment;
   private lastId: number;
-  /** Changes that are not written yet. */
   private pending: ChangeDraft[] = [];
   private pendingBytes = 0;
   /** Changes that are written but not packed, oldest first. */

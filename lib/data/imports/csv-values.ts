@@ -67,7 +67,7 @@ function damageOf(cell: string, bytes: number | null): string | null {
   return null;
 }
 
-/** Says why the value of a cell cannot be trusted. The message is a clause without a full stop. */
+/** A cell's value cannot be trusted. The message is a clause without a full stop. */
 export class CellError extends Error {
   override readonly name = 'CellError';
 }

@@ -8,8 +8,6 @@ import { isTtlMs } from '@/lib/protocol/owners';
 import { checkedPath, importError, type ImportNode, type ParsedImport } from './imported';
 import { parseImport, type ParseOptions } from './parse';
 
-/** Reads an import file of any format in parts. */
-
 /** Only backups are read as a stream; other programs' files are held in memory. */
 const wholeBytesMax = 64 * 1_048_576;
 /** The first line identifies a backup or a plan, and is shorter than this. */

@@ -1,4 +1,3 @@
-/** Says why a protobuf file cannot be used, and where the error is. */
 export interface ProtoFileError {
   readonly file: string;
   /** Null if the error is about the whole file. */

@@ -95,7 +95,8 @@ function unitsOf(files: readonly ProtoFile[], faults: ProtoFileError[]): ProtoUn
         for (const type of unit.types.keys()) owners.set(type, unit);
         const isNamed = [...builtIn, ...units].some(({ name }) => name === unit.name);
         units.push(isNamed ? { ...unit, name: `${unit.from}/${unit.name}` } : unit);
-        if (units.length > descriptorsMax) throw new Error(`more than ${descriptorsMax} .proto files in all`);
+        if (units.length > descriptorsMax)
+          throw new Error(`more than ${descriptorsMax} .proto files in total`);
       }
     } catch (error) {
       faults.push(errorOf(file.name, error));
@@ -168,7 +169,6 @@ function requireTypes(proto: FileDescriptorProto, isThere: (name: string) => boo
   proto.messageType.forEach(visit);
 }
 
-/** Sorts the files so that dependencies come first. */
 function inOrder(made: ReadonlyMap<ProtoUnit, FileDescriptorProto>): FileDescriptorProto[] {
   const byName = new Map([...made.values()].map((proto) => [proto.name, proto]));
   const ordered = new Set<FileDescriptorProto>();

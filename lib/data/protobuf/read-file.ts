@@ -15,7 +15,6 @@ import { parseSource, type ParsedProtoType, type Source } from './source';
 /** One `.proto` file, from its text or from a set. */
 export interface ProtoUnit {
   readonly name: string;
-  /** The name of the uploaded file. */
   readonly from: string;
   readonly source: Source | null;
   readonly proto: FileDescriptorProto | null;

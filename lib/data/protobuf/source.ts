@@ -27,7 +27,6 @@ export interface Source {
   readonly text: string;
   readonly package: string;
   readonly imports: readonly string[];
-  /** The types in the package. */
   readonly types: Readonly<Record<string, ParsedProtoType>>;
 }
 
@@ -109,7 +108,6 @@ function firstLineWith(text: string, message: string): number | null {
   return wrong;
 }
 
-/** Returns the number of the first line that matches, or null. */
 export function lineOf(text: string, pattern: RegExp): number | null {
   const at = text.search(pattern);
   return at < 0 ? null : text.slice(0, at).split('\n').length;

@@ -1,7 +1,5 @@
 import { parentPath } from '@/lib/protocol/path';
 
-/** Helpers for sets of subtrees. */
-
 export function isBelow(path: string, root: string): boolean {
   return root === '/' ? path !== '/' : path.startsWith(`${root}/`);
 }

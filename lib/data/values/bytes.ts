@@ -104,7 +104,6 @@ export interface ByteDifference {
   readonly after: number;
 }
 
-/** Returns the span between the common prefix and the common suffix. */
 export function differingSpan(before: Uint8Array, after: Uint8Array): ByteDifference {
   const shorter = Math.min(before.length, after.length);
   let prefix = 0;

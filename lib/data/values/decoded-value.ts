@@ -1,5 +1,3 @@
-/** Types for decoded values: their layers of packing, and the format inside. */
-
 /** Compressions and other wrappers around bytes. A serialized Java string counts as one. */
 export const packings = [
   'gzip',
@@ -60,7 +58,6 @@ export function isEncoding(form: ValueForm): form is Encoding {
   return (encodings as readonly string[]).includes(form);
 }
 
-/** A user-defined protobuf message type. */
 export interface Schema {
   readonly name: string;
   /** Returns null if the bytes are not a message of this type. */
@@ -90,10 +87,8 @@ export interface DecodedValue {
 /** The limit for all layers together. It protects against decompression bombs. */
 export const unpackedBytesMax = 16 * 1_048_576;
 
-/** The data does not fit the expected format. */
 export class ValueFormatError extends Error {}
 
-/** Returns the result of `read`, or null if it throws. */
 export function attempt<T>(read: () => T): T | null {
   try {
     return read();

@@ -7,12 +7,10 @@ export class DecompressionBuffer {
 
   constructor(private readonly bytesMax: number) {}
 
-  /** The remaining capacity. */
   get left(): number {
     return this.bytesMax - this.length;
   }
 
-  /** Copies literal bytes from the input. */
   append(source: Uint8Array, from: number, length: number): void {
     if (length < 0 || from + length > source.length)
       throw new ValueFormatError('a literal extends past the input');

@@ -58,7 +58,6 @@ export function asList(value: Plain | undefined): readonly Plain[] {
   return value as readonly Plain[];
 }
 
-/** Prefixes errors with the name of the part. */
 export function inPart<T>(name: string, write: () => T): T {
   try {
     return write();

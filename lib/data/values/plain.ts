@@ -50,9 +50,7 @@ function nameOf(key: Plain): string | undefined {
 
 const charactersMax = 4_000_000;
 
-/**
- * Formats as JSON, with bytes as `0x…`. The length is limited, because a small input can reference one part many times.
- */
+/** Formats as JSON, with bytes as `0x…`. The length is limited, because input can reference one part many times. */
 export function plainText(value: Plain): string {
   let text = '';
   const add = (piece: string): void => {

@@ -111,7 +111,6 @@ function fieldValue(value: bigint | Uint8Array, kind: Kind, strict: boolean, dep
   return readMessage(value, kind as Message, strict, depth);
 }
 
-/** Returns the message type of a map's entries. */
 export function pairOf(kind: Kind): Message {
   return { name: 'Entry', fields: { 1: ['key', 'text', 'one'], 2: ['value', kind, 'one'] } };
 }

@@ -128,7 +128,6 @@ export function textAs(
   });
 }
 
-/** Returns the binary formats that can decode the bytes. */
 export function formsOf(bytes: Uint8Array, path: string, schema: Schema | null = null): ValueForm[] {
   return binaryForms.filter((form) => textAs(bytes, form, path, schema) !== null);
 }

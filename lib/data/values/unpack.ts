@@ -10,8 +10,6 @@ import { isSnappy, unpackSnappy } from './snappy';
 import { isZip, unpackZip, zipLike } from './zip';
 import { isZstd, unpackZstd, type UnpackZstd } from './zstd';
 
-/** Unpacks the layers of a value, and packs them again after an edit. */
-
 const layersMax = 6;
 
 export interface Unpacked {
@@ -118,9 +116,7 @@ async function unpackOne(
 
 export type Pack = (content: Uint8Array) => Uint8Array;
 
-/**
- * Returns a function that packs new content like the original. Returns null if it cannot reproduce the original bytes.
- */
+/** Returns a function that packs new content like the original, or null if the original is not reproducible. */
 export function packerOf({ layers, inner }: Pick<Unpacked, 'layers' | 'inner'>): Pack | null {
   const packers: Pack[] = [];
   for (let index = layers.length - 1; index >= 0; index -= 1) {

@@ -70,7 +70,7 @@ function moveSchedules(file: string, from: string, to: string): void {
   }
 }
 
-/** After a reconfiguration, a start no longer rewrites zoo.cfg. The member would then run on the original folder. */
+/** After a reconfiguration, zoo.cfg is no longer rewritten at startup, so the member would use the original folder. */
 function movePaths(config: string, from: string, to: string): void {
   const lines = readFileSync(config, 'utf8').split('\n');
   const old = escapeProperty(from);

@@ -23,7 +23,6 @@ export const manifestSchema = manifestHead.extend({
 });
 export type Manifest = z.infer<typeof manifestSchema>;
 
-/** The folder of a bundled server. */
 export const isServerFolder = (name: string): boolean => /^(server|zk\d+)$/.test(name);
 
 /** Zoodeck owns these entries of the data folder, and leaves all others alone. */

@@ -27,7 +27,6 @@ import type { Archive } from './read';
 
 export interface RestoreOptions {
   readonly dataDir: string;
-  /** Replaces existing data. */
   readonly force: boolean;
   readonly signal?: AbortSignal;
 }

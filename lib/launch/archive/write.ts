@@ -24,7 +24,6 @@ import { Archive } from './read';
 export interface BackupOptions {
   readonly dataDir: string;
   readonly file: string;
-  /** Replaces an existing file. */
   readonly force: boolean;
   readonly signal?: AbortSignal;
 }
@@ -83,7 +82,7 @@ function checkPaths({ dataDir, file, force }: BackupOptions): void {
     throw new StartupError(`${file} already exists. Choose another name, or replace it with --force.`);
 }
 
-/** A schedule deletes an old file after it wrote a new one. So a file that is gone means that there is another one to add. */
+/** A schedule deletes an old file after writing a new one, so a missing file means that there is a new one to add. */
 async function addStoredBackups(writer: ArchiveWriter, dataDir: string): Promise<void> {
   const seen = new Set<string>();
   for (let isComplete = false; !isComplete;) {

@@ -24,7 +24,6 @@ interface Options {
   readonly cluster: string;
 }
 
-/** `zoodeck access`: checks permissions against the current configuration. */
 export function accessCommand(context: CliContext): Command {
   const check = command(
     'check',
@@ -54,7 +53,7 @@ async function claimsOf(options: Options, { dataDir }: CliConfig): Promise<Claim
 function questionOf(path: string | undefined, options: Options, { clusters }: CliConfig): PermissionQuery {
   if (!(rolePermissions as readonly string[]).includes(options.can))
     throw new StartupError(
-      `There is no permission "${options.can}". There are ${rolePermissions.join(', ')}.`,
+      `There is no permission "${options.can}". Use one of ${rolePermissions.join(', ')}.`,
     );
   if (!clusters.includes(options.cluster))
     throw new StartupError(`There is no cluster "${options.cluster}". There are ${clusters.join(', ')}.`);
@@ -80,7 +79,7 @@ function explainVerdict(role: Role, verdict: Verdict, claims: Claims): string {
     case 'cluster':
       return `is held by ${by}, for ${role.clusters?.join(', ')} only`;
     case 'right':
-      return `is held by ${by}, and lets them only ${[...role.can].join(', ')}`;
+      return `is held by ${by}, and only grants ${[...role.can].join(', ')}`;
     case 'path':
       return `is held by ${by}, for ${paths} only`;
   }

@@ -25,7 +25,6 @@ export interface CliConfig {
   readonly clusters: readonly string[];
 }
 
-/** Creates a command with the `--config` and `--data` options. */
 export function command(name: string, description: string): Command {
   return new Command(name)
     .description(description)
@@ -58,7 +57,6 @@ export function readCliConfig(
 interface Accounts {
   readonly users: Users;
   readonly tokens: Tokens;
-  /** Records a change in the audit log. */
   readonly note: (what: string, name: string) => void;
 }
 

@@ -9,7 +9,6 @@ interface Options {
   readonly has?: readonly string[];
 }
 
-/** `zoodeck audit`: verifies that the audit log is complete and unmodified. */
 export function auditCommand(context: CliContext): Command {
   const verify = command(
     'verify',

@@ -22,16 +22,15 @@ interface Options {
   readonly service?: string;
 }
 
-/** `zoodeck kerberos test`: finds the step at which a Kerberos login fails. */
 export function kerberosCommand(context: CliContext): Command {
   const test = command('test', 'walks through a login step by step; exits with 0 if it works, else with 1')
     .option('--cluster <id>', 'a cluster of the configuration, with its kerberos settings')
-    .option('--connect <members>', 'other members than those of the configuration, as host:port,host:port')
+    .option('--connect <members>', 'members to test instead of the configured ones, as host:port,host:port')
     .option('--keytab <file>', 'logs in with a keytab')
     .option('--ticket-cache [file]', 'logs in with the tickets of kinit')
-    .option('--jaas <file>', 'logs in as the section Client of a JAAS file says')
+    .option('--jaas <file>', 'logs in with the Client section of a JAAS file')
     .option('--principal <name>', 'the principal to log in as; by default the only one in the keytab')
-    .option('--krb5-conf <file>', 'another file than /etc/krb5.conf')
+    .option('--krb5-conf <file>', 'the file to use instead of /etc/krb5.conf')
     .option('--service <name>', 'the first part of the principals of members; by default zookeeper')
     .action((options: Options) => testKerberos(context, options));
   return new Command('kerberos').description('logins by Kerberos').addCommand(test);
@@ -58,7 +57,6 @@ function membersOf(connect: string): readonly Member[] {
   return connection.members;
 }
 
-/** Builds the test settings from the flags alone. */
 function subjectOfFlags(context: CliContext, options: Options): Subject {
   const { connect, keytab, ticketCache, jaas, principal, krb5Conf, service } = options;
   if (connect === undefined) throw new StartupError('Name the members: --connect zk1:2181, or --cluster ID.');

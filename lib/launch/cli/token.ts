@@ -31,9 +31,8 @@ interface Options {
   readonly on?: readonly string[];
 }
 
-/** `zoodeck token`: manages API tokens. */
 export function tokenCommand(context: CliContext): Command {
-  const add = command('add', 'makes a token and prints it once')
+  const add = command('add', 'creates a token and prints it once')
     .argument('<name>', 'roles name it token:<name>')
     .option('--ends <when>', 'when it expires, such as 12h, 30d, 1y, 2027-01-31 or never', '90d')
     .option(
@@ -61,9 +60,7 @@ export function parsePermissionNames(names: readonly string[]): readonly RolePer
     (name) => name !== 'all' && !(rolePermissions as readonly string[]).includes(name),
   );
   if (unknown !== undefined)
-    throw new StartupError(
-      `There is no permission "${unknown}". There are ${rolePermissions.join(', ')} and all.`,
-    );
+    throw new StartupError(`There is no permission "${unknown}". Use ${rolePermissions.join(', ')} or all.`);
   return [...grantedPermissions(names as readonly GrantedPermission[])];
 }
 
@@ -106,7 +103,7 @@ async function addToken(context: CliContext, given: string, options: Options): P
     const text = tokens.add({ name, owner: null, groups: [], limits, ends });
     if (text === null)
       throw new StartupError(
-        `There is a token "${name}" already. Remove it first: ${context.start} token remove ${name}`,
+        `The token "${name}" already exists. Remove it first: ${context.start} token remove ${name}`,
       );
     note('token add', name);
     print(text);

@@ -20,7 +20,6 @@ interface Options {
   readonly group?: readonly string[];
 }
 
-/** `zoodeck user`: manages local users and their passwords. */
 export function userCommand(context: CliContext): Command {
   const add = command('add', 'adds a user, or gives one a new password')
     .argument('<name>')

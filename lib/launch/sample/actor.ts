@@ -43,7 +43,6 @@ export class Actor {
     return { name, role, recipe, path: this.context.connection.chroot + path, session, doing, detail, since };
   }
 
-  /** Runs the role until `end` is called. */
   async live(): Promise<void> {
     while (!this.isEnding) {
       await this.playOnce();
@@ -62,7 +61,6 @@ export class Actor {
     void this.client.close();
   }
 
-  /** Closes its session. */
   async end(): Promise<void> {
     this.isEnding = true;
     await this.client?.close();

@@ -3,8 +3,6 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 
-/** The initial znodes of the sample clients. */
-
 const configuration = {
   greeting: 'Change this value and save it: the subscribers learn of it at once.',
   itemsPerPage: 20,

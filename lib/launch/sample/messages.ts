@@ -1,7 +1,5 @@
 import type { SampleActor } from '@/lib/api/sample';
 
-/** The IPC messages between the console and the sample clients' process. */
-
 export interface ToClients {
   /** The name of the client that should simulate a crash. */
   readonly crash: string;

@@ -116,7 +116,7 @@ export class Acceptor {
     const { clockSkewSeconds } = this.keys;
     const who = formatPrincipal(content.client);
     if (!isSamePrincipal(client, content.client))
-      throw new KerberosError(`${formatPrincipal(client)} came with a ticket of ${who}`, 'foreign');
+      throw new KerberosError(`${formatPrincipal(client)} presented the ticket of ${who}`, 'foreign');
     const ahead = stamp.seconds + stamp.micros / 1e6 - now;
     if (Math.abs(ahead) > clockSkewSeconds) {
       const clocks = `${formatKerberosTime(stamp.seconds)} there, ${formatKerberosTime(now)} here`;

@@ -108,7 +108,7 @@ export function identityOf(
   if (short === null) {
     const realm = settings.defaultRealm ?? 'none';
     return {
-      fault: `no rule of auth_to_local makes a name of ${formatPrincipal(principal)} (the default realm is ${realm})`,
+      fault: `no auth_to_local rule maps ${formatPrincipal(principal)} to a name (the default realm is ${realm})`,
     };
   }
   const host = settings.removesHost || principal.names.length < 2 ? '' : `/${principal.names[1]}`;

@@ -18,7 +18,6 @@ export class BinaryReader {
     return this.bytes.subarray(this.at - bytes, this.at);
   }
 
-  /** Reads length-prefixed bytes. */
   data(lengthBytes: 2 | 4): Buffer {
     return this.take(this.number(lengthBytes));
   }

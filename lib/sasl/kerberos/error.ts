@@ -31,7 +31,6 @@ export type KerberosReason =
   /** The peer sent an invalid Kerberos message. */
   | 'malformed';
 
-/** Sanitizes text from a peer for an error message. */
 export const sanitizePeerText = (text: string): string => text.slice(0, 200).replace(/[^\x20-\x7e]/g, '?');
 
 /** `2026-01-31 12:00:00 UTC`. */

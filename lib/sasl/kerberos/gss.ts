@@ -62,7 +62,6 @@ export interface GssKeys {
   readonly receiveFrom: number;
 }
 
-/** An established security context, which wraps and unwraps tokens. */
 export class GssContext {
   private sendNext: bigint;
   private receiveNext: bigint;

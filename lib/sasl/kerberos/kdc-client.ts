@@ -58,7 +58,6 @@ export function passwordSecret(client: Principal, password: string, types: reado
 
 const usages = { stamp: 1, asReply: 3, askChecksum: 6, askAuthenticator: 7, tgsReply: 8 } as const;
 const proofTypes = { tgsRequest: 1, encryptedStamp: 2, keyHints: 19 } as const;
-/** The maximum number of cross-realm hops. */
 const hopsMax = 10;
 
 const nowSeconds = (): number => Math.floor(Date.now() / 1000);
@@ -194,7 +193,6 @@ export class KdcClient {
     );
   }
 
-  /** Extends a renewable ticket. */
   renew(ticket: Credential, requested: TicketRequestOptions): Promise<Credential> {
     const { renew, renewable } = records.ticketFlags;
     return this.grant(ticket.service, ticket, requested, renew | renewable);

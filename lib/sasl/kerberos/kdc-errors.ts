@@ -50,7 +50,7 @@ const known: Readonly<Record<number, readonly [KerberosReason, Text]>> = {
   31: ['wrongKey', ({ client }) => `the KDC cannot read what ${client} sent, because its key changed`],
   32: ['expired', ({ client }) => `the ticket of ${client} has expired`],
   33: ['clock', ({ client }) => `the ticket of ${client} is not valid yet`],
-  68: ['refused', ({ client, realm }) => `${client} belongs to another realm than ${realm}`],
+  68: ['refused', ({ client, realm }) => `${client} does not belong to the realm ${realm}`],
 };
 
 export function kerberosErrorFromKdc(
@@ -73,7 +73,10 @@ export function kerberosErrorFromKdc(
     types: asked.types.map(typeName).join(', '),
     secret: asked.secret,
   };
-  const [reason, text] = known[code] ?? ['refused', () => `the KDC of ${realm} refuses with error ${code}`];
+  const [reason, text] = known[code] ?? [
+    'refused',
+    () => `the KDC of ${realm} rejected the request with error ${code}`,
+  ];
   const detail = error.text === '' ? '' : ` (it says ${sanitizePeerText(error.text)})`;
   return new KerberosError(`${text(texts)}${detail}`, reason, code);
 }

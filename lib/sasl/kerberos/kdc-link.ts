@@ -17,7 +17,6 @@ export type KdcTransport = (realm: string, request: Buffer, needsTcp?: boolean) 
 
 const udpWaitMs = 1000;
 const tcpWaitMs = 3000;
-/** The limit for a response over TCP. */
 const replyBytesMax = 1 << 20;
 
 const nameOf = ({ host, port }: KdcAddress): string =>

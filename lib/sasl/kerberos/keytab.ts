@@ -89,7 +89,6 @@ export function newestKeys(entries: readonly KeytabEntry[], principal: Principal
   return own.filter((entry) => entry.keyVersion === newest);
 }
 
-/** Returns the distinct principals. */
 export function principalsOf(entries: readonly KeytabEntry[]): string[] {
   return [...new Set(entries.map((entry) => formatPrincipal(entry.principal)))];
 }

@@ -1,7 +1,5 @@
 import { encryptionTypes } from './encryption';
 
-/** Parses the client settings of `krb5.conf`. */
-
 export interface KdcAddress {
   readonly host: string;
   readonly port: number;
@@ -54,7 +52,7 @@ class ConfParser {
   constructor(private readonly disk: ConfFiles) {}
 
   read(path: string, depth = 0): void {
-    if (depth > includesMax) throw new Krb5ConfError(`${path} is included in a circle`);
+    if (depth > includesMax) throw new Krb5ConfError(`${path} is included recursively`);
     let content: string;
     try {
       content = this.disk.readText(path);

@@ -84,7 +84,6 @@ export class Tickets {
     return { types, seconds: ticketSeconds, renewSeconds };
   }
 
-  /** The KDC that answered last. */
   get answeredBy(): string | null {
     return this.kdc.answeredBy;
   }

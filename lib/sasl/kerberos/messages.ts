@@ -2,10 +2,7 @@ import { application, DerReader, field, flags, integer, octets, sequence, text, 
 import type { Key } from './encryption';
 import type { Principal } from './principal';
 
-/**
- * Encodes and decodes the messages of RFC 4120, section 5. Tickets stay opaque, because only their service can read
- * them.
- */
+/** The messages of RFC 4120, section 5. Tickets stay opaque, because only their service can read them. */
 
 const version = 5;
 
@@ -32,7 +29,6 @@ export interface Preauthentication {
   readonly value: Buffer;
 }
 
-/** A timestamp with microsecond precision. */
 export interface Stamp {
   readonly seconds: number;
   readonly micros: number;
@@ -81,7 +77,6 @@ function readPreauthentication(from: DerReader): Preauthentication {
   return { type: parts.field(1).integer(), value: parts.field(2).octets() };
 }
 
-/** Reads the preauthentication methods from a KDC error. */
 export const readMethods = (bytes: Buffer): Preauthentication[] =>
   new DerReader(bytes).list(readPreauthentication);
 

@@ -5,8 +5,6 @@ import { readKeytab, type KeytabEntry } from './keytab';
 import { Krb5ConfError, readKrb5Conf, type Krb5Config } from './krb5-conf';
 import { readTicketCache, type TicketCache } from './ticket-cache';
 
-/** Loads the local Kerberos files: krb5.conf, keytabs and ticket caches. */
-
 type Environment = Readonly<Record<string, string | undefined>>;
 
 const fileError = (message: string): KerberosError => new KerberosError(message, 'file');

@@ -26,7 +26,6 @@ export function syncFolderNow(folder: string): void {
   }
 }
 
-/** The asynchronous version of `syncFolderNow`. */
 export function syncFolder(folder: string, done: (error: Error | null) => void): void {
   fs.open(folder, 'r', (openError, fd) => {
     if (openError) return done(openError);
@@ -67,7 +66,6 @@ export function moveFileNow(from: string, to: string, platform: string = process
   }
 }
 
-/** The asynchronous version of `moveFileNow`. */
 export async function moveFile(from: string, to: string, platform: string = process.platform): Promise<void> {
   const startedMs = performance.now();
   for (;;) {

@@ -1,4 +1,4 @@
-/** Both databases have this table; see ensembles.ts. */
+/** Both databases have this table; see lib/services/core/databases/ensembles.ts. */
 export const ensemblesMigration = `CREATE TABLE ensembles (
    key TEXT PRIMARY KEY, members TEXT NOT NULL, chroot TEXT NOT NULL
  ) WITHOUT ROWID;`;

@@ -1,7 +1,5 @@
 import { ensemblesMigration } from './ensembles-schema';
 
-/** The journal database's tables: changes, jobs with their plans, and the data that identifies a cluster. */
-
 /** The end time decides which jobs are retained. */
 const jobEndMigration = 'ALTER TABLE jobs ADD COLUMN ended INTEGER;';
 
@@ -112,7 +110,6 @@ export const journalMigrations: readonly string[] = [
      PRIMARY KEY (cluster, session)
    ) WITHOUT ROWID;
    CREATE INDEX sessionClientsByAddress ON sessionClients (cluster, address);`,
-  // Saved comparisons and the results of their runs.
   `CREATE TABLE comparisons (
      cluster TEXT NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, actor TEXT, changed INTEGER NOT NULL,
      PRIMARY KEY (cluster, id)
@@ -126,7 +123,6 @@ export const journalMigrations: readonly string[] = [
    CREATE TABLE recorderFolders (cluster TEXT PRIMARY KEY, folder TEXT NOT NULL) WITHOUT ROWID;`,
   // For matching a recorded change to one of the console's own.
   'CREATE INDEX changesByZxid ON changes (cluster, zxid) WHERE zxid IS NOT NULL;',
-  // Rolling restarts, and checks created on the page.
   `CREATE TABLE restarts (seq INTEGER PRIMARY KEY, cluster TEXT NOT NULL, id TEXT NOT NULL UNIQUE, plan TEXT NOT NULL);
    CREATE TABLE checks (
      cluster TEXT NOT NULL, id TEXT NOT NULL, settings TEXT NOT NULL, PRIMARY KEY (cluster, id)

@@ -28,6 +28,5 @@ export const metricsMigrations: readonly string[] = [
      cluster TEXT NOT NULL, began INTEGER NOT NULL, kind TEXT NOT NULL, member TEXT NOT NULL, seen INTEGER NOT NULL,
      ended INTEGER, problem TEXT NOT NULL, PRIMARY KEY (cluster, began, kind, member)
    ) WITHOUT ROWID;`,
-  // Why the previous leader stopped leading.
   'ALTER TABLE terms ADD COLUMN departure TEXT;',
 ];

@@ -115,7 +115,7 @@ class YamlReader {
   }
 }
 
-/** Null unless a document is a map or a list: a plain word is YAML as well, and would lose its blanks. */
+/** Null unless a document is a map or a list: a plain word is also YAML, and would lose its white space. */
 export function readYaml(source: string): Documents | null {
   // The library's own search for duplicate keys takes quadratic time.
   const parsed = parseAllDocuments(source, {

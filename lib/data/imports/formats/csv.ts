@@ -145,7 +145,7 @@ function requireOneSeparator(text: string): void {
 export async function parseCsv(text: string, separator: string): Promise<ParsedImport> {
   if (misencodedBom.test(text))
     throw importError(
-      'a program read UTF-8 as another encoding and saved it so; open the original as UTF-8',
+      'a program read UTF-8 as another encoding and saved the result; open the original as UTF-8',
       1,
     );
   const turn = new TimeSlice();

@@ -38,7 +38,6 @@ function settingsOf(tree: Tree): Setting[] {
   return settings;
 }
 
-/** Converts the documents of a file to znodes. */
 export function settingNodes(trees: readonly Tree[]): ImportNode[] {
   const table = trees.length === 1 ? tableNodes(trees[0]!) : null;
   if (table !== null) return table;

@@ -6,8 +6,6 @@ import { settingNodes } from './flatten';
 import { jsonTree } from './json-tree';
 import { parseSaved } from './saved-json';
 
-/** Parses JSON: either another tool's backup of znodes, or settings. */
-
 const errorTexts: Partial<Record<string, string>> = {
   PropertyNameExpected: 'a name in quotes is missing',
   ValueExpected: 'a value is missing',
@@ -17,9 +15,9 @@ const errorTexts: Partial<Record<string, string>> = {
   CloseBracketExpected: 'a ] is missing',
   EndOfFileExpected: 'there is unexpected text after the end',
   UnexpectedEndOfString: 'a quote is not closed',
-  InvalidSymbol: 'a text is not in double quotes',
-  InvalidCharacter: 'a text has a control character',
-  InvalidEscapeCharacter: 'a text has an invalid escape sequence',
+  InvalidSymbol: 'a string is not in double quotes',
+  InvalidCharacter: 'a string has a control character',
+  InvalidEscapeCharacter: 'a string has an invalid escape sequence',
 };
 
 /** Parses JSON with comments and trailing commas. Reports the first other error with its position. */

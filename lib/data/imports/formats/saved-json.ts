@@ -5,8 +5,6 @@ import { parseMigrator } from './nifi';
 import { parseZkShell } from './zk-shell';
 import { parseZoocreeper } from './zoocreeper';
 
-/** Parses the JSON backups of other ZooKeeper tools. */
-
 /** A session id has too many digits for a number. This cannot match inside a string, where quotes are escaped. */
 const owner = /"ephemeralOwner"\s*:\s*(-?\d+)/g;
 

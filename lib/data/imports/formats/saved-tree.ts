@@ -20,7 +20,6 @@ export const savedAcl = z.array(
 /** A string, because a session id has too many digits for a number. */
 export const savedOwner = z.string().regex(/^-?\d{1,20}$/);
 
-/** Creates the error for an entry that does not match its tool's format. */
 export function invalidEntryError(entry: string, program: string, { issues }: z.ZodError): ApiError {
   const field = issues[0]?.path.join('.') ?? '';
   return importError(

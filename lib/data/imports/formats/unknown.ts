@@ -6,5 +6,5 @@ const known =
 
 /** `why` is a clause without a full stop. */
 export function unknownFormat(why: string): ApiError {
-  return storeInsteadError(`${why}. These can be read: ${known}`);
+  return storeInsteadError(`${why}. Supported formats: ${known}`);
 }

@@ -45,7 +45,6 @@ async function bytesOf(zip: ZipFile, entry: Entry, name: string): Promise<Buffer
   return data;
 }
 
-/** Returns all entries of the zip by name. */
 async function entriesOf(zip: ZipFile): Promise<Map<string, Entry>> {
   const entries = new Map<string, Entry>();
   let bytes = 0;

@@ -14,9 +14,7 @@ import { toModified } from './text';
 const bytesMax = 65_536;
 const triesMax = 200;
 
-/**
- * The size is limited because each keystroke parses the object. TreeSets are excluded because Java trusts their order.
- */
+/** The size is limited because each keystroke parses the object. Excludes TreeSets: Java trusts their order. */
 export function canReplaceIn(bytes: Uint8Array): boolean {
   return bytes.length <= bytesMax && !String.fromCharCode(...bytes).includes('java.util.TreeSet');
 }
@@ -47,7 +45,7 @@ function replaced(bytes: Uint8Array, leaf: Leaf, to: Plain, path: string, wanted
   return { bytes: next, left: differences(readJavaObject(next, path), wanted) };
 }
 
-const unsupportedEditMessage = 'only texts and numbers can be changed here';
+const unsupportedEditMessage = 'only strings and numbers can be changed here';
 
 interface Difference {
   readonly from: Plain;

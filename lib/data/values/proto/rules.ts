@@ -1,4 +1,3 @@
-/** Assigns a message type to a path. */
 export interface Rule {
   readonly path: string;
   readonly message: string;

@@ -37,7 +37,7 @@ export function schemaOf(registry: Registry, name: string): Schema | null {
   };
 }
 
-/** Long numbers become texts, which protobuf's JSON allows: a double would change their last digits. */
+/** Long numbers become strings, which protobuf's JSON allows: a double would change their last digits. */
 function parseExact(text: string): JsonValue {
   const exact = text.replace(/"(?:[^"\\]|\\.)*"|-?\d{16,}(?![\d.eE])/g, (part) =>
     part.startsWith('"') ? part : `"${part}"`,
