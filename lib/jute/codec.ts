@@ -100,7 +100,6 @@ type RecordValue<F> = { -readonly [Key in keyof F]: F[Key] extends Codec<infer V
 /** A record: its fields in wire order, with no tags and no padding. */
 export interface RecordCodec<Value> extends Codec<Value> {
   readonly fields: readonly (readonly [string, Codec<unknown>])[];
-  /** Encodes the record into a new buffer. */
   encode(value: Value): Buffer;
   /** Reads the record from the start of `bytes` and ignores any trailing bytes. */
   decode(bytes: Buffer): Value;

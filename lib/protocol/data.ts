@@ -4,7 +4,6 @@ import { JuteWriter } from '@/lib/jute/writer';
 
 /** Module `org.apache.zookeeper.data`. */
 
-/** An identity: a scheme, and an id in the format of that scheme. */
 export const id = record('Id', { scheme: text, id: text });
 export type Id = RecordOf<typeof id>;
 
@@ -67,7 +66,6 @@ export function permissionText(perms: number): string {
   return permissionBits.map(([letter, bit]) => ((perms & bit) === 0 ? '' : letter)).join('');
 }
 
-/** All permissions for everyone. */
 export const openAcl: readonly Acl[] = [{ perms: permissions.ALL, scheme: 'world', id: 'anyone' }];
 
 export const aclList = list(acl);

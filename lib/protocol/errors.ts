@@ -41,12 +41,11 @@ const names = new Map<number, ErrorName>(
   Object.entries(errorCodes).map(([name, code]) => [code, name as ErrorName]),
 );
 
-/** The name of a code, or null for a code this table does not know (a newer server's). */
+/** Returns null for an unknown code, such as one from a newer server. */
 export function errorName(code: number): ErrorName | null {
   return names.get(code) ?? null;
 }
 
-/** Details of a failed operation. Not every failure has every field. */
 export interface KeeperErrorContext {
   readonly path?: string;
   readonly reason?: string;

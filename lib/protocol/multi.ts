@@ -50,14 +50,12 @@ const opOfCode = new Map<number, MultiOp['op']>(
   Object.entries(codes).map(([name, code]) => [code, name as MultiOp['op']]),
 );
 
-/** Writes the MultiHeader that precedes an operation or a result. */
 export function writePartHeader(writer: JuteWriter, type: number, err: number): void {
   writer.int(type);
   writer.boolean(false);
   writer.int(err);
 }
 
-/** Writes the MultiHeader that ends a request or a reply. */
 export function writeMultiEnd(writer: JuteWriter): void {
   writer.int(-1);
   writer.boolean(true);

@@ -306,7 +306,7 @@ export function checkAllOpsHandled(_code: never): void {}
 
 const names = new Map<number, OpName>(Object.entries(ops).map(([name, op]) => [op.code, name as OpName]));
 
-/** Returns the name of an operation, or null for a code that ZooKeeper does not have. */
+/** Returns null for a code that ZooKeeper does not have. */
 export function opName(code: number): OpName | null {
   return names.get(code) ?? null;
 }

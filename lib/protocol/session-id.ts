@@ -9,7 +9,7 @@ export function formatSessionId(sessionId: bigint): string {
   return `0x${BigInt.asUintN(64, sessionId).toString(16)}`;
 }
 
-/** Accepts what people paste: `0x…` hex or decimal (Kafka prints owners in decimal, signed or not); null otherwise. */
+/** Parses `0x…` hex or decimal (Kafka prints owners in signed or unsigned decimal). Returns null if invalid. */
 export function parseSessionId(text: string): SessionId | null {
   const trimmed = text.trim();
   if (/^0x[0-9a-f]{1,16}$/i.test(trimmed)) return BigInt.asIntN(64, BigInt(trimmed)) as SessionId;

@@ -45,11 +45,11 @@ export const createContainerTxn = record('CreateContainerTxn', {
   parentCVersion: int,
 });
 export const deleteTxn = record('DeleteTxn', { path: text });
-/** `version` is the new one. */
+/** `version` is the version after the change. */
 export const setDataTxn = record('SetDataTxn', { path: text, data: buffer, version: int });
-/** `version` is the new aversion. */
+/** `version` is the aversion after the change. */
 export const setAclTxn = record('SetACLTxn', { path: text, acl: aclList, version: int });
-/** `version` is the node's current one plus 1. */
+/** `version` is the node's current version plus 1. */
 export const checkVersionTxn = record('CheckVersionTxn', { path: text, version: int });
 export const errorTxn = record('ErrorTxn', { err: int });
 export const createSessionTxn = record('CreateSessionTxn', { timeOut: int });

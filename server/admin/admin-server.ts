@@ -46,7 +46,7 @@ export function openAdminServer(
       secure(response);
       if (path === root || path === `${root}/`) return sendIndex(root, response);
       if (!path.startsWith(`${root}/`))
-        return refuse(response, 404, `Nothing is here; the commands are at ${root}/.`);
+        return refuse(response, 404, `Not found. The commands are at ${root}/.`);
       const name = path.slice(root.length + 1);
       if (await guarded.get(name, target, response)) return;
       const answer = await runCommand(name, view, query);

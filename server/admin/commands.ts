@@ -194,7 +194,6 @@ function watchSummary(view: ServerView): Fields {
   ];
 }
 
-/** Wraps an action that returns no fields. */
 const withoutFields =
   (act: (view: ServerView) => void): Command['run'] =>
   (view) => {
@@ -264,7 +263,6 @@ const commandByName = new Map(
   commands.flatMap((command) => command.names.map((name) => [name, command] as const)),
 );
 
-/** The names of all commands, without aliases, sorted. */
 export const commandNames: readonly string[] = commands.map(({ names }) => names[0]).sort();
 
 /** Appends the command's name, and `error: null` unless the fields already include an error. */

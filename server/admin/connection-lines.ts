@@ -6,13 +6,13 @@ export function peerAddress(connection: ConnectionView): string {
   return `/${connection.remoteAddress}:${connection.remotePort}`;
 }
 
-/** The line of `stat`. */
+/** Formats a connection as `stat` prints it. */
 export function briefConnection(connection: ConnectionView): string {
   const { interestOps, outstandingRequests, packetsReceived, packetsSent } = connection;
   return ` ${peerAddress(connection)}[${interestOps.toString(16)}](queued=${outstandingRequests},recved=${packetsReceived},sent=${packetsSent})\n`;
 }
 
-/** The line of `cons`. It has the session's fields only after the session is established. */
+/** Formats a connection as `cons` prints it. Session fields appear only once the session is established. */
 export function fullConnection(connection: ConnectionView): string {
   const brief = briefConnection(connection);
   if (connection.sessionId === 0n) return brief;

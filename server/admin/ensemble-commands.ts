@@ -30,7 +30,6 @@ function addressOf(host: string): Promise<string> {
   );
 }
 
-/** Returns the leader, or a follower that is an observer master. */
 function masterOf(view: ServerView): MasterView | null {
   const ensemble = view.ensemble();
   return ensemble?.leader ?? ensemble?.observerMaster ?? null;

@@ -24,7 +24,6 @@ interface Answer {
 
 const failed = (status: number, error: string): Answer => ({ status, fields: [['error', error]] });
 
-/** Allows at most one event per interval. */
 class RateLimiter {
   private nextMs = -Infinity;
 

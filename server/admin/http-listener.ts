@@ -45,7 +45,7 @@ export interface HttpOptions {
 }
 
 export interface AdminRequest {
-  /** Decoded. */
+  /** The percent-decoded path. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly authorization: string | null;
@@ -94,7 +94,6 @@ export class HttpListener {
     return (this.server.address() as AddressInfo).port;
   }
 
-  /** Stops listening, and closes all connections. */
   close(): void {
     this.server.close();
     this.options.gate?.close();

@@ -5,8 +5,6 @@ import { JsonList, JsonObject, type JsonField } from './json';
 import type { ObserverView } from './role-view';
 import type { ConnectionView } from './server-view';
 
-/** Connections, observers and addresses as the AdminServer's commands show them, field by field. */
-
 /** Formats an address like Java: IPv6 in full, in brackets. */
 export function hostPort({ host, port }: HostPort): string {
   return isIPv6(host) ? `[${longIPv6(host)}]:${port}` : `${host}:${port}`;

@@ -1,9 +1,6 @@
 const pieceCharsMin = 16 << 10;
 
-/**
- * Joins the parts of a reply lazily into chunks of at least 16 K characters. The caller requests the next chunk when
- * the socket has room.
- */
+/** Lazily joins the parts of a reply into chunks of at least 16 K characters, so the caller can apply backpressure. */
 export function* inPieces(parts: Iterable<string>): Generator<string, void, void> {
   let piece = '';
   for (const part of parts) {

@@ -46,7 +46,7 @@ export function openPrometheus(
     log,
     gate,
     async answer(target, response) {
-      if (target.path !== path) return refuse(response, 404, `Nothing is here; the metrics are at ${path}.`);
+      if (target.path !== path) return refuse(response, 404, `Not found. The metrics are at ${path}.`);
       await sendText(response, 'text/plain; version=0.0.4; charset=utf-8', metrics());
     },
   });

@@ -19,7 +19,6 @@ export interface EnsembleView {
   readonly observerMaster: MasterView | null;
 }
 
-/** A leader or observer master, with its observers. */
 export interface MasterView {
   readonly syncedObservers: number;
   observers(): Iterable<ObserverView>;
@@ -40,7 +39,6 @@ export interface LeaderView extends MasterView {
   readonly proposalBytes: { readonly last: number; readonly min: number; readonly max: number };
 }
 
-/** An observer as its leader, or observer master, sees it. */
 export interface ObserverView {
   /** `127.0.0.1:41812`. */
   readonly remote: string;

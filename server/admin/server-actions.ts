@@ -1,7 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { Id } from '@/lib/protocol/data';
 
-/** The server operations that the AdminServer offers to authorized callers. */
 export interface ServerActions {
   /** Returns the ids that an Authorization header proves, or null if authentication fails. */
   authenticate(scheme: string, auth: string | null, caller: AdminCaller): readonly Id[] | null;
@@ -17,7 +16,6 @@ export interface ServerActions {
 
 export interface AdminCaller {
   readonly remoteAddress: string;
-  /** The client certificate, or null if none was presented. */
   readonly certificate: Buffer | null;
 }
 

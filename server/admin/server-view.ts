@@ -131,13 +131,12 @@ export interface DataWatchView {
   byPath(): Iterable<{ readonly path: string; sessionIds(): Iterable<bigint> }>;
 }
 
-/** Whether sessions expire elsewhere. */
+/** Whether this is a follower or observer, whose sessions are expired by the leader. */
 export function isLearner(view: ServerView): boolean {
   const mode = view.ensemble()?.mode;
   return mode !== undefined && mode !== 'leader';
 }
 
-/** Whether the server is read-only, because it has lost its quorum. */
 export function isReadOnly(view: ServerView): boolean {
   return view.ensemble()?.mode === 'read-only';
 }

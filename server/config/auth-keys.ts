@@ -5,8 +5,6 @@ import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import type { AuthConfig, ClientSaslConfig } from './server-config';
 
-/** Client authentication: providers, SASL, and enforced schemes. */
-
 export interface AuthDraft {
   saslProvider: boolean;
   x509Provider: boolean;
@@ -70,7 +68,6 @@ function readSchemes(draft: AuthDraft, _key: string, value: string): void {
   draft.enforceSchemes = value;
 }
 
-/** Reads the rules that shorten the names of Kerberos principals. */
 function readNameRules(draft: AuthDraft, key: string, value: string, faults: ConfigErrors): void {
   try {
     draft.nameRules = parseNameRules(value);

@@ -24,7 +24,6 @@ export interface EnsembleConfig {
   /** How long a learner tries to connect to its leader. */
   readonly connectToLearnerMasterLimitMs: number;
   readonly leaderConnectDelayDuringRetryMs: number;
-  /** The connect timeout for election connections. */
   readonly cnxTimeoutMs: number;
   /** The number of attempts to bind the election port. 0 means unlimited. */
   readonly electionPortBindRetry: number;
@@ -58,7 +57,6 @@ export interface EnsembleConfig {
 }
 
 export interface MultiAddressConfig {
-  /** Whether a server line may list several addresses. */
   readonly enabled: boolean;
   readonly reachabilityCheckEnabled: boolean;
   readonly reachabilityCheckTimeoutMs: number;
@@ -89,7 +87,6 @@ export interface TlsConfig {
   readonly protocols: readonly TlsVersion[];
   /** OpenSSL's names; null leaves the choice to Node. */
   readonly ciphers: readonly string[] | null;
-  /** The time limit for a connection's handshake. */
   readonly handshakeDetectionTimeoutMs: number;
   readonly reloadCertFiles: boolean;
 }

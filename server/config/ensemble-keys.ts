@@ -74,7 +74,7 @@ function readPeerType(draft: EnsembleDraft, key: string, value: string, faults: 
 }
 
 function readElectionAlg(_draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
-  if (value !== '3') faults.add(`${key}=${value}: must be 3; it is the only election algorithm there is.`);
+  if (value !== '3') faults.add(`${key}=${value}: must be 3; it is the only election algorithm.`);
 }
 
 function refuseOracle(_draft: EnsembleDraft, key: string, value: string, faults: ConfigErrors): void {
@@ -95,7 +95,6 @@ function readFactor(draft: EnsembleDraft, key: string, value: string, faults: Co
   else draft.snapshotSizeFactor = factor;
 }
 
-/** Fields of zoo.cfg. */
 export const ensembleFileKeys: Record<string, KeyReader<EnsembleDraft>> = {
   dynamicConfigFile: text('dynamicConfigFile'),
   peerType: readPeerType,

@@ -61,7 +61,7 @@ export function makeEnsemble(source: EnsembleSource, faults: ConfigErrors): Ense
   checkLimits(draft, faults);
   warnOfEvenVoters(initial, faults);
   if (server.type !== draft.peerType && source.settings.has('peerType'))
-    faults.warn(`peerType=${draft.peerType} is not what server.${serverId} says; ${server.type} is used.`);
+    faults.warn(`peerType=${draft.peerType} conflicts with server.${serverId}; ${server.type} is used.`);
   const next = nextConfig(source.file, initial, faults);
   return {
     ensemble: assemble(source, { serverId, initial, next, peerType: server.type }, faults),
@@ -98,7 +98,7 @@ function assemble(source: EnsembleSource, members: Members, faults: ConfigErrors
 function initialConfig(source: EnsembleSource, faults: ConfigErrors): QuorumConfig | null {
   const { settings, draft } = source;
   const lines = [...settings].filter(([key]) => isQuorumKey(key));
-  for (const key of source.repeatedKeys.filter(isQuorumKey)) faults.add(`${key} is there twice.`);
+  for (const key of source.repeatedKeys.filter(isQuorumKey)) faults.add(`${key} is set more than once.`);
   const dynamicFile = draft.dynamicConfigFile;
   if (dynamicFile === null) {
     if (lines.length > 0) return parsed(lines, '', faults);
@@ -150,7 +150,7 @@ function readDynamicFile(file: string, faults: ConfigErrors): [string, string][]
   }
   const pairs = pairsOf(file, text, faults);
   if (pairs === null) return null;
-  for (const key of repeatedKeys(pairs)) faults.add(`${file}: ${key} is there twice.`);
+  for (const key of repeatedKeys(pairs)) faults.add(`${file}: ${key} is set more than once.`);
   if (pairs.some(([key]) => key === 'version'))
     faults.add(`${file}: version does not belong in it; the version is the suffix of the file name.`);
   else if (!pairs.some(([key]) => key.startsWith('server.')))
@@ -222,7 +222,7 @@ function checkLimits(draft: EnsembleDraft, faults: ConfigErrors): void {
 
 function warnOfEvenVoters({ voters }: QuorumConfig, faults: ConfigErrors): void {
   if (voters.size <= 2)
-    faults.warn(`With ${voters.size} voters no server may fail; at least 3 are needed for that.`);
+    faults.warn(`With ${voters.size} voters the ensemble tolerates no failure; use at least 3.`);
   else if (voters.size % 2 === 0)
     faults.warn(
       `${voters.size} voters tolerate no more failures than ${voters.size - 1}; use an odd number.`,

@@ -3,8 +3,6 @@ import type { ConfigErrors } from './errors';
 import { readersOf, type KeyReader } from './readers';
 import { makeTlsConfig, tlsKeys, type TlsDraft } from './tls-keys';
 
-/** The `metricsProvider.*` keys. */
-
 export interface MetricsDraft {
   className: string;
   httpHost: string;

@@ -14,7 +14,6 @@ const javaSwitch: Switch = { on: 'true', off: 'false', counts: (value) => value.
 export const onlyYes: Switch = { on: 'yes', off: 'no', counts: (value) => value === 'yes' };
 export const unlessNo: Switch = { on: 'yes', off: 'no', counts: (value) => value !== 'no' };
 
-/** Returns the readers for the fields of one kind of draft. */
 export function readersOf<Draft extends object>() {
   const get = (draft: Draft, field: keyof Draft): unknown => draft[field];
   const set = (draft: Draft, field: keyof Draft, value: unknown): void => {
@@ -34,7 +33,6 @@ export function readersOf<Draft extends object>() {
         const fallback = (get(draft, field) as number) / unit;
         set(draft, field, faults.property(key, value, min, max, fallback) * unit);
       },
-    /** Reads a system property that is a duration. */
     duration:
       (field: FieldsOf<Draft, number>, min: number, max: number): KeyReader<Draft> =>
       (draft, key, value, faults) => {

@@ -106,7 +106,6 @@ export function makeQuorumTls(
   };
 }
 
-/** Returns null without a JAAS file. */
 export function makeLoginConfig({ loginConfigFile, systemProperties }: SecurityDraft): LoginConfig | null {
   return loginConfigFile === null ? null : { file: loginConfigFile, properties: systemProperties };
 }

@@ -45,7 +45,7 @@ export interface ServerConfig {
   readonly throttle: ThrottleConfig;
 
   readonly preAllocSizeBytes: number;
-  /** Files grow up to this size, −1 without limit. */
+  /** The size limit of a log file. −1 means no limit. */
   readonly txnLogSizeLimitBytes: number;
   readonly forceSync: boolean;
   readonly fsyncWarningThresholdMs: number;
@@ -102,7 +102,6 @@ export interface ServerConfig {
 export interface AuditConfig {
   /** An absolute path. Rotated files add `.1`, `.2` and so on. */
   readonly file: string;
-  /** The size at which the file is rotated. */
   readonly fileBytesMax: number;
   /** How many rotated files are kept, at least 1. */
   readonly backups: number;
@@ -136,7 +135,6 @@ export interface ClientTlsConfig {
 
 export interface ClientSaslConfig {
   readonly loginConfig: LoginConfig;
-  /** The section of the JAAS file. */
   readonly section: string;
   /** Whether the section was configured explicitly, so that it must exist. */
   readonly isSectionRequired: boolean;
@@ -160,9 +158,9 @@ export interface ThrottleConfig {
   readonly opWaitMs: number;
   /** Whether requests that became stale while waiting are dropped. */
   readonly dropsStale: boolean;
-  /** Whether a request is stale if its connection is closed. */
+  /** Whether a request is stale once its connection is closed. */
   readonly isStaleUnconnected: boolean;
-  /** Whether a request is stale if it waited longer than its session timeout. */
+  /** Whether a request is stale once it has waited longer than its session timeout. */
   readonly isStaleOverdue: boolean;
   /** Requests above this size count as large. A value below 1 disables this. */
   readonly largeRequestBytes: number;

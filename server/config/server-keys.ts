@@ -7,8 +7,6 @@ import { int31, onlyYes, readersOf, unlessNo, type KeyReader } from './readers';
 import { makeThrottle, throttleDefaults } from './throttle-keys';
 import type { AuthConfig, ServerConfig } from './server-config';
 
-/** The keys that every server reads, alone or in an ensemble, and their defaults. */
-
 export type ServerDraft = { -readonly [Key in keyof ServerConfig]: ServerConfig[Key] } & {
   extendedTypesEnabled: boolean;
   emulate353Ttls: boolean;
@@ -24,7 +22,6 @@ function readPurgeInterval(draft: ServerDraft, key: string, value: string, fault
   else draft.autopurgePurgeIntervalHours = ms / hourMs;
 }
 
-/** Fields of zoo.cfg. */
 export const serverFileKeys: Record<string, KeyReader<ServerDraft>> = {
   dataDir: (draft, _key, value) => void (draft.dataDir = value === '' ? '' : path.resolve(value)),
   dataLogDir: (draft, _key, value) => void (draft.dataLogDir = value === '' ? '' : path.resolve(value)),

@@ -99,7 +99,6 @@ const keys: Record<string, KeyReader<TlsDraft>> = {
   'context.supplier.class': mustBeOff('a context supplier, which is a Java class,', (name) => name !== ''),
 };
 
-/** Returns the readers of the TLS properties with this prefix. */
 export function tlsKeys(prefix: TlsPrefix): Record<string, KeyReader<TlsDraft>> {
   return Object.fromEntries(Object.entries(keys).map(([key, read]) => [`${prefix}${key}`, read]));
 }

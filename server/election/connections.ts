@@ -247,7 +247,6 @@ export class ElectionConnections {
     return count;
   }
 
-  /** Makes `socket` the current connection to that server. */
   private adopt(serverId: ServerId, peer: Peer, socket: Socket): void {
     if (this.isClosed) return void socket.destroy();
     peer.socket?.destroy();

@@ -15,7 +15,6 @@ export interface InitialMessage {
   /** Negative for an anonymous observer. */
   readonly serverId: ServerId;
   readonly addresses: readonly Address[];
-  /** The size of the message. */
   readonly bytes: number;
 }
 

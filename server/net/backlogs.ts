@@ -5,7 +5,6 @@
 
 /** A connection, or anything else with pending output. */
 export interface BacklogHolder {
-  /** The pending bytes. */
   readonly unsent: number;
   /** Discards the backlog and closes the connection. */
   drop(reason: string): void;

@@ -272,7 +272,6 @@ export class ClientConnection implements ClientIo {
     this.leave();
   }
 
-  /** Removes the connection from the listener and the pipeline. */
   private leave(): void {
     this.ended = true;
     this.client.phase = 'closed';

@@ -21,7 +21,6 @@ import { OutputPool } from './output-pool';
  * order: the event itself, then the throttled connections, then one flush of all output.
  */
 
-/** The listener's interface to the four-letter words (server/admin). */
 export interface FourLetterWords {
   /** Returns the answer in pieces, or null if the first four bytes are not a four-letter word. */
   answer(first: number, rest: Buffer, port: PortKind): Iterable<string> | null;

@@ -90,7 +90,6 @@ export class ClientPort {
     );
   }
 
-  /** The advertised port. */
   get port(): number {
     return this.listenAt.port;
   }

@@ -1,9 +1,6 @@
 import type { Writable } from 'node:stream';
 
-/**
- * Writes the pieces lazily and with backpressure, and yields to other connections between them. Resolves with whether
- * the connection stayed open to the end.
- */
+/** Writes lazily with backpressure, yielding between pieces. Resolves with whether the connection stayed open. */
 export async function sendPieces(out: Writable, pieces: Iterable<string>): Promise<boolean> {
   for (const piece of pieces) {
     await sendPiece(out, piece);

@@ -4,10 +4,7 @@ import { serverEvent, type AuditResult, type AuditSink } from '@/server/processo
 import type { Log } from '@/server/runtime/log';
 import { RotatingFile } from '@/server/runtime/rotating-file';
 
-/**
- * A server's audit log, with one line per event. Lines are written asynchronously, and no client waits for them, so a
- * crash can lose the last ones.
- */
+/** Lines are written asynchronously, and no client waits for them, so a crash can lose the last ones. */
 
 /** The limit on buffered lines that are not written yet. */
 const waitingBytesMax = 16 * 1024 * 1024;

@@ -267,5 +267,5 @@ const modes = {
 
 /** Apache's exit code if the election port cannot be bound. */
 const exitElectionPort = 14;
-/** A proposal is a client's request and what the server adds: header, digest, sequence suffix. */
+/** Headroom for what the server adds to a client's request in a proposal: header, digest and sequence suffix. */
 const packetRoomBytes = 1 << 20;

@@ -18,7 +18,6 @@ export class FailureInjector {
 
   constructor(private readonly log: Log) {}
 
-  /** Listens for messages from the parent process. */
   listenTo(parent: Pick<NodeJS.Process, 'on' | 'channel'>): void {
     parent.on('message', (message: unknown) => {
       const fault = parseInjectedFailure(message);
@@ -35,7 +34,7 @@ export class FailureInjector {
       fault,
       setTimeout(() => this.end(fault), forMs),
     );
-    this.log.warn('A guided scene disturbs this member.', { fault, ms: forMs });
+    this.log.warn('A guided scene is injecting a failure into this member.', { fault, ms: forMs });
     if (fault === 'cutOff') this.transport?.cut();
   }
 

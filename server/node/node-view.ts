@@ -12,7 +12,7 @@ import type { Clock } from '@/server/runtime/clock';
 import type { SessionTracker } from '@/server/session/session-tracker';
 import type { Watcher } from '@/server/tree/watch-manager';
 
-/** The running server as the four-letter words and the AdminServer see it (server/admin/server-view). */
+/** The inputs of the ServerView that the four-letter words and the AdminServer read. */
 export interface ViewParts {
   readonly config: ServerConfig;
   readonly stats: ServerStats;
@@ -23,7 +23,6 @@ export interface ViewParts {
   readonly startedMs: number;
   listener(): ClientListener;
   isServing(): boolean;
-  /** The number of client TLS handshakes in progress. */
   handshakes(): number;
   lastSnapshot: ServerView['lastSnapshot'];
   /** Null on a standalone server. */
@@ -131,7 +130,6 @@ function bucket<Member>(expiresAtMs: number, members: readonly Member[]): Expiry
   return { expiresAtMs, size: members.length, members: () => members };
 }
 
-/** Converts monotonic time to wall-clock time. */
 function wallOf(clock: Clock, monotonicMs: number): number {
   return Math.round(clock.wallMs() + monotonicMs - clock.monotonicMs());
 }

@@ -100,7 +100,6 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
 /** Operation codes start at −11. */
 const typeOffset = 16;
 
-/** Counts operations by their type. */
 function operationMeter({ counters }: ServerMetrics): PipelineMeter['operationDone'] {
   const byType: (Counter | undefined)[] = Array.from({ length: 128 });
   for (const { code, counter } of Object.values(ops))
@@ -127,7 +126,6 @@ function byNamespace(metrics: ServerMetrics, summaries: SummarySet<Summary>): Pi
   };
 }
 
-/** Records how many watches each event fires. */
 export function watchMeterOf({ summaries }: ServerMetrics): (eventType: number, watches: number) => void {
   const byType = new Map<number, Summary>([
     [eventTypes.NodeCreated, summaries.node_created_watch_count],

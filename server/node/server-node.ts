@@ -78,7 +78,6 @@ export function withCredentials<Value>(make: () => Value): Value {
 export interface StartOptions {
   readonly log: Log;
   readonly clock?: Clock;
-  /** Injects failures on request. */
   readonly faults?: FailureInjector;
   /** Computes checksums while large snapshots are loaded. */
   readonly crcHelper?: StorageEvents['crcHelper'];
@@ -94,7 +93,6 @@ export interface NodeOptions extends StartOptions {
 export interface RunningServer {
   readonly address: string;
   readonly port: number;
-  /** Null if the AdminServer is not running. */
   readonly adminPort: number | null;
   /** The ports of the Prometheus endpoint: HTTP first, then HTTPS. */
   readonly prometheusPorts: readonly number[];

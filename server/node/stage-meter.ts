@@ -2,8 +2,6 @@ import type { ServerMetrics } from '@/server/metrics/registry';
 import type { PercentileSummary } from '@/server/metrics/summary';
 import { zxidEpoch } from '@/lib/protocol/zxid';
 
-/** Measures the stages of a write with minimal overhead. */
-
 /** The first write is timed, then one in this many, because two clock reads cost 1 % of a write. */
 const sampled = 16;
 

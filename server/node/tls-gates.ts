@@ -3,8 +3,6 @@ import type { ServerConfig } from '@/server/config/server-config';
 import { PeerTls } from '@/server/transport/peer-tls';
 import { TlsGate } from '@/server/transport/tls-gate';
 
-/** The TLS layers in front of the client, AdminServer and Prometheus ports. */
-
 interface GateLog {
   info(sentence: string): void;
   /** Rate-limited, because any remote client can cause these. */
@@ -16,7 +14,6 @@ export interface TlsGates {
   readonly admin: TlsGate | null;
   /** One per port, in the order of `ServerConfig.prometheus`. */
   readonly prometheus: readonly (TlsGate | null)[];
-  /** The number of client handshakes in progress. */
   waiting(): number;
   close(): void;
 }

@@ -6,10 +6,8 @@ import { ObserverMaster } from '@/server/zab/observer-master';
 import type { MasterEndpoint } from './observer-masters';
 import type { PeerOptions } from './options';
 
-/** The addresses that a learner connects to, and when. */
 export interface Target {
   readonly endpoints: readonly MasterEndpoint[];
-  /** The delay before connecting. */
   readonly delayMs: number;
   reached(serverId: ServerId): void;
 }

@@ -1,6 +1,5 @@
 import type { HostPort, QuorumConfig, ServerId } from '@/server/quorum/contract';
 
-/** An address at which a server accepts learners. */
 export interface MasterEndpoint extends HostPort {
   readonly serverId: ServerId;
 }
@@ -55,7 +54,6 @@ function shuffled<T>(items: T[], random: () => number): T[] {
   return items;
 }
 
-/** Returns the leader's own quorum addresses. */
 export function leaderEndpoints(
   serverId: ServerId,
   ...configs: readonly (QuorumConfig | null)[]

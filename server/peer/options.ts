@@ -6,7 +6,6 @@ import type { History } from '@/server/zab/history';
 import type { ZabMeter, ZabSettings } from '@/server/zab/options';
 import type { PeerPorts } from './ports';
 
-/** A member's dependencies: settings, I/O (`ports`), state, and the pipeline that serves clients. */
 export interface PeerOptions {
   readonly settings: PeerSettings;
   /** The committed config, and a newer proposed one. */
@@ -32,7 +31,6 @@ export interface PeerSettings {
   readonly serverId: ServerId;
   readonly zab: ZabSettings;
   readonly election: Omit<ElectionSettings, 'serverId'>;
-  /** Whether a leader accepts clients. */
   readonly leaderServes: boolean;
   /** The port on which followers accept observers, which then connect there instead of to the leader. 0 is off. */
   readonly observerMasterPort: number;
@@ -46,9 +44,7 @@ export interface PeerSettings {
   readonly observerElectionDelayMs: number;
   /** If false, a reconfig may leave a single voter. */
   readonly standaloneEnabled: boolean;
-  /** Whether clients that allow read-only mode are served while there is no leader. */
   readonly readOnlyModeEnabled: boolean;
-  /** Whether a server may have several addresses. */
   readonly multiAddressEnabled: boolean;
 }
 

@@ -249,7 +249,6 @@ export class QuorumPeer implements ElectionHost {
     return belowMs === 0 ? 0 : Math.floor(this.options.ports.random() * belowMs);
   }
 
-  /** Records how long the server was unavailable. */
   private available(): void {
     const { meter, ports } = this.options;
     const since = this.lookingSinceMs;

@@ -76,7 +76,6 @@ function eventText(pairs: readonly Pair[], result: AuditResult): string {
   return [...given, `result=${result}`].join('\t');
 }
 
-/** Formats an event for an action of the server itself. */
 export function serverEvent(user: string, operation: string, result: AuditResult): string {
   return eventText([['user', user], ['operation', operation]], result); // prettier-ignore
 }

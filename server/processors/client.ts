@@ -9,7 +9,6 @@ import { EventFrames } from './event-frames';
 import { javaAddress } from './ip-scheme';
 import type { SaslMechanism } from './settings';
 
-/** The socket side of a connection, as the processors use it. */
 export interface ClientIo {
   /** The connection's output buffer. It is sent after the current event. */
   output(): JuteWriter;

@@ -46,7 +46,6 @@ export function isTtl(flags: number): boolean {
   return flags === createFlags.persistentWithTtl || flags === createFlags.persistentSequentialWithTtl;
 }
 
-/** The fields of a create request of any type. */
 export interface CreateFields {
   /** A null path is an error, but invalid flags are reported first. */
   readonly path: string | null;

@@ -1,4 +1,3 @@
-/** Metrics of the server that turns writes into transactions. */
 export interface PrepMeter {
   /** A write is about to be validated. `isClose` is true for closeSession. */
   prepBegins(isClose: boolean): void;
@@ -20,7 +19,6 @@ export interface PipelineMeter extends PrepMeter {
   ttlNodesChanged(change: number): void;
   /** A committed write is about to be applied. `madeMs` is its time by the wall clock of the server that created it. */
   applyBegins(madeMs: number): void;
-  /** The write was applied and answered. */
   applyDone(): void;
   /** A read was answered after waiting behind its session's writes. */
   readWaited(waitedMs: number): void;
@@ -28,7 +26,6 @@ export interface PipelineMeter extends PrepMeter {
   answerSent(): void;
   /** A handshake passed the throttle, which now lacks `tokenDeficit` tokens. `isReturn` is true for a reconnect. */
   sessionRequested(tokenDeficit: number, isReturn: boolean): void;
-  /** The throttle rejected a handshake. */
   sessionRejected(): void;
   /** A connection was paused because of too many outstanding requests. */
   requestHeld(): void;

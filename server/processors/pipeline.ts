@@ -106,7 +106,6 @@ export class Pipeline implements WriteFinisher {
     return this.path !== null && this.servesClients;
   }
 
-  /** The number of accepted requests without a reply yet. */
   get outstanding(): number {
     return (this.path?.outstanding ?? 0) + this.waitingReads;
   }

@@ -9,7 +9,6 @@ import type { Txn } from '@/server/tree/txn';
  * reaches `WriteFinisher.finish`. A partitioned member rejects the write (`read-only-path`).
  */
 
-/** An outstanding write, and the client that waits for it. */
 export interface PendingWrite {
   readonly txn: Txn;
   /** The request's type. The txn's type may be `error` instead. */
@@ -17,7 +16,6 @@ export interface PendingWrite {
   /** Null for the server's own writes (session expiry, container deletion) and those of other servers' clients. */
   readonly client: Client | null;
   readonly receivedMs: number;
-  /** Copied from the request. */
   readonly asked?: AuditDetails | null | undefined;
   readonly withStat?: ReadonlySet<number> | null | undefined;
 }
@@ -26,9 +24,7 @@ export interface WriteFinisher {
   finish(write: PendingWrite, nowMs: number): void;
   /** Replies to a rejected write or sync, which had no effect. */
   refused(client: Client, type: number, xid: number, err: number): void;
-  /** Completes the oldest sync of `client`. */
   syncDone(client: Client, nowMs: number): void;
-  /** Delivers the result of a session's revalidation. */
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void;
 }
 

@@ -50,7 +50,6 @@ export class SessionConnections {
     this.throttle = new SessionThrottle(settings.throttle.sessions, 0, settings.random);
   }
 
-  /** Handles the first frame of a connection. */
   connect(client: Client, frame: Buffer, path: RequestPath, nowMs: number): void {
     let handshake: Handshake;
     try {

@@ -1,6 +1,5 @@
 import type { SessionThrottleSettings } from '@/server/session/session-throttle';
 
-/** The part of the server's configuration (server/config) that the processors use. */
 export interface PipelineSettings {
   readonly minSessionTimeoutMs: number;
   readonly maxSessionTimeoutMs: number;
@@ -52,7 +51,6 @@ export interface AuthSettings {
   readonly allowSaslFailedClients: boolean;
 }
 
-/** A SASL mechanism for client connections. */
 export interface SaslMechanism {
   /** Starts one connection's exchange. Each client token yields an answer, and the last also yields the user name. */
   begin(): (

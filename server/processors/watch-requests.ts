@@ -4,8 +4,6 @@ import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 import type { Watcher, WatchMode } from '@/server/tree/watch-manager';
 
-/** Requests that manage watches: restore them after a reconnect, check them, and remove them. */
-
 /**
  * Fires the watches whose znode changed after `relativeZxid`, without an ACL check (as in Apache), and sets the others.
  * Stops with MARSHALLINGERROR at a null list or path. The entries before it take effect.

@@ -93,7 +93,7 @@ class Draft {
 
   private setServer(serverId: number, value: string): void {
     if (serverId < 0 || serverId > 255) this.faults.push(`server.${serverId}: ids are 0 to 255.`);
-    if (this.servers.has(serverId)) this.faults.push(`server.${serverId} is there twice.`);
+    if (this.servers.has(serverId)) this.faults.push(`server.${serverId} is set more than once.`);
     const server = parseServer(serverId, value);
     if (typeof server === 'string') this.faults.push(server);
     else this.servers.set(serverId, server);

@@ -7,7 +7,6 @@ import { formatServer } from './server-line';
  * server, then any groups and weights, then the version in hex without a final line feed.
  */
 
-/** The groups of a hierarchical quorum, and each server's weight. */
 export interface Hierarchy {
   readonly groups: ReadonlyMap<number, ReadonlySet<ServerId>>;
   /** Includes every voter, and may include non-voters. */

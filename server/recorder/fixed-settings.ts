@@ -3,8 +3,6 @@ import type { StorageSettings } from '@/server/storage/storage';
 import type { ZabSettings } from '@/server/zab/options';
 import type { RecorderTls } from '@/lib/data/history/recorder-messages';
 
-/** The recorder's fixed settings. */
-
 /** Silence is checked every half tick. The leader's own tick may differ. */
 export const tickMs = 2_000;
 

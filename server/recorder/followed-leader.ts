@@ -47,7 +47,6 @@ export interface FollowedParts {
 export interface FollowedEvents {
   /** A leader has sent its epoch. It begins the sync unless the connection is closed now. */
   offered(epoch: number): void;
-  /** The leader has begun to send its whole tree. */
   snapshotBegins(): void;
   /** Bytes arrived. Transactions of the last `unconfirmedMs` may still be in transit. */
   heard(unconfirmedMs: number): void;

@@ -37,7 +37,7 @@ const writeEveryMs = 200;
 const tidyEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
-/** How often a recorder that disconnected itself retries while the leader has not applied what it sent (15 s in all). */
+/** The retries (15 s in all) after the recorder disconnects because the leader has not applied what it sent. */
 const lateAnswersMax = 5;
 
 export interface RecorderParts {
@@ -50,7 +50,6 @@ export interface RecorderParts {
   readonly nowMs: () => number;
   /** The clock for measuring lag. Defaults to `performance.now`. */
   readonly monotonicMs?: () => number;
-  /** Called for a fatal error. */
   readonly failed: (error: Error) => void;
 }
 
@@ -158,7 +157,6 @@ export class Recorder {
     this.following?.observe({ zxid: BigInt(zxid), proposalBytes });
   }
 
-  /** Every connection begins here. */
   private connect(): void {
     clearTimeout(this.retry);
     if (this.isStopping) return;
@@ -199,7 +197,7 @@ export class Recorder {
           return true;
         }),
       tooSlow: (reason) => {
-        warn(`The recorder leaves the leader because the link is too slow: ${reason}.`);
+        warn(`The recorder is disconnecting from the leader because the link is too slow: ${reason}.`);
         budget.linkTooSlow(reason);
         this.pause();
       },
@@ -243,7 +241,7 @@ export class Recorder {
     this.notes.push(payload);
     const most = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
     if (this.notes.queuedBytes <= most || this.phase === 'behind') return;
-    this.parts.warn('The recorder leaves the leader until it has written what it received.');
+    this.parts.warn('The recorder is disconnecting from the leader until it has written what it received.');
     this.leave('too many changes are waiting to be written');
     this.phase = 'behind';
     this.lateAnswersLeft = lateAnswersMax;

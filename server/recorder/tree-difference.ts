@@ -107,7 +107,6 @@ export class TreeDifference implements SnapshotSink {
     else this.strange += 1;
   }
 
-  /** Whether the new tree belongs to a different ensemble. */
   get isOther(): boolean {
     if (this.same > this.strange) return false;
     return this.strange > 0 || this.isOlder || this.total > znodesLeftOut;

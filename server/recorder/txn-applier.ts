@@ -196,7 +196,6 @@ export class TxnApplier {
     else this.whenEmpty.push(done);
   }
 
-  /** Writes the applied changes to the history. */
   flush(): void {
     const { database } = this.parts;
     // There is no position before the first tree has arrived. A new ensemble is in sync at zxid 0.

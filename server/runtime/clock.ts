@@ -1,4 +1,3 @@
-/** The server's two clocks. Tests can replace them. */
 export interface Clock {
   /** Milliseconds since 1970, for display and for transaction times. */
   wallMs(): number;

@@ -16,7 +16,6 @@ const shown = (value: string): string => (/[\s"=]/.test(value) ? JSON.stringify(
 /** A message may contain client input, which must not be able to forge a log line. */
 const oneLine = (text: string): string => text.replace(/\p{Cc}/gu, ' ');
 
-/** Creates a log that passes its lines to `write`, normally standard output. */
 export function createLog(write: (text: string) => void): Log {
   return {
     info: (message, fields = {}) => write(line('INFO', message, fields)),

@@ -12,9 +12,7 @@ export interface RotatingFileOptions {
   readonly fileBytesMax: number;
   /** The number of rotated files to keep, at least 1. */
   readonly backups: number;
-  /** The size limit of the queue. */
   readonly waitingBytesMax: number;
-  /** The delay before a retry. */
   readonly retryMs: number;
   /** Returns the line that reports dropped lines in the file. */
   readonly lostLine: (lines: number) => string;
@@ -25,7 +23,6 @@ export interface RotatingFileOptions {
 }
 
 export class RotatingFile {
-  /** The lines that have not been written yet. */
   private waiting: Buffer[] = [];
   /** The size of the queued lines, including those being written. */
   private bytes = 0;

@@ -13,12 +13,10 @@ export class SessionIds {
     this.next = BigInt.asIntN(64, (BigInt(serverId) << 56n) | time);
   }
 
-  /** Whether this server generated the id. */
   isOwn(sessionId: bigint): boolean {
     return BigInt.asUintN(8, sessionId >> 56n) === BigInt(this.serverId);
   }
 
-  /** Returns the next id that is not `taken`. */
   nextFree(taken: (sessionId: bigint) => boolean): bigint {
     let sessionId = this.next;
     while (taken(sessionId)) sessionId += 1n;

@@ -106,7 +106,6 @@ export function writeWhole(file: DiskFile, bytes: Buffer, position: number, done
   });
 }
 
-/** Converts a call with a callback to a promise. */
 export function whenDone(begin: (done: Done) => void): Promise<void> {
   return new Promise((resolve, reject) => begin((error) => (error ? reject(error) : resolve())));
 }

@@ -3,7 +3,6 @@ export class StorageError extends Error {
   override readonly name = 'StorageError';
 }
 
-/** Wraps the error of a failed system call on `file`. */
 export function diskError(doing: string, file: string, cause: unknown): StorageError {
   const code = (cause as NodeJS.ErrnoException | undefined)?.code;
   const known: Record<string, string> = {

@@ -147,7 +147,6 @@ export function openFolders(dataDir: string, dataLogDir: string, autocreate: boo
   return { snapDir, logDir };
 }
 
-/** Removes the incomplete snapshots that a crash left behind. */
 export function removeUnfinished(snapDir: string, disk: Disk = systemDisk): void {
   for (const name of names(snapDir, disk)) {
     if (unfinishedPattern.test(name)) disk.remove(path.join(snapDir, name));

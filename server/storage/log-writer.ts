@@ -18,7 +18,6 @@ export interface LogWriterOptions {
   readonly fileBytesMax: number;
   /** An artificial delay per write, to simulate a slow disk. */
   readonly delayMs?: () => number;
-  /** Called after each group commit. */
   readonly onCommit: (commit: {
     readonly entries: number;
     readonly bytes: number;
@@ -30,7 +29,6 @@ export interface LogWriterOptions {
   }) => void;
 }
 
-/** Entries that go to disk in one write. */
 interface Batch {
   readonly writer: JuteWriter;
   entries: number;

@@ -136,7 +136,7 @@ export async function* snappyChunks(
       if (wantsHeader) {
         if (held.length < headerBytes) break;
         if (!held.subarray(0, snappyMagic.length).equals(snappyMagic))
-          throw new Error('it does not begin with the mark of a snappy stream');
+          throw new Error('it does not begin with a snappy stream header');
         held = held.subarray(headerBytes);
         wantsHeader = false;
       }

@@ -34,7 +34,6 @@ class SnapshotSource {
 
   constructor(private readonly chunks: AsyncIterator<Buffer>) {}
 
-  /** The number of unconsumed bytes in the buffer. */
   get available(): number {
     return this.filled - this.at;
   }

@@ -34,7 +34,6 @@ const sliceBytesMax = 512 << 10;
 const syncEveryBytes = 1 << 20;
 const pauseAfterSyncMs = 5;
 
-/** Checksums the bytes, optionally compresses them, and writes them to the file. */
 class SnapshotSinkFile {
   /** The duration of the last write, including everything that the server did meanwhile. */
   awayMs = 0;

@@ -19,7 +19,6 @@ import { readLoggedAfter, type LoggedEntry } from './logged-txns';
 import { SnapshotCancelled, writeSnapshot } from './snapshot-writer';
 import { dropAfter, truncateAfter } from './truncation';
 
-/** The part of ServerConfig that storage needs. */
 export interface StorageSettings {
   readonly dataDir: string;
   readonly dataLogDir: string;
@@ -225,7 +224,6 @@ export class Storage {
     this.log.lastSynced = -1n;
   }
 
-  /** See `readLoggedAfter`. */
   readAfter(after: bigint, bytesMax: number): LoggedEntry[] | null {
     if (after < this.logFrom) return null;
     const { lastSynced } = this.log;

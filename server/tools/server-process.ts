@@ -90,7 +90,7 @@ function ownClientAddress(settings: ReadonlyMap<string, string>, dataDir: string
   }
 }
 
-/** The pid in the pid file, if that process runs and is one of our servers (a pid can be reused); null otherwise. */
+/** Returns the pid from the pid file, or null unless that process is a running Zoodeck server (pids are reused). */
 export function runningPid(files: ServerFiles): number | null {
   let pid: number;
   try {
@@ -110,7 +110,6 @@ export function isRunning(pid: number): boolean {
   }
 }
 
-/** Whether the process has exited, but its parent has not reaped it yet. */
 function isZombie(pid: number): boolean {
   try {
     const stat = fs.readFileSync(`/proc/${pid}/stat`, 'utf8');

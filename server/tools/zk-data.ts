@@ -74,7 +74,7 @@ const locationHelp = 'a dataDir, its version-2, or a zoo.cfg';
 function program(): Command {
   const zkData = new Command('zkData')
     .description(
-      'Prints, verifies, compares, repairs and purges what a ZooKeeper server keeps on disk. Backs up running clusters.',
+      'Prints, verifies, compares, repairs and purges the data files of a ZooKeeper server. Backs up running clusters.',
     )
     .exitOverride();
   zkData
@@ -91,7 +91,7 @@ function program(): Command {
     });
   zkData
     .command('history')
-    .description('who changed a znode and those below it, when, and what was there before')
+    .description('show who changed a znode or its descendants, when, and the previous values')
     .argument('<place>', `${locationHelp}, or the folder of a console's recorder`)
     .argument('<path>', 'a znode, such as /config')
     .option(...logDirOption)
@@ -217,12 +217,10 @@ interface CopyGiven {
 }
 
 const copyOptions = ({ out: file, inPlace }: CopyGiven): CopyOptions => {
-  if (file !== undefined && inPlace)
-    throw new StorageError('Give either --out or --in-place: the copy has one name.');
+  if (file !== undefined && inPlace) throw new StorageError('--out and --in-place cannot be used together.');
   return { out: file ?? null, isInPlace: inPlace === true };
 };
 
-/** Adds the commands that write a modified copy of a log. */
 function addLogCopies(zkData: Command): void {
   const outOption = ['--out <file>', 'the new file, which must not exist yet'] as const;
   const placeOption = [

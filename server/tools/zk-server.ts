@@ -24,7 +24,6 @@ const askTimeoutMs = 5_000;
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 const complain = (text: string): void => void process.stderr.write(`${text}\n`);
 
-/** The command that runs a server in the foreground. */
 function serverCommand(files: ServerFiles): string[] {
   const flags = (process.env.SERVER_NODE_FLAGS ?? '').split(/\s+/).filter((flag) => flag !== '');
   return [process.execPath, ...flags, fileURLToPath(new URL('./main.js', import.meta.url)), files.configFile];

@@ -6,7 +6,7 @@
 const magic = 0x5f2435013501edccn;
 export const magicBytes = 8;
 const headBytes = magicBytes + 8;
-/** Active Directory tickets list all groups of their owner. Its own limit is below this one. */
+/** Active Directory tickets list all groups of their owner, but its size limit is lower than this. */
 const tokenBytesMax = 65_536;
 
 export const authStatus = { inProgress: 0, success: 1, error: -1 } as const;
@@ -14,7 +14,6 @@ export const authStatus = { inProgress: 0, success: 1, error: -1 } as const;
 export interface AuthPacket {
   readonly status: number;
   readonly token: Buffer;
-  /** The size of the packet. */
   readonly bytes: number;
 }
 

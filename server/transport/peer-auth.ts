@@ -78,7 +78,7 @@ export class PeerAuth {
     runExchange(socket, this.timeoutMs, verdict, {
       start: authPacket(authStatus.inProgress, Buffer.alloc(0)),
       onPacket({ status, token }) {
-        if (status === authStatus.error) return { fault: 'it refuses the user or the password' };
+        if (status === authStatus.error) return { fault: 'it rejected the user name or password' };
         if (status === authStatus.success)
           return client.isProven(token) ? 'passed' : { fault: 'it does not know the password itself' };
         const response = hasResponded ? null : client.respond(token);
@@ -113,7 +113,6 @@ export class PeerAuth {
     });
   }
 
-  /** Authenticates the peer of an accepted connection. */
   verify(socket: Socket, verdict: Verdict): void {
     const { accepted } = this;
     const step = accepted instanceof KerberosService ? this.ticketStep(accepted) : passwordStep(accepted);

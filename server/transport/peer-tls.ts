@@ -19,7 +19,6 @@ const reloadMs = 1_000;
 export type Secured = (socket: Socket) => void;
 export type Refused = (reason: string) => void;
 
-/** Runs the TLS handshake on accepted connections. */
 export interface TlsAcceptor {
   /** Calls one of the two callbacks, unless the connection closes first. */
   accept(socket: Socket, secured: Secured, refused: Refused): void;
@@ -72,7 +71,7 @@ export class PeerTls {
       refused(reason);
     };
     const failed = (error: Error): void => over(`the TLS handshake failed: ${reasonOf(error)}`);
-    const hungUp = (): void => over('it hung up during the TLS handshake');
+    const hungUp = (): void => over('it closed the connection during the TLS handshake');
     secure.on('error', failed);
     secure.on('close', hungUp);
     secure.once('secureConnect', () => {

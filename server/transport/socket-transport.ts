@@ -30,7 +30,6 @@ export interface TransportSettings {
   readonly authTimeoutMs: number;
   /** The hosts that Kerberos accepts. If absent, all hosts are accepted. */
   readonly isMemberHost?: IsMemberHost;
-  /** Overrides how outgoing connections are opened. */
   readonly open?: OpenSocket;
 }
 
@@ -53,7 +52,6 @@ export class SocketTransport implements PeerTransport {
   private readonly tls: PeerTls | null;
   private readonly auth: PeerAuth | null;
   private readonly settings: QuorumTlsConfig;
-  /** The ticket that was fetched for each connection. */
   private readonly tickets = new WeakMap<Socket, GssapiClient>();
 
   /** Throws a CredentialsError if certificates or passwords are unusable. */

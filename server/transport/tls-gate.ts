@@ -16,7 +16,6 @@ export interface TlsGateOptions {
   readonly timeoutMs: number;
   /** The reason for closing a connection without TLS. Null accepts such connections. */
   readonly plaintextError: string | null;
-  /** The maximum number of waiting connections. */
   readonly waitingMax?: number;
 }
 
@@ -27,7 +26,6 @@ export class TlsGate {
     private readonly acceptor: TlsAcceptor,
     private readonly options: TlsGateOptions,
     private readonly log: { warn(sentence: string): void },
-    /** Called for each rejected connection. */
     private readonly refused: () => void = () => {},
   ) {
     this.room = new WaitingRoom((socket, reason) => this.refuse(socket, reason), options.waitingMax);

@@ -129,9 +129,7 @@ export function trusted(
 }
 
 export interface SecureContexts {
-  /** For outgoing connections. */
   readonly dial: SecureContextOptions;
-  /** For accepted connections. */
   readonly accept: SecureContextOptions;
 }
 

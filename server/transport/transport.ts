@@ -45,7 +45,6 @@ export function startingAfter<To extends Address>(addresses: readonly To[], last
   return [...addresses.slice(next), ...addresses.slice(0, next)];
 }
 
-/** The peer's address, for messages. */
 export function remoteOf(socket: Socket): string {
   return `${socket.remoteAddress ?? 'somewhere'}:${socket.remotePort ?? 0}`;
 }

@@ -17,7 +17,6 @@ export class ChildLists {
 
   constructor(private readonly bytesMax = cacheBytesMax) {}
 
-  /** Whether a list of this length is cached. */
   static keeps(childrenCount: number): boolean {
     return childrenCount >= cachedChildrenMin;
   }

@@ -30,7 +30,7 @@ function addFour(state: number, a: number, b: number, c: number, d: number): num
   );
 }
 
-/** Big-endian. */
+/** Adds the int in big-endian order. */
 export function crcOfInt(state: number, value: number): number {
   return addFour(state, value >>> 24, value >>> 16, value >>> 8, value);
 }
@@ -46,7 +46,7 @@ export function crcOfBytes(state: number, bytes: Uint8Array, from: number, to: n
   return next;
 }
 
-/** As UTF-8. */
+/** Adds the text as UTF-8. */
 export function crcOfText(state: number, text: string): number {
   let next = state;
   for (let at = 0; at < text.length; at += 1) {

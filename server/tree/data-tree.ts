@@ -229,7 +229,6 @@ export class DataTree {
     this.indexOwner(slot);
   }
 
-  /** Adds a node to the index of ephemerals, containers or TTL nodes, depending on its owner field. */
   indexOwner(slot: number): void {
     const path = this.nodes.path(slot);
     switch (this.kind(slot)) {
@@ -389,7 +388,6 @@ export class DataTree {
     if (counted !== null) this.quotas.recount(counted);
   }
 
-  /** Updates the crc column and the digest for a changed node. */
   private putCrc(slot: number, txn: Txn): void {
     if (txn.prepared) this.replaceCrc(slot, txn.nodeCrc);
     else this.recountCrc(slot);

@@ -126,7 +126,7 @@ export class NodeStore {
     return slash === 1 && path.charCodeAt(0) === 0x2f ? rootSlot : this.index.findPrefix(path, slash);
   }
 
-  /** "" for the root. */
+  /** Returns "" for the root. */
   path(slot: number): string {
     return this.paths[slot]!;
   }

@@ -42,7 +42,6 @@ export class Quotas {
     return null;
   }
 
-  /** Adds to the usage of the quota that covers `path`, if there is one. */
   account(path: string, nodes: number, bytes: number): void {
     const owner = this.ownerOf(path);
     if (owner === null || (nodes === 0 && bytes === 0)) return;

@@ -66,10 +66,8 @@ export class TreeWalk {
 const tailBytes = 8 + statInts * 4;
 const slashCode = 47;
 
-/** Reads the tails of nodes, with one DataView per buffer. */
 class Tails {
   private bytes: Buffer | null = null;
-  /** A view of the buffer that was read last. */
   view: DataView = new DataView(new ArrayBuffer(0));
 
   /** Copies the Stat of the tail at `at` into a row, and returns the ACL id. */

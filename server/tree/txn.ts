@@ -52,7 +52,6 @@ export class Txn {
     readonly timeMs: number,
   ) {}
 
-  /** Creates a sub-transaction with the same header. */
   part(type: WriteCode): Txn {
     return new Txn(type, this.clientId, this.cxid, this.zxid, this.zxidHigh, this.zxidLow, this.timeMs);
   }

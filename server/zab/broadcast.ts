@@ -23,7 +23,6 @@ export class Broadcast {
   /** The writer of the current proposal. */
   private proposal = this.toFollowers.next();
   private readonly informs: Informs;
-  /** The number of buffered packets for followers. */
   private packets = 0;
   private proposalStart = -1;
 

@@ -23,12 +23,10 @@ export function countLearners(handlers: ReadonlySet<LearnerHandler>, config: Quo
   };
 }
 
-/** Returns the synced observers. */
 export function observersAmong(handlers: ReadonlySet<LearnerHandler>): LearnerHandler[] {
   return [...handlers].filter(({ phase, isObserver }) => isObserver && phase === 'synced');
 }
 
-/** Resets the observers' counters. */
 export function resetObservers(handlers: ReadonlySet<LearnerHandler>): void {
   for (const handler of observersAmong(handlers))
     handler.packetsReceived = handler.packetsSent = handler.requests = 0;

@@ -51,7 +51,6 @@ export class Commits {
     this.proposals.forget(serverId);
   }
 
-  /** Records that the proposal `zxid` is a reconfig to `config`. */
   reconfigProposed(zxid: bigint, config: QuorumConfig): void {
     this.proposals.pending = { zxid, config };
     this.options.host.configProposed(config);

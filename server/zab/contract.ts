@@ -29,7 +29,6 @@ export interface PeerLink {
   close(reason: string): void;
 }
 
-/** Receives a link's events. */
 export interface LinkHandler {
   /** The handler owns the chunk. */
   bytes(chunk: Buffer, nowMs: number): void;
@@ -123,7 +122,6 @@ export interface ForwardedRequest {
   readonly authInfo: readonly Id[];
 }
 
-/** A leader's callbacks to its member. */
 export interface LeaderHost {
   /** Applies a committed transaction of the leader's initial history. All such calls precede `established`. */
   inherited(txn: LoggedTxn, nowMs: number): void;
@@ -147,7 +145,6 @@ export interface LeaderHost {
   ended(reason: string): void;
 }
 
-/** A follower's or observer's callbacks to its member. */
 export interface LearnerHost {
   /** UPTODATE arrived: the state matches the leader's, so clients may be served. */
   serving(epoch: number, nowMs: number): void;

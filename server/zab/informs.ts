@@ -10,7 +10,6 @@ import { longBytes, packetTypes, writePacket } from './quorum-packet';
  */
 export class Informs {
   private readonly out = new Outbox();
-  /** The number of buffered packets. */
   private packets = 0;
   private observers = 0;
 

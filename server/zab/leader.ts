@@ -138,7 +138,6 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     this.considerEpoch();
   }
 
-  /** Chooses the new epoch as soon as a quorum has reported its accepted epochs. */
   private considerEpoch(): void {
     if (this.epoch !== null || !this.isQuorum(this.discovery.present)) return;
     const epoch = this.discovery.decide();

@@ -53,7 +53,6 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   heardMs: number;
   /** The proposal whose ACK is awaited, and since when. Null if no ACK is due. */
   awaited: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
-  /** How it is or was synchronized. */
   syncMode: SyncPlan['mode'] | null = null;
   /** Counted since it connected, or since an operator reset the counters. */
   packetsReceived = 0;

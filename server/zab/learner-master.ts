@@ -111,7 +111,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
       case 'synced':
         return this.handleLearnerPacket(handler, packet);
       default:
-        this.refuse(handler, `${describePacket(packet)} came out of turn`);
+        this.refuse(handler, `${describePacket(packet)} was not expected in this phase`);
     }
   }
 
@@ -212,7 +212,6 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     handler.send(packetBytes(packetTypes.UPTODATE, -1n), this.nowMs);
   }
 
-  /** Sends UPTODATE to all synced learners. */
   protected sendUpToDateToAll(): void {
     for (const handler of this.handlers) if (handler.phase === 'synced') this.sendUpToDate(handler);
   }

@@ -54,7 +54,6 @@ export class LearnerRequests implements LearnerRequestHandler {
     this.parts.host.forwarded(handler, request, nowMs);
   }
 
-  /** Queues a local client's sync. */
   sync(tag: unknown, nowMs: number): void {
     this.queueSync({ zxid: this.parts.lastProposed, from: null, tag }, nowMs);
   }

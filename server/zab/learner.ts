@@ -67,7 +67,6 @@ export class Learner implements LinkHandler {
   epoch = 0;
   /** How it was synchronized, for metrics and logs. */
   syncMode: 'DIFF' | 'TRUNC' | 'SNAP' | null = null;
-  /** Forwards client requests to the leader. */
   readonly upstream: Upstream;
   /** Set on a follower that is an observer master. It is notified of every commit. */
   observerMaster: ObserverMaster | null = null;
@@ -131,7 +130,7 @@ export class Learner implements LinkHandler {
   }
 
   private unexpected(packet: QuorumPacket): void {
-    this.end(`the leader sent ${describePacket(packet)} out of turn`);
+    this.end(`the leader sent an unexpected ${describePacket(packet)}`);
   }
 
   // Discovery.
@@ -353,7 +352,6 @@ export class Learner implements LinkHandler {
     );
   }
 
-  /** Sends the output of the current event. */
   flush(): void {
     this.observerMaster?.flush();
     if (this.out.isEmpty || this.phase === 'ended') return;

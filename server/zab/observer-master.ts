@@ -22,7 +22,6 @@ import type { Upstream } from './upstream';
 export interface ObserverMasterOptions extends MasterOptions {
   readonly epoch: number;
   readonly upstream: Upstream;
-  /** Returns the current committed config. */
   readonly config: () => QuorumConfig;
 }
 

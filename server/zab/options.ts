@@ -2,8 +2,6 @@ import type { QuorumConfig, ServerId } from '@/server/quorum/contract';
 import type { LeaderHost, ZabState, ZabStorage } from './contract';
 import type { History } from './history';
 
-/** The settings of the Zab roles. */
-
 export interface ZabSettings {
   readonly tickTimeMs: number;
   readonly initLimitMs: number;
@@ -19,7 +17,6 @@ export interface ZabSettings {
   readonly maxConcurrentDiffSyncs: number;
 }
 
-/** Metrics of how well each learner keeps up. */
 export interface LearnerMeter {
   /** The time from sending a proposal to its ACK. Only one proposal is timed at a time. */
   acknowledged(serverId: ServerId, ms: number): void;
@@ -52,7 +49,6 @@ export interface ZabMeter extends LearnerMeter {
   available(isLeader: boolean, ms: number): void;
 }
 
-/** The dependencies of a server that accepts learners: a leader or an observer master. */
 export interface MasterOptions {
   readonly serverId: ServerId;
   readonly settings: ZabSettings;

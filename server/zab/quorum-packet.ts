@@ -53,7 +53,6 @@ export function writePacket(
   writeAuthInfo(writer, authInfo);
 }
 
-/** Writes the last field of a packet. */
 export function writeAuthInfo(writer: JuteWriter, authInfo: readonly Id[] | null): void {
   if (authInfo === null) return writer.int(-1);
   writer.int(authInfo.length);
@@ -63,7 +62,6 @@ export function writeAuthInfo(writer: JuteWriter, authInfo: readonly Id[] | null
   }
 }
 
-/** Encodes one packet into a new buffer. */
 export function packetBytes(
   type: number,
   zxid: bigint,

@@ -9,8 +9,6 @@ import {
   type QuorumPacket,
 } from './quorum-packet';
 
-/** Validates a learner's first packet, which identifies it. */
-
 /** The next epoch must fit into an int, as the epoch files require. */
 const acceptedEpochMax = 2n ** 31n - 2n;
 

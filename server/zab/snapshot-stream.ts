@@ -50,7 +50,6 @@ function preamble(cursor: SnapshotCursor): Buffer {
 
 type Part = 'sessions' | 'acls' | 'nodes' | 'signature' | 'done';
 
-/** Parses a snapshot incrementally as its bytes arrive. */
 export class SnapshotReceiver {
   private part: Part = 'sessions';
   /** The number of sessions or ACLs left to read, or −1 before the count is read. */

@@ -67,12 +67,10 @@ export class Upstream {
     writePacket(this.out.next(), packetTypes.PING, zxid, data.view());
   }
 
-  /** Handles the leader's SYNC. */
   synced(nowMs: number): void {
     this.syncs.shift()?.(nowMs);
   }
 
-  /** Handles the leader's REVALIDATE. */
   revalidated(data: Buffer | null, nowMs: number): void {
     const reader = new JuteReader(data ?? Buffer.alloc(0));
     const sessionId = reader.long();

@@ -2,8 +2,6 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 
-/** A command's result, which can be printed as text, as a table or as JSON. */
-
 export type Value = string | number | boolean | null | readonly Value[] | { readonly [name: string]: Value };
 
 export interface CliResult {

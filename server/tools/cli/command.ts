@@ -3,8 +3,6 @@ import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 
-/** Reads that the commands share. */
-
 /** Requests kept outstanding while a subtree is walked or deleted. */
 export const outstandingMax = 100;
 

@@ -8,8 +8,6 @@ import { quotaCommands } from './quota-commands';
 import { config, reconfig } from './reconfig';
 import { watchCommands } from './watch-commands';
 
-/** The commands that run against a server. */
-
 async function whoami(client: ZooKeeperClient): Promise<CliResult> {
   const { value } = await client.whoAmI();
   const lines = value.map(({ scheme, id }) => `${scheme}: ${id}`);

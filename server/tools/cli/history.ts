@@ -2,10 +2,7 @@ import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 
-/**
- * The shell's history file, readable only by its owner. Lines with credentials are not saved, and read or write errors
- * are ignored.
- */
+/** The history file is readable only by its owner. Lines with credentials are not saved, and I/O errors are ignored. */
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

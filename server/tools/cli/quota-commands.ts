@@ -35,7 +35,6 @@ async function textAt(client: ZooKeeperClient, path: string): Promise<string | n
   }
 }
 
-/** Creates the znode and its missing ancestors. */
 async function createWhole(client: ZooKeeperClient, path: string, data: Buffer | null): Promise<void> {
   const parts = path.split('/').slice(1);
   for (let depth = 1; depth <= parts.length; depth += 1) {

@@ -24,7 +24,6 @@ const ownCommands: Readonly<Record<string, string>> = {
 };
 const completionsMax = 500;
 
-/** Completes the last word of the line as a command name or a path. */
 export async function complete(client: ZooKeeperClient, line: string): Promise<[string[], string]> {
   const word = /\S*$/.exec(line)![0];
   if (word === line) {
@@ -70,7 +69,6 @@ export class Shell {
   private isOver = false;
   private isClosed = false;
   private printsWatches = true;
-  /** Draws the prompt again. */
   private redrawPrompt = (): void => {};
 
   constructor(private readonly options: ShellOptions) {

@@ -4,8 +4,6 @@ import { pathOf, watchKindOf, watchModeOf } from '@/lib/shell/operands';
 import type { Arguments } from '@/lib/shell/words';
 import { nothing, type CliResult } from './answer';
 
-/** The commands that add persistent watches and remove watches. */
-
 async function addWatch(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const mode = watchModeOf(given);
   await client.addWatch(pathOf(given), mode);

@@ -69,7 +69,7 @@ export async function runBackup(
   const paths = given.length === 0 ? ['/'] : given;
   const { folder, file, keep, name } = options;
   if ((folder === undefined) === (file === undefined))
-    throw new StorageError('Give either --folder or --file.');
+    throw new StorageError('Specify either --folder or --file.');
   if (keep !== undefined && folder === undefined) throw new StorageError('--keep needs --folder.');
   for (const one of paths) {
     const fault = pathError(one);

@@ -9,8 +9,6 @@ import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
 import { runRestore, type RestoreOptions } from './restore-cluster';
 
-/** The zkData commands for backups and plans: backup, restore, apply and check-backup. */
-
 export interface CommandShell {
   readonly out: LineOutput;
   readonly complain: (sentence: string) => void;
@@ -18,7 +16,7 @@ export interface CommandShell {
   readonly wrong: () => void;
 }
 
-/** The console's default too: a small share of a member's capacity. */
+/** The same default as the console's: a small share of a member's capacity. */
 const paceDefault = 8_000;
 
 function wholeNumber(text: string): number {
@@ -26,7 +24,6 @@ function wholeNumber(text: string): number {
   return Number(text);
 }
 
-/** Converts disk and ZooKeeper errors into readable messages. */
 async function withReadableErrors(work: () => Promise<void>): Promise<void> {
   try {
     await work();
@@ -70,7 +67,7 @@ export function addBackupCommands(
         const { unread, masked } = await runBackup(paths, options, out);
         if (unread > 0)
           complain(
-            `Not readable with these credentials: ${counted(unread, 'znode')}, and what is below (--auth).`,
+            `Not readable with these credentials: ${counted(unread, 'znode')}, including descendants (--auth).`,
           );
         if (masked > 0)
           complain(

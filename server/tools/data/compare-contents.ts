@@ -227,7 +227,7 @@ export async function compareContents(
   } finally {
     for (const side of sides) side.close();
   }
-  for (const path of unread) complain(`${path} and what is below it could not be read on one side.`);
+  for (const path of unread) complain(`${path} and its descendants could not be read on one side.`);
   if (sequential.size > 0)
     complain(
       `Znodes with sequential names were not compared: ${sequential.size}. Add --all to include them.`,

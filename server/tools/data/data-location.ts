@@ -5,8 +5,6 @@ import { listLogs, listSnapshots, type Folders, type SnapshotFile } from '@/serv
 import { findDataFolder } from '@/server/config/data-folder';
 import { readTextFile } from '@/lib/store/files/text-file';
 
-/** Resolves command-line arguments to data folders and files. */
-
 export interface DataLocation extends Folders {
   /** The folder that contains myid. */
   readonly dataDir: string;

@@ -65,7 +65,6 @@ const verbs: Readonly<Record<Touch, string>> = {
 const aclText = (content: Content | null | undefined): string =>
   content?.acl?.map(({ scheme, id, perms }) => `${scheme}:${id}:${perms}`).join(',') ?? 'not known';
 
-/** The transaction's fields that are printed. */
 export type PrintedTxn = Pick<Txn, 'timeMs' | 'zxid' | 'clientId'>;
 
 export function lineOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {

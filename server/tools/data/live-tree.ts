@@ -3,10 +3,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
 import type { NodeRecord } from './compare';
 
-/**
- * Reads a running server's tree with limited concurrency. The read is not atomic, so concurrent changes may appear as
- * differences.
- */
+/** Reads a running server's tree with limited concurrency. Not atomic: concurrent changes may appear as differences. */
 
 const outstandingMax = 64;
 

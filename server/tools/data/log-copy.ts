@@ -61,7 +61,6 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
   }
 }
 
-/** A log file that is being written. `discard` deletes it. */
 class NewLog {
   private readonly fd: number;
   private readonly pending: Buffer[] = [logHeader()];
@@ -166,7 +165,7 @@ export function chopLog(
     for (const { zxid, offset, bytes, isSound } of entriesOf(file, complain)) {
       if (!isSound)
         throw new StorageError(
-          `${file} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Cut it off before, or repair it first.`,
+          `${file} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Choose an earlier zxid, or repair the log first.`,
         );
       entries += 1;
       into.add(bytes);

@@ -52,7 +52,7 @@ export function printLog(
         `${file} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged.`,
       );
     if (end.repeats > 0)
-      complain(`${file} holds ${end.repeats} transactions twice; the second time is left out.`);
+      complain(`${file} holds ${end.repeats} transactions twice; the duplicates are skipped.`);
     return isWhole;
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;

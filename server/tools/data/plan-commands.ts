@@ -27,7 +27,6 @@ import { counted } from './progress';
 
 const depthOf = ({ path }: PlannedLine): number => (path === '/' ? 0 : path.split('/').length - 1);
 
-/** Collects the changes that a comparison finds. */
 export class ComparePlan {
   private readonly lines: PlannedLine[] = [];
   private readonly notes: string[] = [];
@@ -72,7 +71,7 @@ export class ComparePlan {
     if (path !== '/') this.children.set(parentPath(path), (this.children.get(parentPath(path)) ?? 0) + 1);
   }
 
-  /** Takes deletes with children first, and drops those of znodes that keep a child. */
+  /** `deletes` must list children first. Drops the deletes of znodes that keep a child. */
   private possible(deletes: readonly PlannedLine[]): PlannedLine[] {
     const { children } = this;
     return deletes.filter(({ path }) => {

@@ -183,7 +183,7 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs'));
     if (conflicts > 0) {
       out.line(
-        `Nothing was changed. ${overwrite ? 'End the sessions' : 'Give --overwrite to replace them'}, or another path with --to.`,
+        `Nothing was changed. ${overwrite ? 'End the sessions' : 'Use --overwrite to replace them'}, or choose another path with --to.`,
       );
       return conflicts;
     }

@@ -6,8 +6,6 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { nodeKindOf } from '@/lib/protocol/owners';
 
-/** Compares one znode of a backup with the live znode at its path, and writes it. */
-
 export interface LiveZnode {
   readonly data: Buffer | null;
   readonly stat: Stat;

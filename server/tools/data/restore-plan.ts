@@ -5,7 +5,6 @@ import { isSystem, parentPath, pathError } from '@/lib/protocol/path';
 
 /** Selects the znodes of a backup that can be restored, and their target paths. Both passes of a restore use it. */
 
-/** Why a znode is left out. */
 export type LeftOut = 'ephemeral' | 'aclHidden' | 'system' | 'below';
 
 /** How many paths of each kind are printed. */

@@ -1,8 +1,6 @@
 import type { LineOutput } from './output';
 import type { LeftOut, Tally } from './restore-plan';
 
-/** The output of `zkData restore`. */
-
 export type Found = LeftOut | 'create' | 'same' | 'differs' | 'ofSession' | 'openAcl' | 'unread';
 export type Done = 'created' | 'replaced' | 'same' | 'differs' | 'failed';
 
@@ -21,9 +19,9 @@ export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutp
     if (found.of(kind) > 0) out.line(`  ${number(found.of(kind))} ${text}: ${found.names(kind)}`);
   };
   out.line(`  ${number(found.of('create'))} to create, ${number(found.of('same'))} unchanged`);
-  named('differs', overwrite ? 'to replace' : 'there with another value or ACL');
-  named('ofSession', 'taken by an ephemeral of a session');
-  named('openAcl', 'without an ACL in the backup, which everybody may change');
+  named('differs', overwrite ? 'to replace' : 'with a different value or ACL');
+  named('ofSession', 'blocked by an existing ephemeral znode');
+  named('openAcl', 'without an ACL in the backup, restored with an open ACL');
   for (const [kind, text] of skippedTexts) named(kind, `left out, ${text}`);
   out.line('  Versions, zxids, times and the counters of sequential znodes are not restored.');
 }
@@ -43,5 +41,7 @@ export function printResult(done: Tally<Done>, failures: Tally<string>, out: Lin
   for (const code of failures.kinds())
     out.line(`${number(failures.of(code))} failed: ${failureTexts[code] ?? code}: ${failures.names(code)}`);
   if (done.of('differs') > 0)
-    out.line(`${number(done.of('differs'))} were made by others meanwhile: ${done.names('differs')}`);
+    out.line(
+      `${number(done.of('differs'))} were created by other clients during the restore: ${done.names('differs')}`,
+    );
 }

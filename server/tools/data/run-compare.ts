@@ -9,8 +9,6 @@ import { liveRecords } from './live-tree';
 import type { LineOutput } from './output';
 import { dataLocationOf } from './data-location';
 
-/** Opens the two sides of a whole-tree comparison, and prints the result. */
-
 export interface CompareOptions {
   readonly isJson: boolean;
   /** The last transaction to apply from a data directory. */
@@ -87,7 +85,6 @@ function differenceText(difference: Difference): string {
   return `differs ${difference.path}: ${fields.join(', ')}`;
 }
 
-/** Swaps the sides of a difference. */
 function swapped(difference: Difference): Difference {
   if (difference.kind !== 'differs')
     return { ...difference, kind: difference.kind === 'onlyA' ? 'onlyB' : 'onlyA' };
@@ -139,7 +136,7 @@ async function compareSides(
     out.line(isJson ? JSON.stringify(shown) : differenceText(shown));
   });
   for (const path of refused)
-    complain(`${path} and what is below it could not be read: no permission (--auth scheme:auth).`);
+    complain(`${path} and its descendants could not be read: no permission (--auth scheme:auth).`);
   if (isJson) out.line(JSON.stringify({ kind: 'end', differences: found, compared }));
   else out.line(found === 0 ? `Nothing differs in ${compared} znodes.` : `${found} znodes differ.`);
   return found + refused.size;

@@ -52,7 +52,7 @@ function checkEpochs({ snapDir }: DataLocation, ofLast: number, report: Report):
   if (current !== null && accepted !== null && accepted < current)
     report(
       'error',
-      `${acceptedFile} says ${accepted}, which is below currentEpoch ${current}: no member starts on this.`,
+      `${acceptedFile} says ${accepted}, which is below currentEpoch ${current}: the member cannot start.`,
     );
 }
 
@@ -67,7 +67,7 @@ function checkLeftovers(folder: string, report: Report): void {
     else if (name === 'zoodeck.lock')
       report(
         'note',
-        `${file}: a server runs here, or was killed; what it is writing at this moment may look cut off.`,
+        `${file}: a server is running here, or was killed; files that it is writing may look truncated.`,
       );
     else if (
       /^(log|snapshot)\./.test(name) &&
@@ -85,10 +85,7 @@ export function checkNames(location: DataLocation, epochOfLast: number, report: 
     checkLeftovers(folder, report);
   if (!isApart) return;
   for (const log of listLogs(location.snapDir))
-    report('error', `${log.path} is a transaction log in the snapshot folder: no server starts on this.`);
+    report('error', `${log.path} is a transaction log in the snapshot folder: the server cannot start.`);
   for (const snapshot of listSnapshots(location.logDir))
-    report(
-      'error',
-      `${snapshot.path} is a snapshot in the transaction-log folder: no server starts on this.`,
-    );
+    report('error', `${snapshot.path} is a snapshot in the transaction-log folder: the server cannot start.`);
 }

@@ -57,14 +57,14 @@ export async function verify(
   if (snapshots.length > 0 && readable.length === 0)
     report(
       'error',
-      `None of the ${snapshots.length} snapshots in ${location.snapDir} can be read: no server starts on them.`,
+      `None of the ${snapshots.length} snapshots in ${location.snapDir} can be read: the server cannot start.`,
     );
   const check = new LogCheck({ snapshots, readable, digests, checksumsOnly, report });
   const { transactions, zxid } = await check.run(logs);
   if (snapshots.length === 0 && transactions > 0) {
     report(
       'error',
-      `${location.snapDir} holds no snapshot, but ${location.logDir} holds transactions: a server starts on them only with snapshot.trust.empty=true.`,
+      `${location.snapDir} holds no snapshot, but ${location.logDir} holds transactions: the server can start only with snapshot.trust.empty=true.`,
     );
   }
   checkNames(location, epochOf(zxid), report);
@@ -126,7 +126,6 @@ class Bridged extends Error {
 
 const noDigests = { drift: (): null => null };
 
-/** Checks the logs in order, and applies them to a tree unless only checksums are verified. */
 class LogCheck {
   private database: Database | null = null;
   /** The zxid of the snapshot that the logs are applied to. */
@@ -155,7 +154,7 @@ class LogCheck {
     };
   }
 
-  /** Returns the final tree's digest, or null if it is unknown. */
+  /** Returns null if the digest of the final tree is unknown. */
   digest(): bigint | null {
     return this.database === null || !this.isApplying ? null : this.database.tree.digest.value;
   }
@@ -184,7 +183,7 @@ class LogCheck {
     if (log.zxid <= this.lastLogged) {
       report(
         'error',
-        `${log.path} goes back: by its name it begins with ${formatZxid(log.zxid)}, the file before it ends with ${formatZxid(this.lastLogged)}.`,
+        `${log.path} overlaps the previous log: its name says that it begins with ${formatZxid(log.zxid)}, but the previous log ends with ${formatZxid(this.lastLogged)}.`,
       );
     }
     for (let passed = 0, isRead = false; !isRead;) {
@@ -247,7 +246,7 @@ class LogCheck {
     if (hole !== null)
       report(
         'error',
-        `Transactions are missing: ${describeJump(hole)}. A standalone server does not start on this; a member gets the whole tree from its leader. Restore the missing log.`,
+        `Transactions are missing: ${describeJump(hole)}. A standalone server cannot start; a member gets the whole tree from its leader. Restore the missing log.`,
       );
     else if (skip !== undefined)
       report(
@@ -270,12 +269,12 @@ class LogCheck {
     if (end.isTorn) {
       this.options.report(
         'warning',
-        `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; a start drops it.`,
+        `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; the server drops it at startup.`,
       );
     } else if (end.entries === 0) {
       this.options.report(
         'warning',
-        `${log.path} holds no transaction: a start removes it. (Apache's 3.8 does not start if it is shorter than 16 bytes.)`,
+        `${log.path} holds no transaction: the server removes it at startup. (Apache's 3.8 does not start if it is shorter than 16 bytes.)`,
       );
     }
   }
@@ -313,7 +312,7 @@ class LogCheck {
     if (orphans > 0)
       this.options.report(
         'note',
-        `${orphans} ephemeral znodes belong to sessions that are gone; a start removes them.`,
+        `${orphans} ephemeral znodes belong to sessions that are gone; the server removes them at startup.`,
       );
   }
 }
