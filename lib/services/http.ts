@@ -101,7 +101,7 @@ export function toErrorResponse(error: unknown, request: Request): Response {
     { event: 'requestFailed', method: request.method, pathname, err: error },
     'request failed',
   );
-  return errorResponse('INTERNAL', 'The console failed on this request; its log says why.', {});
+  return errorResponse('INTERNAL', 'An internal error occurred. See the console log for details.', {});
 }
 
 /**
@@ -205,7 +205,6 @@ async function handleRequest(
   }
 }
 
-/** Wraps a handler that is not specific to one cluster. */
 export function route<
   Reply extends z.ZodType,
   Query extends z.ZodType = z.ZodUndefined,
@@ -236,7 +235,6 @@ type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
   input: RouteInput<Parsed<Query>, Parsed<Body>>,
 ) => Promise<z.input<Reply>> | z.input<Reply>;
 
-/** The permission that a cluster route needs, and its scope. */
 export interface RequiredPermission<Input> {
   readonly right: RolePermission | ((input: Input) => RolePermission);
   readonly where: PermissionScope | ((input: Input) => PermissionScope);

@@ -14,9 +14,7 @@ import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { startRecordingProblems } from '@/lib/services/health/timeline/problem-recorder';
 import { uploads } from '@/lib/services/bulk/transfer/uploads';
 
-/**
- * Starts all background tasks; add new ones here. Called once, when the process starts to listen (instrumentation.ts).
- */
+/** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
 export function startBackgroundWork(): void {
   startSampler();
   backupScheduler();

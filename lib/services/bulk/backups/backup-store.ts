@@ -113,7 +113,6 @@ export class BackupStore {
     };
   }
 
-  /** Returns the content of each file, by file name. */
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
       .prepare(

@@ -98,7 +98,7 @@ export async function findFile(
   if (found !== undefined) return { ...found, path: path.join(schedule.settings.folder, found.name) };
   throw new ApiError(
     'UNKNOWN_BACKUP',
-    fault ?? `${schedule.settings.folder} has no backup of this name any more.`,
+    fault ?? `${schedule.settings.folder} no longer has a backup with this name.`,
     {
       name: name.slice(0, 300),
     },

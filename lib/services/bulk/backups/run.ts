@@ -121,5 +121,5 @@ function errorText({ cluster, settings }: Schedule, error: unknown): string {
   const known = asApiError(error, clusterSession(cluster), settings.paths[0] ?? '/');
   if (isApiError(known)) return known.message;
   consoleHost().log.error({ event: 'backupFailed', cluster: cluster.id, err: error }, 'a backup failed');
-  return 'The console failed at this; its log says why.';
+  return 'An internal error occurred. See the console log for details.';
 }

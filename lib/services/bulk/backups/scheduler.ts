@@ -38,7 +38,6 @@ class Scheduler {
     this.loop.runIn(0);
   }
 
-  /** Starts the backups that are due. */
   private startDue(): void {
     for (const cluster of consoleHost().settings.clusters) this.startDueOn(cluster);
   }
@@ -127,7 +126,6 @@ class Scheduler {
     asActor(backgroundActor, () => this.startDueOn(cluster));
   }
 
-  /** Returns the running backup of this schedule, or null. */
   runningOf({ id, cluster }: Schedule): RunningBackup | null {
     const running = this.runningByCluster.get(cluster.id);
     return running?.schedule === id ? running : null;

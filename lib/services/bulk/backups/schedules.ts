@@ -53,7 +53,6 @@ export function schedulesOf(cluster: ClusterSettings): Schedule[] {
   ];
 }
 
-/** Returns the schedules that the caller may use. */
 export const accessibleSchedules = (cluster: ClusterSettings): Schedule[] =>
   schedulesOf(cluster).filter(({ settings }) =>
     mayAccessBackup(currentPermissions(cluster.id), settings.paths),
@@ -68,7 +67,7 @@ export function findSchedule(cluster: ClusterSettings, id: string): Schedule {
 /** Returns the console's default folder, which it creates if necessary. */
 export const defaultBackupFolder = (): string => path.join(consoleHost().settings.dataDir, 'backups');
 
-/** Returns the only folders that users may choose, so that they cannot write anywhere on the console's machine. */
+/** Users may choose only these folders, so that they cannot write to arbitrary places on the console's machine. */
 export function allowedFolders(): string[] {
   return [...new Set([defaultBackupFolder(), ...consoleHost().settings.backupFolders])];
 }

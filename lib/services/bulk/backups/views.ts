@@ -12,8 +12,6 @@ import { clusterReplacedAt } from './run';
 import { backupScheduler } from './scheduler';
 import { allowedFolders, backupStore, accessibleSchedules, schedulesOf, type Schedule } from './schedules';
 
-/** Builds the views of schedules for browsers, the overview and Prometheus. */
-
 function problemView(
   schedule: Schedule,
   history: BackupRunHistory,

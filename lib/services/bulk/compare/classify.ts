@@ -12,8 +12,6 @@ import { isBelow } from '@/lib/data/subtree/roots';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { Pair, ComparisonStore, SideName, StagedNode } from './pairs';
 
-/** Compares the stored znodes of both sides, and stores the results. */
-
 export interface ClassifyOptions {
   readonly rules: ComparisonRules;
   readonly cancelled: () => boolean;
@@ -40,7 +38,6 @@ interface Verdict {
   readonly in?: readonly DifferencePart[];
 }
 
-/** A znode that both sides have. */
 interface Both {
   readonly left: StagedNode;
   readonly right: StagedNode;

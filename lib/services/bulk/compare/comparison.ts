@@ -48,7 +48,6 @@ export class Comparison extends Run {
     return this.sides[name];
   }
 
-  /** Whether the results are available. */
   get isReady(): boolean {
     return this.counts !== null;
   }
@@ -95,7 +94,6 @@ export class Comparison extends Run {
     }
   }
 
-  /** Compares the stored sides again with new rules. */
   async judgeBy(rules: ComparisonRules): Promise<void> {
     this.rules = rules;
     this.pairs.growCache();

@@ -100,7 +100,6 @@ export function changeRules(cluster: ClusterSettings, id: string, rules: Compari
   return run.view;
 }
 
-/** Returns a comparison whose results are available. */
 export function readyComparison(cluster: ClusterSettings, id: string): Comparison {
   const run = find(cluster, id);
   if (run.isReady) return run;

@@ -67,7 +67,6 @@ export interface SideNode extends Content {
   readonly isClosed?: boolean;
   /** It is not certain that the znode existed. */
   readonly isUncertain?: boolean;
-  /** One of the members' system znodes. */
   readonly isSystem?: boolean;
   readonly stamp?: Stamp;
 }
@@ -177,7 +176,6 @@ export class ComparisonStore {
     );
   }
 
-  /** Returns the total size of a side's values. */
   bytesOf(side: SideName): number {
     return this.bytes[sides[side]]!;
   }
@@ -305,7 +303,6 @@ export class ComparisonStore {
     this.insertFound.run(comparisonLists.indexOf(list), keyOf(at), bits);
   }
 
-  /** Returns differences in path order, or in reverse. */
   found({ is, text, after, limit }: DifferencesQuery, isBackwards = false): DifferenceRow[] {
     const wanted = [
       isBackwards ? 'seq < ?' : 'seq > ?',
@@ -330,7 +327,6 @@ export class ComparisonStore {
     return row === undefined ? null : rowOf(row as FoundRow);
   }
 
-  /** Frees memory while the file is idle. */
   shrinkCache(): void {
     this.acls.clear();
     this.db.exec(`PRAGMA cache_size = -${restingCacheKb}; PRAGMA shrink_memory`);

@@ -132,7 +132,6 @@ export function startSavedComparisons(): void {
 
 export const savedOf = (cluster: ClusterSettings): SavedResponse => listSaved(cluster, runs().running);
 
-/** Runs a saved comparison now, regardless of its schedule. */
 export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
   runs().ask({ cluster, saved: findSaved(cluster, id) });
   return savedOf(cluster);

@@ -23,8 +23,6 @@ import {
 import { checkRules } from './comparisons';
 import { openSide } from './sides';
 
-/** Named comparisons, which can run on a schedule. */
-
 const savedMax = 100;
 
 /** A comparison is hidden from callers who may not see all of both sides. */
@@ -67,7 +65,7 @@ export function listSaved(cluster: ClusterSettings, running: ReadonlySet<string>
 export function findSaved(cluster: ClusterSettings, id: string): StoredComparison {
   const found = savedComparisons(cluster.id).find((one) => one.id === id);
   if (found !== undefined && sees(cluster, found)) return found;
-  throw new ApiError('UNKNOWN_JOB', 'This comparison is not saved any more.', { id });
+  throw new ApiError('UNKNOWN_JOB', 'This saved comparison no longer exists.', { id });
 }
 
 /** Rejects settings that could never run. */

@@ -65,11 +65,10 @@ export const newSideState = (side: ComparedSide): SideState => ({
 export const absolutePathOf = (root: string, path: string): string =>
   path === '/' ? root : root === '/' ? path : `${root}${path}`;
 
-/** The inverse, for a path at or below the root. */
+/** The inverse of `absolutePathOf`, for a path at or below the root. */
 export const relativePathOf = (root: string, path: string): string =>
   root === '/' ? path : path === root ? '/' : path.slice(root.length);
 
-/** Whether both sides are the same subtree at different points in time. */
 export function isOneTreeAtTwoTimes(left: ComparedSide, right: ComparedSide): boolean {
   if (left.kind !== 'tree' || right.kind !== 'tree' || left.at === right.at) return false;
   return left.cluster === right.cluster && left.path === right.path;

@@ -16,8 +16,6 @@ import { uploadedFile } from '../transfer/uploads';
 import { newSideState, absolutePathOf, type SideWriter, type Side, type SideState } from './side';
 import { openTree } from './tree-side';
 
-/** Opens a side: a subtree, a backup, or an uploaded file. */
-
 /** Reads a backup or an upload. `gate` is null for an upload, whose values the caller already has. */
 async function readFileSide(
   { file, name, path }: { readonly file: string; readonly name: string; readonly path: string },

@@ -76,7 +76,6 @@ async function nodeOf(
   };
 }
 
-/** Returns the znode before or after a trail of changes. */
 async function nodeBy(
   tree: PastTree,
   path: string,

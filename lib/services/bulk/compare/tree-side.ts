@@ -28,8 +28,6 @@ import {
 } from './side';
 import { recordedOnly, rewindSides, type PastTree } from './tree-past';
 
-/** A subtree of a cluster as one side of a comparison. */
-
 interface TreeRoot {
   readonly cluster: ClusterSettings;
   readonly path: string;

@@ -41,7 +41,6 @@ export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job:
   recordAuditEvent({ act, cluster: job.cluster, paths: [job.path], details }, actor);
 }
 
-/** Puts a plan in the queue for approval. */
 function submitForApproval(job: JobRecord, actor: Actor): JobRecord {
   const { store } = jobs();
   if (store.underWay(job.cluster).waiting >= waitingMax) {
@@ -77,7 +76,7 @@ export function applyApprovalRule(
     );
   }
   if (actor.reason === null)
-    throw new ApiError('REASON_REQUIRED', 'An emergency needs a reason; the others are alerted with it.');
+    throw new ApiError('REASON_REQUIRED', 'An emergency needs a reason, which is included in the alert.');
   const approval = {
     asked: signed(actor, actor.reason),
     decided: { ...signed(actor, actor.reason), how: 'emergency' as const },
@@ -98,7 +97,7 @@ export function decide(
   const actor = currentActor();
   if (!mayDecide(job)) {
     const message =
-      'Only somebody who neither made this plan nor asked for approval, and who may approve there, can decide on it.';
+      'You cannot approve or reject a plan that you created or submitted. You also need the "approve" permission for its paths.';
     throw new ApiError('FORBIDDEN', message, { right: 'approve', cluster: cluster.id });
   }
   const how = decision === 'approve' ? ('approved' as const) : ('refused' as const);

@@ -103,7 +103,7 @@ export async function chosenChanges(
     if (rewind.size > undoneMax)
       throw new ApiError(
         'TOO_MANY',
-        `These changes affect more than ${undoneMax} znodes; choose a path further down, or a shorter time.`,
+        `These changes affect more than ${undoneMax} znodes; choose a deeper path or a shorter time range.`,
       );
   }
   if (isPointInTimeRestore(request)) await requirePointInTime(cluster, request.from!);

@@ -14,7 +14,6 @@ export interface TargetNode extends ImportNode {
 export interface Ancestor {
   /** Whether it can have children: it will exist, and is not ephemeral. */
   readonly canHold: boolean;
-  /** Whether it does not exist yet. */
   readonly isNew: boolean;
   readonly acl: readonly Acl[] | null;
 }

@@ -17,7 +17,6 @@ const digestsOf = (acl: readonly AclEntry[] | null | undefined): string =>
 
 const isConfigured = (id: string): boolean => consoleHost().settings.clusters.some((one) => one.id === id);
 
-/** Passes the items of one job through the gates of their clusters. */
 export class JobGate {
   private readonly gates = new Map<string, ValueGate>();
 

@@ -10,10 +10,7 @@ import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import type { Db } from '@/lib/services/core/databases/db';
 import { storedItemArgs } from './stored-job';
 
-/**
- * The items of all jobs, ordered by sequence number. There may be millions, so each query reads a bounded range of an
- * index.
- */
+/** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
 
 /** Items run in sequence order. Each operation has its own range of numbers, and deletes are numbered downwards. */
 export const stages: Readonly<Record<JobOp, number>> = { create: 0, set: 1, acl: 2, delete: 3 };
@@ -109,7 +106,6 @@ export class JobItems {
     })();
   }
 
-  /** Removes items from a plan that has not run. */
   remove(job: string, seqs: readonly number[]): void {
     const remove = this.db.prepare('DELETE FROM jobItems WHERE job = ? AND seq = ?');
     this.db.transaction(() => {
@@ -155,7 +151,6 @@ export class JobItems {
     return row === undefined ? null : itemOf(row);
   }
 
-  /** Returns a page of items in order, with their results. */
   page(job: string, { after = -1, op, limit }: ItemsQuery): JobItemRow[] {
     const rows = `SELECT ${rowColumns} FROM jobItems WHERE job = ? AND seq > ?`;
     if (op === undefined)
@@ -249,7 +244,7 @@ export class JobItems {
         if (!this.db.open) return;
       }
     } catch (error) {
-      // For example on a full disk. Storing the next job retries it.
+      // // For example, the disk is full. The sweep is retried when the next job is stored.
       consoleHost().log.warn(
         { event: 'jobItemsNotDropped', err: error },
         'items of old jobs could not be dropped',

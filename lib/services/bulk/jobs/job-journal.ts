@@ -58,7 +58,6 @@ export class JobJournal {
     return this.kept === 'all' || this.kept === 'versions';
   }
 
-  /** Frees journal space for the changes of the job. */
   async reserve(): Promise<void> {
     const { id, facts } = this.job;
     const { bytes } = facts.undo;

@@ -46,7 +46,7 @@ function requireFreeSlot(): void {
   if (jobs().busy.size < busyMax) return;
   throw new ApiError(
     'TOO_MANY',
-    `${busyMax} jobs are planned or run at the moment; wait for one, or stop it.`,
+    `${busyMax} jobs are already planning or running. Wait for one to finish, or stop it.`,
   );
 }
 
@@ -126,7 +126,7 @@ function jobErrorOf(cluster: ClusterSettings, job: JobRecord, error: unknown): N
     { event: 'jobFailed', cluster: cluster.id, job: job.id, err: error },
     'a job failed',
   );
-  return { code: 'INTERNAL', message: 'The console failed at this; its log says why.' };
+  return { code: 'INTERNAL', message: 'An internal error occurred. See the console log for details.' };
 }
 
 /** Stores a job. During shutdown the database may be closed: the job is then interrupted, or must be planned again. */
@@ -279,7 +279,6 @@ async function work(
   }
 }
 
-/** Records the outcome of the whole job in the journal. */
 function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: JournaledWrite): void {
   if (head === null) return;
   const { items, done } = store.counts(id);

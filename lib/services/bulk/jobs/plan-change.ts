@@ -45,7 +45,6 @@ async function planCreate(
   plan.add(item, bytes?.byteLength ?? 0);
 }
 
-/** Plans the undo of a change from the journal or from a recorder. */
 async function planUndo(
   cluster: ClusterSettings,
   { path, id }: PlannedChange & { op: 'undo' },

@@ -91,7 +91,6 @@ async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<vo
   }
 }
 
-/** Returns the file for a plan that has not run. */
 export async function planText(cluster: ClusterSettings, id: string): Promise<Iterable<string>> {
   const job = findJob(cluster, id);
   if (job.state !== 'planned' && job.state !== 'waiting')

@@ -22,7 +22,6 @@ const pageRows = 500;
 /** The version alone does not show whether a znode was deleted and created again. */
 const sameNode = ({ czxid }: NodeImage) => (czxid === null ? {} : { czxid });
 
-/** Returns the kind of a znode as arguments for a create. */
 function kindOf({ ephemeralOwner }: NodeImage): Pick<ItemArgs, 'kind'> {
   const kind = nodeKindOf(BigInt(ephemeralOwner ?? '0x0'));
   return kind.kind === 'persistent' ? {} : { kind };

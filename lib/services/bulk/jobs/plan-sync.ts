@@ -48,7 +48,6 @@ class SelectedDifferences {
   }
 }
 
-/** Converts a plan line to a job item with the cluster's path. */
 export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine): NewItem {
   const { op, path, data = null, acl, version, aversion, czxid, ttlMs, container } = line;
   return {

@@ -81,7 +81,6 @@ export async function planAcl(
   });
 }
 
-/** A subtree and its destination. */
 export interface Copied {
   readonly from: string;
   readonly to: string;
@@ -95,7 +94,6 @@ export interface CopyPlan {
   readonly move: boolean;
 }
 
-/** The destination and the ACL of a copied znode. */
 interface Copy {
   readonly path: string;
   readonly acl: readonly Acl[];

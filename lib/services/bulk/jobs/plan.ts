@@ -128,7 +128,6 @@ export class PlanBuilder {
     return { seq, item, bytes };
   }
 
-  /** Counts what the rules of a sync do to the value of an item. */
   private noteRules({ path, args: { substitutions = [], copiesIgnored = false } }: NewItem): void {
     if (substitutions.length > 0) {
       const total = (this.facts.substitutions ??= { count: 0, znodes: 0, listed: [] });

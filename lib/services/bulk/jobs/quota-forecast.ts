@@ -19,7 +19,6 @@ import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 type QuotaExcess = JobView['quotas'][number];
 type Excess = Omit<QuotaExcess, 'enforced'>;
 
-/** A running total and its maximum. */
 interface Sum {
   now: number;
   peak: number;
@@ -65,7 +64,6 @@ export class QuotaForecast {
     grow(sums.bytes, bytes);
   }
 
-  /** Returns the quotas that the plan would exceed. */
   async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
     const result: QuotaExcess[] = [];
     for (const [id, quotas] of this.clusters) {

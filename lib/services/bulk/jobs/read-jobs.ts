@@ -12,8 +12,6 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { seesJob } from './touched';
 
-/** Read access to jobs: their state, their items and their list. */
-
 const shownMax = 20;
 /** More than the store keeps. */
 const allMax = 200;

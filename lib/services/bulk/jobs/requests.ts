@@ -31,8 +31,6 @@ import { requireJobs, seesJob, touchedBy } from './touched';
 import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
 import { isBelow, commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 
-/** Validates job requests and dispatches them to the planners. */
-
 export function rootsOf(request: JobRequest): string[] {
   switch (request.kind) {
     case 'deleteTree':
@@ -61,7 +59,6 @@ export function copyOf(request: JobRequest): JobFacts['copy'] {
 
 type CopyRequest = JobRequest & { kind: 'copyTree' | 'moveTree' };
 
-/** Returns each copied subtree with its destination. */
 function copiesOf({ from, to, into }: CopyRequest): Copied[] {
   return topmost(from.paths).map((path) => ({ from: path, to: into ? joinPath(to, nodeName(path)) : to }));
 }
@@ -74,7 +71,7 @@ function restored(job: string) {
   if ((head.row.items ?? 0) > 0 && journal().jobItems(job, Number.MAX_SAFE_INTEGER, 1).length === 0)
     throw new ApiError(
       'CANNOT_UNDO',
-      'What this job changed is no longer kept: later jobs needed the space.',
+      'The changes of this job are no longer stored, because later jobs needed the space.',
       {
         job,
       },
@@ -189,13 +186,13 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
   if (!into && copies.length > 1) {
     throw new ApiError(
       'BAD_REQUEST',
-      `${copies.length} znodes cannot all go to ${to}; they may go below it.`,
+      `${copies.length} znodes cannot all have the path ${to}. Put them below it instead.`,
     );
   }
   const names = new Set<string>();
   for (const copy of copies) {
     requireNotSystem(cluster, copy.to);
-    if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two of them would become ${copy.to}.`);
+    if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two znodes would have the path ${copy.to}.`);
     names.add(copy.to);
     if (source.id === cluster.id && (copy.to === copy.from || isBelow(copy.to, copy.from))) {
       throw new ApiError(

@@ -3,7 +3,7 @@ import { jobView } from '@/lib/api/jobs';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 import { storedAcl, storedNodeKind, storedStrings } from '@/lib/services/core/databases/stored-values';
 
-/** The JSON columns of jobs and their items. A new field of `jobView` needs a default there, because stored jobs lack it. */
+/** The JSON columns of jobs and items. A new field of `jobView` needs a default there, because stored jobs lack it. */
 
 const undo = jobView.shape.undo.unwrap();
 

@@ -108,7 +108,6 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
   ];
 }
 
-/** Whether the caller has a permission for everything that the job touches. */
 export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
     const reach = currentPermissions(cluster);
@@ -167,5 +166,4 @@ export function requireItems(
   }
 }
 
-/** An actor without permissions. */
 const anonymous: Actor = { address: null, name: null, reason: null, person: null };

@@ -17,7 +17,6 @@ interface Found {
   readonly acl: readonly Acl[] | null;
   /** Null once the znode is known to stay. */
   planned: Planned | null;
-  /** Whether undo cannot restore it. */
   readonly isLost: boolean;
 }
 

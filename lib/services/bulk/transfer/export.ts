@@ -12,7 +12,6 @@ import { exportFiles } from './export-files';
 import type { ExportRun } from './exports';
 
 /** Emits one part of an export file, with backpressure. */
-
 export type Emit = (part: string | Uint8Array) => Promise<void>;
 
 /** If the backup fails, writes the reason in its last line and then throws the error. */

@@ -12,7 +12,6 @@ export class FileSubtree {
     return path === root || isBelow(path, root) ? path.slice(root.length) : null;
   }
 
-  /** Returns the entry with its new path, or nothing if it is outside the subtree. */
   take<Entry extends Pick<ImportNode, 'path'>>(entry: Entry): Entry[] {
     const path = this.pathOf(entry.path);
     return path === null ? [] : [path === entry.path ? entry : { ...entry, path }];

@@ -26,9 +26,7 @@ export interface StageOptions extends ParseOptions {
 
 export interface StagedImport {
   readonly staging: Staging;
-  /** The paths that the file asks to delete. */
   readonly deletes: readonly string[];
-  /** Entries of the file that are skipped. */
   readonly left: readonly { readonly path: string; readonly why: PlanSkipReason }[];
   /** Whether the file has no ACLs at all, like most files of other programs. */
   readonly lacksAcls: boolean;

@@ -62,7 +62,7 @@ class Uploads {
   find({ id: cluster }: ClusterSettings, id: string): Upload {
     const upload = this.all.get(id);
     if (upload?.cluster !== cluster || upload.owner !== callerKey()) {
-      throw new ApiError('UNKNOWN_UPLOAD', 'The uploaded file is no longer kept; choose it again.', { id });
+      throw new ApiError('UNKNOWN_UPLOAD', 'The uploaded file has expired. Upload it again.', { id });
     }
     clearTimeout(upload.timer);
     upload.timer = this.timerOf(id);
@@ -108,7 +108,6 @@ export function diskFull(cause?: unknown): ApiError {
   return new ApiError('DISK_FULL', `There is no space left for the file in ${dataDir}.`, {}, { cause });
 }
 
-/** Whether an error means that the disk is full, or the console's disk quota is used up. */
 export function isDiskFull(error: unknown): boolean {
   const { code } = (error ?? {}) as { code?: unknown };
   return code === 'ENOSPC' || code === 'EDQUOT' || code === 'SQLITE_FULL';
@@ -149,7 +148,6 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   if (at === 0) upload.root = (await fileHead(file)).root;
 }
 
-/** Returns the root path of a file, and whether it is a plan. */
 export async function fileHead(file: ImportFile): Promise<Result<'fileHead'>> {
   return requireParsed(await parseOne('fileHead', null, file), 'the first line of the file');
 }

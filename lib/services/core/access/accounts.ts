@@ -26,7 +26,6 @@ const opened = () =>
     };
   });
 
-/** Opens the accounts database on first use. */
 export function accounts(): Omit<ReturnType<typeof opened>, 'wal'> {
   const all = opened();
   try {

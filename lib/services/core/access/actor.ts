@@ -16,15 +16,14 @@ export interface Author {
 }
 
 /**
- * The caller: the address that the HTTP server saw, the logged-in user (or else the name in the configured proxy
- * header), and the reason given. It follows the request through async calls, and a job stores it.
+ * The caller: the client address, the logged-in user (or else the name in the configured proxy header), and the reason
+ * given. It follows the request through async calls, and a job stores it.
  */
 export interface Actor extends Author {
   /** Null if the caller is not logged in; `console` for background work. */
   readonly person: Person | 'console' | null;
 }
 
-/** The actor of work that no request started. */
 export const backgroundActor: Actor = { address: null, name: null, reason: null, person: 'console' };
 const nameLengthMax = 200;
 

@@ -47,7 +47,6 @@ export function requireAllowed(
 export type PermissionScope =
   'everywhere' | 'somewhere' | { readonly at: readonly string[] } | { readonly below: readonly string[] };
 
-/** Returns the caller's permissions in the cluster. Responses that cover many znodes are filtered by them. */
 export function currentPermissions(cluster: string, actor: Actor = currentActor()): ClusterPermissions {
   return permissionsFor(actor.person, cluster);
 }

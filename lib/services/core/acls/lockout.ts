@@ -48,7 +48,6 @@ export function aclGrants(acl: readonly Acl[], permission: number, identities: r
   return acl.some((entry) => (entry.perms & permission) !== 0 && matches(entry, identities));
 }
 
-/** Returns the permissions that the console would lack under `acl`. */
 export function permissionsLostUnder(
   acl: readonly Acl[],
   identities: readonly Identity[],

@@ -13,7 +13,6 @@ const windowLines = 5_000;
 
 export type AuditLinePredicate = (line: AuditLine) => boolean;
 
-/** Returns a predicate for the lines that the caller may see. */
 export function auditVisibility(): AuditLinePredicate {
   const permissionsByCluster = new Map(
     consoleHost().settings.clusters.map(({ id }) => [id, currentPermissions(id)]),

@@ -11,7 +11,6 @@ import { deniedRequestLog } from './refusals';
 
 const codeOf = (error: unknown): string => (isApiError(error) ? error.code : 'INTERNAL');
 
-/** Logs a request that was denied for lack of a permission or a login. */
 export function noteRefusal({ act, cluster, paths }: AuditContext, error: unknown, actor: Actor): void {
   const isHidden =
     isApiError(error, 'UNKNOWN_CLUSTER') && consoleHost().settings.clusters.some(({ id }) => id === cluster);

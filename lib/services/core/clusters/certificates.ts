@@ -20,7 +20,6 @@ function validityOf(from: string, to: string): Validity | null {
   return Number.isNaN(validity.from) || Number.isNaN(validity.to) ? null : validity;
 }
 
-/** Records the certificate that a member presented on a new connection. */
 export function noteCertificate(member: Member, stream: Duplex): void {
   if (!(stream instanceof TLSSocket)) return;
   const { valid_from: from, valid_to: to } = stream.getPeerCertificate();
@@ -30,7 +29,6 @@ export function noteCertificate(member: Member, stream: Duplex): void {
 
 const own = new WeakMap<ClusterTls, Validity | null>();
 
-/** Returns the validity of the console's client certificate, or null if it has none. */
 function ownCertificate(tls: ClusterTls): Validity | null {
   if (tls.cert === null) return null;
   let validity = own.get(tls);

@@ -13,7 +13,6 @@ import { noteCertificate } from './certificates';
  * used here and nowhere else.
  */
 
-/** The configured tunnels to the members. */
 export const clusterTunnels = perCluster(
   'tunnels',
   (cluster: ClusterSettings) => new Tunnels(cluster),

@@ -19,10 +19,7 @@ const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) 
   INVALIDACL: ['INVALID_ACL', (path) => `The member does not accept this ACL for ${path}.`],
   QUOTAEXCEEDED: ['QUOTA_EXCEEDED', (path) => `A quota above ${path} does not allow this.`],
   BADARGUMENTS: ['BAD_PATH', (path) => `The member does not allow the path ${path} for this operation.`],
-  UNIMPLEMENTED: [
-    'UNSUPPORTED',
-    () => 'The member does not know this operation, or it is switched off there.',
-  ],
+  UNIMPLEMENTED: ['UNSUPPORTED', () => 'The member does not know this operation, or it is disabled there.'],
   NOTREADONLY: ['DISCONNECTED', () => 'The member has no quorum and accepts no writes; nothing was changed.'],
   SESSIONEXPIRED: ['DISCONNECTED', () => 'The session had expired; nothing was changed.'],
   SESSIONMOVED: ['DISCONNECTED', () => 'The session moved to another member; nothing was changed.'],
@@ -65,7 +62,7 @@ function fromConnectionError(fault: ConnectionFault, session: ClusterSession, pa
     timeout: 'The member did not answer in time',
     outcomeUnknown: 'The change was sent and its answer was lost; it may or may not have happened',
     tooLarge: 'This is too large to send or to show',
-    busy: 'The console has too much to do on this cluster; nothing was sent',
+    busy: 'The console has too many pending requests on this cluster; nothing was sent',
   }[fault.kind];
   const details = { path, state, nextAttemptAt, size: fault.size, limit: fault.limit };
   return new ApiError(errorCodes[fault.kind], `${what}: ${fault.message}.`, details, { cause: fault });
@@ -79,7 +76,6 @@ export function asApiError(error: unknown, session: ClusterSession, path: string
   return error;
 }
 
-/** Runs work against a cluster and turns its failures into ApiErrors about `path`. */
 export async function withApiErrors<T>(
   session: ClusterSession,
   path: string,

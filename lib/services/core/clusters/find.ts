@@ -19,7 +19,6 @@ export function findCluster(id: string): ClusterSettings {
   return cluster;
 }
 
-/** Returns the clusters that the caller can see. */
 export const knownClusters = (): ClusterSettings[] =>
   consoleHost().settings.clusters.filter(({ id }) => knowsCluster(id));
 

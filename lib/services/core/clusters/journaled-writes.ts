@@ -18,5 +18,4 @@ export function asJournaled<T>(write: JournaledWrite, work: () => T): T {
   return storage().run(write, work);
 }
 
-/** Returns null outside `asJournaled`. */
 export const currentJournaledWrite = (): JournaledWrite | null => storage().getStore() ?? null;

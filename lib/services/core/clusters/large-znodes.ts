@@ -56,7 +56,6 @@ export class LargeZnodes {
     if (kind === 'children') this.listed.delete(path);
   }
 
-  /** Forgets a deleted znode. */
   drop(path: string): void {
     for (const kind of ['sequence', 'value', 'children'] as const) this.forget(path, kind);
   }

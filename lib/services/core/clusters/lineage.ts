@@ -50,7 +50,6 @@ export class Lineage {
     return this.last;
   }
 
-  /** Records a zxid from a reply. */
   saw(zxid: bigint): void {
     if (zxid > this.newest) this.newest = zxid;
   }

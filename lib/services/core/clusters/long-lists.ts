@@ -15,7 +15,6 @@ const suspectChildren = 20_000;
 const refusedMs = 60_000;
 const shorterShare = 0.9;
 
-/** The number of cached list lengths. */
 const lengthsMax = 5_000;
 const refusedMax = 1_000;
 

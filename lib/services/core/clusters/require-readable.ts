@@ -18,7 +18,6 @@ export async function requireReadable(cluster: ClusterSettings, path: string): P
 }
 
 export interface VisibleSubtrees {
-  /** The requested paths. */
   readonly paths: readonly string[];
   readonly roots: readonly string[];
   readonly sight: Visibility;

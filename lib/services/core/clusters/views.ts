@@ -7,8 +7,6 @@ import { pathError } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 
-/** Converts protocol records to the shapes of the HTTP API. */
-
 export function statView(stat: Stat): StatView {
   return {
     czxid: formatZxid(stat.czxid),

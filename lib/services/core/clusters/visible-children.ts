@@ -11,8 +11,6 @@ import { currentVisibility } from '../access/visibility';
 import { shownStat } from './shown-stat';
 import { statView } from './views';
 
-/** Filters a znode's children and Stat for a user who sees only some of the children. */
-
 const concurrency = 16;
 
 /**

@@ -34,7 +34,6 @@ export function withReconnectRetry<T>(
   return retryOnConnectionLoss(() => work(session.use()), cancelled);
 }
 
-/** Returns a reader that uses the cluster's shared rate limit and retries after a lost connection. */
 export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): TreeReader {
   return { run: (work) => withReconnectRetry(cluster, cancelled, work), reads: pacesOf(cluster).reads };
 }

@@ -5,7 +5,7 @@ import { countOf, listOf, recordOf, sessionIdOf, wholeLines } from './text';
 export interface ConnectionFacts {
   /** `host:port` of the client, as the member sees it. */
   readonly address: string;
-  /** Unsigned; null while the connection has no session (one that sends a four-letter word, say). */
+  /** Unsigned. Null while the connection has no session, as when it sends a four-letter word. */
   readonly sessionId: bigint | null;
   /** Requests the member has received and not answered. */
   readonly queued: number | null;

@@ -25,7 +25,6 @@ export interface MemberConnections {
   readonly connections: readonly ConnectionFacts[];
 }
 
-/** Joins the connections of all members with one member's dump. */
 export function joinSessions(members: readonly MemberConnections[], dump: DumpFacts | null): SessionFacts[] {
   const found = new Map<bigint, SessionFacts>();
   for (const { member, connections } of members) {

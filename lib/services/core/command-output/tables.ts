@@ -87,7 +87,6 @@ function watchSummary(text: string): Table | null {
   };
 }
 
-/** Returns null if the word's output has no table form. */
 export function tableOf(word: FourLetterWord, text: string): Table | null {
   switch (word) {
     case 'mntr':

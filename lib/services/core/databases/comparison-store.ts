@@ -4,8 +4,6 @@ import { savedComparison, savedRun, type SavedComparison, type SavedRun } from '
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import { journalDatabase } from './journal-database';
 
-/** Stores saved comparisons and the results of their runs. */
-
 export interface StoredComparison {
   readonly id: string;
   readonly settings: SavedComparison;

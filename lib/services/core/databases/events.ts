@@ -3,10 +3,7 @@ import type { ClusterEvent } from '@/lib/api/overview';
 import { consoleHost } from '@/lib/config/host';
 import type { Db } from './db';
 
-/**
- * Stores member and session events. Callers are doing more important work, so a database error (a full disk) loses only
- * the event.
- */
+/** Stores member and session events. A database error (a full disk) loses the event, but does not fail the caller. */
 
 export const eventRetentionMs = 30 * 86_400_000;
 

@@ -54,7 +54,6 @@ export function noteUnjournaledWrite(cluster: string, zxid: bigint): void {
   remember('untoldWrites', cluster, id);
 }
 
-/** Whether it is, or was, a session of this console. */
 export const isOwnSession = (cluster: string, session: bigint): boolean =>
   ownOf(cluster).sessions.has(formatSessionId(session));
 

@@ -1,8 +1,6 @@
 import { z } from 'zod';
 import { aclEntry } from '@/lib/api/common';
 
-/** JSON schemas shared by several stores. */
-
 export const storedStrings = z.array(z.string());
 
 /** Members accept ACL entries that exceed the API's input limits. */

@@ -20,7 +20,6 @@ interface TermRow {
   readonly departure: string | null;
 }
 
-/** A term, and the last time that its leader was seen leading. */
 export interface StoredTerm {
   readonly term: LeaderTerm;
   readonly seenAt: number;

@@ -21,14 +21,10 @@ export interface SendWordOptions {
 export interface WordAnswer {
   readonly text: string;
   readonly bytes: number;
-  /** The reply was cut off at `bytesMax`. */
   readonly truncated: boolean;
 }
 
-/**
- * `silent`: the connection was accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper
- * server.
- */
+/** `silent`: accepted, then closed or reset without any data. `foreign`: the peer is not a ZooKeeper server. */
 export type WordErrorKind = 'unreachable' | 'timeout' | 'silent' | 'foreign';
 
 export class WordError extends Error {
@@ -38,7 +34,6 @@ export class WordError extends Error {
     readonly kind: WordErrorKind,
     message: string,
     options?: ErrorOptions,
-    /** Whether something accepted the connection. */
     readonly accepted = false,
   ) {
     super(message, options);
@@ -55,14 +50,12 @@ export class WordError extends Error {
 const reasons: Readonly<Record<string, string>> = {
   ECONNREFUSED: 'refuses connections',
   ENOTFOUND: 'has a host name that does not resolve',
-  EAI_AGAIN: 'has a host name that no name server answers for',
+  EAI_AGAIN: 'has a host name whose DNS lookup failed',
   EHOSTUNREACH: 'has no route to it',
   ENETUNREACH: 'has no route to it',
 };
 
-/** Whether a TLS error code means that the peer does not speak TLS. */
 export const isNoTls = (code: string): boolean => /^(EPROTO|ERR_SSL_(?!.*ALERT))/.test(code);
-/** Whether a TLS error code means that the peer rejected our certificate or requires one. */
 export const isClientCertificateError = (code: string): boolean =>
   /ALERT_.*(CERTIFICATE|UNKNOWN_CA)/.test(code);
 

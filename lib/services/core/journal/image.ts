@@ -62,7 +62,6 @@ export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
   };
 }
 
-/** Returns `hidden` instead of throwing NOAUTH. */
 async function unlessHidden<T, Hidden>(read: Promise<T>, hidden: Hidden): Promise<T | Hidden> {
   try {
     return await read;
@@ -72,7 +71,6 @@ async function unlessHidden<T, Hidden>(read: Promise<T>, hidden: Hidden): Promis
   }
 }
 
-/** Reads a znode's Stat, value and ACL. Returns null if it does not exist. */
 export async function readParts(client: ZooKeeperClient, path: string): Promise<ImageParts | null> {
   try {
     const [value, acl] = await Promise.all([

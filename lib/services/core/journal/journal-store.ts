@@ -64,7 +64,6 @@ export interface Settled extends Settlement {
   readonly id: number;
 }
 
-/** A job's entry whose outcome was never recorded. */
 export type UnsettledItem = Pick<ChangeRow, 'id' | 'kind' | 'path'> & {
   readonly cluster: string;
   readonly before: SentChange['before'];
@@ -290,14 +289,12 @@ export class JournalStore {
     return row.id;
   }
 
-  /** Returns the session and zxid of a change, if they are known. */
   transactionOf(id: number): { readonly session: string | null; readonly zxid: string | null } {
     const row = this.db.prepare('SELECT session, zxid FROM changes WHERE id = ?').get(id) as
       { session: string | null; zxid: string | null } | undefined;
     return { session: row?.session ?? null, zxid: row?.zxid ?? null };
   }
 
-  /** Returns the job's summary entry. */
   head(job: string): JournalEntry | null {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
@@ -316,7 +313,6 @@ export class JournalStore {
     return rows.map(keptOf);
   }
 
-  /** Returns a job's entry for one znode. */
   ofItem(
     job: string,
     { cluster, op, path }: { cluster: string; op: string; path: string },

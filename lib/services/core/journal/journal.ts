@@ -82,7 +82,6 @@ function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
   };
 }
 
-/** Derives the change's outcome from its error. */
 export function settlementOf(error: unknown): Settlement {
   const message = error instanceof Error ? error.message : String(error);
   if (isApiError(error, 'OUTCOME_UNKNOWN')) {

@@ -8,10 +8,7 @@ import type { ClusterSession } from '../clusters/sessions';
 import { observeChange, type ObservedNodeWithStat } from './observe';
 import { outcomeOf, type ObservedState, type Outcome, type SentChange } from './outcome-of';
 
-/**
- * Finds out what happened to a write whose reply was lost. It syncs the member with the leader first, so that it reads
- * the committed state.
- */
+/** Determines the outcome of a write whose reply was lost. It syncs first, so that it reads the committed state. */
 
 /** The total time for the check. After that, the result is "unreachable". */
 const checkMs = 6_000;

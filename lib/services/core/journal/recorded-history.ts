@@ -7,8 +7,6 @@ import { HistoryReader } from '@/lib/data/history/reader';
 import { journalSafely } from './journal';
 import { journalDatabase } from '../databases/journal-database';
 
-/** The folder of a cluster's recorder, and the reader of the history that it writes there. */
-
 /**
  * A configured id can later refer to another ensemble (`databases/ensembles.ts`), so the folder name is stored in a row
  * that moves with the ensemble's other rows.

@@ -60,7 +60,6 @@ export function setChangeTransaction(id: number, session: string | null, zxid: s
   journalSafely(() => update.run(session, zxid, id));
 }
 
-/** Returns the id of the oldest listed change that has not been pruned. */
 export function oldestRetainedChangeId(): number {
   const row = journalDatabase().prepare('SELECT min(id) AS id FROM changes WHERE head = 1').get() as {
     id: number | null;

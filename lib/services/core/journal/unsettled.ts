@@ -29,7 +29,6 @@ function sentOf({ row: { kind, path }, before, intended }: UnsettledChange): Sen
   return { ...how, kind, path };
 }
 
-/** Returns null if the outcome cannot be determined. */
 function settlementOf(
   { row }: UnsettledChange,
   { found, why, node }: Outcome<ObservedNodeWithStat>,
@@ -40,7 +39,6 @@ function settlementOf(
   return { outcome: 'done', after: node.image, ...(row.kind === 'create' && { path: node.path }) };
 }
 
-/** Settles a cluster's unsettled changes, as far as the znodes show the outcome. */
 export async function settleUnknownOutcomes(cluster: string, client: ZooKeeperClient): Promise<void> {
   const lineage = lineageOf(cluster);
   const open = journal()

@@ -5,8 +5,6 @@ import { minuteMs } from '@/lib/base/duration';
 import { processSingleton } from '@/lib/config/host';
 import { LoopDelay } from './loop-delay';
 
-/** Resource usage and event loop delay of the console's process. */
-
 const cpuEveryMs = 3_000;
 /** Each tick of the monitor wakes the process. At 10 ms, that alone uses half a percent of a core. */
 const resolutionMs = 50;

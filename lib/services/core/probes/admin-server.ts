@@ -15,7 +15,6 @@ import { readUrl, type UrlLimits } from './read-url';
 const adminTimeoutMs = 2_000;
 const replyBytesMax = 1_048_576;
 
-/** Returns a command's URL, or null if AdminServer is disabled. */
 export function adminUrl(base: string | null, member: Member, command: string): string | null {
   if (base === null) return null;
   const host = memberName(member).replace(/:\d+$/, '');

@@ -5,7 +5,6 @@ import type { Silence } from './silence';
 
 /** Derives from the probes why a leader stopped leading, and for how long no write was acknowledged. */
 
-/** A member's recent responsiveness. */
 export interface Contact {
   /** The last reading that it answered. */
   readonly last: ProbeReading | null;

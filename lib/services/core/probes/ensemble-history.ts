@@ -93,7 +93,6 @@ export class EnsembleHistory {
     }
   }
 
-  /** Returns a member's readings of the last minutes. */
   trailOf(member: string): Trail {
     let trail = this.trails.get(member);
     if (trail === undefined) {

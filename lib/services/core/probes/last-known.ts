@@ -23,7 +23,6 @@ export class LastKnown<T> {
     this.known.delete(key);
   }
 
-  /** Returns the cached value without refreshing it. */
   last(key: string): T | null {
     return this.known.get(key)?.value ?? null;
   }

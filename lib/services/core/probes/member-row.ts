@@ -97,7 +97,6 @@ function timed(last: ProbeReading | null, reading: ProbeReading): ProbeReading |
   return reading.uptimeMs === null ? last : reading;
 }
 
-/** Applies a reading to a row, and returns the events since the previous reading. */
 export function advanceMemberRow(
   row: MemberRow,
   reading: ProbeReading,

@@ -12,9 +12,7 @@ export interface MemberTrail {
 export interface NonServingMember {
   readonly name: string;
   readonly since: number;
-  /**
-   * `serving`: it served and then stopped. `start`: it has not joined since it started. `unknown`: never seen serving.
-   */
+  /** `serving`: it served, then stopped. `start`: it has not joined since it started. `unknown`: never seen serving. */
   readonly after: 'serving' | 'start' | 'unknown';
 }
 

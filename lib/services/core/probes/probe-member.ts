@@ -77,10 +77,7 @@ function isAnswer(result: WordResult): result is { kind: 'answer'; text: string 
   return !(result instanceof WordError) && result.kind === 'answer';
 }
 
-/**
- * Takes at most twice `probeTimeoutMs`, and as long again if AdminServer is queried. Never throws: a failure is
- * reported in the reading.
- */
+/** Takes at most twice `probeTimeoutMs`, and as long again for AdminServer. Never throws: failures are in the reading. */
 export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const startedAt = clock.now();
   const finish = (parts: ReadingParts, measured = nothingMeasured): ProbeReading =>

@@ -238,7 +238,6 @@ function makeProber(settings: ClusterSettings): Prober {
   return prober;
 }
 
-/** Records an event when the console loses or regains its session. */
 function noteSession(session: ClusterSession, prober: Prober): void {
   let connected: boolean | null = null;
   session.onChange((view) => {
@@ -264,7 +263,6 @@ export const ensembleHistoryOf = perCluster(
 
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());
 
-/** Probes a cluster's members again soon, if a page shows them. */
 export function probeSoon(clusterId: string): void {
   clusterProber.made(clusterId)?.soon();
 }

@@ -8,8 +8,6 @@ import { ensembleHistoryOf, clusterProber } from './prober';
 import { quorumView, type QuorumView } from './quorum';
 import { restartLoop } from './restart-loop';
 
-/** Returns each member's readings of the last minutes. */
-
 export function trailsOf(cluster: ClusterSettings): MemberTrail[] {
   const history = ensembleHistoryOf(cluster);
   return clusterProber(cluster)

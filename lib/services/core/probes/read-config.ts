@@ -40,6 +40,5 @@ export async function ensembleConfig(settings: ClusterSettings, waitMs: number):
   );
 }
 
-/** Returns the cached configuration without refreshing it. */
 export const lastEnsembleConfig = ({ id }: ClusterSettings): EnsembleConfig | null =>
   configs().last(id)?.config ?? null;

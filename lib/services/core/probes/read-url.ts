@@ -9,7 +9,6 @@ export interface UrlLimits {
   readonly bytesMax: number;
 }
 
-/** The response has a status other than 200, or is too long. */
 export class UrlReadError extends Error {
   override readonly name = 'UrlReadError';
 

@@ -97,7 +97,6 @@ const otherNumbers = [
 const numbers = [...figures, ...otherNumbers];
 type Numbers = { [Name in (typeof numbers)[number][0]]: number | null };
 
-/** The mntr keys that a probe reads. */
 export const monitorKeys = ['version', 'server_state', ...numbers.map(([, key]) => key)];
 
 export const nothingMeasured: Measured & EnsemblePart & ClientCounts = {
@@ -137,7 +136,6 @@ export function readingOf(
   return Object.assign({ ...unread }, measured, fields, time);
 }
 
-/** The role named by `server_state` or `Mode:`. */
 export function roleOf(mode: string | null | undefined): MemberRole {
   switch (mode) {
     case 'leader':

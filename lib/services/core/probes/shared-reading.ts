@@ -16,7 +16,6 @@ export class SharedReading<Reading> {
     private readonly everyMs = readingEveryMs,
   ) {}
 
-  /** Returns the last result, regardless of its age. */
   current(): Reading | null {
     return this.last;
   }
@@ -34,7 +33,6 @@ export class SharedReading<Reading> {
   }
 }
 
-/** Returns the cluster's shared reading with this name. */
 export function clusterReading<Reading>(
   name: string,
   cluster: ClusterSettings,

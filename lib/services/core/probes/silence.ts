@@ -3,7 +3,6 @@ import type { DialFault, MovedName } from '@/lib/client/dial-fault';
 import { isHopError } from '@/lib/connect/tunnel/hop-error';
 import { isClientCertificateError, type WordError } from '../four-letter/send';
 
-/** The reason why a member did not answer. */
 export type Silence =
   /** A jump host or proxy is failing, so the member's state is unknown. */
   | 'hop'

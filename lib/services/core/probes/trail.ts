@@ -1,7 +1,5 @@
 import type { ProbeReading } from './reading';
 
-/** Retains a member's readings of the last minutes, to detect trends. */
-
 const keptMs = 900_000;
 /** Members are probed more often while a page is open. Readings closer together than this are thinned out. */
 const apartMs = 4_000;

@@ -29,7 +29,6 @@ async function read(settings: ClusterSettings): Promise<Summary> {
 
 const summaries = () => processSingleton('treeSummaries', () => new LastKnown(readEveryMs, () => unknown));
 
-/** Call this after the tree has changed. */
 export function forgetTreeSummary(clusterId: string): void {
   summaries().forget(clusterId);
 }

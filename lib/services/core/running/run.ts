@@ -77,7 +77,7 @@ export abstract class Run {
     consoleHost().log.error({ event, cluster: this.cluster.id, err: error }, message);
     return this.end(state, {
       code: 'INTERNAL',
-      message: 'The console failed at this; its log says why.',
+      message: 'An internal error occurred. See the console log for details.',
     });
   }
 

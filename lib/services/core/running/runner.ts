@@ -50,14 +50,12 @@ export class Runner<One extends Run> {
     return run;
   }
 
-  /** Forgets a run that has ended. */
   drop(id: string): void {
     const run = this.all().get(id);
     this.all().delete(id);
     run?.dropped();
   }
 
-  /** Starts the work and does not wait for it. */
   start(run: One, work: () => Promise<void>): One {
     this.keep(run);
     // The run stores its own error.

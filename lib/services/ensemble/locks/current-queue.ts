@@ -8,10 +8,7 @@ import { joinPath } from '@/lib/protocol/path';
 import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 
-/**
- * A queue's current state. A session reading may be stale, and it misses a persistent znode at the head of the queue,
- * which blocks all others.
- */
+/** A queue's current state. A session reading may be stale, and misses a persistent znode that blocks the queue. */
 
 export interface CurrentQueueState {
   readonly queue: Queue;

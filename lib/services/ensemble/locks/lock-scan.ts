@@ -37,7 +37,6 @@ export class LockScan {
     this.level = [path];
   }
 
-  /** Runs until it is complete, reaches a limit, or is cancelled. */
   async run(): Promise<void> {
     while (this.level.length > 0 && !this.full()) {
       const paths = this.level;

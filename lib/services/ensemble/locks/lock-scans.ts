@@ -62,7 +62,7 @@ class Scan extends Run {
   }
 }
 
-const scans = new Runner<Scan>('lockScans', 20, 'This search is not known any more; start it again.');
+const scans = new Runner<Scan>('lockScans', 20, 'This search has expired. Start it again.');
 
 const seesScan = ({ cluster, path }: Scan): boolean => currentPermissions(cluster.id).below('clients', path);
 

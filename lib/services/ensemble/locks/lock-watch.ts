@@ -94,7 +94,6 @@ class LockWatch {
     });
   }
 
-  /** Records that a user viewed this lock. */
   note(path: string): void {
     this.known.delete(path);
     this.known.add(path);
@@ -105,7 +104,6 @@ class LockWatch {
     return clusterSession(this.cluster).view().state === 'connected';
   }
 
-  /** Starts any background reads that are due. */
   look(now: number): void {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
@@ -226,7 +224,6 @@ class LockWatch {
       }));
   }
 
-  /** Returns the locks with unusually long waits. */
   list(now: number): WaitedLock[] {
     const ownerOf = ownersAt(this.reading, now);
     const steady = this.waited(now).filter(({ wait }) => wait.isSteady);

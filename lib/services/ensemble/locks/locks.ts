@@ -23,8 +23,6 @@ import { shortValue } from './short-value';
 import { clusterSessions } from '../sessions/session-reading';
 import { clusterWatches } from '../sessions/watch-reading';
 
-/** Shows the holders and waiters among the children of one znode. */
-
 function queueView(
   cluster: ClusterSettings,
   path: string,

@@ -6,8 +6,6 @@ import type { WaitStep } from './model/deadlocks';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { SessionReading } from '../sessions/session-reading';
 
-/** Describes the owners of lock znodes, from the last session reading. */
-
 function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
   if (!warns) return facts.connection === null ? null : 'live';
   if (facts.connection === null) return 'gone';

@@ -14,7 +14,6 @@ const concurrency = 16;
 
 export interface ReadQueues {
   readonly queues: readonly Queue[];
-  /** The number of children whose names match a recipe. */
   readonly recognised: number;
   /** The recognised children that are not ephemeral and have children of their own. */
   readonly parents: readonly string[];

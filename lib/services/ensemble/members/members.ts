@@ -18,8 +18,6 @@ import { findingsOf, uncheckedMembers } from './findings';
 import { paceView } from './pace';
 import { restartAdvice } from './restart-advice';
 
-/** Builds the API responses that compare the members and give their restart order. */
-
 /** A longer window does not reflect the current state. */
 const windowMaxMs = 3_600_000;
 

@@ -107,7 +107,6 @@ function blameOf(rows: readonly PaceRow[], row: PaceRow): Blame[] {
   return blamed;
 }
 
-/** Returns each member's metrics and the likely causes of slowness. */
 export function paceView(members: readonly Measured[], windowMs: number | null): PaceView {
   const leader = members.find(({ role }) => role === 'leader');
   const rows = members.map((member) => rowOf(member, leader));

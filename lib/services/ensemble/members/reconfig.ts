@@ -138,11 +138,11 @@ function matchesRequest(text: string, before: string, { joining, leaving }: Reco
 
 const refusals: Partial<Record<ErrorName, string>> = {
   NEWCONFIGNOQUORUM:
-    'No quorum of the new configuration follows the leader and is up to date. Members that join have to run and follow first.',
+    'The new configuration has no quorum that is in sync with the leader. Start the joining members and let them sync first.',
   RECONFIGINPROGRESS: 'Another change of members is under way.',
   BADARGUMENTS:
     'The leader does not accept these members: an address may be another member’s, or too few would vote.',
-  MARSHALLINGERROR: 'The leader cannot read this.',
+  MARSHALLINGERROR: 'The leader cannot parse this configuration.',
 };
 
 /** Maps reconfiguration errors to specific messages, and returns other errors unchanged. */
@@ -164,7 +164,8 @@ function explained(error: unknown): unknown {
 
 function validateRequest({ joining, leaving }: ReconfigRequest): void {
   const ids = [...joining.map(({ id }) => id), ...leaving];
-  if (ids.length === 0) throw new ApiError('BAD_REQUEST', 'No member joins, changes or leaves.');
+  if (ids.length === 0)
+    throw new ApiError('BAD_REQUEST', 'The request does not add, change or remove any member.');
   const twice = ids.find((id, index) => ids.indexOf(id) !== index);
   if (twice !== undefined) throw new ApiError('BAD_REQUEST', `Server ${twice} is named twice.`);
   const wrong = ids.find((id) => Number(id) > 255);

@@ -44,7 +44,6 @@ function isSame(left: DriftRow, right: DriftRow): boolean {
 
 const differing = (round: SettingsRound | undefined) => round?.rows.filter(({ differs }) => differs) ?? [];
 
-/** Returns the differences that both rounds have. */
 export const lastingRows = (before: SettingsRound | undefined, last: SettingsRound | undefined): DriftRow[] =>
   differing(last).filter((row) => differing(before).some((one) => isSame(one, row)));
 

@@ -12,8 +12,6 @@ import {
 import { findingsOf } from './findings';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
-/** Converts readings to stored samples, and merges samples. */
-
 /**
  * Values by field. Unreported fields are absent. Counters are raw values, never rates. `countedAt` is when they were
  * read, in epoch milliseconds. Rates must use it, because a row's own time is rounded.

@@ -15,7 +15,6 @@ import type { Grid } from './series';
  * metricsProvider, which Apache's server and the bundled one share.
  */
 
-/** The query for each series that the metrics provider exports. */
 export const queries: Partial<Record<SeriesName, string>> = Object.fromEntries([
   ...Object.entries<Gauge | Counter>({ ...gauges, ...counters }).flatMap(([field, row]) =>
     row.prometheus === undefined ? [] : [[('rate' in row && row.rate) || field, row.prometheus]],
@@ -29,14 +28,12 @@ export const queries: Partial<Record<SeriesName, string>> = Object.fromEntries([
 /** A shorter rate window could fall between two scrapes. */
 const windowMinMs = 300_000;
 
-/** Quotes a string for a label matcher. */
 function quoted(text: string): string {
   return `"${text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`;
 }
 
 const escapedPattern = (text: string) => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
-/** Fills in a template from `queries` for these instances. */
 export function queryOf(
   query: string,
   instances: readonly string[],

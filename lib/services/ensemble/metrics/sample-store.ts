@@ -92,7 +92,6 @@ export class SampleStore {
     return row.at === null ? 0 : row.at + minuteMs;
   }
 
-  /** Creates the rows for completed minutes. */
   rollUp(now: number): void {
     const over = Math.floor(now / minuteMs) * minuteMs;
     const first = this.firstAt('samples', Math.max(this.rolledUpTo(), over - samplesKeptMs));
@@ -141,7 +140,6 @@ export class SampleStore {
     }
   }
 
-  /** Returns the time of a cluster's oldest stored row. */
   oldest(cluster: string): number | null {
     const first = (table: Table) =>
       (

@@ -21,8 +21,6 @@ import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterSessions, type SessionReading } from './session-reading';
 import type { WatchReading } from './watch-reading';
 
-/** Builds the API responses from the last session reading. */
-
 function rowOf(
   facts: SessionFacts,
   reading: SessionReading,
@@ -57,7 +55,6 @@ function rowOf(
 }
 
 interface Answer {
-  /** The watch reading that was joined to the sessions. */
   readonly watches: WatchReading | null;
   readonly own: string | null;
   /** Whether the reading was recent enough to report a client as silent. */

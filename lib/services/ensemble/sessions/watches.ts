@@ -12,9 +12,6 @@ import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { visibleSessions, visibleWatches } from './visible-clients';
 import { clusterWatchCounts, clusterWatches, type WatchReading } from './watch-reading';
 
-/** Builds the API responses from the last watch reading. */
-
-/** Returns a lookup for a session's address and member, from the last session reading. */
 function connectionLookup(
   cluster: ClusterSettings,
 ): (id: bigint) => { address: string | null; member: string | null } {
@@ -60,7 +57,6 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
   };
 }
 
-/** Returns recent counts and the last full reading. */
 export async function lastWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   const reading = visibleWatches(cluster);

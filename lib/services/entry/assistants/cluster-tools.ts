@@ -40,7 +40,7 @@ const clusters: Tool = {
     );
     return {
       data: { clusters: all },
-      next: all.length === 0 ? 'Inform the person that no role names this token.' : undefined,
+      next: all.length === 0 ? 'Inform the person that this token has no role.' : undefined,
     };
   },
 };

@@ -32,7 +32,7 @@ const callsMax = 16;
 function knownError(error: unknown): ApiError {
   if (isApiError(error)) return error;
   consoleHost().log.error({ event: 'toolFailed', err: error }, 'a tool of an assistant failed');
-  return new ApiError('INTERNAL', 'The console failed on this call; its log says why.');
+  return new ApiError('INTERNAL', 'An internal error occurred. See the console log for details.');
 }
 
 async function resultOf(tool: Tool, input: unknown, call: Call): Promise<CallToolResult> {

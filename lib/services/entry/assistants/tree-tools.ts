@@ -23,8 +23,6 @@ import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/
 import { textLengthMax, valueLengthMax } from './answer';
 import { clusterTool, awaitToolWork, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
 
-/** Tools that read znodes and their changes. */
-
 const offsetInput = z.int().min(0).default(0);
 
 const tree = clusterTool(
@@ -136,7 +134,7 @@ const search = clusterTool(
 const changes = clusterTool(
   {
     description:
-      'Lists who changed what at and below a path, when and why, the newest first. Changes by other clients than the console appear only while the cluster has a recorder.',
+      'Lists who changed what at and below a path, when and why, the newest first. Changes by clients other than the console appear only while the cluster has a recorder.',
     input: {
       path: pathInput.default('/'),
       since: z.iso.datetime({ offset: true }).optional(),

@@ -6,8 +6,6 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withScratch } from './scratch';
 import type { Readings, Script, Stage } from './stage';
 
-/** Scenes about members: killed processes, broken connections and slow disks. */
-
 const awayMs = 10_000;
 /** Longer than all the writes of the scene. */
 const slowMs = 30_000;

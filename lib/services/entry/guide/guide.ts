@@ -64,8 +64,7 @@ export function guide(cluster: ClusterSettings): GuideResponse {
 export async function play(cluster: ClusterSettings, scene: SceneId): Promise<GuideResponse> {
   const control = requireControl(cluster);
   if (!playable(cluster).includes(scene)) {
-    const needs =
-      sceneOf(scene).sample === true ? 'the clients of the sample' : 'an ensemble of several members';
+    const needs = sceneOf(scene).sample === true ? 'the sample clients' : 'an ensemble of several members';
     throw new ApiError('UNSUPPORTED', `This scene needs ${needs}.`);
   }
   const before = guideState().playing;
@@ -115,7 +114,6 @@ function errorMessageOf(error: unknown): string {
   return (error as Error).message;
 }
 
-/** Signals that the user is ready for the next step. */
 export function cueScene(cluster: ClusterSettings): GuideResponse {
   requireControl(cluster);
   guideState().playing?.cue();

@@ -6,8 +6,6 @@ import { sampleClientsStatus, stopActor } from '../sample/sample-clients';
 import { withValue } from '../sample/borrowed-value';
 import type { Script, Stage } from './stage';
 
-/** Scenes about the sample clients. */
-
 const shownMs = 5_000;
 const lookEveryMs = 100;
 
@@ -65,7 +63,7 @@ function untilActors<Found>(
   find: (actors: readonly SampleActor[]) => Found | null,
 ): Promise<Found> {
   const look = () => find(sampleClientsStatus(stage.cluster).actors);
-  return stage.waitFor(look, 'the clients of the sample do that', { everyMs: lookEveryMs });
+  return stage.waitFor(look, 'the sample clients do that', { everyMs: lookEveryMs });
 }
 
 export const sampleClientScripts = { lock, configuration };

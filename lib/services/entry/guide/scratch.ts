@@ -34,7 +34,9 @@ async function makeRoom(client: ZooKeeperClient): Promise<void> {
     },
   );
   if (!isLeft)
-    throw new SceneError(`${guidePath} exists already and is not the guide's, so it is left alone.`);
+    throw new SceneError(
+      `${guidePath} already exists and does not belong to the guide, so it was not changed.`,
+    );
   await remove(client);
 }
 

@@ -54,7 +54,6 @@ export class Stage<Moment extends string = string> {
     return clusterProber(this.cluster).refresh(lookEveryMs / 2);
   }
 
-  /** Probes the members until `find` returns a result. */
   until<Found>(find: (readings: Readings) => Found | null, what: string): Promise<Found> {
     return this.waitFor(async () => find(await this.look()), what);
   }
@@ -91,17 +90,14 @@ export class Stage<Moment extends string = string> {
     });
   }
 
-  /** Waits until the user continues. */
   async cue(): Promise<void> {
     await Promise.race([this.options.cued, this.pause(stepTimeoutMs * 10)]);
   }
 
-  /** Waits until every member serves, and one is the leader or standalone. */
   untilAllServe(): Promise<Readings> {
     return this.until((readings) => (isEnsembleServing(readings) ? readings : null), 'all members serve');
   }
 
-  /** Waits for a leader and returns its term. */
   async leader(): Promise<LeaderTerm> {
     return this.until(() => this.currentTerm(), 'a member leads');
   }
@@ -111,7 +107,6 @@ export class Stage<Moment extends string = string> {
     return term !== undefined && term.to === null && term.epoch !== null ? term : null;
   }
 
-  /** Waits for a leader with a later epoch. */
   async leaderAfter({ epoch }: LeaderTerm): Promise<LeaderTerm> {
     return this.until(() => {
       const term = this.currentTerm();
@@ -133,7 +128,6 @@ export class Stage<Moment extends string = string> {
     if (!this.options.control.disturb(member, fault, forMs)) throw notOurs(member);
   }
 
-  /** Ends all injected failures. */
   restore(): void {
     this.options.control.restore();
   }
@@ -145,7 +139,7 @@ export class Stage<Moment extends string = string> {
 }
 
 function notOurs(member: string): SceneError {
-  return new SceneError(`${member} does not run under this console now, so it is left alone.`);
+  return new SceneError(`${member} is not managed by this console now, so it was not changed.`);
 }
 
 const serving = ['leader', 'follower', 'observer', 'standalone'];

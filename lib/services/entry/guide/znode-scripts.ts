@@ -8,10 +8,7 @@ import { digestId } from '@/lib/services/core/acls/digest';
 import { withScratch } from './scratch';
 import { SceneError, type Script } from './stage';
 
-/** Scenes about one znode: ACLs and concurrent changes. */
-
 const shownMs = 8_000;
-/** How long the user has to decide. */
 const decisionMs = 180_000;
 const [user, password] = ['alice', 'secret'] as const;
 

@@ -6,7 +6,6 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { writeAuditLine } from '@/lib/services/core/audit/note';
 
-/** A user who was authenticated by a login method. */
 export interface AuthenticatedUser {
   readonly name: string;
   readonly groups: readonly string[];

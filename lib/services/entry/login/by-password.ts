@@ -62,7 +62,7 @@ export async function loginByPassword(
   const { known } = result;
   if (known === null) {
     refuseLogin(request, 'password', name, 'wrong name or password');
-    throw new ApiError('LOGIN_REFUSED', 'No user has this name and password.');
+    throw new ApiError('LOGIN_REFUSED', 'The user name or password is incorrect.');
   }
   throttle().forgive(guesser, clock.now());
   return { known, cookie: beginLogin(request, known) };

@@ -82,7 +82,7 @@ export class LoginThrottle {
     return 0;
   }
 
-  /** Takes back an attempt that was not a wrong guess. Other attempts from the same address still count. */
+  /** Stops counting an attempt that was not a wrong guess. Other attempts from the same address still count. */
   forgive(guesser: LoginAttempter, now: number): void {
     for (const [kind, key] of keysOf(guesser)) {
       const { tries, at } = this.counter(kind, key, now);

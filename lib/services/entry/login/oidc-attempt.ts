@@ -72,7 +72,6 @@ export function newAttempt(
   };
 }
 
-/** Returns null if the text is not a valid state. */
 export function parseOidcState(state: string): OidcState | null {
   const [, , number, next] = statePattern.exec(state) ?? [];
   if (next === undefined) return null;

@@ -11,7 +11,6 @@ import { ProviderLoginError } from './provider-login-error';
 
 const reasonLengthMax = 500;
 
-/** Returns the error, followed by its chain of causes. */
 function chainOf(error: unknown): readonly Error[] {
   const chain: Error[] = [];
   for (let link = error; link instanceof Error && chain.length < 8; link = link.cause) chain.push(link);

@@ -35,7 +35,8 @@ const withinMs = 8_000;
 
 function settings(): OidcLogin {
   const login = consoleHost().settings.access.login?.oidc ?? null;
-  if (login === null) throw new ApiError('BAD_REQUEST', 'This console has no login by OpenID Connect.');
+  if (login === null)
+    throw new ApiError('BAD_REQUEST', 'OpenID Connect login is not configured for this console.');
   return login;
 }
 

@@ -5,7 +5,6 @@ import { accounts } from '@/lib/services/core/access/accounts';
 import type { AuthenticatedUser } from './begin';
 import { authenticateByLdap } from './ldap';
 
-/** A login method that verifies passwords. */
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
   readonly atOnceMax: number;

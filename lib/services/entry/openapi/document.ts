@@ -30,7 +30,10 @@ const errorBody = {
       required: ['code', 'message', 'details'],
       properties: {
         code: { type: 'string', enum: Object.keys(errorStatus) },
-        message: { type: 'string', description: 'Names the thing, the limit and the value.' },
+        message: {
+          type: 'string',
+          description: 'Describes the error, including the limit and the value if they apply.',
+        },
         details: { type: 'object' },
       },
     },

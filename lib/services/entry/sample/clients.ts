@@ -15,7 +15,6 @@ export class ClientsProcess {
   private known: readonly SampleActor[] = [];
   private isEnding = false;
   private lastWords = '';
-  /** Resolves when the process has exited. */
   readonly ended: Promise<void>;
 
   /** `connection` ends with the path of the sample tree. */

@@ -63,7 +63,7 @@ class SampleClients {
     clients?.send({ crash: name });
     const crashed = await clients?.until(isCrashed, crashWaitMs);
     if (crashed) return crashed;
-    throw new ApiError('BAD_REQUEST', `No client of the sample named "${name.slice(0, 100)}" is running.`);
+    throw new ApiError('BAD_REQUEST', `No sample client named "${name.slice(0, 100)}" is running.`);
   }
 
   private inTurn<T>(work: () => Promise<T>): Promise<T> {

@@ -69,7 +69,6 @@ export function startAlerts(): void {
   });
 }
 
-/** Returns the active silences of a cluster. */
 function silencesOf(cluster: string, now = clock.now()): Silence[] {
   return journalDatabase()
     .prepare("SELECT kind, nullif(member, '') AS member, until FROM silences WHERE cluster = ? AND until > ?")

@@ -7,8 +7,6 @@ import type { Condition } from './rounds';
 import type { JobRecord } from '@/lib/services/bulk/jobs/job-store';
 import { jobs } from '@/lib/services/bulk/jobs/registry';
 
-/** Alerts for plans that wait for approval, and for emergencies that ran without it. */
-
 /** How long the alert for an emergency stays active. */
 const emergencyMs = 10 * 60_000;
 const listedMax = 5;

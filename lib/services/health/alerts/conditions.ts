@@ -10,12 +10,10 @@ import { nextStepOf, sentenceOf } from './sentences';
 export const moreConditions = () =>
   processSingleton('moreConditions', () => new Map<string, (cluster: ClusterSettings) => Condition[]>());
 
-/** Returns all alert conditions of a cluster. */
 export function alertedOf(cluster: ClusterSettings): Condition[] {
   return [...conditionsOf(cluster), ...[...moreConditions().values()].flatMap((of) => of(cluster))];
 }
 
-/** Returns the problems of a cluster as alert conditions. */
 export function conditionsOf(cluster: ClusterSettings, viewer?: Viewer): Condition[] {
   return problemsOf(cluster, viewer).map((problem) => ({
     cluster: cluster.id,

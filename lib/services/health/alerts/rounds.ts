@@ -62,7 +62,6 @@ export class AlertRounds {
     }
   }
 
-  /** Returns the notices that the target has not accepted yet. */
   waiting(): Notice[] {
     return [...this.known.values()].flatMap(({ condition, isDue, isSent, isOver }): Notice[] => [
       ...(isDue && !isSent ? [{ status: 'firing' as const, condition }] : []),
@@ -70,7 +69,6 @@ export class AlertRounds {
     ]);
   }
 
-  /** Records that the target accepted these notices. */
   markSent(notices: readonly Notice[]): void {
     for (const { status, condition } of notices) {
       const key = keyOf(condition);

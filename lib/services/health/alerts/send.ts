@@ -6,7 +6,6 @@ import type { Notice } from './rounds';
 
 const timeoutMs = 10_000;
 
-/** `label` is the cluster's display name. */
 export interface Addressed extends Notice {
   readonly label: string;
 }
@@ -47,7 +46,7 @@ export async function send(
     return [];
   }
   const [first] = notices;
-  const subject = notices.length === 1 ? lineOf(first!) : `${notices.length} alerts of ZooKeeper`;
+  const subject = notices.length === 1 ? lineOf(first!) : `${notices.length} ZooKeeper alerts`;
   const mail = { subject, text: notices.map(lineOf).join('\n\n') };
   return sendMail(target, recipients ?? target.to, mail, timeoutMs);
 }

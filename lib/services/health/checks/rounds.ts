@@ -50,7 +50,7 @@ export async function runCheck(cluster: ClusterSettings, check: Check): Promise<
 class ClusterChecks {
   checks: readonly KnownCheck[];
   everyMs = usualEveryMs;
-  /** The cluster is unreachable. The last results remain, because the outage is reported separately and fixes nothing. */
+  /** The cluster is unreachable. The last results remain: the outage is reported separately, and resolves no finding. */
   isStale = false;
   private pauseMs = usualEveryMs;
   private readonly loop = every(

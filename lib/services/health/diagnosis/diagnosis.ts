@@ -136,7 +136,6 @@ export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleVie
 export const problemsOf = (cluster: ClusterSettings, viewer?: Viewer): Problem[] =>
   findingsOf(cluster, viewer).filter(({ tone }) => tone !== 'note');
 
-/** Returns the metrics that differ greatly from an hour or a day ago. */
 export function differencesOf(cluster: ClusterSettings): Difference[] {
   return differences(trailsOf(cluster), baselinesOf(cluster, clock.now()));
 }

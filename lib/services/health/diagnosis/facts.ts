@@ -23,7 +23,6 @@ export interface Baseline {
   readonly figures: Partial<Record<GaugeName, number>>;
 }
 
-/** The load of the console and of its machine. */
 export interface HostLoad {
   /** The load average of the last minute. */
   readonly load: number;
@@ -39,36 +38,29 @@ export interface ClientFacts {
   readonly namespaces: readonly NamespaceSnapshot[];
   /** Large znodes, by the name of their top-level ancestor. */
   readonly large: ReadonlyMap<string, LargeBelow>;
-  /** The console's session. */
   readonly own: bigint | null;
 }
 
 export interface Facts {
   readonly now: number;
   readonly rows: readonly MemberRow[];
-  /** The readings of each member in the last minutes. */
   readonly trails: readonly MemberTrail[];
   readonly quorum: QuorumView;
   readonly baselines: readonly Baseline[];
   readonly limits: LimitFacts;
   /** Locks that clients wait for longer than usual. */
   readonly locks: readonly WaitedLock[];
-  /** Clients that wait for each other. */
   readonly circles: readonly StuckDeadlock[];
   /** Queues that grew recently. */
   readonly queues: readonly QueueUse[];
-  /** Problems of the systems that use the cluster. */
   readonly systems: readonly SystemFinding[];
-  /** The latest results of saved comparisons. */
   readonly drifts: readonly DriftFact[];
   readonly restart: Plan | null;
   readonly checks: readonly KnownCheck[];
-  /** Subtrees that the console may not read. */
   readonly closed: readonly ClosedSubtree[];
   /** The largest reply that clients accept. */
   readonly answerLimit: number;
   readonly host: HostLoad;
-  /** The settings in which members differ. */
   readonly settings: SettingsSeen;
   readonly clients: ClientFacts;
 }

@@ -199,7 +199,6 @@ async function treeOrigin(cluster: ClusterSettings, problem: Problem): Promise<P
   };
 }
 
-/** Finds the client that adds to a queue. */
 async function queueOrigin(cluster: ClusterSettings, { origin }: Problem): Promise<ProblemOrigin> {
   const place = origin?.place ?? null;
   if (place === null) return { place: null, client: null };
@@ -211,7 +210,6 @@ async function queueOrigin(cluster: ClusterSettings, { origin }: Problem): Promi
   return { place, client: writerView(cluster, seen, path) };
 }
 
-/** Sums a count per session by client host. */
 function byHost(reading: SessionReading, countOf: (session: bigint) => number): Map<string, number> {
   const counts = new Map<string, number>();
   for (const [id, { connection }] of reading.sessions) {
@@ -283,7 +281,6 @@ async function watchesOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
 
 type OriginFinder = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
 
-/** The kinds of problems whose origin members can reveal. */
 export const origins: Readonly<Partial<Record<ProblemKind, OriginFinder>>> = {
   watchStorm: stormOrigin,
   refusesClients: connectionsOrigin,

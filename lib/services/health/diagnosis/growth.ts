@@ -14,7 +14,6 @@ const growths: readonly (readonly [ProblemKind, GaugeName, times: number, least:
   ['moreData', 'dataBytes', 2, 100_000_000],
 ];
 
-/** Returns the highest value of a metric among the members' last readings. */
 export function figureOf(trails: readonly MemberTrail[], name: GaugeName): number | null {
   const values = trails.flatMap(({ readings }) => readings.at(-1)?.[name] ?? []);
   return values.length === 0 ? null : Math.max(...values);

@@ -11,7 +11,6 @@ export interface NamespaceSnapshot {
   readonly reads: NamespaceReads;
 }
 
-/** The top-level znode with the most bytes read. */
 export interface HeavyNamespace {
   readonly name: string;
   readonly readsPerSecond: number;

@@ -62,7 +62,6 @@ const near = perCluster('nearLimits', (cluster: ClusterSettings) => {
   return new SharedReading(() => asPurpose(cluster.id, 'holds', read), nearEveryMs);
 });
 
-/** Merges the regular reading with newer ones. */
 function latest(cluster: ClusterSettings, now: number): Regular {
   const all = regular(cluster).current() ?? { quotas: [], quotasAt: now };
   const again = near(cluster).current();

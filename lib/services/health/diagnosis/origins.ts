@@ -6,7 +6,7 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 const againMs = 600_000;
 /** A problem whose value doubled is investigated sooner, because most of its cause is new. */
 const doubledMs = 30_000;
-/** A writer is proven by catching it right after a write, which can miss. The search is then repeated. */
+/** A writer is identified only if a reading catches it right after a write. Otherwise the search is repeated. */
 const retryMs = 20_000;
 const attemptsMax = 4;
 /** A problem that was absent for longer counts as new when it comes back. */

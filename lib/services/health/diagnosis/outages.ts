@@ -7,7 +7,7 @@ import { hasLeader, unreachableParticipants } from '@/lib/services/core/probes/w
 import { isUnconnectable } from '@/lib/services/core/probes/silence';
 import type { Facts } from './facts';
 
-/** Diagnoses outages of the ensemble and its members. Their reports count, not the console's connectivity. Pure. */
+/** Diagnoses outages from what the members report, not only from whether the console can reach them. Pure. */
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
 /** During an election, two members can briefly both be read as leaders. */

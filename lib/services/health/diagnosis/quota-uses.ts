@@ -8,7 +8,6 @@ import type { QuotaUse } from './limits';
 
 const quotaZnodesMax = 500;
 
-/** Returns the usage of each limit of one quota znode. */
 function usesOf(quotaPath: string, limitsText: string, statsText: string): QuotaUse[] {
   const limits = parseLimits(limitsText);
   const used = parseLimits(statsText);

@@ -5,10 +5,7 @@ import type { Problem } from '@/lib/api/problems';
 import { seesCheck } from '../checks/sources';
 import type { Facts } from './facts';
 
-/**
- * Filters problems for a user who may see only part of the cluster. Everybody sees member metrics, but znodes and
- * clients require permission. Pure.
- */
+/** Filters problems for a user with partial access. Znodes and clients need permission; member metrics do not. Pure. */
 
 /** Whether a user sees all znodes and all clients of the cluster. */
 export const seesAllProblems = (reach: ClusterPermissions): boolean =>

@@ -9,7 +9,7 @@ import type { ProblemDetector } from './facts';
 
 const tones = { danger: 0, warn: 1 } as const;
 
-/** Alerts and assistants get plain text, so the warning is a part of it. */
+/** Alerts and assistants get plain text, so the text includes the warning about data loss. */
 function adviceOf({ next, command }: SystemFinding): LocalizedText {
   if (command === null) return next;
   const { line, dataLoss } = command;

@@ -48,7 +48,6 @@ interface Parent {
   readonly children: number;
 }
 
-/** Picks evenly spaced names. */
 function someOf(names: readonly string[], count: number): string[] {
   return Array.from({ length: count }, (_, index) => names[Math.floor((index * names.length) / count)]!);
 }

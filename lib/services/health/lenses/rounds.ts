@@ -97,7 +97,6 @@ export class ClusterLenses {
     this.recorded = new RecordedChanges(cluster);
   }
 
-  /** Starts the rounds, unless they are running. */
   start(): void {
     if (this.loop.isIdle) this.loop.runIn(0);
   }

@@ -41,7 +41,6 @@ export class LensZnodeCache {
     private readonly isStopped: () => boolean,
   ) {}
 
-  /** Evicts a changed znode and its parent. */
   changed(path: string): void {
     this.values.delete(path);
     this.statCache.delete(path);

@@ -16,7 +16,6 @@ const withoutZxid = (member: MemberView): MemberView => ({
   lastSeen: { ...member.lastSeen, zxid: null },
 });
 
-/** Returns the members and problems of a cluster that the caller may see. */
 export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
   const current = await overview(cluster, consoleCost(cluster).browsers);
   watchNearLimits(cluster);

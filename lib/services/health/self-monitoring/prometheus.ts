@@ -46,7 +46,7 @@ export function prometheusText(
     ...family(
       'zoodeck_cluster_requests_total',
       'counter',
-      'Requests to members, four-letter words and AdminServer commands included, by what they are for.',
+      'Requests to members by purpose, including four-letter words and AdminServer commands.',
       clusters.flatMap(({ id, requests }) =>
         requests.map(({ purpose, total }): Sample => [{ cluster: id, purpose }, total]),
       ),
@@ -90,7 +90,7 @@ export function prometheusText(
     ...family(
       'zoodeck_job_items_total',
       'counter',
-      'Znodes that jobs have finished with.',
+      'Znodes processed by jobs.',
       clusters.flatMap(({ id }): Sample[] => {
         const { done, failed } = counts.jobItemsOf(id);
         return [
@@ -122,7 +122,7 @@ function problemFamily(problems: readonly Condition[]): string[] {
   return family(
     'zoodeck_problem',
     'gauge',
-    'What is wrong with a cluster now: 1 for each problem, a member that is down and a missing leader included.',
+    '1 for each current problem of a cluster, including a member that is down and a missing leader.',
     problems.map(({ cluster, kind, member, tone, check }) => [
       { cluster, kind, member: member ?? '', tone, ...(check !== undefined && { check }) },
       1,
@@ -143,7 +143,7 @@ function backupFamilies(backups: readonly BackupFigures[]): string[] {
     ...family(
       'zoodeck_backup_last_success_timestamp_seconds',
       'gauge',
-      'When the last good backup of a schedule was begun; 0 without any.',
+      'Start time of the last good backup of a schedule, or 0 if there is none.',
       each(({ lastGoodAt }) => (lastGoodAt ?? 0) / 1000),
     ),
     ...family(
@@ -163,7 +163,7 @@ function backupFamilies(backups: readonly BackupFigures[]): string[] {
 
 function processFamilies({ process: own, startedAt }: ConsoleResponse): string[] {
   return [
-    ...family('zoodeck_event_loop_delay_p99_seconds', 'gauge', 'How late the event loop is.', [
+    ...family('zoodeck_event_loop_delay_p99_seconds', 'gauge', 'Delay of the event loop.', [
       [{}, own.eventLoopP99Ms / 1000],
     ]),
     ...family(

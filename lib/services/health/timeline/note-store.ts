@@ -18,7 +18,6 @@ export class NoteStore {
       .get(cluster, at, text, name, address) as Note;
   }
 
-  /** Returns null if there is no such note. */
   change(cluster: string, id: number, { at, text }: NoteInput, now: number): Note | null {
     const row = this.db
       .prepare(

@@ -8,8 +8,6 @@ import { consoleDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from './period-store';
 import { followPeriods, type Period } from './periods';
 
-/** Records the start and end of each problem that the diagnosis finds. */
-
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
 /** How often an ongoing problem is saved. */
 const writeEveryMs = 30_000;

@@ -104,7 +104,6 @@ export class OwnRows {
     this.isNarrow = (path !== undefined && !this.isOfOne) || kinds !== undefined || zxid !== undefined;
   }
 
-  /** Whether a journal row matches the query. */
   has(row: ChangeRow): boolean {
     const { from = 0, to = Infinity, kinds, zxid, path, below } = this.query;
     if (row.at < from || row.at >= to) return false;

@@ -66,7 +66,6 @@ const namesFor =
   (path: string): boolean =>
     !sight.isWhole && sight.showsName(path);
 
-/** Returns the past Stat as the caller may see it. */
 async function seenPast(
   session: ClusterSession,
   sight: Visibility,

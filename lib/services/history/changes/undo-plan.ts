@@ -13,7 +13,6 @@ import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 
 export type UndoView = ChangeResponse['undo'];
 
-/** The current state of the znode, as far as undo needs it. */
 export interface UndoTargetState {
   readonly version: number;
   readonly aversion: number;

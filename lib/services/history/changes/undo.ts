@@ -154,8 +154,8 @@ const blocks: Record<NonNullable<UndoView['block']>, string> = {
   valueNotKept: 'the previous value was not stored',
   aclNotKept: 'the previous ACL was not stored',
   aclHidden: 'members hid the digests of its ACL from the console',
-  valueHidden: 'an ACL hid the value before it, and the current ACL would show it',
-  wholeJob: 'it is many changes at once',
+  valueHidden: 'an ACL hid the previous value, and the current ACL would reveal it',
+  wholeJob: 'it consists of many changes',
   otherCluster: 'the cluster has since been replaced, or reset to older data',
   noWay: 'it is not a change of a znode',
   changedSince: 'somebody changed the znode since',
@@ -164,10 +164,9 @@ const blocks: Record<NonNullable<UndoView['block']>, string> = {
   hasChildren: 'the znode now has children',
   noParent: 'its parent does not exist',
   hidden: 'the console may not read the znode, and somebody may have changed it',
-  notGranted: 'your roles do not allow what undoing it would do',
+  notGranted: 'you do not have the permission that the undo needs',
 };
 
-/** Undoes a change, checked against the version that it left. */
 export async function undoChange(cluster: ClusterSettings, id: number): Promise<UndoResponse> {
   const change = find(cluster, id);
   const { path } = change.row;

@@ -96,7 +96,6 @@ export class KnownTree {
     return readStat(row.stat);
   }
 
-  /** Returns the znodes that the current walk has not seen. */
   unseen(): string[] {
     const rows = this.db.prepare('SELECT path FROM znodes WHERE walk < ? ORDER BY path DESC').all(this.walk);
     return (rows as { path: string }[]).map(({ path }) => path);

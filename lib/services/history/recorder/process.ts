@@ -27,7 +27,6 @@ const niceness = 10;
 
 export interface RecorderEvents {
   status(status: RecorderStatus): void;
-  /** New sessions were opened. */
   sessions(): void;
   /** Reports changes of the znodes passed to `watch`. `isMissed` is set if some were dropped. */
   changed(changes: readonly RecorderChangeEvent[], isMissed: boolean): void;

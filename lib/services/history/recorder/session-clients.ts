@@ -34,7 +34,6 @@ const bytesPerMs = 50;
 const readBytesMax = 1_000_000;
 const knownMax = 100_000;
 
-/** Merges new information about sessions into the stored rows. */
 export function noteClients(cluster: string, clients: readonly KnownClient[], atMs = clock.now()): void {
   const db = journalDatabase();
   const insert = db.prepare(

@@ -41,7 +41,6 @@ const explanations: Readonly<Record<Doubt, string>> = {
   addresses: 'not all sessions of the client are known',
 };
 
-/** Creates the error for a znode whose state is unknown at a point in time that the history covers. */
 export function unknownPastError(path: string, atMs: number, reasons: readonly Doubt[]): ApiError {
   const certainty: Certainty = { level: 'unknown', reasons: [...new Set(reasons)] };
   const why = certainty.reasons.map((reason) => explanations[reason]).join('; ');

@@ -158,7 +158,6 @@ export async function visibleChildNames(
   }
 }
 
-/** Returns one page of the sorted children that match the filter. */
 export function readChildren(cluster: ClusterSettings, options: ChildrenOptions): Promise<ChildrenResponse> {
   const { path, offset, limit, filter } = options;
   requirePath(path);

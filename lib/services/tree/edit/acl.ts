@@ -20,7 +20,7 @@ import { ownIdentities, reportedIdentities } from '@/lib/services/core/acls/iden
 import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
-/** Refuses an ACL under which this console could no longer administer or read the node. */
+/** Rejects an ACL under which this console could no longer administer or read the znode. */
 async function guardLockout(
   cluster: ClusterSettings,
   client: ZooKeeperClient,

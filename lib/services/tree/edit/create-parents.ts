@@ -137,7 +137,6 @@ function settleAll(ids: readonly number[], settlements: readonly Settlement[], s
   ids.forEach((id, index) => journalSafely((store) => store.settle(id, { ...settlements[index]!, sent })));
 }
 
-/** Runs and journals the transaction, and returns the requested znode. */
 export async function createNodeWithParents(
   cluster: ClusterSettings,
   wanted: Wanted,

@@ -21,7 +21,6 @@ export interface NodeDeletion {
   readonly undoes?: number;
 }
 
-/** Deletes one childless znode if it is unchanged. */
 export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Promise<void> {
   const { path, version, czxid, aversion, undoes } = deletion;
   requirePath(path);

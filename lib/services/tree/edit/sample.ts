@@ -14,8 +14,6 @@ import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import { isSampleMarker, sampleNodes, type SampleNode } from './sample-tree';
 
-/** Loads and removes the sample tree. */
-
 const chunkNodes = 50;
 /** A sample tree that has grown larger must be deleted like any other subtree. */
 const sampleNodesMax = 20_000;

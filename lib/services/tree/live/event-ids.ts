@@ -1,10 +1,8 @@
 import 'server-only';
 import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
 
-/** Encodes an event's position in the cluster's event sequence as an id. */
 export interface EventIdCodec {
   readonly write: (seq: number) => string;
-  /** Returns null for an invalid id. */
   readonly read: (text: string) => number | null;
 }
 

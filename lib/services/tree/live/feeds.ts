@@ -9,8 +9,6 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { LiveHub } from './hub';
 
-/** One hub per cluster, and the functions through which other services use it. */
-
 export const liveHub = perCluster(
   'live',
   (cluster: ClusterSettings) => {
@@ -36,7 +34,6 @@ export function publishAclChange(cluster: ClusterSettings, path: string, stat: S
   });
 }
 
-/** Returns the console's current sessions and watches on a cluster, and the browsers that they serve. */
 export function consoleCost(cluster: ClusterSettings): {
   sessions: number;
   watches: number;

@@ -147,7 +147,6 @@ export class LiveHub {
     });
   }
 
-  /** Adds an event to the ring and delivers it to its subscribers. */
   publish(event: ZnodeEvent): void {
     this.audience.publish(this.ring.push(event));
   }
@@ -156,14 +155,12 @@ export class LiveHub {
     for (const stream of this.streams.values()) stream.offerOverview(at);
   }
 
-  /** Whether changes come from a recorder. */
   get isRecorded(): boolean {
     return this.upstream.isRecorded;
   }
 
   // --- streams ----------------------------------------------------------------------------------------------------
 
-  /** The number of connected browsers. */
   get browsers(): number {
     return [...this.streams.values()].filter((stream) => stream.isRead).length;
   }
@@ -210,7 +207,7 @@ export class LiveHub {
   async setWatches(streamId: string, targets: readonly WatchTarget[]): Promise<WatchesResponse> {
     const stream = this.streamOf(streamId);
     if (stream === undefined) {
-      throw new ApiError('UNKNOWN_JOB', 'This live stream is not known any more; open a new one.', {
+      throw new ApiError('UNKNOWN_JOB', 'This live stream has expired. Open a new one.', {
         stream: streamId,
       });
     }

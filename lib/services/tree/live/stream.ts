@@ -188,7 +188,6 @@ export class LiveStream implements Listener {
     return targetForEvent(this.wanted, event);
   }
 
-  /** Replaces the stream's targets, and returns the added and removed ones. */
   retarget(targets: readonly WatchTarget[]): { added: WatchTarget[]; removed: WatchTarget[] } {
     const before = this.wanted;
     const asked = new Map(targets.map((target) => [targetKey(target), target]));

@@ -121,7 +121,6 @@ export class UpstreamWatches {
       : { active: true, reason: null };
   }
 
-  /** Removes one subscription. */
   unwant(target: WatchTarget): void {
     const upstream = this.upstreams.get(target.path);
     if (upstream === undefined || upstream.wants[target.mode] === 0) return;

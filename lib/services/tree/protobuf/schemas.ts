@@ -84,7 +84,6 @@ export interface Schemas {
   readonly messageAt: (path: string) => string | null;
 }
 
-/** Returns a lookup from path to message type, for decoding many values. */
 export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
   const rules = rulesOf(cluster);
   if (rules.length === 0) return { set: null, messageAt: () => null };

@@ -2,8 +2,6 @@ import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import type { Rule } from '@/lib/data/values/proto/rules';
 
-/** Files and paths that were set up on the page. */
-
 export interface StoredFile {
   readonly name: string;
   readonly bytes: Uint8Array;

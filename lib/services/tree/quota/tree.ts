@@ -11,12 +11,9 @@ import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { walk } from '@/lib/services/core/clusters/walk';
 
-/** Finds quotas in the tree, including those that would be nested. */
-
 /** The number of znodes below /zookeeper/quota that are searched for nested quotas. */
 const walkedMax = 2_000;
 
-/** Throws if the path cannot have a quota. */
 export function requireQuotaPath(cluster: ClusterSettings, path: string): void {
   requirePath(path);
   if (path === '/' || isSystem(path)) {

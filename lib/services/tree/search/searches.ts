@@ -11,8 +11,6 @@ import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { matchOf, type SearchCriteria } from '@/lib/data/parser-process/match';
 
-/** Searches below a znode, by name, path or value. */
-
 /** The limit across all clusters. */
 const runningMax = 4;
 
@@ -63,7 +61,7 @@ class Search extends Run {
   }
 }
 
-const searches = new Runner<Search>('searches', 20, 'This search is not known any more; start it again.');
+const searches = new Runner<Search>('searches', 20, 'This search has expired. Start it again.');
 
 export async function startSearch(
   cluster: ClusterSettings,

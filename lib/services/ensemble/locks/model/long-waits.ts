@@ -3,10 +3,7 @@ import { sequenceMax } from '@/lib/base/sequence-numbers';
 import { isOrderedQueue, isOwnerless } from './queue';
 import { waitedSince, waitingIn, type LockUse, type LockUses } from './uses';
 
-/**
- * Detects unusually long waits for locks. Elections and semaphores look like locks, but their standbys normally wait
- * for weeks.
- */
+/** Detects unusually long waits for locks. Elections and semaphores look alike, but their standbys may wait for weeks. */
 
 export interface LongWait {
   readonly since: number;

@@ -76,7 +76,6 @@ const patterns: readonly Pattern[] = [
  */
 const plain = /(?<!\d)(\d{10})$/;
 
-/** Returns the role that a name has in a recipe, or null if it matches none. */
 export function recognise(name: string): RecognisedName | null {
   for (const { pattern, family, kind, reads = false } of patterns) {
     const match = pattern.exec(name);

@@ -1,8 +1,6 @@
 import { sequenceNearEnd } from '@/lib/base/sequence-numbers';
 import { compareSequence, type RecipeFamily, type RecipeKind, recognise, type RecognisedName } from './names';
 
-/** Builds the queues of holders and waiters from a znode's children. */
-
 export interface Candidate {
   readonly name: string;
   /** The unsigned session id: 0 for a znode that is not ephemeral, null if its Stat is unreadable. */

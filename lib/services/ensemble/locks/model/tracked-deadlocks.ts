@@ -2,13 +2,10 @@ import { deadlocksOf, type WaitStep } from './deadlocks';
 import { isSemaphoreLock, isLock } from './long-waits';
 import { keyOf, waitedSince, type LockUses } from './uses';
 
-/** A deadlock among the monitored locks, with the time when it began. */
-
 export interface TrackedDeadlock {
   readonly steps: readonly WaitStep[];
   /** When the last of the clients began to wait. */
   readonly since: number;
-  /** The keys of the monitored locks. */
   readonly keys: readonly string[];
 }
 

@@ -79,7 +79,6 @@ export function withOwnerless(lock: HeldLock, uses: LockUses): HeldLock {
   return kept.length === 0 ? lock : { ...lock, queue: queuesOf([...kept, ...lock.queue.entries])[0]! };
 }
 
-/** Applies a reading of all locks. */
 export function updateLockUses(
   before: LockUses,
   held: readonly HeldLock[],
