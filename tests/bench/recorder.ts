@@ -139,7 +139,7 @@ async function benchFlood(kind: MemberKind, options: RecorderBenchOptions): Prom
     const found = recorder.changes({ path: '/r', scope: 'below', kinds: ['set'] }, false);
     const kept = found.reduce((sum, { thinned }) => sum + thinned + 1, 0);
     const peak = peakResidentMb(recorder.pid);
-    const left = recorder.output.match(/leaves the leader/g)?.length ?? 0;
+    const left = recorder.output.match(/is disconnecting from the leader/g)?.length ?? 0;
     const cost = await leaderCost(recorder, ensemble, options);
     const what = `${options.changes.toLocaleString('en')} changes a second asked for, in transactions of ${partsOfMulti}, for ${options.seconds} s`;
     return [

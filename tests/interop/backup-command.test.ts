@@ -108,8 +108,8 @@ test('a backup comes back into another cluster znode by znode, but for what cann
   await clients[1]!.setData('/app/none', Buffer.from('new'), -1);
   const refused = await zkData('restore', file, '--server', at(1));
   expect(refused).toMatchObject({ code: 1 });
-  expect(refused.output).toContain('1 there with another value or ACL: /app/none');
-  expect(refused.output).toContain('Nothing was changed. Give --overwrite to replace them');
+  expect(refused.output).toContain('1 with a different value or ACL: /app/none');
+  expect(refused.output).toContain('Nothing was changed. Use --overwrite to replace them');
   expect((await zkData('restore', file, '--server', at(1), '--overwrite')).output).toContain('1 replaced');
   expect(await treeOf(clients[1]!, '/app')).toEqual(source);
 
@@ -160,7 +160,7 @@ test('questions that are wrong, a missing subtree and a full disk each have thei
     expect(code, output).toBe(2);
     return output;
   };
-  expect(await fails()).toContain('Give either --folder or --file.');
+  expect(await fails()).toContain('Specify either --folder or --file.');
   expect(await fails('--folder', '/nowhere')).toContain(
     'The folder /nowhere does not exist; create it, or mount its disk.',
   );

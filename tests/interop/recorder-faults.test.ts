@@ -161,7 +161,9 @@ test('it leaves by itself when too much waits, and comes back for the rest', asy
       numbers(60).map((index) => client.create(`/v${index}`, value, openAcl, 'persistent')),
     );
     await recorder.reached(made.reduce((last, { zxid }) => (zxid > last ? zxid : last), 0n));
-    expect(recorder.output).toContain('leaves the leader until it has written what it received');
+    expect(recorder.output).toContain(
+      'is disconnecting from the leader until it has written what it received',
+    );
     expect(recorder.changes({ kinds: ['create'] })).toHaveLength(60);
     expect(recorder.changes({ kinds: ['gap'] })).toEqual([]);
   } finally {

@@ -55,7 +55,11 @@ test.each(memberKinds)('a recorder has both for members of %s, and says what is 
     recorder.follow(leader);
     await recorder.reached(zxid);
     await until('the refusal is told', () =>
-      /refuses the user or the password|hung up/.test(refused.status?.reason ?? '') ? true : undefined,
+      /rejected the user name or password|closed the connection during the TLS/.test(
+        refused.status?.reason ?? '',
+      )
+        ? true
+        : undefined,
     );
     expect(refused.status!.zxid).toBeNull();
   } finally {

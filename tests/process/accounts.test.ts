@@ -80,7 +80,7 @@ test('a token is printed alone, once, and listed without its text', () => {
   const { out, said } = zoodeck('token add deploy --ends 30d --can edit --on shop:/orders/live/**');
   expect(out).toMatch(/^zdk_[\w-]{43}\n$/);
   expect(said).toMatch(/shown only once. It expires \d{4}-/);
-  expect(zoodeck('token add deploy').said).toContain('There is a token "deploy" already');
+  expect(zoodeck('token add deploy').said).toContain('The token "deploy" already exists');
   const { out: list } = zoodeck('token list');
   expect(list).toContain('deploy');
   expect(list).not.toContain('zdk_');
@@ -99,7 +99,7 @@ describe('access check', () => {
     ['--user ann --group orders --can edit --cluster shop', 1, 'may not edit shop\n'],
     ['--user ann --can edit --cluster shop /orders', 1, 'role orders is for group:orders, token:deploy'],
     ['--token deploy --can edit --cluster shop /orders', 0, 'grants it to token:deploy'],
-    ['--user ann --can members --cluster shop', 1, 'role readers is held by *, and lets them only read'],
+    ['--user ann --can members --cluster shop', 1, 'role readers is held by *, and only grants read'],
   ])('%s ends with %i', (line, status, words) => {
     const ended = zoodeck(`access check ${line}`);
     expect(ended.out).toContain(words);

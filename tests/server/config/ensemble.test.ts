@@ -133,8 +133,8 @@ test('the role in the server list wins over peerType; two voters are warned of',
   );
   expect(config.ensemble?.peerType).toBe('participant');
   expect(warnings).toEqual([
-    'With 2 voters no server may fail; at least 3 are needed for that.',
-    'peerType=observer is not what server.1 says; participant is used.',
+    'With 2 voters the ensemble tolerates no failure; use at least 3.',
+    'peerType=observer conflicts with server.1; participant is used.',
   ]);
 });
 
@@ -256,7 +256,7 @@ test.each([
       'syncLimit is not set: members of an ensemble need it, in ticks.',
     ],
   ],
-  [`${limits}${three}server.2=h9:1:2\n`, ['server.2 is there twice.']],
+  [`${limits}${three}server.2=h9:1:2\n`, ['server.2 is set more than once.']],
   [`${limits}${three}server.4=h4:1:2;h4:1\n`, ['server.4 uses h4:1 twice.']],
   [
     `${limits}server.1=h1:1:2|g1:1:2\nserver.2=h2:2:3\n`,
@@ -361,7 +361,7 @@ test.each([
     `${three}clientPort=1\n`,
     '~/m.1: clientPort=1: only server.N, group.N, weight.N and version belong here.',
   ],
-  [`${three}server.3=x:1:2\n`, '~/m.1: server.3 is there twice.'],
+  [`${three}server.3=x:1:2\n`, '~/m.1: server.3 is set more than once.'],
 ])('a dynamic file of %j is told as a fault', (text, fault) => {
   write('m.1', text);
   const faults = faultsOf(`clientPort=2181\n${limits}dynamicConfigFile=${at('m.1')}\n`);

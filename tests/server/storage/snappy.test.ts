@@ -81,7 +81,7 @@ test('streams put one behind the other are one; what is no stream, or cut, is re
   };
   expect(await read(Buffer.concat([stream('one '), stream('two')]))).toBe('one two');
   await expect(read(Buffer.from('this is no stream of snappy'))).rejects.toThrow(
-    'does not begin with the mark',
+    'does not begin with a snappy stream header',
   );
   await expect(read(stream('cut short').subarray(0, 25))).rejects.toThrow('ends inside a snappy block');
   await expect(read(Buffer.concat([stream('x'), Buffer.alloc(4, 0xfe)]))).rejects.toThrow(

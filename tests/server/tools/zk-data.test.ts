@@ -223,7 +223,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
       (folder) =>
         damage(filesOf(folder, 'log').at(-1)!, (bytes) => bytes.fill(0, bytes.lastIndexOf('B') - 5)),
       [
-        /^warning: .* ends in a transaction that was cut off at offset \d+ and never acknowledged; a start drops it\.$/,
+        /^warning: .* ends in a transaction that was cut off at offset \d+ and never acknowledged; the server drops it at startup\.$/,
       ],
     ],
     [
@@ -250,7 +250,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
       'no snapshot at all',
       (folder) => filesOf(folder, 'snapshot').forEach((file) => fs.rmSync(file)),
       [
-        /^error: .* holds no snapshot, but .* holds transactions: a server starts on them only with snapshot\.trust\.empty=true\.$/,
+        /^error: .* holds no snapshot, but .* holds transactions: the server can start only with snapshot\.trust\.empty=true\.$/,
       ],
     ],
     [
@@ -261,7 +261,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
         fs.writeFileSync(path.join(folder, 'version-2', 'log.backup'), '');
       },
       [
-        /^warning: .*log\.\w+ holds no transaction: a start removes it/,
+        /^warning: .*log\.\w+ holds no transaction: the server removes it at startup/,
         /^warning: .*log\.backup has a name that no server reads\.$/,
       ],
     ],
@@ -279,7 +279,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
       },
       [
         /^error: .*myid holds "one", not the number of a server/,
-        /^error: .*acceptedEpoch says 6, which is below currentEpoch 7: no member starts on this\.$/,
+        /^error: .*acceptedEpoch says 6, which is below currentEpoch 7: the member cannot start\.$/,
       ],
     ],
     [
@@ -386,7 +386,7 @@ test('a directory and the running server that has it are the same, until somethi
   );
   expect(lines.filter((line) => line.includes('/a'))).toEqual([]);
   expect(complaints).toEqual([
-    '/a and what is below it could not be read: no permission (--auth scheme:auth).',
+    '/a and its descendants could not be read: no permission (--auth scheme:auth).',
   ]);
   client.close();
   await server.close();

@@ -69,7 +69,7 @@ Server {\r
 };`),
   ).toEqual({ ann: 'one', bob: 'three' });
   expect(() => usersOf(`Server { ${digest} user_a="1"; }; Server { ${digest} user_b="2"; };`)).toThrow(
-    'section Server is there twice',
+    'section Server appears twice',
   );
   expect(() => usersOf(`\n\nServer { ${digest.replace(' required', '')} user_a="1"; };`)).toThrow(
     'line 3: required, requisite, sufficient or optional, not user_a, is expected before =',

@@ -102,7 +102,7 @@ test.each([
   ['unknown', '"eve" is not a known user'],
 ])('who comes with a %s name or password is refused', async (file, reason) => {
   const { port, refused } = await serve(sasl('good'));
-  expect(await say(sasl(file), port)).toBe('it refuses the user or the password');
+  expect(await say(sasl(file), port)).toBe('it rejected the user name or password');
   expect(refused).toEqual([reason]);
 });
 

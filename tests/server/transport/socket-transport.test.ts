@@ -102,7 +102,7 @@ function say(transport: SocketTransport, port: number, text = 'hello', host = '1
 }
 
 /** During the handshake or right behind it: the two race. */
-const refused = /^closed$|^the TLS handshake failed|^it hung up/;
+const refused = /^closed$|^the TLS handshake failed|^it closed the connection during the TLS/;
 
 test.each([
   ['member', 'ca'],

@@ -60,7 +60,7 @@ test('the console runs no command of the configuration', () => {
 });
 
 test('circles and wrong ports are named', () => {
-  expect(() => route('Host *\nProxyJump gate')).toThrow('in a circle');
+  expect(() => route('Host *\nProxyJump gate')).toThrow('forms a loop');
   expect(() => route(`Include ${home}/config`)).toThrow('more than 16 levels');
   expect(() => route('Port ssh', 'gate')).toThrow('Port of gate must be 1 to 65535, not ssh');
 });

@@ -176,7 +176,7 @@ test('a refusal of YAML or JSON says how to write what people often write', asyn
     ['a: 1\nb: "C:\\data"\n', 'line 2: .*within double quotes write'],
     ['a: 1\nb: x: y\n', 'line 2: .*put a value with a colon and a space in quotes'],
     ['a: 1\nb: {{ .Values.b }}\n', 'line 2: .*put a template such as {{ name }} in quotes'],
-    ["{'a': 1}", 'line 1: a text is not in double quotes at character 2'],
+    ["{'a': 1}", 'line 1: a string is not in double quotes at character 2'],
   ];
   for (const [text, reason] of advice) expect(await faultOf(text), text).toMatch(new RegExp(reason));
 });

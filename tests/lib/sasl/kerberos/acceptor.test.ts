@@ -77,7 +77,7 @@ describe('one sentence says why a ticket is refused', () => {
     [
       'of somebody else',
       () => ({ ...ticketOf({ entry }), client: principal('eve') }),
-      'eve@EXAMPLE.COM came with a ticket of ann@EXAMPLE.COM',
+      'eve@EXAMPLE.COM presented the ticket of ann@EXAMPLE.COM',
     ],
     [
       'whose key the client does not know',

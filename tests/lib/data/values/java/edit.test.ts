@@ -36,7 +36,7 @@ test('what would need other bytes around it is refused with a reason', async () 
   const { reading, encode } = await opened('ArrayList');
   for (const text of ['["b"]', '["b", "a", "c"]', '["b", 1]', '{"b": "a"}', '["b", "a"'])
     expect(encode(text), text).toBeNull();
-  expect(encodingErrorOf('["b"]', reading, '')).toBe('only texts and numbers can be changed here');
+  expect(encodingErrorOf('["b"]', reading, '')).toBe('only strings and numbers can be changed here');
 });
 
 test('an object whose order depends on its texts is only read', async () => {

@@ -105,7 +105,7 @@ test('one search a cluster runs at a time, and ends when told to', async () => {
   const ended = await finished(first);
   expect(ended.state).toBe('cancelled');
   expect(ended.read).toBeLessThan(5);
-  expect(() => readLockScan(two, first.id)).toThrow('not known any more');
+  expect(() => readLockScan(two, first.id)).toThrow('search has expired');
   expect((await finished(startLockScan(one, '/app'))).state).toBe('done');
 });
 
