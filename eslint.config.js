@@ -30,6 +30,13 @@ const pureFolders = [
   'server/tree',
   'server/session',
   'server/processors',
+  'server/quorum',
+  'server/zab',
+  'server/election',
+  'lib/lenses',
+  'lib/data/checks',
+  'lib/services/core/command-output',
+  'lib/services/ensemble/locks/model',
 ];
 const browserFolders = [
   'app',
@@ -92,6 +99,7 @@ export default defineConfig(
   },
   {
     files: pureFolders.map((folder) => `${folder}/**/*.ts`),
+    ignores: ['server/election/connections.ts'],
     rules: {
       'no-restricted-globals': ['error', ...impureGlobals],
       'no-restricted-properties': [
@@ -112,7 +120,10 @@ export default defineConfig(
         // Hashing and compression are deterministic. All other Node modules are banned.
         {
           patterns: [
-            { regex: '^node:(?!(crypto|zlib)$)', message: 'This folder is pure (ARCHITECTURE.md).' },
+            {
+              regex: '^node:(?!(crypto|zlib)$)',
+              message: 'This folder must not do I/O (docs/decisions.md).',
+            },
           ],
         },
       ],

@@ -30,7 +30,7 @@ const bundles = {
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
   'server/zk-cli': 'server/tools/zk-cli.ts',
   'server/zk-data': 'server/tools/zk-data.ts',
-  'server/zk-rolling': 'server/tools/rolling.ts',
+  'server/zk-rolling': 'server/tools/zk-rolling.ts',
   'server/zk-server': 'server/tools/zk-server.ts',
 };
 

@@ -21,6 +21,7 @@ ZOODECK_SAMPLE_SECONDS (how often metrics are sampled) and ZOODECK_LOG_LEVEL (wa
 
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
 The commands backup and restore save and restore the console's own data (${start} backup --help).
+The command kerberos tests a Kerberos login, and mcp connects an assistant to a console (${start} kerberos --help).
 The command mcp connects an assistant to a running console (${start} mcp --help).
 
 Examples:

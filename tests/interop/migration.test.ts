@@ -112,7 +112,11 @@ async function expectAll(run: MixedEnsemble, nodes: readonly string[]): Promise<
 async function migration(kinds: readonly ServerKind[], observers: readonly number[] = []): Promise<void> {
   const size = 3 + observers.length;
   const [first, ...others] = kinds as [ServerKind, ...ServerKind[]];
-  ensemble = await MixedEnsemble.start({ kinds: Array<ServerKind>(size).fill(first), observers });
+  ensemble = await MixedEnsemble.start({
+    kinds: Array<ServerKind>(size).fill(first),
+    observers,
+    isSteady: true,
+  });
   const clients = [ensemble.client(), ensemble.client(), ensemble.client([1, 2])];
   await clients[0]!.create('/load', null, openAcl, 'persistent');
   const sessions = await Promise.all(
@@ -155,7 +159,7 @@ describe('the walk refuses', () => {
 
   test('members that do not all serve', async () => {
     expect(await refusal('--connect', '127.0.0.1:1,127.0.0.1:2,127.0.0.1:3', '--wait', '1')).toBe(
-      'All members serve under one leader: not in time. Nothing further is done.',
+      '127.0.0.1:1 is down (waited 1 s). No further member was replaced.',
     );
   });
 });

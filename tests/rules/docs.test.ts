@@ -8,7 +8,7 @@ import { sources } from '../support/sources';
 
 /** What the docs refer to is there, and their programs have the right types. */
 
-const pages = sources(/^(README|ARCHITECTURE|docs\/.*)\.md$/);
+const pages = sources(/^([A-Z]+|docs\/.*)\.md$/);
 
 /** As GitHub names the headings of a page. */
 function anchors(text: string): string[] {
@@ -36,6 +36,16 @@ test('every link of the docs leads somewhere', () => {
       .map((target) => `${file}: ${target}`),
   );
   expect(broken).toEqual([]);
+});
+
+test('every source path that the docs name exists', () => {
+  const missing = pages.flatMap(({ file, text }) =>
+    [...text.matchAll(/`((?:app|components|lib|server|tests)\/[\w./[\]-]+)`/g)]
+      .map(([, name]) => name!)
+      .filter((name) => !['', '.ts'].some((ending) => existsSync(path.join(root, name + ending))))
+      .map((name) => `${file}: ${name}`),
+  );
+  expect(missing).toEqual([]);
 });
 
 test('docs/alerts.md lists the kinds of problems in their order', () => {

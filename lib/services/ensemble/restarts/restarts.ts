@@ -17,7 +17,7 @@ import { openStep, type Plan, type Step } from './plan';
 import { isNewProcess, markOf } from './process-mark';
 import { type EnsembleSnapshot, serves, whyImpossible } from './readiness';
 import { reason, type Reason } from './reasons';
-import { putInOrder } from './rolling';
+import { newSteps } from './rolling';
 import { clusterRestarts } from './runs';
 import { notesOf } from './views';
 
@@ -54,19 +54,6 @@ function refusalOf(snapshot: EnsembleSnapshot, continued: Plan | null): Reason |
     // A continued plan waits for a missing member.
     .filter(({ cause }) => continued === null || cause !== 'missing');
   return busy ?? whyImpossible(snapshot);
-}
-
-function newSteps(snapshot: EnsembleSnapshot): Step[] {
-  const steps = snapshot.members.map(({ name }): Step => ({
-    member: name,
-    role: 'follower',
-    command: null,
-    output: '',
-    attempt: null,
-    doneAt: null,
-  }));
-  putInOrder(steps, snapshot);
-  return steps;
 }
 
 /** Sets the commands of the remaining steps. Returns the reason for the first unknown placeholder, or null. */

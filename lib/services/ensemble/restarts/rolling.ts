@@ -54,7 +54,7 @@ function stopFor(why: Reason | null): void {
 }
 
 /** Sorts observers first, then followers, then the leader. Roles may change while a plan waits. */
-export function putInOrder(steps: Step[], { members, config }: EnsembleSnapshot): void {
+function putInOrder(steps: Step[], { members, config }: EnsembleSnapshot): void {
   for (const step of steps)
     if (step.doneAt === null)
       step.role = restartRole(
@@ -63,6 +63,19 @@ export function putInOrder(steps: Step[], { members, config }: EnsembleSnapshot)
       );
   const rank = ({ doneAt, role }: Step): number => (doneAt === null ? restartRank[role] : -1);
   steps.sort((left, right) => rank(left) - rank(right));
+}
+
+export function newSteps(snapshot: EnsembleSnapshot): Step[] {
+  const steps = snapshot.members.map(({ name }): Step => ({
+    member: name,
+    role: 'follower',
+    command: null,
+    output: '',
+    attempt: null,
+    doneAt: null,
+  }));
+  putInOrder(steps, snapshot);
+  return steps;
 }
 
 export class RollingRestart {

@@ -30,6 +30,9 @@ export function whySlow(
   return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
+/** As `options.version`, turns the version check off. The API does not accept this value. */
+export const anyVersion = '';
+
 /** `3.9` matches any `3.9.x`. */
 export function wrongVersion(
   { member, attempt }: OpenStep,
@@ -37,7 +40,7 @@ export function wrongVersion(
   options: Plan['options'],
 ): Reason | null {
   const wanted = options.version ?? attempt.version;
-  if (wanted === null || version === wanted) return null;
+  if (wanted === null || wanted === anyVersion || version === wanted) return null;
   const isOfLine = options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
   return isOfLine ? null : reason('version', { member, runs: version ?? '?', wanted });
 }
