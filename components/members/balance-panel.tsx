@@ -87,9 +87,10 @@ function useConnectionSummary({ members, total, skew }: BalanceView): string {
   const t = useTranslations('members.balance');
   const { locale } = useDisplay();
   const count = formatNumber(total, locale);
-  const told = members.filter(({ connections }) => connections !== null).length;
-  if (told === 0) return t('untold');
-  if (told < members.length) return t('partly', { count, told: String(told), all: String(members.length) });
+  const reporting = members.filter(({ connections }) => connections !== null).length;
+  if (reporting === 0) return t('untold');
+  if (reporting < members.length)
+    return t('partly', { count, reporting: String(reporting), all: String(members.length) });
   return skew === null ? t('total', { count }) : t('skew', { count, times: formatMeasure(skew, locale) });
 }
 

@@ -31,7 +31,7 @@ afterAll(async () => {
   for (const ensemble of ensembles ?? []) await ensemble.stop();
 });
 
-test('differences are found, five of them left out by rules, and the rest is brought over', async () => {
+test('differences are found, five of them left out by rules, and the rest is synced', async () => {
   const before = await treeOf(clients[1]!, '/');
   const { page, faults, close } = await stage.open({}, [/comparisons\/gone/]);
   await page.goto(`${stage.console.url}/c/staging/tree?path=%2Fconfig`);

@@ -50,7 +50,7 @@ test('the ensemble page compares members, and judges when they may be restarted'
   await close();
 });
 
-test('the overview tells leader and followers apart, who hangs, and what is left when one is lost', async () => {
+test('the overview shows the roles, a member that hangs, and the quorum after a member is lost', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await page.getByText('3 of 3').first().waitFor();

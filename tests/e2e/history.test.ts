@@ -34,7 +34,7 @@ async function changeValue(page: Page, path: string, text: string): Promise<void
   await page.getByRole('button', { name: 'Review and save' }).click();
 }
 
-test('a change with its reason stands in the history, and is undone from there', async () => {
+test('a change with its reason appears in the history, and is undone from there', async () => {
   await writer.create('/deploy', 'green');
   const { page, faults, close } = await stage.open({
     extraHTTPHeaders: { 'x-forwarded-user': 'ana' },

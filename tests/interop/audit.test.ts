@@ -241,7 +241,7 @@ const conversations: Readonly<Record<string, Conversation>> = {
   },
 };
 
-describe('events of which both tell the same', () => {
+describe('events for which both report the same', () => {
   test.each(Object.keys(conversations))('%s', async (name) => {
     const { tells, secure, play } = conversations[name]!;
     const { apache, zoodeck } = await audited(play, secure);
@@ -250,7 +250,7 @@ describe('events of which both tell the same', () => {
   });
 });
 
-test('what Apache’s audit log leaves out or lets look like another event is told', async () => {
+test('what Apache’s audit log leaves out or lets look like another event is reported', async () => {
   const { apache, zoodeck } = await audited(async (s) => {
     await s.call('a', 'create', node('/seq'));
     await s.call('a', 'createTTL', { ...node('/ttl', 'x', createFlags.persistentWithTtl), ttl: 60_000n });
@@ -279,7 +279,7 @@ test('what Apache’s audit log leaves out or lets look like another event is to
   ]);
 });
 
-test('a restart is told; the ephemerals that a replay of the log deletes are, by Apache only, told again', async () => {
+test('a restart is logged; the ephemerals that a replay of the log deletes are, by Apache only, logged again', async () => {
   const ends = async (kind: MemberKind): Promise<string[]> => {
     const from = eventsIn(files[kind]).length;
     await members[kind].halt();

@@ -188,7 +188,7 @@ test('four-letter words are answered over TLS and beside it, of the port they we
   }
 });
 
-test('TLS at clientPort alone: Apache’s server knows no certificates unless told of them, and closes', async () => {
+test('TLS at clientPort alone: Apache’s server knows no certificates unless configured with them, and closes', async () => {
   const config = tlsBesidePlain();
   const handshakes = memberKinds.map(async (kind) => {
     const member = await startMember(kind, { config });

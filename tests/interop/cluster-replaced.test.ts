@@ -48,7 +48,7 @@ describe.each(memberKinds)('over %s', (kind) => {
   }
   const setBack = async () => (await get(overview.GET)).body.setBack;
 
-  test('it is told, and what was kept, planned and changed before is not taken for its own', async () => {
+  test('the replacement is reported, and earlier history and plans are not applied to it', async () => {
     const former = members.find((member) => member.kind === kind)!;
     const make = (path: string) =>
       callRoute(node.POST, 'POST', kind, {

@@ -81,7 +81,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     return follow(view, 'running', id);
   }
 
-  test('D1: ids keep all 64 bits, also those that AdminServer tells as bare numbers', async () => {
+  test('D1: ids keep all 64 bits, also those that AdminServer reports as bare numbers', async () => {
     const clients = Array.from({ length: 4 }, () => otherClient(member.port));
     for (const [index, client] of clients.entries())
       await client.create(`/d1-${index}`, null, openAcl, 'ephemeral');

@@ -104,7 +104,7 @@ test('after kill -9 under load, again and again, every acknowledged write is the
   }
 });
 
-test('told to stop under load, the server ends with 0, and every acknowledged write is there', async () => {
+test('asked to stop under load, the server ends with 0, and every acknowledged write is there', async () => {
   const { member, seen } = await startForLoad();
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {
     const before = seen.created.size;

@@ -154,7 +154,7 @@ export const members = {
     title: 'Connections',
     total: '{count} connections',
     untold: 'No member reports its connections',
-    partly: '{count} connections on {told} of {all} members; the others do not report them',
+    partly: '{count} connections on {reporting} of {all} members; the others do not report them',
     skew: '{count} connections; one member has {times} times the average',
     member: 'Member',
     connections: 'Connections',

@@ -191,7 +191,7 @@ DigestAuthenticationProvider.superDigest=super:xQJmxLMiHGwaqBvst5y6rkB6HQs=
   });
 });
 
-test('all faults are told at once, each with its key, its limit and the value seen', () => {
+test('all errors are reported at once, each with its key, its limit and the value seen', () => {
   expect(
     faultsOf(`
 clientPort=99999

@@ -78,7 +78,7 @@ test('only so many older files are kept', async () => {
   expect(parts().join('').match(/\d+/g)).toEqual(['14', '15', '16', '17', '18', '19']);
 });
 
-test('while it cannot be written lines wait in order, those beyond the bound are counted, and both are told once', async () => {
+test('while it cannot be written lines wait in order, those beyond the bound are counted, and both are reported once', async () => {
   const log = open({ backups: 1, waitingBytesMax: 300 });
   // A folder that is in the way of the older file.
   fs.mkdirSync(`${file}.1`);

@@ -88,7 +88,7 @@ test('a number that a leader skipped is no lost transaction: the digests show it
   ]);
 });
 
-test('a hole inside one log stops a server that stands alone, which names file and offset', async () => {
+test('a hole inside one log stops a standalone server, which names file and offset', async () => {
   const made = scene();
   createMany(made, 'a', 10);
   const entries = made.stage.log.entries.filter((payload) => zxidOf(payload) < 4n || zxidOf(payload) > 7n);
@@ -115,7 +115,7 @@ test('a member with a hole begins without data, whatever its disk holds', async 
   expect(dataFiles(dataDir)).toEqual(before);
 });
 
-test('a log that repeats the end of the one before stops a server that stands alone; a member begins without data', async () => {
+test('a log that repeats the end of the one before stops a standalone server; a member begins without data', async () => {
   const made = scene();
   createMany(made, 'a', 15);
   const { entries } = made.stage.log;

@@ -150,7 +150,7 @@ test('bytes behind a gap of zeros are not hidden: the server refuses to start an
   );
 });
 
-test('a sector missing from the newest batch is told once and cut off; from an older file it is damage', async () => {
+test('a sector missing from the newest batch is reported once and cut off; from an older file it is damage', async () => {
   const dataDir = temporaryFolder();
   const { storage } = openStorage(storageSettings(dataDir));
   await storage.recover(new MemoryState());

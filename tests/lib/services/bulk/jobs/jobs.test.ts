@@ -353,7 +353,7 @@ test('several subtrees are one file, whose paths begin at the znode above them',
   expect(error.code).toBe('BAD_REQUEST');
 });
 
-test('an import tells new, changed, unchanged and deleted apart, and leaves what differs when asked to', async () => {
+test('an import distinguishes new, changed, unchanged and deleted znodes, and leaves what differs when asked to', async () => {
   for (const path of ['/diff', '/diff/same', '/diff/other', '/diff/gone']) await make(path, 'x');
   const file = await exported('/diff');
   await client.setData('/diff/other', Buffer.from('y'), -1);
