@@ -102,8 +102,9 @@ async function expectAll(run: MixedEnsemble, nodes: readonly string[]): Promise<
   await run.settled();
   for (const { id } of run.members) {
     const reader = run.client([id]);
-    const { children } = (await reader.getChildren('/load')).value;
-    const missing = nodes.filter((node) => !children.includes(node.slice('/load/'.length)));
+    // A search in an array would block this process for so long that its sessions expire.
+    const children = new Set((await reader.getChildren('/load')).value.children);
+    const missing = nodes.filter((node) => !children.has(node.slice('/load/'.length)));
     expect(missing, `server ${id}`).toEqual([]);
   }
 }

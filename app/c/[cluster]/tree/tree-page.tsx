@@ -68,9 +68,12 @@ const CreateDialog = dynamic(
   () => import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
   { ssr: false },
 );
-const StartPane = dynamic(() => import('@/components/places/start-pane').then((module) => module.StartPane), {
-  ssr: false,
-});
+const StartPane = dynamic(
+  () => import('@/components/saved-paths/start-pane').then((module) => module.StartPane),
+  {
+    ssr: false,
+  },
+);
 interface Creating {
   readonly parent: string;
   readonly name?: string;

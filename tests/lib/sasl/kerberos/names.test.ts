@@ -132,7 +132,7 @@ includedir /more/
     ['[realms]\n}', /line 2: a brace closes nothing/],
     ['[libdefaults]\nnonsense', /line 2: name = value/],
     ['include missing', /missing cannot be read: no such file/],
-    ['include broken', /circle/],
+    ['include broken', /included recursively/],
   ])('refuses %j', (text, fault) => {
     files.broken = text;
     expect(() => readKrb5Conf(['broken'], disk)).toThrow(fault);

@@ -3,9 +3,7 @@
 import { FolderTree } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
-
-import { SavedPathsList } from '@/components/saved-paths/saved-paths-list';
-import type { SavedPathsProps } from '@/components/saved-paths/saved-paths-list';
+import { SavedPathsList, type SavedPathsProps } from './saved-paths-list';
 
 /** Shows bookmarks and recent paths while no znode is selected. */
 export function StartPane({ cluster, onGo }: SavedPathsProps) {
