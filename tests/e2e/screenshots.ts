@@ -5,7 +5,7 @@ import { launchBrowser, openPage } from '../support/browser';
 import { startConsole } from '../support/console';
 import { bundledCluster, loadSample, pageNames, pageUrl } from './pages';
 
-/** Pictures of every page of a console with its bundled ensemble and the sample tree, to be looked at by people. */
+/** Takes screenshots of every page with the bundled ensemble and the sample tree. README shows `tree-light.png`. */
 const variants: Readonly<Record<string, BrowserContextOptions>> = {
   light: { colorScheme: 'light' },
   dark: { colorScheme: 'dark' },
@@ -14,6 +14,7 @@ const variants: Readonly<Record<string, BrowserContextOptions>> = {
 };
 /** Metrics begin with the second sample; this is long enough for a few. */
 const samplesMs = 8_000;
+const shownZnode = '/zoodeck-sample/config/features.json';
 
 async function shoot(page: Page, url: string, file: string): Promise<void> {
   await page.goto(url);
@@ -34,7 +35,11 @@ try {
   for (const [variant, options] of Object.entries(variants)) {
     const { page, close, faults } = await openPage(browser, options);
     for (const name of pageNames) {
-      await shoot(page, pageUrl(running.url, cluster, name), path.join(folder, `${name}-${variant}.png`));
+      await shoot(
+        page,
+        pageUrl(running.url, cluster, name, shownZnode),
+        path.join(folder, `${name}-${variant}.png`),
+      );
     }
     for (const fault of faults) console.error(`${variant}: ${fault}`);
     await close();

@@ -21,7 +21,7 @@ async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
     cluster: run.cluster.id,
     root: commonAncestorOf(run.roots),
     nodes: run.nodes({ acl: true, data: true }),
-    whyCut(error: unknown) {
+    describeFailure(error: unknown) {
       cut.push(error);
       return run.failureOf(error).message;
     },

@@ -103,10 +103,10 @@ function hasIntendedAcl({ acl, aclHash }: NodeImage, intended: IntendedResult): 
 
 /** Decides whether a create made this newer znode. `changed` and `hidden` mean that it may have. */
 function creatorOf(
-  { image, isAsRequested: isAsAsked }: ObservedNode,
+  { image, isAsRequested }: ObservedNode,
   intended: IntendedResult,
 ): 'ours' | 'others' | 'changed' | 'hidden' {
-  if (isAsAsked === false) return 'others';
+  if (isAsRequested === false) return 'others';
   if (image.czxid === null) return 'hidden';
   const session = intended.birthplace?.owner ?? null;
   const owner = parseSessionId(image.ephemeralOwner ?? '0x0') ?? 0n;

@@ -201,7 +201,7 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
           withOutcome(session, sent, (client) => client.reconfig(change), {
             async look(client) {
               const now = await readConfig(client);
-              const node = { ...found(now), isAsAsked: matchesRequest(now.text, before.text, request) };
+              const node = { ...found(now), isAsRequested: matchesRequest(now.text, before.text, request) };
               return { nodes: [node], births: null };
             },
           }),

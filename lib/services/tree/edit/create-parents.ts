@@ -122,7 +122,7 @@ async function observeWithParents(
     found.length === parents.length && found.every((parent) => parent.image.czxid === image.czxid);
   return {
     ...now,
-    nodes: now.nodes.map((node) => ({ ...node, isAsAsked: isTogether(node) })),
+    nodes: now.nodes.map((node) => ({ ...node, isAsRequested: isTogether(node) })),
     parents: found,
   };
 }

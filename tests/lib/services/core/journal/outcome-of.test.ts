@@ -223,8 +223,8 @@ test('members are told by what was asked for, once their configuration is anothe
     before,
     intended: { dataHash: null, aclHash: null },
   };
-  const told = (value: string, isAsAsked: boolean) =>
-    outcomeOf(change, { nodes: [{ ...seen('/c', { value }), isAsAsked }], births: null }).found;
+  const told = (value: string, isAsRequested: boolean) =>
+    outcomeOf(change, { nodes: [{ ...seen('/c', { value }), isAsRequested }], births: null }).found;
   expect([told('version=1', true), told('version=2', true), told('version=2', false)]).toEqual([
     ...['notApplied', 'applied', 'unclear'],
   ]);

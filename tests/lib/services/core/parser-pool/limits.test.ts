@@ -60,12 +60,14 @@ test('a value that exhausts the parser differs and is left out of a sync, and it
 });
 
 test('a check does not pass on such a value', async () => {
-  const body = { name: 'a', path: '/left/*', expect: { value: { json: '$.a', is: 1 } } };
+  // A check's parser needs little memory per item, so the value must be larger to exceed the heap by a safe margin.
+  await plant(scene.client, { '/checked/a': '{"a":1}', '/checked/huge': gzipSync(lists(690_000)) });
+  const body = { name: 'a', path: '/checked/*', expect: { value: { json: '$.a', is: 1 } } };
   const { body: result } = await callRoute(preview.POST, 'POST', 'a', { body });
   expect(result.findings).toEqual([
     {
-      path: '/left/huge',
-      text: '/left/huge cannot be read: parsing its value takes too much time or memory',
+      path: '/checked/huge',
+      text: '/checked/huge cannot be read: parsing its value takes too much time or memory',
     },
   ]);
 });
