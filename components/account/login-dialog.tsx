@@ -17,7 +17,7 @@ import { useVisitor } from './visitor';
 function resume(before: string | undefined, { person }: Me): void {
   if (person === null) return;
   if (before !== undefined && person.name !== before) return void window.location.reload();
-  loginGate.back();
+  loginGate.resume();
 }
 
 export function LoginDialog({ open }: { readonly open: boolean }) {

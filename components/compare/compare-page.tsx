@@ -26,7 +26,7 @@ export interface ComparePageProps {
   readonly cluster: string;
   readonly valueChange: ComponentType<ValueChangeProps>;
   /** Plans a sync. `again` repeats the comparison after the sync is done. */
-  readonly onBring: (cluster: string, request: JobRequest, again: () => void) => void;
+  readonly onSync: (cluster: string, request: JobRequest, again: () => void) => void;
 }
 
 /** Starts and tracks the comparison that the URL describes, and applies changed rules to it. */
@@ -81,7 +81,7 @@ function useComparing(cluster: string) {
   };
 }
 
-export function ComparePage({ cluster, valueChange, onBring }: ComparePageProps) {
+export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) {
   const t = useTranslations('compare');
   const { address, setAddress, choice, isAsked, isKnown, view, compare, apply, add, ...comparing } =
     useComparing(cluster);
@@ -129,7 +129,7 @@ export function ComparePage({ cluster, valueChange, onBring }: ComparePageProps)
             onNode={(node) => void setAddress({ node })}
             onRule={add}
             onStop={() => step.mutate({ step: 'stop', id: view.id })}
-            onBring={(target, request) => onBring(target, request, () => compare(choice))}
+            onSync={(target, request) => onSync(target, request, () => compare(choice))}
             valueChange={valueChange}
           />
         ) : (

@@ -27,7 +27,7 @@ export interface ResultProps {
   readonly onNode: (node: string | null) => void;
   readonly onRule: (rule: NewRule) => void;
   readonly onStop: () => void;
-  readonly onBring: (cluster: string, request: JobRequest) => void;
+  readonly onSync: (cluster: string, request: JobRequest) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
@@ -76,7 +76,7 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
 type Counts = NonNullable<ComparisonView['counts']>;
 
 function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly counts: Counts }) {
-  const { cluster, view, onBring, onList, onNode } = props;
+  const { cluster, view, onSync, onList, onNode } = props;
   const t = useTranslations('compare');
   const { locale } = useDisplay();
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
@@ -126,7 +126,7 @@ function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly co
         onRule={props.onRule}
         valueChange={props.valueChange}
       />
-      <SyncActions view={view} counts={counts} marked={marked} onBring={onBring} />
+      <SyncActions view={view} counts={counts} marked={marked} onSync={onSync} />
     </Panel>
   );
 }
@@ -180,17 +180,17 @@ interface SyncActionsProps {
   readonly view: ComparisonView;
   readonly counts: Counts;
   readonly marked: ReadonlySet<string>;
-  readonly onBring: ResultProps['onBring'];
+  readonly onSync: ResultProps['onSync'];
 }
 
-function SyncActions({ view, counts, marked, onBring }: SyncActionsProps) {
+function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
   const t = useTranslations('compare.bring');
   const { side } = view.right;
   if (counts.left + counts.right + counts.different === 0) return null;
   if (side.kind !== 'tree' || side.at !== undefined)
     return <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('onlyNow')}</p>;
   const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
-    onBring(side.cluster, {
+    onSync(side.cluster, {
       kind: 'bringOver',
       path: side.path,
       comparison: view.id,

@@ -4,7 +4,7 @@ import { Crown, Hourglass } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import { departureFigures } from '@/lib/api/departure-figures';
+import { leaderChangeValues } from '@/lib/api/departure-figures';
 import { formatSpan } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Term } from '@/components/terms/term';
@@ -117,7 +117,7 @@ function Departure({
 }) {
   const t = useTranslations('overview.terms');
   const { locale } = useDisplay();
-  const { cause, writes } = departureFigures(departure, before, locale);
+  const { cause, writes } = leaderChangeValues(departure, before, locale);
   return (
     <>
       <span className="text-ink-2">{t(`cause.${departure.cause}`, cause)}</span>

@@ -2,7 +2,7 @@ import type { LeaderTerm } from '@/lib/api/overview';
 import { formatSpan } from '@/lib/base/format';
 
 /** Returns the message parameters for a leader change (`overview.terms` in the catalogue). */
-export function departureFigures(
+export function leaderChangeValues(
   { silence, withoutWrites }: NonNullable<LeaderTerm['departure']>,
   leader: string,
   locale: string,

@@ -37,7 +37,7 @@ export class LoginGate {
     this.settle(false);
   };
 
-  readonly back = (): void => {
+  readonly resume = (): void => {
     this.step('open');
     this.settle(true);
     for (const listener of this.returns) listener();

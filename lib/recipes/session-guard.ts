@@ -29,13 +29,13 @@ export class SessionGuard {
   private timer: NodeJS.Timeout | null = null;
   private present: Hold = 'certain';
   private hasEnded = false;
-  private readonly offs: (() => void)[];
+  private readonly cleanups: (() => void)[];
 
   constructor(private readonly client: ZooKeeperClient) {
     const { sessionId, timeoutMs } = client.status;
     this.sessionId = sessionId;
     this.marginMs = (timeoutMs ?? 0) * marginShare;
-    this.offs = [
+    this.cleanups = [
       client.onAttached(({ newSession }) => {
         if (newSession) this.lose('the session expired');
       }),
@@ -85,7 +85,7 @@ export class SessionGuard {
 
   /** Calls the listener when the guard ends, including by a loss. */
   onEnd(listener: () => void): void {
-    this.offs.push(listener);
+    this.cleanups.push(listener);
   }
 
   /** Stops guarding the session. */
@@ -93,7 +93,7 @@ export class SessionGuard {
     this.hasEnded = true;
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
-    for (const off of this.offs) off();
+    for (const off of this.cleanups) off();
   }
 
   /** Reports a loss. Also used if the session is alive, but its lock or claim was taken away. */

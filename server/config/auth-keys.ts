@@ -171,7 +171,7 @@ export function makeClientSasl(
     section: saslSection ?? 'Server',
     isSectionRequired,
     superPassword,
-    passwords: !isFips ? 'taken' : isAsked ? 'refused' : 'passedOver',
+    passwords: !isFips ? 'accepted' : isAsked ? 'refused' : 'ignored',
     names: { rules, removesHost, removesRealm },
   };
 }

@@ -140,8 +140,8 @@ export interface ClientSaslConfig {
   readonly isSectionRequired: boolean;
   /** The password of the SASL user `super`, if it is configured separately. */
   readonly superPassword: string | null;
-  /** `fips-mode=true` disables passwords: silently (`passedOver`), or with an error if SASL was requested (`refused`). */
-  readonly passwords: 'taken' | 'passedOver' | 'refused';
+  /** `fips-mode=true` disables passwords: silently (`ignored`), or with an error if SASL was requested (`refused`). */
+  readonly passwords: 'accepted' | 'ignored' | 'refused';
   /** How Kerberos principals are mapped to user names. */
   readonly names: {
     readonly rules: readonly NameRule[];

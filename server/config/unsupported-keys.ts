@@ -1,12 +1,12 @@
 /**
  * The keys of Apache's zoo.cfg that this server does not support. A key is refused if the server would otherwise behave
- * differently than configured, and ignored if it makes no difference here.
+ * differently than configured, and otherwise ignored, with or without a warning.
  */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
 
 /** These tune behaviour that is automatic here, or does not apply. */
-const moot = words(`
+const silentlyIgnored = words(`
   quorum.cnxn.threads.size quorumCnxnTimeoutMs enableEagerACLCheck
   leader.ackLoggingFrequency leader.closeSocketAsync leader.maxTimeToWaitForEpoch leader.maxConcurrentSnapshots
   leader.maxConcurrentSnapshotTimeout leader.snapPingIntervalInSeconds leader.nodelay follower.nodelay
@@ -52,7 +52,7 @@ const manualNames: Readonly<Record<string, string>> = {
 
 export type UnsupportedKey =
   | { readonly kind: 'refused'; readonly reason: string }
-  | { readonly kind: 'moot' }
+  | { readonly kind: 'silentlyIgnored' }
   | { readonly kind: 'ignored' }
   /** `meant` is the setting that was probably intended. Apache's server ignores unknown keys silently. */
   | { readonly kind: 'unknown'; readonly meant: string | null };
@@ -61,9 +61,9 @@ export type UnsupportedKey =
 export function classifyUnsupportedKey(key: string, supported: Iterable<string>): UnsupportedKey {
   if (key === 'ensembleAuthName')
     return { kind: 'refused', reason: 'the ensemble scheme is not supported yet; remove it' };
-  if (moot.has(key)) return { kind: 'moot' };
+  if (silentlyIgnored.has(key)) return { kind: 'silentlyIgnored' };
   if (internal.has(key) || families.test(key)) return { kind: 'ignored' };
   const lower = key.toLowerCase();
-  const meant = [...supported, ...moot, ...internal].find((name) => name.toLowerCase() === lower);
+  const meant = [...supported, ...silentlyIgnored, ...internal].find((name) => name.toLowerCase() === lower);
   return { kind: 'unknown', meant: meant ?? (Object.hasOwn(manualNames, key) ? manualNames[key]! : null) };
 }

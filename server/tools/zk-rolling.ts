@@ -9,7 +9,9 @@ Replaces the members of an ensemble one at a time: observers, then followers, th
   --connect  all members, including observers
   --exec     a command that stops one member and starts its replacement. It gets ZK_MEMBER=host:port and ZK_ROLE in
              its environment. Without it, zkRolling names each member and waits until you have replaced it.
-  --wait     how long one member may take (default 600)`;
+  --wait     how long one member may take (default 600)
+
+Members must allow srvr. If a health check fails, the exit code is 1. See docs/migration.md.`;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
 

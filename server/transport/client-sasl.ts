@@ -19,7 +19,7 @@ export interface ClientSaslOptions {
   /** The password of the user `super`, which overrides the section's. Null if it is not set. */
   readonly superPassword: string | null;
   /** `fips-mode=true` disables passwords: silently, or with an error if SASL was requested. */
-  readonly passwords: 'taken' | 'passedOver' | 'refused';
+  readonly passwords: 'accepted' | 'ignored' | 'refused';
   /** How Kerberos principals map to user names. */
   readonly names: {
     readonly rules: readonly NameRule[];
@@ -55,7 +55,7 @@ export class ClientSasl {
     if ('secret' in accepted)
       return new ClientSasl(ticketExchange(KerberosService.open(accepted, section), options), warn);
     if (passwords === 'refused') throw new CredentialsError(fipsPasswordMessage);
-    return passwords === 'passedOver' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
+    return passwords === 'ignored' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
   }
 
   /** Starts one connection's exchange, which maps each client token to the server's next step. */

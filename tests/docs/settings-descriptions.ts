@@ -177,7 +177,8 @@ export const descriptions: Descriptions = {
   basePath: 'Sub-path of the console behind a proxy, such as `/zk`; the path of `publicUrl` if omitted.',
   trustedProxies:
     'IP addresses or blocks, such as `10.0.0.0/8`, whose forwarding and login headers are trusted.',
-  userHeader: 'Header in which a proxy sends the user name for the history and the audit log.',
+  userHeader:
+    'Header in which a proxy sends the user name for the history and the audit log. It is not a login; for that, use `login.proxy`.',
   publicUrl: 'URL of the console in browsers; required for `login.oidc`.',
   requireLogin: 'Refuses to start without `login`, unless the console listens only on a loopback address.',
   mcp: 'Enables the MCP endpoint for AI assistants.',

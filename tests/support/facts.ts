@@ -20,7 +20,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     baselines: [],
     limits: { znodes: [], certificates: [], quotas: [], quotasAt: known.now },
     locks: [],
-    circles: [],
+    deadlocks: [],
     queues: [],
     systems: [],
     closed: [],
@@ -30,7 +30,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },
     host: { load: 0.4, cores: 2, loopMs: 1 },
-    clients: { looks: [], namespaces: [], large: new Map(), own: null },
+    clients: { snapshots: [], namespaces: [], large: new Map(), ownSession: null },
     ...known,
   };
 }

@@ -3,7 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
-import { departureFigures } from '@/lib/api/departure-figures';
+import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
 
@@ -58,7 +58,7 @@ function useDepartureText(): (term: LeaderTerm, before: string | null) => string
   const t = useTranslations('overview.terms');
   return ({ departure }, before) => {
     if (departure === null || before === null) return null;
-    const { cause, writes } = departureFigures(departure, before, locale);
+    const { cause, writes } = leaderChangeValues(departure, before, locale);
     const why = t(`cause.${departure.cause}`, cause);
     return writes !== null ? `${why} ${t('noWrites', writes)}` : why;
   };

@@ -9,7 +9,7 @@ const ofTls =
   'certificate {Check when its certificate expires and which names it has, and tls.ca of this cluster in zoodeck.yaml.} ownCertificate {Check tls.cert and tls.key of this cluster in zoodeck.yaml, and when the certificate expires.}';
 const ofPort = 'foreign {Check the port in the connection string. It must be the clientPort of a member.}';
 
-/** Per kind of problem (lib/api/problems.ts): what is wrong, and what to do. */
+/** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
   label: 'Problems',
   since: 'since',

@@ -5,7 +5,7 @@ test('requests wait for the next login, and all go on together', async () => {
   const gate = new LoginGate();
   const waiting = [gate.wait(false), gate.wait(true)];
   expect(gate.get()).toBe('asking');
-  gate.back();
+  gate.resume();
   expect(await Promise.all(waiting)).toEqual([true, true]);
   expect(gate.get()).toBe('open');
 });
@@ -19,6 +19,6 @@ test('after "Not now" reads fail at once, and the next change asks again', async
   expect(gate.get()).toBe('dismissed');
   const change = gate.wait(true);
   expect(gate.get()).toBe('asking');
-  gate.back();
+  gate.resume();
   expect(await change).toBe(true);
 });

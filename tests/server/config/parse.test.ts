@@ -310,7 +310,7 @@ test('providers, super users and enforced schemes are read, numbered as one like
     section: 'Server',
     isSectionRequired: false,
     superPassword: null,
-    passwords: 'taken',
+    passwords: 'accepted',
     names: { rules: [{ kind: 'default' }], removesHost: false, removesRealm: false },
   });
   expect(warnings).toEqual([expect.stringContaining('requireClientAuthScheme has no effect in any release')]);
@@ -322,8 +322,8 @@ test('fips-mode=true and DIGEST-MD5 rule each other out, as from ZooKeeper 3.9.6
   const passwordsWith = (lines: string) => parse(`${least}${lines}`, jaas).config.clientSasl?.passwords;
   expect(passwordsWith(`${provider}fips-mode=true\n`)).toBe('refused');
   expect(passwordsWith('sasl.serverconfig=Mine\nfips-mode=true\n')).toBe('refused');
-  expect(passwordsWith('fips-mode=true\n')).toBe('passedOver');
-  for (const mode of ['', 'fips-mode=false\n']) expect(passwordsWith(`${provider}${mode}`)).toBe('taken');
+  expect(passwordsWith('fips-mode=true\n')).toBe('ignored');
+  for (const mode of ['', 'fips-mode=false\n']) expect(passwordsWith(`${provider}${mode}`)).toBe('accepted');
 });
 
 test('what only an ensemble reads, or what asks for nothing missing, passes without a word', () => {

@@ -27,7 +27,7 @@ export function CompareWithJobs({ cluster }: { readonly cluster: string }) {
       <ComparePage
         cluster={cluster}
         valueChange={ValueChange}
-        onBring={(to, request, again) => setPendingSync({ cluster: to, request, again })}
+        onSync={(to, request, again) => setPendingSync({ cluster: to, request, again })}
       />
       {pendingSync !== null && target !== undefined && (
         <JobDialog

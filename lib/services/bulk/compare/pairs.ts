@@ -13,7 +13,7 @@ import {
   type DifferencePart,
 } from '@/lib/data/compare/contents';
 import type { Acl } from '@/lib/protocol/data';
-import type { Db } from '@/lib/services/core/databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 import { diskFull, makePrivateFolder } from '../transfer/uploads';
 
 /**

@@ -57,7 +57,7 @@ export function inverseOf({ cluster, row, before, after }: JournalEntry): NewIte
   }
 }
 
-export async function planRestore(job: string, plan: PlanBuilder): Promise<void> {
+export async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
   const targets = new Map<string, Target>();
   const targetFor = async (id: string): Promise<Target> => {
     const target = targets.get(id) ?? (await targetOf(findCluster(id), plan));

@@ -22,7 +22,7 @@ import { planSync, requireTarget } from './plan-sync';
 import { planChange } from './plan-change';
 import { isPlanFile, planSaved } from './plan-file';
 import { planImport } from './plan-import';
-import { planRestore } from './plan-restore';
+import { planJobUndo } from './plan-restore';
 import { planUndoChanges } from './plan-undo-changes';
 import { requireHistory } from '@/lib/services/history/recorder/history';
 import { requirePast } from '@/lib/services/history/recorder/time-range';
@@ -228,7 +228,7 @@ export async function planOf(
       return planCopy({ source, target: cluster, copies, move: request.kind === 'moveTree' }, plan);
     }
     case 'restore':
-      return planRestore(request.job, plan);
+      return planJobUndo(request.job, plan);
     case 'undoChanges':
       return planUndoChanges(cluster, request, plan);
     case 'bringOver':

@@ -9,7 +9,7 @@ import { parentPath } from '@/lib/protocol/path';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
 import { makePrivateFolder } from './uploads';
-import type { Db } from '@/lib/services/core/databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
 /**

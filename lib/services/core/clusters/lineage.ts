@@ -6,11 +6,11 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
-import { consoleDatabase } from '../databases/database';
+import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { Landmarks } from './landmarks';
 import { journalDatabase } from '../databases/journal-database';
-import type { Db } from '../databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 
 /**
  * Detects that a cluster was replaced or rolled back. An ensemble has no name, but its zxids only grow. A leader behind
@@ -148,7 +148,7 @@ export const lineageOf = perCluster(
         { event: 'clusterSetBack', cluster, from, to },
         'the zxid of a cluster went back',
       );
-      new EventStore(consoleDatabase()).add(cluster, { at, kind: 'setBack', member: null, from, to });
+      new EventStore(metricsDatabase()).add(cluster, { at, kind: 'setBack', member: null, from, to });
     }),
   'forget',
 );

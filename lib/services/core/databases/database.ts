@@ -1,10 +1,9 @@
 import 'server-only';
 import path from 'node:path';
 import { consoleHost, processSingleton } from '@/lib/config/host';
-import { openDatabase as openAny } from '@/lib/store/sqlite/open';
+import { openDatabase as openAny, type Db } from '@/lib/store/sqlite/open';
 import { reassignClusterRows } from './ensembles';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
-import type { Db } from './db';
 
 /**
  * The metrics database, `<data>/console/metrics.db`, SQLite in WAL mode. Calls are synchronous and short: a round of
@@ -19,7 +18,7 @@ const durability = () => processSingleton('databaseKept', () => ({ kept: true })
 
 /** Opens the database, and returns whether it is on disk. */
 export function metricsAreDurable(): boolean {
-  consoleDatabase();
+  metricsDatabase();
   return durability().kept;
 }
 
@@ -27,7 +26,7 @@ export function metricsAreDurable(): boolean {
  * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
  * so that the console still shows members and recent metrics.
  */
-export function consoleDatabase(): Db {
+export function metricsDatabase(): Db {
   const opened = durability();
   return processSingleton('database', () => {
     const { settings, onStop, log } = consoleHost();

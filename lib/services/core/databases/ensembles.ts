@@ -3,7 +3,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { Db } from './db';
+import type { Db } from '@/lib/store/sqlite/open';
 import { storedStrings } from './stored-values';
 
 /**

@@ -4,7 +4,7 @@ import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host'
 import { openDatabase } from './database';
 import { reassignClusterRows } from './ensembles';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
-import type { Db } from './db';
+import type { Db } from '@/lib/store/sqlite/open';
 
 /**
  * The database of changes and jobs, `<data>/console/changes.db`. If the file cannot be opened, the database is in memory and the

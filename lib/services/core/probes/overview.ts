@@ -4,7 +4,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { lineageOf } from '../clusters/lineage';
 import { clusterSession } from '../clusters/sessions';
-import { consoleDatabase } from '../databases/database';
+import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { memberView } from './member-row';
 import { serverOfMember } from './ensemble-config';
@@ -36,7 +36,7 @@ export async function overview(
   ]);
   const now = clock.now();
   const history = ensembleHistoryOf(settings);
-  const events = new EventStore(consoleDatabase()).list(settings.id, {
+  const events = new EventStore(metricsDatabase()).list(settings.id, {
     from: 0,
     to: now,
     limit: eventsShown,

@@ -10,7 +10,7 @@ import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { withLoopDelay } from '../meter/lateness';
 import { asPurpose, meter } from '../meter/meter';
 import { every, type Loop } from '../periodic/every';
-import { consoleDatabase } from '../databases/database';
+import { metricsDatabase } from '../databases/database';
 import { EventStore } from '../databases/events';
 import { TermStore } from '../databases/terms';
 import { EnsembleHistory } from './ensemble-history';
@@ -199,7 +199,7 @@ function logEvent(cluster: string, event: ClusterEvent): void {
 
 function makeProber(settings: ClusterSettings): Prober {
   const session = clusterSession(settings);
-  const events = new EventStore(consoleDatabase());
+  const events = new EventStore(metricsDatabase());
   const record = (happened: readonly ClusterEvent[]) => {
     for (const event of happened) {
       events.add(settings.id, event);
@@ -258,7 +258,7 @@ function noteSession(session: ClusterSession, prober: Prober): void {
 
 export const ensembleHistoryOf = perCluster(
   'histories',
-  ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(consoleDatabase())),
+  ({ id }: ClusterSettings) => new EnsembleHistory(id, new TermStore(metricsDatabase())),
 );
 
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());

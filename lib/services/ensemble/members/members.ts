@@ -8,7 +8,7 @@ import { numberOf } from '@/lib/services/core/command-output/state';
 import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { ensembleConfig } from '@/lib/services/core/probes/read-config';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { balanceView } from './balance';
 import { compareDigests } from './digests';
@@ -93,7 +93,7 @@ export async function restartOrder(cluster: ClusterSettings, since: number | nul
   const now = clock.now();
   const restartedAt = new Map<string, number>();
   if (since !== null) {
-    const happened = new EventStore(consoleDatabase()).list(cluster.id, {
+    const happened = new EventStore(metricsDatabase()).list(cluster.id, {
       from: since,
       to: now,
       limit: eventsMax,

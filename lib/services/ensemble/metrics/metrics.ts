@@ -6,7 +6,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from './fields';
@@ -16,7 +16,7 @@ import { sampledAt } from './sampler';
 import { gridOf, seriesOf, timesOf } from './series';
 import { SharedAnswers } from './shared-answers';
 import { seriesNames } from '@/lib/api/measures';
-import type { Db } from '@/lib/services/core/databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 
 /**
  * Serves the charts from stored rows: raw samples for short recent ranges, one row per minute for longer ones, and
@@ -119,7 +119,7 @@ function ownMetrics(
   const everyMs = isShort ? timing.sampleEveryMs : Math.max(minuteMs, timing.sampleEveryMs);
   const version = `${isShort ? sampledAt(cluster.id) : ''} ${Math.floor(timing.now / everyMs)}`;
   return answers.get(`${cluster.id} ${query.range} ${query.to ?? ''}`, version, () =>
-    readMetrics(consoleDatabase(), cluster, query, timing),
+    readMetrics(metricsDatabase(), cluster, query, timing),
   );
 }
 

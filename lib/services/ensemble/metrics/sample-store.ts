@@ -3,7 +3,7 @@ import 'server-only';
 import { groupBy } from '@/lib/base/group-by';
 import { mergeEvery, mergeMinutes, minuteMs, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
-import type { Db } from '@/lib/services/core/databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 
 /**
  * Stores raw samples for a day, one row per minute for two days, and one per five minutes for a week. Coarser rows are

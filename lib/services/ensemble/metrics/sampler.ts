@@ -7,7 +7,7 @@ import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { ensembleHistoryOf, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { minuteMs, sampleOf } from './fields';
@@ -103,7 +103,7 @@ export function startSampler(): void {
   processSingleton('sampler', () => {
     processFigures();
     const { settings, log, onStop } = consoleHost();
-    const db = consoleDatabase();
+    const db = metricsDatabase();
     const sampler = new Sampler(
       settings.sampleEveryMs,
       settings.clusters.map((cluster: ClusterSettings) => ({

@@ -66,7 +66,7 @@ class ClientWatch {
   facts(): ClientFacts {
     const { looks, namespaces, large } = this;
     const own = clusterSession(this.cluster).view().sessionId;
-    return { looks, namespaces, large, own: own === null ? null : parseSessionId(own) };
+    return { snapshots: looks, namespaces, large, ownSession: own === null ? null : parseSessionId(own) };
   }
 
   follow(hints: ClientHints, now: number): void {

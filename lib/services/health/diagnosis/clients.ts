@@ -27,7 +27,7 @@ const readerShare = 0.6;
 
 /** Returns the only host that sends enough requests to explain the reads, or null if none or several do. */
 function readerOf({ clients }: Facts, member: string, readsPerSecond: number): string | null {
-  const able = [...requestRates(clients.looks, member, clients.own)].filter(
+  const able = [...requestRates(clients.snapshots, member, clients.ownSession)].filter(
     ([, rate]) => rate >= readsPerSecond * readerShare,
   );
   return able.length === 1 ? able[0]![0] : null;
@@ -80,7 +80,7 @@ const passingAlert = 20;
 const passingSessions: FromHints = (facts, { passing: hints }) =>
   hints.flatMap(({ member, since, value }): Problem[] => {
     if (facts.now - since < passingMs) return [];
-    const { looks, own } = facts.clients;
+    const { snapshots: looks, ownSession: own } = facts.clients;
     const host = shortSessionHost(looks, member, own);
     return [
       {
@@ -99,7 +99,7 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
 
 /** Only reports a session that was seen to reconnect repeatedly. The clients of a restarting member reconnect once. */
 const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { returning }) => {
-  const [host] = returning.length === 0 ? [] : reconnectingHosts(clients.looks);
+  const [host] = returning.length === 0 ? [] : reconnectingHosts(clients.snapshots);
   if (host === undefined) return [];
   const isLarge = trails.some(({ readings }) => (readings.at(-1)?.largestAnswer ?? 0) >= answerLimit);
   const value = returning.reduce((sum, hint) => sum + hint.value, 0);

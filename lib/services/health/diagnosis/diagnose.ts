@@ -94,7 +94,7 @@ function slowRequests(trails: readonly MemberTrail[]): Problem[] {
   ];
 }
 
-const crowds: ProblemDetector = ({ trails }) =>
+const overloadProblems: ProblemDetector = ({ trails }) =>
   trails.flatMap(({ name, readings }): Problem[] => {
     const out: Problem[] = [];
     const last = readings.at(-1);
@@ -160,14 +160,14 @@ const nearLimits: ProblemDetector = ({ limits, trails, answerLimit, now }) =>
   limitProblems(limits, trails, answerLimit, now);
 
 /** Each finds some kinds of problems. The results are sorted together. */
-const judges: readonly ProblemDetector[] = [
+const detectors: readonly ProblemDetector[] = [
   outages,
   crashLoops,
   idleMembers,
   stoppedRestart,
   slowness,
   clientProblems,
-  crowds,
+  overloadProblems,
   stuckLocks,
   stuckQueues,
   systemProblems,
@@ -207,4 +207,4 @@ export function ranked(judged: readonly Problem[]): Problem[] {
   return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
 }
 
-export const diagnose = (facts: Facts): Problem[] => ranked(judges.flatMap((judge) => judge(facts)));
+export const diagnose = (facts: Facts): Problem[] => ranked(detectors.flatMap((judge) => judge(facts)));

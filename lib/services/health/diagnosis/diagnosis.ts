@@ -20,7 +20,7 @@ import { quorumNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
 import { lastEnsembleConfig } from '@/lib/services/core/probes/read-config';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { driftFacts } from '@/lib/services/core/databases/comparison-store';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { origins } from './find-origin';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
@@ -47,7 +47,7 @@ interface Kept {
 const keptBaselines = perCluster('baselines', (): Kept => ({ at: -Infinity, baselines: [] }));
 
 function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
-  const store = new SampleStore(consoleDatabase());
+  const store = new SampleStore(metricsDatabase());
   return baselineAges.flatMap((age) => {
     const at = now - age;
     const rows = store.minutes(id, at - aroundMs, at + aroundMs);
@@ -103,7 +103,7 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
     baselines: baselinesOf(cluster, now),
     limits: limitFacts(cluster, now),
     locks: waitedLocks(cluster, now),
-    circles: stuckDeadlocks(cluster, now),
+    deadlocks: stuckDeadlocks(cluster, now),
     closed: closedFacts(cluster, now),
     systems: systemFindings(cluster),
     drifts: driftFacts(cluster.id),

@@ -34,11 +34,11 @@ export interface HostLoad {
 /** Details about clients that were queried after a hint. Empty while nothing is wrong. */
 export interface ClientFacts {
   /** Oldest first. */
-  readonly looks: readonly ClientsSnapshot[];
+  readonly snapshots: readonly ClientsSnapshot[];
   readonly namespaces: readonly NamespaceSnapshot[];
   /** Large znodes, by the name of their top-level ancestor. */
   readonly large: ReadonlyMap<string, LargeBelow>;
-  readonly own: bigint | null;
+  readonly ownSession: bigint | null;
 }
 
 export interface Facts {
@@ -50,7 +50,7 @@ export interface Facts {
   readonly limits: LimitFacts;
   /** Locks that clients wait for longer than usual. */
   readonly locks: readonly WaitedLock[];
-  readonly circles: readonly StuckDeadlock[];
+  readonly deadlocks: readonly StuckDeadlock[];
   /** Queues that grew recently. */
   readonly queues: readonly QueueUse[];
   readonly systems: readonly SystemFinding[];

@@ -39,7 +39,7 @@ export function factsWithin(facts: Facts, viewer: Viewer): Facts {
       quotas: limits.quotas.filter(seen),
     },
     locks: facts.locks.filter(({ path }) => reach.at('clients', path)),
-    circles: facts.circles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
+    deadlocks: facts.deadlocks.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
     closed: facts.closed.filter(seen),
     queues: facts.queues.filter(seen),
     systems: facts.systems.filter(({ root }) => reach.below('read', root)),

@@ -72,7 +72,7 @@ function deadlocks(circles: readonly StuckDeadlock[]): Problem[] {
 }
 
 /** A session that is about to expire releases its lock, so nobody has to act. */
-export const stuckLocks: ProblemDetector = ({ locks, circles }) => [
+export const stuckLocks: ProblemDetector = ({ locks, deadlocks: circles }) => [
   ...deadlocks(circles),
   ...problemOf(
     'ownerlessLock',

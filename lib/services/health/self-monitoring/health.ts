@@ -4,7 +4,7 @@ import { consoleHost } from '@/lib/config/host';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
-import { consoleDatabase, metricsAreDurable } from '@/lib/services/core/databases/database';
+import { metricsDatabase, metricsAreDurable } from '@/lib/services/core/databases/database';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 
 /** Members that hang may delay a sampling round, but not indefinitely. */
@@ -40,7 +40,7 @@ export function health(now: number): HealthResponse {
 
 function databaseAnswers(): boolean {
   try {
-    consoleDatabase().prepare('SELECT 1').get();
+    metricsDatabase().prepare('SELECT 1').get();
     return true;
   } catch {
     return false;

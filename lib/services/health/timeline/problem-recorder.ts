@@ -4,7 +4,7 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from './period-store';
 import { followPeriods, type Period } from './periods';
 
@@ -57,7 +57,7 @@ class ProblemRecorder {
 export function startRecordingProblems(): void {
   processSingleton('problemKeeper', () => {
     const { settings, onStop } = consoleHost();
-    const recorder = new ProblemRecorder(settings.clusters, new PeriodStore(consoleDatabase()));
+    const recorder = new ProblemRecorder(settings.clusters, new PeriodStore(metricsDatabase()));
     onStop.push(() => recorder.stop());
     return recorder;
   });

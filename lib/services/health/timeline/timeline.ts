@@ -13,7 +13,7 @@ import { mayAccessBackup } from '@/lib/services/bulk/backups/access';
 import { problemWithin } from '../diagnosis/shown-problems';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { copyFrom } from '@/lib/services/core/journal/stored-change';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { TermStore } from '@/lib/services/core/databases/terms';
@@ -21,7 +21,7 @@ import { NoteStore } from './note-store';
 import { PeriodStore } from './period-store';
 import { periodGapMaxMs } from './periods';
 import { electionsOf, outageEntriesOf } from './outage-entries';
-import type { Db } from '@/lib/services/core/databases/db';
+import type { Db } from '@/lib/store/sqlite/open';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
 /** Builds the timeline of a cluster for a time range from stored data. No member is queried. */
@@ -150,6 +150,6 @@ export function readTimeline(
 }
 
 export function timeline(cluster: ClusterSettings, query: z.output<typeof timelineQuery>): TimelineResponse {
-  const databases = { metrics: consoleDatabase(), journal: journalDatabase() };
+  const databases = { metrics: metricsDatabase(), journal: journalDatabase() };
   return readTimeline(databases, cluster.id, query, clock.now(), currentViewer(cluster.id));
 }

@@ -11,7 +11,7 @@ import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
 import { gridOf, seriesOf, timesOf } from '@/lib/services/ensemble/metrics/series';
 import { Prober } from '@/lib/services/core/probes/prober';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
-import { consoleDatabase, openDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase, openDatabase } from '@/lib/services/core/databases/database';
 import { EventStore, eventRetentionMs } from '@/lib/services/core/databases/events';
 import { removeDir, tempDir } from '../../../../support/temp';
 
@@ -209,7 +209,7 @@ describe('what is kept', () => {
       dataDir: folder,
     };
     installHost({ version: '0', root: '', startProgram: () => null!, settings, log, onStart: [], onStop });
-    const store = new SampleStore(consoleDatabase());
+    const store = new SampleStore(metricsDatabase());
     store.add('main', [row(0, { znodes: 5 })]);
     expect(store.samples('main', start, start)).toHaveLength(1);
     expect(told).toEqual(['metricsNotKept']);

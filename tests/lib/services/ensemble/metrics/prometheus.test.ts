@@ -5,7 +5,7 @@ import type { MetricsResponse } from '@/lib/api/metrics';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 import { queries, queryOf, valuesOf } from '@/lib/services/ensemble/metrics/prometheus-queries';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -107,7 +107,7 @@ describe('a range before the console’s own samples', () => {
   test('what it does not tell is filled from the console’s own samples', async () => {
     const at = now - 86_400_000;
     const sample = { znodes: 5, readP95: 3 };
-    new SampleStore(consoleDatabase()).add('filled', [{ at, member: '127.0.0.1:2181', sample }]);
+    new SampleStore(metricsDatabase()).add('filled', [{ at, member: '127.0.0.1:2181', sample }]);
     const url = await prometheus((request, response) => {
       const start = Number(new URL(request.url!, 'http://prometheus').searchParams.get('start'));
       const metric = { instance: '127.0.0.1:7000' };

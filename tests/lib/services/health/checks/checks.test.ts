@@ -14,7 +14,7 @@ import { storedChecks } from '@/lib/services/health/checks/check-store';
 import { ClusterTree } from '@/lib/services/health/checks/cluster-tree';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from '@/lib/services/health/timeline/period-store';
 import { followPeriods } from '@/lib/services/health/timeline/periods';
 import { callRoute, cluster } from '../../../../support/console-host';
@@ -166,7 +166,7 @@ test('each failing check is a problem, an alert and a period of its own, for tho
   const alerts = new AlertRounds([], 0);
   for (const now of [0, 30_000]) alerts.update(conditions(), now, () => false);
   expect(alerts.waiting().map(({ condition }) => condition.check)).toEqual(['leaders', 'flag']);
-  const store = new PeriodStore(consoleDatabase());
+  const store = new PeriodStore(metricsDatabase());
   store.put('main', followPeriods([], problemsOf(main), 5));
   expect(
     store

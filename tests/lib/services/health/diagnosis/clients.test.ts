@@ -39,7 +39,7 @@ function look(
   return { at, sessions: new Map(sessions) };
 }
 
-const nobody: ClientFacts = { looks: [], namespaces: [], large: new Map(), own: null };
+const nobody: ClientFacts = { snapshots: [], namespaces: [], large: new Map(), ownSession: null };
 const said = (trails: readonly MemberTrail[], clients: Partial<ClientFacts> = {}) =>
   diagnose(factsWith({ now, trails, clients: { ...nobody, ...clients } })).map(
     (problem) => `${problem.tone}: ${sentenceOf(problem)}`,
@@ -72,22 +72,22 @@ describe('heavy reads', () => {
 
   test('say less where two values are as large, and nothing while answers are many and small', () => {
     const twins = large(value, { ...value, path: '/reports/old' });
-    expect(said([sends], { looks, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
-      'note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports',
-    ]);
     expect(
-      said([sends], { looks, namespaces: namespaces(300_000, 150_000_000), large: large(value) }),
+      said([sends], { snapshots: looks, namespaces: namespaces(150, 150_001_800), large: twins }),
+    ).toEqual(['note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports']);
+    expect(
+      said([sends], { snapshots: looks, namespaces: namespaces(300_000, 150_000_000), large: large(value) }),
     ).toEqual([]);
   });
 
   test('name a list of children, and the console where it reads itself', () => {
     const list = large({ path: '/reports', what: 'children', bytes: 390_000 });
     const known = { looks, namespaces: namespaces(150, 58_501_200), large: list };
-    expect(said([sends], { ...known, own: 1n })[0]).toMatch(
+    expect(said([sends], { ...known, ownSession: 1n })[0]).toMatch(
       /^note: The list of children of \/reports has 381 KiB, and clients read it 30 times a second/,
     );
     const alone = [look(now - 10_000, { '10.0.0.9:9': 0 }), look(now, { '10.0.0.9:9': 300 })];
-    expect(said([sends], { ...known, looks: alone, own: 9n })[0]).toContain(
+    expect(said([sends], { ...known, snapshots: alone, ownSession: 9n })[0]).toContain(
       'and this console reads it 30 times',
     );
   });
@@ -130,7 +130,9 @@ describe('sessions that come and go', () => {
       look(now - 10_000, { '10.0.0.1:1': 950, '10.0.0.2:3': 1, '10.0.0.3:4': 1 }),
       look(now, { '10.0.0.1:1': 990, '10.0.0.3:4': 3 }),
     ];
-    expect(said([loop], { looks })).toEqual(['warn: 10.0.0.2 opens and closes 45 sessions a second at zk1']);
+    expect(said([loop], { snapshots: looks })).toEqual([
+      'warn: 10.0.0.2 opens and closes 45 sessions a second at zk1',
+    ]);
     expect(said([loop])).toEqual(['warn: Clients open and close 45 sessions a second at zk1']);
   });
 
@@ -148,16 +150,16 @@ describe('a connection that breaks again and again', () => {
     );
 
   test('is told when one session was seen with several connections', () => {
-    expect(said([returning], { looks: seen(3) })).toEqual([
+    expect(said([returning], { snapshots: seen(3) })).toEqual([
       'warn: 10.0.0.7 loses its connection again and again: 60 times in the last minute',
     ]);
-    expect(said([returning], { looks: seen(2) })).toEqual([]);
+    expect(said([returning], { snapshots: seen(2) })).toEqual([]);
     // While members restart in order, clients go from one to the next.
     const moved = seen(3).map(({ at, sessions }, index) => ({
       at,
       sessions: new Map([...sessions].map(([id, facts]) => [id, { ...facts, member: `zk${index}` }])),
     }));
-    expect(said([returning], { looks: moved })).toEqual([]);
+    expect(said([returning], { snapshots: moved })).toEqual([]);
   });
 
   test('is not told once no session comes back', () => {
@@ -165,7 +167,7 @@ describe('a connection that breaks again and again', () => {
     const stopped = readings.map((reading, index) =>
       index < 22 ? reading : { ...reading, reconnects: readings[21]!.reconnects },
     );
-    expect(said([{ name, readings: stopped }], { looks: seen(4) })).toEqual([]);
+    expect(said([{ name, readings: stopped }], { snapshots: seen(4) })).toEqual([]);
   });
 
   test('is a note where TLS fails, and nothing where a health check only connects', () => {

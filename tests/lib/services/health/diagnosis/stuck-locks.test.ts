@@ -57,7 +57,7 @@ test('clients that wait for each other are named with their locks, before all ot
   const circles = [
     { since: now - 90_000, paths: ['/left', '/right'], clients: ['10.0.0.7:1', '10.0.0.8:2'] },
   ];
-  const [first] = diagnose(factsWith({ now, trails: [], circles, locks: [lock({})] }));
+  const [first] = diagnose(factsWith({ now, trails: [], deadlocks: circles, locks: [lock({})] }));
   expect(sentenceOf(first!)).toBe(
     'Deadlock: 2 clients (10.0.0.7:1, 10.0.0.8:2) wait for each other at /left, /right',
   );

@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
-import { consoleDatabase } from '@/lib/services/core/databases/database';
+import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from '@/lib/services/health/timeline/period-store';
 import { followPeriods } from '@/lib/services/health/timeline/periods';
 import { kafkaOf } from '../../../../../support/lens-trees/kafka';
@@ -230,7 +230,7 @@ export async function useFeatures(operator: Caller, client: ZooKeeperClient): Pr
   operator.ids['tokens'] = tokens.map((token: { id: string }) => token.id);
   const problems = problemsOf(findCluster('main'));
   expect(problems.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['check', 'drift']));
-  new PeriodStore(consoleDatabase()).put('main', followPeriods([], problems, Date.now()));
+  new PeriodStore(metricsDatabase()).put('main', followPeriods([], problems, Date.now()));
   return files;
 }
 

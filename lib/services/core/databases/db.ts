@@ -1,1 +1,0 @@
-export type { Db } from '@/lib/store/sqlite/open';
