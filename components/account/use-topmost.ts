@@ -4,7 +4,7 @@ import { useEffect, useState } from 'react';
 
 const dialogs = '[role=dialog], [role=alertdialog]';
 
-/** Whether the nodes include a dialog that does not contain the selector `mark`. */
+/** Whether the nodes include a dialog with no element that matches `selector`. */
 function hasOther(nodes: NodeList, mark: string): boolean {
   return [...nodes].some(
     (node) =>

@@ -34,7 +34,7 @@ export function DifferenceList(props: DifferenceListProps) {
   const { cluster, view, list, node, onNode, marked, onMark, onRule, valueChange } = props;
   const t = useTranslations('compare.list');
   const [text, setText] = useState('');
-  /** The cursors of the previous pages: the `seq` of each page's last row. */
+  /** The `seq` of each previous page's last row. */
   const [before, setBefore] = useState<readonly number[]>([]);
   const query = useDifferences(cluster, view, { is: list, text, after: before.at(-1) ?? 0 });
   const rows = query.data?.differences ?? [];

@@ -27,7 +27,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
   const [op, setOp] = useState<JobOp | 'all'>('all');
-  /** The cursors of the previous pages: the `seq` of each page's last item. */
+  /** The `seq` of each previous page's last item. */
   const [before, setBefore] = useState<readonly number[]>([]);
   const [opened, setOpened] = useState<number | null>(null);
   const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: before.at(-1) });

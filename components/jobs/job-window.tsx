@@ -155,7 +155,6 @@ function confirmOf(view: JobView): string | null {
 }
 
 interface FooterProps extends JobWindowProps {
-  /** Whether the job can be run or resumed. */
   readonly waiting: boolean;
   /** Whether all required confirmations and the reason are given. */
   readonly ready: boolean;

@@ -20,7 +20,7 @@ export class NavigationGuard {
   private pendingNavigation: PendingNavigation | null = null;
   private isInstalled = false;
 
-  /** `addressOf` normalizes the URLs from links and from the router, so that they can be compared. */
+  /** `normalize` makes the URLs from links and from the router comparable. */
   constructor(
     private readonly history: Pick<History, 'pushState' | 'replaceState' | 'state'>,
     private readonly here: () => string,

@@ -165,7 +165,6 @@ function SessionsBody(props: {
 function NoSessions(props: {
   readonly filter: string;
   readonly total: number;
-  /** Whether any member answered. */
   readonly told: boolean;
   /** Whether the user may see only the clients of some znodes. */
   readonly isPart: boolean;

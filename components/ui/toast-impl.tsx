@@ -34,7 +34,7 @@ export function show({ tone = 'info', title, detail, action }: ToastOptions): vo
   });
 }
 
-/** `first` holds the toasts that were queued while this code was loading. */
+/** `queued` holds the toasts that were added while this code was loading. */
 export function Toaster({ first }: { readonly first: readonly ToastOptions[] }) {
   const shown = useRef(false);
   useEffect(() => {

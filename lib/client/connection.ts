@@ -153,7 +153,7 @@ export class Connection extends PackageConnection {
   /**
    * A member silently refuses a client that has seen a newer zxid than its own. If all members stay silent for longer
    * than the session timeout, their data may have been replaced. The client then connects with zxid 0: the member
-   * either does not know the session, or reveals its own zxid (`prove`).
+   * either does not know the session, or reveals its own zxid (`checkZxid`).
    */
   private get mayBeReplaced(): boolean {
     return (this.lostForMs ?? 0) >= this.sessionTimeout * 1.5 && this.rounds.allAreSilent;

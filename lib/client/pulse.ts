@@ -34,7 +34,6 @@ export class Pulse {
     this.send(frameOf(xids.ping, ops.ping.code, null));
   }
 
-  /** Whether every ping has been answered. */
   get isLevel(): boolean {
     return this.pingsSentAt.length === 0;
   }

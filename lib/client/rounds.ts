@@ -71,7 +71,6 @@ export class Rounds {
     this.silent = 0;
   }
 
-  /** Resets the backoff after a stable connection. */
   hasServed(): void {
     this.attempts = 0;
   }

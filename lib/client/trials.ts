@@ -53,7 +53,6 @@ export class Trials {
     return 1;
   }
 
-  /** Whether held packets may be sent now. */
   get mayGoOn(): boolean {
     return this.isHolding && this.trial === null && this.refusals.length === 0;
   }

@@ -5,7 +5,7 @@ import { apiPaths } from './paths';
 
 /** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
 
-/** The debounce delay of a preview. */
+/** The delay before a preview. */
 const typingMs = 400;
 
 export function useChecks(cluster: string, locale: string) {

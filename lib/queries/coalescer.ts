@@ -6,7 +6,7 @@
 export class Coalescer {
   private readonly busy = new Map<string, { again: boolean }>();
 
-  /** `restFactor`: the pause after a run, as a multiple of the run's duration. */
+  /** `pauseFactor`: the pause after a run, as a multiple of the run's duration. */
   constructor(
     private readonly restFactor = 2,
     private readonly now: () => number = () => performance.now(),

@@ -65,7 +65,6 @@ export interface DifferencesPageRequest {
   readonly after: number;
 }
 
-/** Rows per page. */
 export const differencesPage = 100;
 
 /** The rules of `view` are part of the key, because other rules give other differences. */

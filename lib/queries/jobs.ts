@@ -51,7 +51,6 @@ export function useJob(cluster: string, id: string | undefined) {
   });
 }
 
-/** Items per page. */
 export const jobItemsPage = 100;
 
 export interface JobItemsFilter {

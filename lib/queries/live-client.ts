@@ -14,7 +14,7 @@ import { watchesPerStreamMax } from '@/lib/api/limits';
  * each response early and the browser reconnects, which leaves connections free for pages. The stream watches the union
  * of all components' targets, which is sent by PUT whenever it changes.
  *
- * `stepLive` is the state's reducer, and `LiveClient` does the I/O. A component can miss a change in three ways: the
+ * `reduceLive` computes the state, and `LiveClient` does the I/O. A component can miss a change in three ways: the
  * stream could not be resumed, the server dropped events, or the znode changed between the read and the start of its
  * watch. The first two emit `resync` and the third `armed`. Both make components read again.
  */

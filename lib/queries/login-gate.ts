@@ -17,7 +17,6 @@ export class LoginGate {
     return () => this.listeners.delete(listener);
   };
 
-  /** Registers a listener for each new login. */
   readonly onReturn = (listener: () => void): (() => void) => {
     this.returns.add(listener);
     return () => this.returns.delete(listener);

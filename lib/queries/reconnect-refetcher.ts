@@ -2,7 +2,7 @@ import { focusManager, type Query, type QueryClient } from '@tanstack/react-quer
 import type { SessionView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 
-/** The pause between refetches doubles as long as they are less than `calmMs` apart. */
+/** The pause between refetches doubles as long as they are less than `resetMs` apart. */
 const pauseFirstMs = 500;
 const pauseMaxMs = 30_000;
 const calmMs = 60_000;

@@ -20,7 +20,7 @@ export function childrenDiffer(before: StatView, after: StatView): boolean {
   );
 }
 
-/** Whether `candidate` is at least as new as `held`, judging by their zxids. */
+/** Whether `candidate` is at least as new as `cached`, judging by their zxids. */
 export function noOlder(candidate: StatView, held: StatView): boolean {
   return newest(candidate) >= newest(held);
 }

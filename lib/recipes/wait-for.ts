@@ -70,8 +70,8 @@ function nextTurn(client: ZooKeeperClient, paths: readonly string[], signal: Abo
 }
 
 /**
- * Calls `look` until it returns something other than undefined: now, after each event on the paths, and after each
- * reconnection. `look` must set the watch for the given owner (`getData(path, owner)`), so that no change is missed.
+ * Calls `check` until it returns something other than undefined: now, after each event on the paths, and after each
+ * reconnection. `check` must set the watch for the given owner (`getData(path, owner)`), so that no change is missed.
  * Remaining watches are removed at the end. Connection losses and timeouts are retried; other errors are thrown.
  */
 export async function waitFor<Found>(
@@ -111,7 +111,7 @@ async function orFault<Found>(look: () => Promise<Found>): Promise<Found | typeo
   }
 }
 
-/** Rejects if the turn rejects, but never resolves, so that an event does not interrupt `look`. */
+/** Rejects if the wakeup rejects, but never resolves, so that an event does not interrupt `check`. */
 const endOf = (turn: Turn): Promise<never> => turn.happened.then(() => new Promise<never>(() => undefined));
 
 /** Retries a read until a member answers it. */

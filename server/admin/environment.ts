@@ -8,7 +8,7 @@ function userName(): string {
   try {
     return os.userInfo().username;
   } catch {
-    // // In a container, the user id may have no entry in /etc/passwd.
+    // In a container, the user id may have no entry in /etc/passwd.
     return String(process.getuid?.() ?? '');
   }
 }

@@ -52,7 +52,7 @@ export class ClientListener implements ConnectionHost {
   /** Monotonic time of the event being handled. */
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
-  /** Flushes the output to other members (see `settle`). Null for a standalone server. */
+  /** Flushes the output to other members (see `flushAll`). Null for a standalone server. */
   beforeSettling: (() => void) | null = null;
 
   /** `plain` is null if clients must use TLS. `secure` is null if there is no TLS-only port. */

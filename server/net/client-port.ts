@@ -127,7 +127,7 @@ export class ClientPort {
     socket.destroy();
   }
 
-  /** Returns the limit that one more connection would exceed. `ofAddress` is the count from the same address. */
+  /** Returns the limit that one more connection would exceed. `count` is the number from the same address. */
   private limitReached(ofAddress: number): string | null {
     const { settings, descriptorsMax, openInAll } = this.parts;
     const { maxClientCnxns, maxCnxns } = settings;

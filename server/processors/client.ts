@@ -75,7 +75,7 @@ export class Request {
   readonly xid: number;
   type: number;
   readonly authInfo: readonly Id[];
-  /** `Client.writesTaken` on arrival. A read runs once that many writes are done. */
+  /** `Client.writesBegun` on arrival. A read runs once that many writes are done. */
   readonly afterWrites: number;
 
   /** The frame must contain at least the 8-byte header. */

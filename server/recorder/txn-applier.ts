@@ -294,10 +294,7 @@ export class TxnApplier {
     this.parts.database.markExact();
   }
 
-  /**
-   * Called when the leader has sent everything. Once that is applied, the tree is exact and can be compared. `isStill`
-   * then reports whether the recorder still follows that leader.
-   */
+  /** Called when the leader has sent everything. Once that is applied, the tree is exact and can be compared. */
   level(isStill: () => boolean): void {
     this.isLive = true;
     this.waiting.push(async () => {

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Address, Attempt, PeerTransport, Verdict } from './transport';
 
-/** A transport that can simulate a partition: `cut` closes all connections and blocks new ones until `join`. */
+/** A transport that can simulate a partition: `cut` closes all connections and blocks new ones until `heal`. */
 export class CuttableTransport implements PeerTransport {
   private readonly sockets = new Set<Socket>();
   private isCut = false;

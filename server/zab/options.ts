@@ -31,7 +31,7 @@ export interface ZabMeter extends LearnerMeter {
   /** On a leader: a transaction was proposed or committed. */
   proposed(payload: Buffer): void;
   committed(payload: Buffer): void;
-  /** A learner's sync starts. `underWay` counts the syncs of this kind, including this one. */
+  /** A learner's sync starts. `active` counts the syncs of this kind, including this one. */
   synchronizing(mode: 'DIFF' | 'TRUNC' | 'SNAP', underWay: number): void;
   /** A learner requested a session revalidation. */
   revalidated(): void;

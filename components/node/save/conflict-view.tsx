@@ -99,7 +99,6 @@ function Side({ label, text, base, isNull, shape }: SideProps) {
 export interface ConflictChoicesProps {
   readonly details: ConflictDetails;
   readonly primary: RefObject<HTMLButtonElement | null>;
-  /** Whether a required reason is missing. */
   readonly unexplained: boolean;
   readonly onKeep: () => void;
   readonly onOverwrite: () => void;

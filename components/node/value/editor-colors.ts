@@ -25,7 +25,7 @@ const marks = Object.fromEntries(
 
 class Colors {
   decorations: DecorationSet;
-  /** The checkpoints: offsets at which tokenizing can start, in ascending order. */
+  /** Offsets at which tokenizing can start, in ascending order. */
   private starts: number[] = [0];
 
   constructor(

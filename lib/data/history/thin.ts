@@ -53,7 +53,7 @@ function keptOf(run: readonly DraftWithId[]): Set<DraftWithId> {
   return new Set([...first.values(), ...last.values(), takeover]);
 }
 
-/** Calls `leftOut` for each dropped write. The next kept write of the same path counts it in `thinned`. */
+/** Calls `onDrop` for each dropped write. The next kept write of the same path counts it in `thinned`. */
 export function thinned(
   changes: readonly DraftWithId[],
   leftOut: (write: DraftWithId) => void = () => undefined,

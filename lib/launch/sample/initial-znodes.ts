@@ -12,7 +12,7 @@ const initial: readonly (readonly [path: string, text: string])[] = [
   ['/configuration', `${JSON.stringify(configuration, null, 2)}\n`],
 ];
 
-/** Creates the missing znodes at `place`, relative to the chroot. Returns false if the chroot does not exist. */
+/** Creates the missing znodes at `root`, relative to the chroot. Returns false if the chroot does not exist. */
 export async function createInitialZnodes(connection: ConnectionString, place: string): Promise<boolean> {
   const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
   client.connect();

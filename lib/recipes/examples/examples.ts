@@ -27,7 +27,7 @@ export interface ExampleContext {
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 
-/** `seen` resolves when `told` is called with a value that `isIt` accepts. */
+/** `seen` resolves when `notify` is called with a value that `matches` accepts. */
 function awaited<Value>(isIt: (value: Value) => boolean): {
   told: (value: Value) => void;
   seen: Promise<void>;

@@ -50,7 +50,7 @@ class Restore {
     return (await openBackup(createReadStream(this.file))).head;
   }
 
-  /** Yields the restorable znodes in order, and counts the skipped ones in `left`. */
+  /** Yields the restorable znodes in order, and counts the others in `skipped`. */
   private async *batches(target: string, left?: Tally<Found>): AsyncGenerator<readonly RestoreItem[]> {
     const selection = new Selection(target);
     const { batches } = await openBackup(createReadStream(this.file));

@@ -97,7 +97,7 @@ function replaced(state: HexState, at: number, count: number, added: Uint8Array)
   };
 }
 
-/** Deletes the selection, or else the byte at the cursor (with `back`, the one before it). */
+/** Deletes the selection, or else the byte at the cursor (with `backward`, the one before it). */
 export function removed(state: HexState, back: boolean): HexState {
   const { from, to } = selectionOf(state) ?? {
     from: back ? state.cursor - 1 : state.cursor,

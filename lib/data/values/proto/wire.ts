@@ -52,7 +52,7 @@ export function wireOf({ scalar, message }: Pick<Field, 'scalar' | 'message'>): 
   }
 }
 
-/** `held` must have the wire type of `kind`. */
+/** `raw` must have the wire type of `kind`. */
 export function scalarOf(kind: ScalarType, held: WireValue): Plain {
   if (typeof held === 'bigint') {
     switch (kind) {

@@ -244,7 +244,7 @@ export class JobItems {
         if (!this.db.open) return;
       }
     } catch (error) {
-      // // For example, the disk is full. The sweep is retried when the next job is stored.
+      // For example, the disk is full. The sweep is retried when the next job is stored.
       consoleHost().log.warn(
         { event: 'jobItemsNotDropped', err: error },
         'items of old jobs could not be dropped',

@@ -93,7 +93,7 @@ export class Prober {
     this.loop = this.early = null;
   }
 
-  /** Schedules an early probe after a change, if a page is open. */
+  /** Schedules an early probe after a change. */
   soon(): void {
     if (this.loop !== null) this.early ??= this.readEarly();
   }

@@ -12,7 +12,7 @@ export class Runner<One extends Run> {
   constructor(
     /** Unique in the process. */
     private readonly name: string,
-    /** The number of runs to retain. The oldest finished run is evicted first. */
+    /** The oldest finished run is evicted first. */
     private readonly keptMax: number,
     /** The error message for an unknown id. */
     private readonly unknown: string,

@@ -61,7 +61,10 @@ export class Sampler {
     for (const loop of this.loops) loop.stop();
   }
 
-  /** Runs `work` at `firstDue`, and `turnMs` after each multiple of the interval. A slow run skips the turns that it overlaps. */
+  /**
+   * Runs `work` at `firstDue`, and `offsetMs` after each multiple of the interval. A slow run skips the runs that it
+   * overlaps.
+   */
   private repeat(turnMs: number, work: (due: number) => Promise<void> | void, firstDue?: number): void {
     let due = 0;
     const untilDue = (): number => {

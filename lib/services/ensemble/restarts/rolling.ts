@@ -198,7 +198,6 @@ export class RollingRestart {
       attempt.isRestarted ||= isNewProcess(attempt.before, markOf(reading), attempt.wasGone) !== false;
   }
 
-  /** Waits until the member is back. */
   private async follow(step: OpenStep, command: Promise<RestartOutcome>): Promise<void> {
     const { plan, ports } = this;
     const { member, attempt } = step;

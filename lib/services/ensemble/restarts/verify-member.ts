@@ -4,7 +4,7 @@ import type { OpenStep, Plan, Settings } from './plan';
 import { leaderOf, type EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';
 
-/** Latency is acceptable below `fastMs`, or below `slowTimes` times its value before the restart. */
+/** Latency is acceptable below `fastMs`, or below `slowFactor` times its value before the restart. */
 const [fastMs, slowTimes] = [100, 3];
 const changesShown = 5;
 

@@ -44,7 +44,7 @@ export class ClientsProcess {
     return this.known;
   }
 
-  /** Resolves with the first non-null result of `look`, or with null after `withinMs` or when the process exits. */
+  /** Resolves with the first non-null result of `find`, or with null after `withinMs` or when the process exits. */
   until<Found>(
     look: (actors: readonly SampleActor[]) => Found | null,
     withinMs: number,

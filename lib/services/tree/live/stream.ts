@@ -171,7 +171,7 @@ export class LiveStream implements Listener {
     if (seen !== null) this.queue.push({ seq, event: seen });
   }
 
-  /** Disconnects the browser, and keeps the stream resumable. Does nothing if `of` has already been replaced. */
+  /** Disconnects the browser, and keeps the stream resumable. Does nothing if `expected` has already been replaced. */
   detach(of?: StreamSink): void {
     const { sink } = this;
     if (sink === null || (of !== undefined && of !== sink)) return;

@@ -35,7 +35,7 @@ export interface WatchState {
 
 /** A subscription is counted immediately, so that it can be cancelled while its watch is still being set. */
 export interface Want {
-  /** False if there is nothing to cancel with `unwant`. */
+  /** False if there is nothing to cancel with `unsubscribe`. */
   readonly counted: boolean;
   readonly state: Promise<WatchState>;
 }

@@ -36,7 +36,7 @@ export async function quotaAbove(client: ZooKeeperClient, path: string): Promise
   return above[found.findIndex((stat) => stat !== null)] ?? null;
 }
 
-/** Returns up to `most` quotas below a path. With `Infinity`, the walk is unlimited too. */
+/** Returns up to `max` quotas below a path. With `Infinity`, the walk is unlimited too. */
 export async function quotasBelow(
   cluster: ClusterSettings,
   path: string,
