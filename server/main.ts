@@ -23,12 +23,12 @@ async function main(): Promise<void> {
   const log = createLog((text) => process.stdout.write(text));
   const { config, warnings } = loadConfig(process.argv.slice(2), process.env);
   for (const warning of warnings) log.warn(warning);
-  const signals = stopOnSignals(log, end);
+  const signals = stopOnSignals(log, exitWith);
   const faults = failureInjector(log);
   tuneHeapGrowth();
   const crcHelper = crcThread(new URL(import.meta.url));
   signals.started(
-    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => end(failure) }),
+    await startServer(config, { log, faults, crcHelper, onFailure: (failure) => exitWith(failure) }),
   );
 }
 
@@ -45,19 +45,19 @@ const isHostUnknown = (systemCode: string | undefined): boolean =>
   systemCode === 'ENOTFOUND' || systemCode === 'EAI_AGAIN';
 
 /** Prints one sentence for an error that an operator can fix, and a stack trace for a bug. */
-function end(error: unknown): never {
+function exitWith(error: unknown): never {
   const known =
     error instanceof ConfigError || error instanceof StorageError || error instanceof ServerFailure;
   const systemCode = (error as NodeJS.ErrnoException).code;
   const text =
     known || systemCode !== undefined ? (error as Error).message : ((error as Error).stack ?? String(error));
-  process.stderr.write(`${sentence(text, systemCode)}\n`);
+  process.stderr.write(`${explain(text, systemCode)}\n`);
   if (error instanceof ServerFailure) process.exit(error.exitCode);
   if (error instanceof ConfigError || isHostUnknown(systemCode)) process.exit(exitConfiguration);
   process.exit(error instanceof StorageError ? exitDataFolder : exitUnexpected);
 }
 
-function sentence(text: string, systemCode: string | undefined): string {
+function explain(text: string, systemCode: string | undefined): string {
   if (systemCode === 'EADDRINUSE') return `The client port is taken by another program (${text}).`;
   if (systemCode === 'EACCES') return `The client port may not be opened by this user (${text}).`;
   if (systemCode === 'EADDRNOTAVAIL') return `clientPortAddress is not an address of this machine (${text}).`;
@@ -65,5 +65,5 @@ function sentence(text: string, systemCode: string | undefined): string {
   return text;
 }
 
-if (isMainThread) main().catch(end);
+if (isMainThread) main().catch(exitWith);
 else void runCrcThread();

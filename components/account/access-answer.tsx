@@ -10,7 +10,7 @@ export function AccessAnswer({ answer }: { readonly answer: AccessResponse }) {
   const { isAllowed, isLimited, roles } = answer;
   if (isAllowed === null) return null;
   const Icon = isAllowed ? CircleCheck : CircleX;
-  const isTokens = !isAllowed && isLimited && roles.some(({ verdict }) => verdict === 'grants');
+  const isTokenLimit = !isAllowed && isLimited && roles.some(({ verdict }) => verdict === 'grants');
   return (
     <div
       role="status"
@@ -28,7 +28,7 @@ export function AccessAnswer({ answer }: { readonly answer: AccessResponse }) {
         <p className={cx('font-medium', isAllowed ? 'text-good-text' : 'text-danger-text')}>
           {t(isAllowed ? 'yes' : 'no')}
         </p>
-        {!isAllowed && <p className="text-ink-2">{t(isTokens ? 'limited' : 'noNext')}</p>}
+        {!isAllowed && <p className="text-ink-2">{t(isTokenLimit ? 'limited' : 'noNext')}</p>}
       </div>
     </div>
   );

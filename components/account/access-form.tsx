@@ -6,13 +6,13 @@ import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { rolePermissions, type RolePermission } from '@/lib/access/permissions';
-import type { AccessQuestion } from '@/lib/queries/access';
+import type { AccessParams } from '@/lib/queries/access';
 import { useClusters } from '@/lib/queries/clusters';
 
 export interface AccessFormProps {
-  readonly question: AccessQuestion;
+  readonly question: AccessParams;
   readonly mayAskOthers: boolean;
-  readonly onAsk: (question: AccessQuestion) => void;
+  readonly onAsk: (question: AccessParams) => void;
 }
 
 export function AccessForm({ question, mayAskOthers, onAsk }: AccessFormProps) {

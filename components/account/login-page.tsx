@@ -16,12 +16,12 @@ export interface LoginPageProps {
 export function LoginPage({ next, fault }: LoginPageProps) {
   const t = useTranslations('account.login');
   const { ways } = useVisitor();
-  const isProxyAlone = !ways.password && ways.providers.length === 0;
+  const isProxyOnly = !ways.password && ways.providers.length === 0;
   return (
     <main className="mx-auto flex w-full max-w-90 flex-col gap-4 px-4 pt-[12vh] pb-8">
       <h1 className="text-xl">{t('to')}</h1>
       {fault !== null && <LoginAlert title={t('failed')} next={fault} />}
-      {isProxyAlone && <LoginAlert title={t('noWay')} next={t('noWayNext')} />}
+      {isProxyOnly && <LoginAlert title={t('noWay')} next={t('noWayNext')} />}
       {ways.password && (
         // A full page load clears all previous state, and makes browsers offer to save the password.
         <LoginForm onDone={() => window.location.replace(`${basePath}${next}`)} />

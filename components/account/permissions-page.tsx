@@ -27,9 +27,9 @@ export function PermissionsPage() {
 
 function PermissionDetails() {
   const t = useTranslations('account.rights');
-  const address = useAccessUrlState();
-  const { data, error, refetch } = useAccess(address.question);
-  const isOther = address.question.user !== undefined;
+  const url = useAccessUrlState();
+  const { data, error, refetch } = useAccess(url.question);
+  const isOther = url.question.user !== undefined;
   if (data === undefined)
     return (
       <Page>
@@ -49,10 +49,10 @@ function PermissionDetails() {
         <div className="flex min-w-0 flex-col gap-3">
           <Panel title={isOther ? t('questionOf', { name: person.name }) : t('question')}>
             <AccessForm
-              key={address.key}
-              question={address.question}
+              key={url.key}
+              question={url.question}
               mayAskOthers={data.mayAskOthers}
-              onAsk={address.ask}
+              onAsk={url.ask}
             />
             {error !== null ? <ErrorState error={error} /> : <AccessAnswer answer={data} />}
           </Panel>

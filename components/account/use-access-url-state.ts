@@ -1,7 +1,7 @@
 'use client';
 
 import { parseAsString, useQueryStates } from 'nuqs';
-import type { AccessQuestion } from '@/lib/queries/access';
+import type { AccessParams } from '@/lib/queries/access';
 
 const fields = {
   user: parseAsString,
@@ -17,7 +17,7 @@ const orNull = (text: string | undefined): string | null => text || null;
 export function useAccessUrlState() {
   const [query, setQuery] = useQueryStates(fields, { history: 'push' });
   const { user, groups, cluster, right, path } = query;
-  const question: AccessQuestion = {
+  const question: AccessParams = {
     user: user ?? undefined,
     groups: groups ?? undefined,
     cluster: cluster ?? undefined,
@@ -27,7 +27,7 @@ export function useAccessUrlState() {
   return {
     question,
     key: JSON.stringify(query),
-    ask: (next: AccessQuestion) =>
+    ask: (next: AccessParams) =>
       void setQuery({
         user: orNull(next.user),
         groups: orNull(next.groups),

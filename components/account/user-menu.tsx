@@ -9,7 +9,7 @@ import { logOut } from '@/lib/queries/login';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 import { useVisitor } from './visitor';
 
-async function leave(): Promise<void> {
+async function signOut(): Promise<void> {
   const { next } = await logOut();
   window.location.assign(next ?? `${basePath}${pagePaths.loggedOut()}`);
 }
@@ -49,7 +49,7 @@ export function UserMenu() {
         icon={LogOut}
         disabled={isByProxy}
         hint={isByProxy ? t('byProxy') : undefined}
-        onSelect={() => void leave()}
+        onSelect={() => void signOut()}
       >
         {t('logOut')}
       </MenuItem>

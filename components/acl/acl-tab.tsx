@@ -63,7 +63,7 @@ function AclEditor({
     toast({ tone: 'good', title: t('save.saved'), detail: node.path });
   });
   const change = (next: readonly AclEntry[]): void => setEdited({ base, entries: next });
-  const behind = dirty && node.stat.aversion !== base.aversion;
+  const isStale = dirty && node.stat.aversion !== base.aversion;
   return (
     <div className="flex h-full min-h-0 flex-col">
       <AclToolbar
@@ -73,7 +73,7 @@ function AclEditor({
         entries={entries}
         onChange={change}
       />
-      {behind && (
+      {isStale && (
         <p role="alert" className="border-b border-line bg-warn-soft px-3 py-2 text-sm text-warn-text">
           {t('changed', { from: String(base.aversion), to: String(node.stat.aversion) })}
         </p>

@@ -52,16 +52,16 @@ export function useSaveAcl(cluster: string, path: string, onSaved: () => void): 
     if (step.kind === 'idle') return;
     const { entries } = step;
     setStep(step.kind === 'lockout' ? { ...step, busy: true } : reviewing(entries, { busy: true }));
-    const end = (): void => {
+    const finish = (): void => {
       setStep({ kind: 'idle' });
       setReason('');
       onSaved();
     };
     try {
       await setAcl.mutateAsync({ path, acl: [...entries], aversion, allowLockout, reason });
-      end();
+      finish();
     } catch (error) {
-      if (outcomeCheckOf(error)?.found === 'applied') return end();
+      if (outcomeCheckOf(error)?.found === 'applied') return finish();
       if (isApiError(error, 'LOCKOUT')) return setStep({ kind: 'lockout', entries, aversion, busy: false });
       if (isApiError(error, 'VERSION_CONFLICT')) {
         return setStep({ kind: 'conflict', entries, details: error.details as unknown as ConflictDetails });

@@ -27,7 +27,7 @@ function callsOf({ paths }: ApiDescription): Call[] {
   );
 }
 
-const isOfCluster = ({ path }: Call): boolean => path.includes('{cluster}');
+const isClusterCall = ({ path }: Call): boolean => path.includes('{cluster}');
 
 export function ApiPage() {
   const t = useTranslations('apiDocs');
@@ -62,16 +62,16 @@ function Routes({ calls }: { readonly calls: readonly Call[] }) {
   const [chosen, setChosen] = useState<string | null>(null);
   const [filter, setFilter] = useState('');
   const cluster = chosen ?? clusters[0]?.id;
-  const place = { origin: `${window.location.origin}${basePath}`, cluster };
+  const target = { origin: `${window.location.origin}${basePath}`, cluster };
   const words = filter.toLowerCase().split(/\s+/);
   const found = calls.filter(({ method, path, operation }) => {
     const text = `${method} ${path} ${operation.summary}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
-  const ofClusters = found.filter(isOfCluster);
+  const clusterCalls = found.filter(isClusterCall);
   const groups = [
-    { title: t('console'), calls: found.filter((call) => !isOfCluster(call)) },
-    { title: t('ofClusters'), calls: ofClusters },
+    { title: t('console'), calls: found.filter((call) => !isClusterCall(call)) },
+    { title: t('ofClusters'), calls: clusterCalls },
   ].filter((group) => group.calls.length > 0);
   const needsToken = calls.some(({ operation }) => operation.security.length > 0);
   return (
@@ -102,7 +102,7 @@ function Routes({ calls }: { readonly calls: readonly Call[] }) {
           <ul>
             {group.calls.map((call) => (
               <li key={call.operation.operationId} className="border-b border-line last:border-b-0">
-                <RouteDetails call={call} place={place} />
+                <RouteDetails call={call} place={target} />
               </li>
             ))}
           </ul>

@@ -18,7 +18,7 @@ export interface ExampleTarget {
 /** A placeholder for an ID that comes from an earlier response. */
 const unknownId = 'ID';
 
-function addressOf({ path, operation }: Call, { origin, cluster }: ExampleTarget): string {
+function urlOf({ path, operation }: Call, { origin, cluster }: ExampleTarget): string {
   const inPath = path.replace(/\{(\w+)\}/g, (_, name: string) =>
     encodeURIComponent(name === 'cluster' ? (cluster ?? unknownId) : unknownId),
   );
@@ -32,18 +32,18 @@ const bodyOf = ({ operation }: Call): unknown => operation.requestBody?.content[
 const needsToken = ({ operation }: Call): boolean => operation.security.length > 0;
 const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;
 
-export function curlOf(call: Call, place: ExampleTarget): string {
+export function curlOf(call: Call, target: ExampleTarget): string {
   const body = bodyOf(call);
   return [
     'curl',
     ...(call.method === 'GET' ? [] : [`-X ${call.method}`]),
     ...(needsToken(call) ? ['-H "Authorization: Bearer $ZOODECK_TOKEN"'] : []),
     ...(body === undefined ? [] : [`-H 'Content-Type: application/json' -d ${quoted(JSON.stringify(body))}`]),
-    quoted(addressOf(call, place)),
+    quoted(urlOf(call, target)),
   ].join(' ');
 }
 
-export function typescriptOf(call: Call, place: ExampleTarget): string {
+export function typescriptOf(call: Call, target: ExampleTarget): string {
   const body = bodyOf(call);
   const headers = [
     ...(needsToken(call) ? ['authorization: `Bearer ${process.env.ZOODECK_TOKEN}`'] : []),
@@ -54,8 +54,8 @@ export function typescriptOf(call: Call, place: ExampleTarget): string {
     ...(headers.length === 0 ? [] : [`  headers: { ${headers.join(', ')} },`]),
     ...(body === undefined ? [] : [`  body: JSON.stringify(${JSON.stringify(body)}),`]),
   ];
-  const address = JSON.stringify(addressOf(call, place));
-  const request = options.length === 0 ? address : `${address}, {\n${options.join('\n')}\n}`;
+  const url = JSON.stringify(urlOf(call, target));
+  const request = options.length === 0 ? url : `${url}, {\n${options.join('\n')}\n}`;
   const isJson = call.operation.responses[200].content['application/json'] !== undefined;
   return `const response = await fetch(${request});\nconsole.log(await response.${isJson ? 'json' : 'text'}());`;
 }

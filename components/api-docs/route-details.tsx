@@ -44,7 +44,7 @@ function Examples({ call, place }: RouteDetailsProps) {
   const { operation } = call;
   const query = operation.parameters.filter((parameter) => parameter.in === 'query');
   const body = operation.requestBody?.content['application/json']?.schema;
-  const answer = operation.responses[200].content['application/json']?.schema;
+  const response = operation.responses[200].content['application/json']?.schema;
   return (
     <div className="flex flex-col gap-3 px-3 pt-1 pb-3">
       <Code title={t('curl')} text={curlOf(call, place)} />
@@ -58,7 +58,7 @@ function Examples({ call, place }: RouteDetailsProps) {
         />
       )}
       {body !== undefined && <Code title={t('body')} text={typeOf(body)} />}
-      {answer !== undefined && <Code title={t('answer')} text={typeOf(answer)} />}
+      {response !== undefined && <Code title={t('answer')} text={typeOf(response)} />}
     </div>
   );
 }

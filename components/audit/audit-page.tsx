@@ -22,22 +22,22 @@ import { useAuditUrlState, type AuditUrlState } from './use-audit-url-state';
 /** Ignores empty filters, and removes trailing slashes from the path. */
 function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {
   const { q, who, act, result, cluster, path, since } = query;
-  const given = (text: string | null) => (text === null || text.trim() === '' ? undefined : text.trim());
+  const trimmed = (text: string | null) => (text === null || text.trim() === '' ? undefined : text.trim());
   return {
-    text: given(q),
-    who: given(who),
-    act: given(act),
-    result: given(result),
-    cluster: given(cluster),
-    path: given(path)?.replace(/(.)\/+$/, '$1'),
+    text: trimmed(q),
+    who: trimmed(who),
+    act: trimmed(act),
+    result: trimmed(result),
+    cluster: trimmed(cluster),
+    path: trimmed(path)?.replace(/(.)\/+$/, '$1'),
     from: periodStartOf(since, now),
   };
 }
 
 export function AuditPage() {
   const t = useTranslations('audit');
-  const address = useAuditUrlState();
-  const filters = filtersOf(address, useNow());
+  const url = useAuditUrlState();
+  const filters = filtersOf(url, useNow());
   const audit = useAudit(filters);
   const lines = useMemo(() => audit.data?.pages.flat() ?? [], [audit.data]);
   return (
@@ -45,7 +45,7 @@ export function AuditPage() {
       <PageHeader title={t('title')} note={t('about')}>
         <DownloadMenu filters={filters} />
       </PageHeader>
-      <AuditFilter {...address} />
+      <AuditFilter {...url} />
       {audit.data === undefined ? (
         audit.error !== null ? (
           <ErrorState error={audit.error} onRetry={() => void audit.refetch()} />
@@ -57,13 +57,13 @@ export function AuditPage() {
           {audit.error !== null && <ErrorNote error={audit.error} onRetry={() => void audit.refetch()} />}
           {lines.length === 0 ? (
             <EmptyState
-              title={address.isFiltered ? t('noMatch') : t('none')}
-              actions={address.isFiltered && <Button onClick={address.clear}>{t('clear')}</Button>}
+              title={url.isFiltered ? t('noMatch') : t('none')}
+              actions={url.isFiltered && <Button onClick={url.clear}>{t('clear')}</Button>}
             >
-              {address.isFiltered ? t('noMatchNext') : t('noneNext')}
+              {url.isFiltered ? t('noMatchNext') : t('noneNext')}
             </EmptyState>
           ) : (
-            <LineTable lines={lines} onWho={address.setWho} />
+            <LineTable lines={lines} onWho={url.setWho} />
           )}
           {lines.length > 0 && (
             <footer className="flex items-center justify-between border-t border-line px-3 py-2 text-xs text-ink-3">

@@ -75,7 +75,7 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
           cluster={cluster}
           schedule={open === 'new' ? null : open}
           path={path ?? '/'}
-          offered={data}
+          backups={data}
           onClose={close}
         />
       )}

@@ -17,7 +17,7 @@ import { backupFileUrl, useBackupStep, type RestoredFile } from '@/lib/queries/b
 import { useDownloads, type Downloads } from '@/lib/queries/download';
 import { pagePaths } from '@/lib/queries/paths';
 
-const shownAtFirst = 5;
+const initialRows = 5;
 
 export interface FileTableProps {
   readonly cluster: string;
@@ -43,7 +43,7 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
     onRestore: onRestore && ((file) => onRestore({ schedule: id, name: file })),
   });
   if (files.length === 0) return null;
-  const shown = showsAll ? files : files.slice(0, shownAtFirst);
+  const shown = showsAll ? files : files.slice(0, initialRows);
   const remove = (file: string): void =>
     step.mutate({ step: 'deleteFile', id, file }, { onSettled: () => setDeleted(null) });
   return (

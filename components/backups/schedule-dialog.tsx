@@ -26,16 +26,16 @@ export interface ScheduleDialogProps {
   readonly schedule: BackupSchedule | null;
   /** The initial path of a new schedule. */
   readonly path: string;
-  readonly offered: BackupsResponse;
+  readonly backups: BackupsResponse;
   readonly onClose: () => void;
 }
 
-export function ScheduleDialog({ cluster, schedule, path, offered, onClose }: ScheduleDialogProps) {
+export function ScheduleDialog({ cluster, schedule, path, backups, onClose }: ScheduleDialogProps) {
   const t = useTranslations('backups.form');
   const common = useTranslations('common');
   const toast = useToast();
   const step = useBackupStep(cluster);
-  const [form, setForm] = useState<ScheduleForm>(() => scheduleFormOf(schedule, path, offered));
+  const [form, setForm] = useState<ScheduleForm>(() => scheduleFormOf(schedule, path, backups));
   const first = useRef<HTMLInputElement>(null);
   const errors = scheduleFormErrorsOf(form);
   const ready =
@@ -81,7 +81,7 @@ export function ScheduleDialog({ cluster, schedule, path, offered, onClose }: Sc
           form={form}
           onForm={(change) => setForm((now) => ({ ...now, ...change }))}
           isNew={schedule === null}
-          folders={offered.folders}
+          folders={backups.folders}
           first={first}
         />
       </form>

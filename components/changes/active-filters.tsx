@@ -8,7 +8,7 @@ import { PlanContext } from '@/components/ui/plan-offer';
 import { Switch } from '@/components/ui/switch';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobRequest } from '@/lib/api/jobs';
-import { hasJournalOnlyFilter, unfiltered, type ChangesAddress, type FilterProps } from './use-change-items';
+import { hasJournalOnlyFilter, unfiltered, type ChangesParams, type FilterProps } from './use-change-items';
 
 export interface ActiveFiltersProps extends FilterProps {
   /** Whether the listed changes may be undone together. */
@@ -16,13 +16,13 @@ export interface ActiveFiltersProps extends FilterProps {
 }
 
 /** Shows the active filters as removable chips, and a button that undoes all matching changes. */
-export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProps) {
+export function ActiveFilters({ params, onParams, mayUndo }: ActiveFiltersProps) {
   const t = useTranslations('changes');
   const plan = useContext(PlanContext);
-  const { path, below, session, client, zxid } = address;
-  const request = mayUndo && plan !== null ? undoOf(address) : null;
+  const { path, below, session, client, zxid } = params;
+  const request = mayUndo && plan !== null ? undoRequestOf(params) : null;
   const ids = { session, client, zxid };
-  if (path === null && !hasJournalOnlyFilter(address)) return null;
+  if (path === null && !hasJournalOnlyFilter(params)) return null;
   return (
     <div
       role="group"
@@ -33,12 +33,12 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
         <>
           <Chip
             name={t('path')}
-            onRemove={() => onAddress({ path: null })}
+            onRemove={() => onParams({ path: null })}
             remove={t('dropFilter', { name: t('path') })}
           >
             <VisibleText text={path} />
           </Chip>
-          <Switch checked={below} onChange={(next) => onAddress({ below: next })} className="!text-xs">
+          <Switch checked={below} onChange={(next) => onParams({ below: next })} className="!text-xs">
             {t('below')}
           </Switch>
         </>
@@ -49,7 +49,7 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
             <Chip
               key={key}
               name={t(`of.${key}`)}
-              onRemove={() => onAddress({ [key]: null })}
+              onRemove={() => onParams({ [key]: null })}
               remove={t('dropFilter', { name: t(`of.${key}`) })}
             >
               {ids[key]}
@@ -57,7 +57,7 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
           ),
       )}
       <span className="ml-auto flex gap-2">
-        <Button tone="quiet" icon={X} onClick={() => onAddress(unfiltered)}>
+        <Button tone="quiet" icon={X} onClick={() => onParams(unfiltered)}>
           {t('clearFilters')}
         </Button>
         {request !== null && (
@@ -71,10 +71,9 @@ export function ActiveFilters({ address, onAddress, mayUndo }: ActiveFiltersProp
 }
 
 /** Returns the request that undoes the filtered changes, or null if an undo job cannot express the filter. */
-function undoOf(address: ChangesAddress): JobRequest | null {
-  const { path, below, session, client, zxid, from, to, kinds, by, q } = address;
-  if (!hasJournalOnlyFilter(address) || by === 'console' || q !== '' || (path !== null && !below))
-    return null;
+function undoRequestOf(params: ChangesParams): JobRequest | null {
+  const { path, below, session, client, zxid, from, to, kinds, by, q } = params;
+  if (!hasJournalOnlyFilter(params) || by === 'console' || q !== '' || (path !== null && !below)) return null;
   return {
     kind: 'undoChanges',
     path: path ?? '/',

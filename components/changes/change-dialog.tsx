@@ -49,7 +49,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
   const plans = useContext(PlanContext);
   const close = useRef<HTMLButtonElement>(null);
   const { data } = query;
-  const possible = data !== undefined && data.undo.block === null && mayChange;
+  const canUndo = data !== undefined && data.undo.block === null && mayChange;
   const plan =
     plans === null || !mayChange
       ? null
@@ -78,7 +78,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
           data={data}
           undo={undo}
           reason={reason}
-          possible={possible}
+          canUndo={canUndo}
           ready={!reasonMissing(required, reason)}
           plan={plan}
           closeRef={close}
@@ -100,8 +100,8 @@ export function ChangeDialog(props: ChangeDialogProps) {
             <UndoFacts undo={data.undo} />
           </>
         )}
-        {possible && <ReasonField required={required} value={reason} onChange={setReason} />}
-        {possible && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
+        {canUndo && <ReasonField required={required} value={reason} onChange={setReason} />}
+        {canUndo && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
       </div>
     </Dialog>
   );
@@ -112,7 +112,7 @@ interface FooterProps extends ChangeDialogProps {
   readonly undo: ReturnType<typeof useUndo>;
   readonly reason: string;
   /** Whether this change can be undone on its own. */
-  readonly possible: boolean;
+  readonly canUndo: boolean;
   /** False while a required reason is missing. */
   readonly ready: boolean;
   readonly plan: ((request: JobRequest) => void) | null;
@@ -120,7 +120,7 @@ interface FooterProps extends ChangeDialogProps {
 }
 
 function Footer(props: FooterProps) {
-  const { cluster, id, data, undo, reason, possible, ready, plan, closeRef } = props;
+  const { cluster, id, data, undo, reason, canUndo, ready, plan, closeRef } = props;
   const { onClose, onGo, onJob, onRestore } = props;
   const t = useTranslations('journal');
   const common = useTranslations('common');
@@ -152,7 +152,7 @@ function Footer(props: FooterProps) {
           {t('undo.restore')}…
         </Button>
       )}
-      {possible && data !== undefined && (
+      {canUndo && data !== undefined && (
         <Button
           tone={together === null ? 'primary' : 'default'}
           busy={undo.isPending}

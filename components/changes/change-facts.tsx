@@ -177,7 +177,7 @@ function Difference({ data, valueChange: Value }: Omit<ChangeFactsProps, 'cluste
         before={before}
         after={after}
         withValue={lines === null}
-        nothing={{
+        fallback={{
           before: t('noNode'),
           after: change.outcome === 'done' ? t('noNode') : t(`noChange.${change.outcome}`),
         }}

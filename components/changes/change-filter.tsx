@@ -12,43 +12,43 @@ import { parseTypedFilter } from './typed-filter';
 import { shownKinds, type FilterProps } from './use-change-items';
 
 /** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
-export function ChangeFilter({ address, onAddress }: FilterProps) {
+export function ChangeFilter({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
   const kinds = useTranslations('journal.kinds');
-  const { by } = address;
+  const { by } = params;
   return (
     <>
-      <TypedFilter key={address.q} address={address} onAddress={onAddress} />
+      <TypedFilter key={params.q} params={params} onParams={onParams} />
       <Segmented
         label={t('by')}
         value={by}
-        onChange={(next) => onAddress({ by: next })}
+        onChange={(next) => onParams({ by: next })}
         options={authorFilters.map((value) => ({ value, label: t(`makers.${value}`) }))}
       />
       <Select<'any' | (typeof shownKinds)[number]>
         label={t('kind')}
-        value={address.kinds ?? 'any'}
-        onChange={(next) => onAddress({ kinds: next === 'any' ? null : next })}
+        value={params.kinds ?? 'any'}
+        onChange={(next) => onParams({ kinds: next === 'any' ? null : next })}
         options={[
           { value: 'any', label: t('anyKind') },
           ...shownKinds.map((value) => ({ value, label: kinds(value) })),
         ]}
       />
-      <TimeFilter address={address} onAddress={onAddress} />
+      <TimeFilter params={params} onParams={onParams} />
     </>
   );
 }
 
-function TypedFilter({ address, onAddress }: FilterProps) {
+function TypedFilter({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
-  const [typed, setTyped] = useState(address.q);
+  const [typed, setTyped] = useState(params.q);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const meant = parseTypedFilter(typed);
+    const parsed = parseTypedFilter(typed);
     // A path, id or address is added to the active filters and appears as a chip below.
-    const asked = Object.fromEntries(Object.entries(meant).filter(([, value]) => value !== null));
-    onAddress({ ...asked, q: meant.q });
-    setTyped(meant.q ?? '');
+    const filters = Object.fromEntries(Object.entries(parsed).filter(([, value]) => value !== null));
+    onParams({ ...filters, q: parsed.q });
+    setTyped(parsed.q ?? '');
   };
   return (
     <form onSubmit={submit} className="flex items-center gap-2 max-phone:w-full">

@@ -94,7 +94,7 @@ function Gap({ item }: { readonly item: ChangeItem }) {
 }
 
 /** Maps each change kind to the watch event whose icon it uses. */
-const looksLike: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
+const eventKinds: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
   create: 'created',
   createPath: 'created',
   set: 'dataChanged',
@@ -121,7 +121,7 @@ function KindCell({ item }: { readonly item: ChangeItem }) {
   const history = useTranslations('journal');
   if (item.kind === 'gap') return null;
   const made = item.kind === 'made' ? item.change : null;
-  const seen = item.kind === 'seen' ? item.row.event.kind : looksLike[item.change.kind];
+  const seen = item.kind === 'seen' ? item.row.event.kind : eventKinds[item.change.kind];
   const { icon: Icon, color } = eventIcons[seen];
   return (
     <span>
@@ -244,8 +244,11 @@ function Undo({ item }: { readonly item: ChangeItem }) {
 
 /** Whether the details may offer an undo; they also check the znode. A bulk change is undone through its job. */
 function mayUndo({ kind, outcome, undoneBy, items, job }: ChangeRow): boolean {
-  const isKnown = items === null || job !== null;
+  const hasDetails = items === null || job !== null;
   return (
-    outcome === 'done' && undoneBy === null && isKnown && !['reconfig', 'command', 'restart'].includes(kind)
+    outcome === 'done' &&
+    undoneBy === null &&
+    hasDetails &&
+    !['reconfig', 'command', 'restart'].includes(kind)
   );
 }

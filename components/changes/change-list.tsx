@@ -23,7 +23,7 @@ export interface ChangeListProps {
 /** Lists the journal page by page, with its retention below. */
 export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProps) {
   const t = useTranslations('journal');
-  const reach = useTranslations('recorder');
+  const tRecorder = useTranslations('recorder');
   const query = useChanges(cluster, filter);
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   const pages = query.data?.pages;
@@ -57,7 +57,7 @@ export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProp
         {since === null && <JournalRetention kept={pages[0]?.kept} durable={pages[0]?.durable ?? true} />}
         {since !== null && (
           <span className="text-xs text-ink-3">
-            {reach('oldest')} <AbsoluteTime at={since} toSecond />
+            {tRecorder('oldest')} <AbsoluteTime at={since} toSecond />
           </span>
         )}
         {query.hasNextPage && (

@@ -44,8 +44,8 @@ export function changeRate(
   // The term or the server may have started earlier than we know, so the average is never too low.
   const term = overview.terms.find(({ to }) => to === null);
   const uptimes = overview.members.map(({ uptimeMs }) => uptimeMs ?? 0);
-  const lastedMs = term === undefined ? Math.max(0, ...uptimes) : newest.at - term.from;
-  const average = lastedMs > 0 ? (changesOf(newest.zxid) * 1_000) / lastedMs : Infinity;
+  const elapsedMs = term === undefined ? Math.max(0, ...uptimes) : newest.at - term.from;
+  const average = elapsedMs > 0 ? (changesOf(newest.zxid) * 1_000) / elapsedMs : Infinity;
   if (average <= watchAllRateMax) return average;
   if (first === null || newest.at <= first.at || !isSameEpoch(first.zxid, newest.zxid)) return null;
   return ((changesOf(newest.zxid) - changesOf(first.zxid)) * 1_000) / (newest.at - first.at);

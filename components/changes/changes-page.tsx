@@ -32,10 +32,10 @@ import {
   hasJournalOnlyFilter,
   unfiltered,
   useChangeItems,
-  useChangesAddress,
-  type AddressChange,
+  useChangesParams,
+  type ParamsUpdate,
   type ChangeItems,
-  type ChangesAddress,
+  type ChangesParams,
 } from './use-change-items';
 import { useWatched } from './use-watched';
 import { WatchList } from './watch-list';
@@ -56,7 +56,7 @@ export function ChangesPage(props: ChangesPageProps) {
   const recorder = useRecorder(cluster);
   const view = recorder.data;
   // Users who see only part of the tree get no recorder status, but they get the same list.
-  const isKnown = !recorder.isPending;
+  const isLoaded = !recorder.isPending;
   const isRecorded = view !== undefined && isRecorderActive(view);
   return (
     <div className="flex h-full min-h-[480px] flex-col px-3 py-4 sm:px-5">
@@ -65,13 +65,13 @@ export function ChangesPage(props: ChangesPageProps) {
         {isRecorded ? (
           <RecorderState cluster={cluster} view={view} />
         ) : (
-          isKnown && <LiveBadge cluster={cluster} />
+          isLoaded && <LiveBadge cluster={cluster} />
         )}
         <div className="ml-auto">{views}</div>
       </header>
       <div className="flex min-h-0 grow flex-col overflow-hidden rounded-base border border-line bg-surface">
         {view !== undefined && !isRecorded && <RecorderOffer cluster={cluster} view={view} />}
-        {isKnown ? <List {...props} recorder={view ?? null} /> : <Skeleton className="m-3 h-32" />}
+        {isLoaded ? <List {...props} recorder={view ?? null} /> : <Skeleton className="m-3 h-32" />}
       </div>
     </div>
   );
@@ -83,29 +83,29 @@ interface ListProps extends ChangesPageProps {
 
 function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
   const router = useRouter();
-  const [address, setAddress] = useChangesAddress();
+  const [params, setParams] = useChangesParams();
   const isRecorded = recorder !== null && isRecorderActive(recorder);
-  const watched = useWatched(cluster, address.path, !isRecorded);
-  const list = useChangeItems(cluster, address, isRecorded);
+  const watched = useWatched(cluster, params.path, !isRecorded);
+  const list = useChangeItems(cluster, params, isRecorded);
   const mayChange = useCluster(cluster)?.refusesChanges === null;
-  const { change, job } = address;
+  const { change, job } = params;
   const go = (at: string): void => router.push(pagePaths.tree(cluster, at));
-  const onAddress = (next: AddressChange): void => void setAddress(next);
+  const onParams = (next: ParamsUpdate): void => void setParams(next);
   return (
     <>
-      <Tools address={address} onAddress={onAddress} waiting={list.waiting} />
+      <Toolbar params={params} onParams={onParams} waiting={list.waiting} />
       {job === null && (
         <ActiveFilters
-          address={address}
-          onAddress={onAddress}
+          params={params}
+          onParams={onParams}
           mayUndo={mayChange && (recorder?.kept ?? null) !== null && list.items.length > 0}
         />
       )}
-      {job === null && !isRecorded && address.by !== 'console' && (
+      {job === null && !isRecorded && params.by !== 'console' && (
         <WatchList targets={watched.targets} onChange={watched.set} />
       )}
       {/* The unfiltered list already has a row for each gap. */}
-      {(hasJournalOnlyFilter(address) || address.kinds !== null || list.items.length === 0) && (
+      {(hasJournalOnlyFilter(params) || params.kinds !== null || list.items.length === 0) && (
         <CertaintyNote certainty={list.kept?.certainty} className="border-b border-line" />
       )}
       {list.error !== null && <ErrorNote error={list.error} onRetry={list.retry} className="m-3" />}
@@ -114,60 +114,60 @@ function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
           <Skeleton className="m-3 h-32" />
         ) : list.items.length === 0 ? (
           <NoChanges
-            isFiltered={isFiltered(address)}
+            isFiltered={isFiltered(params)}
             watched={isRecorded ? null : watched}
-            onAll={() => onAddress(unfiltered)}
+            onShowAll={() => onParams(unfiltered)}
           />
         ) : (
           <ChangeGrid
             cluster={cluster}
             items={list.items}
             openId={change}
-            onChange={(id) => onAddress({ change: id })}
+            onChange={(id) => onParams({ change: id })}
             onPath={go}
           />
         )}
       </div>
-      <Foot cluster={cluster} list={list} recorder={recorder} />
+      <Footer cluster={cluster} list={list} recorder={recorder} />
       {change !== null && (
         <ChangeDialog
           key={change}
           cluster={cluster}
           id={change}
           valueChange={valueChange}
-          onClose={() => onAddress({ change: null })}
+          onClose={() => onParams({ change: null })}
           onGo={go}
-          onOpen={(id) => onAddress({ change: id })}
+          onOpen={(id) => onParams({ change: id })}
           onRestore={
             onRestore &&
-            ((of) => {
-              onAddress({ change: null });
-              onRestore(of);
+            ((jobId) => {
+              onParams({ change: null });
+              onRestore(jobId);
             })
           }
-          onJob={(of) => onAddress({ change: null, job: of })}
+          onJob={(jobId) => onParams({ change: null, job: jobId })}
         />
       )}
     </>
   );
 }
 
-interface ToolsProps {
-  readonly address: ChangesAddress;
-  readonly onAddress: (next: AddressChange) => void;
+interface ToolbarProps {
+  readonly params: ChangesParams;
+  readonly onParams: (next: ParamsUpdate) => void;
   readonly waiting: number;
 }
 
-function Tools({ address, onAddress, waiting }: ToolsProps) {
+function Toolbar({ params, onParams, waiting }: ToolbarProps) {
   const t = useTranslations('changes');
   return (
     <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
-      {address.job !== null ? (
-        <Button icon={X} onClick={() => onAddress({ job: null })}>
+      {params.job !== null ? (
+        <Button icon={X} onClick={() => onParams({ job: null })}>
           {t('leaveJob')}
         </Button>
       ) : (
-        <ChangeFilter address={address} onAddress={onAddress} />
+        <ChangeFilter params={params} onParams={onParams} />
       )}
       <PauseButton waiting={waiting} />
     </div>
@@ -195,26 +195,26 @@ function PauseButton({ waiting }: { readonly waiting: number }) {
   );
 }
 
-interface FootProps {
+interface FooterProps {
   readonly cluster: string;
   readonly list: ChangeItems;
   readonly recorder: RecorderView | null;
 }
 
-function Foot({ cluster, list, recorder }: FootProps) {
+function Footer({ cluster, list, recorder }: FooterProps) {
   const t = useTranslations('changes');
-  const reach = useTranslations('recorder');
+  const tRecorder = useTranslations('recorder');
   const { locale } = useDisplay();
-  const { items, displaced, kept, older } = list;
+  const { items, evicted, kept, older } = list;
   return (
     <footer className="flex flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5">
       <span role="status" className="tnum text-xs text-ink-2">
         {t('count', { count: formatNumber(items.length, locale) })}
-        {displaced > 0 && ` · ${t('displaced', { count: formatNumber(displaced, locale) })}`}
+        {evicted > 0 && ` · ${t('displaced', { count: formatNumber(evicted, locale) })}`}
       </span>
       {recorder !== null && recorder.kept !== null ? (
         <span className="text-xs text-ink-3">
-          {reach('oldest')} <AbsoluteTime at={recorder.kept.since} toSecond />
+          {tRecorder('oldest')} <AbsoluteTime at={recorder.kept.since} toSecond />
         </span>
       ) : (
         kept !== undefined && <JournalRetention kept={kept.kept} durable={kept.durable} />

@@ -56,8 +56,8 @@ export function FeedPanel({ feed, rowsMax, filter, onFilter, onOpen, empty }: Fe
         </Button>
         <span role="status" className="tnum ml-auto text-xs text-ink-3">
           {t('count', { shown: number(rows.length), total: number(state.rows.length) })}
-          {state.displaced > 0 &&
-            ` · ${t('displaced', { max: number(rowsMax), count: number(state.displaced) })}`}
+          {state.evicted > 0 &&
+            ` · ${t('displaced', { max: number(rowsMax), count: number(state.evicted) })}`}
         </span>
       </div>
       {state.pinned.length > 0 && (

@@ -11,18 +11,24 @@ export interface ImagePairProps {
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** The placeholder text for a missing side. */
-  readonly nothing: { readonly before: string; readonly after: string };
+  readonly fallback: { readonly before: string; readonly after: string };
   /** False if the values are shown elsewhere. */
   readonly withValue?: boolean;
 }
 
 /** Shows the value and ACL before and after a change, side by side if there is room. */
-export function ImagePair({ before, after, nothing, withValue = true }: ImagePairProps) {
+export function ImagePair({ before, after, fallback, withValue = true }: ImagePairProps) {
   const t = useTranslations('journal');
   return (
     <div className="grid gap-3 md:grid-cols-2">
-      <Side label={t('before')} image={before} other={after} nothing={nothing.before} withValue={withValue} />
-      <Side label={t('after')} image={after} other={before} nothing={nothing.after} withValue={withValue} />
+      <Side
+        label={t('before')}
+        image={before}
+        other={after}
+        fallback={fallback.before}
+        withValue={withValue}
+      />
+      <Side label={t('after')} image={after} other={before} fallback={fallback.after} withValue={withValue} />
     </div>
   );
 }
@@ -31,18 +37,18 @@ interface SideProps {
   readonly label: string;
   readonly image: NodeImage | null;
   readonly other: NodeImage | null;
-  readonly nothing: string;
+  readonly fallback: string;
   readonly withValue: boolean;
 }
 
-function Side({ label, image, other, nothing, withValue }: SideProps) {
+function Side({ label, image, other, fallback, withValue }: SideProps) {
   const t = useTranslations('journal');
   const sameValue = image !== null && other !== null && image.dataHash === other.dataHash;
   return (
     <section className="min-w-0">
       <h3 className="mb-1 text-xs font-medium text-ink-2">{label}</h3>
       {image === null ? (
-        <p className="rounded-base border border-line p-3 text-ink-3">{nothing}</p>
+        <p className="rounded-base border border-line p-3 text-ink-3">{fallback}</p>
       ) : (
         <div className="overflow-hidden rounded-base border border-line">
           <p className="flex flex-wrap gap-x-3 border-b border-line bg-sunken px-2 py-1 text-xs text-ink-2">
@@ -62,10 +68,10 @@ function Value({ image }: { readonly image: NodeImage }) {
   const t = useTranslations('journal');
   const preview = useMemo(() => (image.data === null ? null : previewOf(image.data)), [image.data]);
   if (preview === null) {
-    const words = image.dataOmitted === null ? t('nullValue') : t(`omitted.${image.dataOmitted}`);
+    const note = image.dataOmitted === null ? t('nullValue') : t(`omitted.${image.dataOmitted}`);
     return (
       <p className="px-2 py-1.5 text-ink-3">
-        {words}
+        {note}
         {image.dataHash !== null && (
           <span className="block font-mono text-xs break-all">SHA-256 {image.dataHash}</span>
         )}

@@ -11,8 +11,8 @@ export function LiveBadge({ cluster }: { readonly cluster: string }) {
   const { connection } = useLiveState();
   const session = useCluster(cluster)?.session.state;
   // The stream to the browser stays open even when the ZooKeeper session is down.
-  const cut = session === 'disconnected' || session === 'authFailed';
-  const shown = connection === 'open' && cut ? 'noSession' : connection;
+  const isDown = session === 'disconnected' || session === 'authFailed';
+  const shown = connection === 'open' && isDown ? 'noSession' : connection;
   return (
     <Badge tone={shown === 'open' ? 'good' : 'warn'} icon={Radio}>
       {t(shown)}

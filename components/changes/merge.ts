@@ -38,11 +38,12 @@ export interface ChangeSources {
 export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter: ItemFilter): ChangeItem[] {
   const made = changes.filter((change) => change.kind === 'gap' || matches(filter, textsOf(change)));
   const end = hasOlder ? (changes.at(-1)?.at ?? -Infinity) : -Infinity;
-  const seen = filter.by === 'console' ? [] : feed.filter((row) => atOf(row) >= end && isWanted(row, filter));
+  const seen =
+    filter.by === 'console' ? [] : feed.filter((row) => timeOf(row) >= end && isWanted(row, filter));
   const items: ChangeItem[] = [];
   let next = 0;
   for (const row of seen) {
-    while (next < made.length && made[next]!.at > atOf(row)) items.push(madeItem(made[next++]!));
+    while (next < made.length && made[next]!.at > timeOf(row)) items.push(madeItem(made[next++]!));
     items.push(seenItem(row));
   }
   for (; next < made.length; next += 1) items.push(madeItem(made[next]!));
@@ -63,14 +64,14 @@ function seenItem(row: FeedRow): ChangeItem {
     : { kind: 'seen', key, at: row.event.at, row };
 }
 
-const atOf = (row: FeedRow): number => (row.kind === 'gap' ? row.at : row.event.at);
+const timeOf = (row: FeedRow): number => (row.kind === 'gap' ? row.at : row.event.at);
 
 /** A gap passes every filter, because the missing events may have matched. */
 function isWanted(row: FeedRow, filter: ItemFilter): boolean {
   if (row.kind === 'gap') return true;
   const { path, own, kind } = row.event;
   if (filter.kinds !== null && kindOf[kind] !== filter.kinds) return false;
-  return !own && isAt(path, filter) && matches(filter, [path]);
+  return !own && matchesPath(path, filter) && matches(filter, [path]);
 }
 
 const kindOf: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
@@ -81,7 +82,7 @@ const kindOf: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
   childrenChanged: null,
 };
 
-function isAt(path: string, filter: ItemFilter): boolean {
+function matchesPath(path: string, filter: ItemFilter): boolean {
   if (filter.path === null || path === filter.path) return true;
   return filter.below && path.startsWith(filter.path === '/' ? '/' : `${filter.path}/`);
 }

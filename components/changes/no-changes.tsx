@@ -12,10 +12,10 @@ export interface NoChangesProps {
   readonly isFiltered: boolean;
   /** Null if the recorder records other clients' changes. */
   readonly watched: Watched | null;
-  readonly onAll: () => void;
+  readonly onShowAll: () => void;
 }
 
-export function NoChanges({ isFiltered, watched, onAll }: NoChangesProps) {
+export function NoChanges({ isFiltered, watched, onShowAll }: NoChangesProps) {
   const t = useTranslations('changes');
   const { locale } = useDisplay();
   if (isFiltered) {
@@ -24,7 +24,7 @@ export function NoChanges({ isFiltered, watched, onAll }: NoChangesProps) {
         icon={History}
         title={t('noMatch')}
         actions={
-          <Button icon={X} onClick={onAll}>
+          <Button icon={X} onClick={onShowAll}>
             {t('showAll')}
           </Button>
         }

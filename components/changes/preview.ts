@@ -20,10 +20,10 @@ export function previewOf(base64: string): Preview {
   return { text: hex.join(' '), kind: 'hex', more };
 }
 
-function textOf(bytes: Uint8Array, isCut: boolean): string | null {
+function textOf(bytes: Uint8Array, truncated: boolean): string | null {
   try {
     // Truncation may split a character. In stream mode the decoder holds the incomplete character back.
-    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: isCut });
+    const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: truncated });
     return isReadable(text) ? text : null;
   } catch {
     return null;

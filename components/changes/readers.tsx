@@ -29,9 +29,9 @@ export interface ReadersProps {
 export function Readers({ cluster, change }: ReadersProps) {
   const t = useTranslations('journal.readers');
   const read = useReaders(cluster);
-  const mayAsk = usePermissions(cluster).at('clients', change.path);
+  const mayQuery = usePermissions(cluster).at('clients', change.path);
   const isValue = change.kind === 'set' && change.outcome !== 'failed';
-  if (!isValue || !mayAsk) return null;
+  if (!isValue || !mayQuery) return null;
   return (
     <section className="flex flex-col gap-2">
       <Button
@@ -44,12 +44,12 @@ export function Readers({ cluster, change }: ReadersProps) {
         {t(read.data === undefined ? 'ask' : 'askAgain')}
       </Button>
       {read.error !== null && <ErrorNote error={read.error} />}
-      {read.data !== undefined && <Answer cluster={cluster} data={read.data} />}
+      {read.data !== undefined && <ReadersReport cluster={cluster} data={read.data} />}
     </section>
   );
 }
 
-function Answer({ cluster, data }: { readonly cluster: string; readonly data: ReadersResponse }) {
+function ReadersReport({ cluster, data }: { readonly cluster: string; readonly data: ReadersResponse }) {
   const t = useTranslations('journal.readers');
   const { before, counts, readers } = data;
   return (

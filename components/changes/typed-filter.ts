@@ -7,7 +7,7 @@ export interface TypedFilter {
   readonly q: string | null;
 }
 
-const nothing: TypedFilter = { path: null, session: null, client: null, zxid: null, q: null };
+const empty: TypedFilter = { path: null, session: null, client: null, zxid: null, q: null };
 
 const hexId = /^0x[0-9a-f]{1,16}$/i;
 /** Session ids are longer: their upper bytes hold the server id or the time, while a zxid has a small epoch there. */
@@ -20,12 +20,12 @@ const isIp6 = (text: string): boolean => ip6.test(text) && /::|(:[^:]*){7}/.test
 /** Recognizes a path, a session id, a zxid or a client address. Anything else is free text. */
 export function parseTypedFilter(typed: string): TypedFilter {
   const path = typed.trimStart();
-  if (path.startsWith('/')) return { ...nothing, path };
+  if (path.startsWith('/')) return { ...empty, path };
   const text = typed.trim();
   if (hexId.test(text)) {
     const id = `0x${text.slice(2).toLowerCase()}`;
-    return id.length - 2 > zxidDigitsMax ? { ...nothing, session: id } : { ...nothing, zxid: id };
+    return id.length - 2 > zxidDigitsMax ? { ...empty, session: id } : { ...empty, zxid: id };
   }
-  if (ip4.test(text) || isIp6(text)) return { ...nothing, client: text };
-  return { ...nothing, q: text === '' ? null : text };
+  if (ip4.test(text) || isIp6(text)) return { ...empty, client: text };
+  return { ...empty, q: text === '' ? null : text };
 }

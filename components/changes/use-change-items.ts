@@ -39,17 +39,17 @@ const parsers = {
   change: parseAsInteger.withOptions(push),
 };
 
-export type ChangesAddress = inferParserType<typeof parsers>;
-export type AddressChange = Partial<{ [Key in keyof ChangesAddress]: ChangesAddress[Key] | null }>;
+export type ChangesParams = inferParserType<typeof parsers>;
+export type ParamsUpdate = Partial<{ [Key in keyof ChangesParams]: ChangesParams[Key] | null }>;
 
 export interface FilterProps {
-  readonly address: ChangesAddress;
-  readonly onAddress: (next: AddressChange) => void;
+  readonly params: ChangesParams;
+  readonly onParams: (next: ParamsUpdate) => void;
 }
 
-export const useChangesAddress = () => useQueryStates(parsers);
+export const useChangesParams = () => useQueryStates(parsers);
 
-export const unfiltered: AddressChange = {
+export const unfiltered: ParamsUpdate = {
   path: null,
   below: null,
   q: null,
@@ -63,16 +63,16 @@ export const unfiltered: AddressChange = {
 };
 
 /** Whether a filter on session, client, zxid or time is set. Watch events cannot be filtered by these. */
-export const hasJournalOnlyFilter = ({ session, client, zxid, from, to }: ChangesAddress): boolean =>
+export const hasJournalOnlyFilter = ({ session, client, zxid, from, to }: ChangesParams): boolean =>
   [session, client, zxid, from, to].some((one) => one !== null);
 
-export function isFiltered(address: ChangesAddress): boolean {
-  const { path, q, by, kinds } = address;
-  return path !== null || q !== '' || by !== 'all' || kinds !== null || hasJournalOnlyFilter(address);
+export function isFiltered(params: ChangesParams): boolean {
+  const { path, q, by, kinds } = params;
+  return path !== null || q !== '' || by !== 'all' || kinds !== null || hasJournalOnlyFilter(params);
 }
 
-function filterOf(address: ChangesAddress): ChangesFilter {
-  const { path, below, by, kinds, session, client, zxid, from, to, job } = address;
+function filterOf(params: ChangesParams): ChangesFilter {
+  const { path, below, by, kinds, session, client, zxid, from, to, job } = params;
   if (job !== null) return { job };
   return {
     by,
@@ -94,21 +94,21 @@ export interface ChangeItems {
   /** The number of watch events buffered while the list is paused. */
   readonly waiting: number;
   /** The number of watch events evicted by newer ones. */
-  readonly displaced: number;
+  readonly evicted: number;
   readonly kept: ChangesResponse | undefined;
   /** Null if the journal has no more pages. */
   readonly older: { readonly isLoading: boolean; readonly load: () => void } | null;
 }
 
 /** Returns the changes that match the URL's filters. Includes watch events while the recorder is off. */
-export function useChangeItems(cluster: string, address: ChangesAddress, isRecorded: boolean): ChangeItems {
-  const { path, below, q, by, job, kinds } = address;
+export function useChangeItems(cluster: string, params: ChangesParams, isRecorded: boolean): ChangeItems {
+  const { path, below, q, by, job, kinds } = params;
   const feed = useFeedState(useLive().feed);
-  const follows = isRecorded ? 'followsClosely' : 'follows';
-  const query = useChanges(cluster, filterOf(address), feed.pausedAt === null ? follows : 'once');
+  const polling = isRecorded ? 'followsClosely' : 'follows';
+  const query = useChanges(cluster, filterOf(params), feed.pausedAt === null ? polling : 'once');
   const pages = query.data?.pages;
   const { rows, waiting } = useMemo(() => shownRows(feed, ''), [feed]);
-  const usesFeed = !isRecorded && !hasJournalOnlyFilter(address);
+  const usesFeed = !isRecorded && !hasJournalOnlyFilter(params);
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
     const filter =
@@ -123,7 +123,7 @@ export function useChangeItems(cluster: string, address: ChangesAddress, isRecor
     error: query.error,
     retry: () => void query.refetch(),
     waiting: usesFeed ? waiting : 0,
-    displaced: usesFeed ? feed.displaced : 0,
+    evicted: usesFeed ? feed.evicted : 0,
     kept: pages?.[0],
     older: query.hasNextPage
       ? { isLoading: query.isFetchingNextPage, load: () => void query.fetchNextPage() }

@@ -6,7 +6,7 @@ import { useLive } from '@/lib/queries/live';
 import { coveredBy } from '@/lib/queries/live-feed';
 import { useOverview } from '@/lib/queries/overview';
 import { changeRate, newestZxid, watchAllRateMax, type ZxidReading } from './change-rate';
-import { useWatchAddress } from './use-watch-address';
+import { useWatchParam } from './use-watch-address';
 import { parseWatchTargets, formatWatchTarget } from './watch-address';
 
 export const wholeTree: readonly WatchTarget[] = [{ path: '/', mode: 'subtree' }];
@@ -24,21 +24,21 @@ export interface Watched {
  * Chooses the page's watches: those in the URL, else the previous choice, else the whole tree if its change rate is
  * low. The path that the page was opened for is added. Watches nothing unless `isNeeded`.
  */
-export function useWatched(cluster: string, asked: string | null, isNeeded: boolean): Watched {
+export function useWatched(cluster: string, openedPath: string | null, isNeeded: boolean): Watched {
   const live = useLive();
-  const [inAddress, setInAddress] = useWatchAddress(cluster);
-  const [kept, setKept] = useState<readonly string[] | null>(() =>
+  const [inUrl, setInUrl] = useWatchParam(cluster);
+  const [previous, setPrevious] = useState<readonly string[] | null>(() =>
     live.watched.length === 0 ? null : live.watched.map(formatWatchTarget),
   );
   // During navigation the URL already belongs to the next page, while this page is still mounted.
-  if (inAddress !== null && inAddress.join() !== kept?.join()) setKept(inAddress);
+  if (inUrl !== null && inUrl.join() !== previous?.join()) setPrevious(inUrl);
   const rate = useChangeRate(cluster);
-  const chosen = inAddress ?? kept;
-  const isCalm = rate !== null && rate <= watchAllRateMax;
-  const texts = !isNeeded ? [] : (chosen ?? (isCalm ? wholeTree.map(formatWatchTarget) : []));
+  const chosen = inUrl ?? previous;
+  const isQuiet = rate !== null && rate <= watchAllRateMax;
+  const texts = !isNeeded ? [] : (chosen ?? (isQuiet ? wholeTree.map(formatWatchTarget) : []));
   const targets = parseWatchTargets(texts);
   const set = (next: readonly WatchTarget[]): void =>
-    setInAddress(next.length === 0 ? [noneText] : next.map(formatWatchTarget));
+    setInUrl(next.length === 0 ? [noneText] : next.map(formatWatchTarget));
 
   const key = texts.join(',');
   useEffect(() => {
@@ -49,19 +49,19 @@ export function useWatched(cluster: string, asked: string | null, isNeeded: bool
   useEffect(() => {
     // Restores the previous choice (not the default) to the URL. Deferred, because nuqs drops URL updates while the
     // navigation to this page finishes.
-    if (isNeeded && inAddress === null && kept !== null && key !== wholeTree.map(formatWatchTarget).join())
-      queueMicrotask(() => setInAddress(kept));
+    if (isNeeded && inUrl === null && previous !== null && key !== wholeTree.map(formatWatchTarget).join())
+      queueMicrotask(() => setInUrl(previous));
     // eslint-disable-next-line react-hooks/exhaustive-deps -- once, when the page opens
   }, []);
 
-  const taken = useRef<string | null>(null);
+  const handled = useRef<string | null>(null);
   const isChosen = chosen !== null || rate !== null;
   useEffect(() => {
-    if (!isNeeded || asked === null || !isChosen || taken.current === asked) return;
-    taken.current = asked;
-    if (!coveredBy(targets, asked)) set([...targets, { path: asked, mode: 'subtree' }]);
+    if (!isNeeded || openedPath === null || !isChosen || handled.current === openedPath) return;
+    handled.current = openedPath;
+    if (!coveredBy(targets, openedPath)) set([...targets, { path: openedPath, mode: 'subtree' }]);
   });
-  return { targets, set, tooMany: chosen === null && rate !== null && !isCalm ? rate : null };
+  return { targets, set, tooMany: chosen === null && rate !== null && !isQuiet ? rate : null };
 }
 
 /** Returns the changes per second when the page opened, or null until that is known. */

@@ -24,17 +24,17 @@ export function parseWatchTargets(texts: readonly string[]): WatchTarget[] {
 }
 
 /** The last item of a list that was truncated to fit in the URL. */
-export const moreText = 'more';
+export const moreMarker = 'more';
 
 /** Returns the stored list if the URL holds a truncated prefix of it, otherwise the URL's list. */
-export function wholeList(
-  inAddress: readonly string[],
-  kept: readonly string[] | null,
+export function fullList(
+  inUrl: readonly string[],
+  stored: readonly string[] | null,
 ): readonly string[] | null {
-  if (inAddress.at(-1) !== moreText) return inAddress;
-  if (kept === null) return null;
-  const first = inAddress.slice(0, -1);
-  return first.every((text, index) => text === kept[index]) ? kept : first;
+  if (inUrl.at(-1) !== moreMarker) return inUrl;
+  if (stored === null) return null;
+  const first = inUrl.slice(0, -1);
+  return first.every((text, index) => text === stored[index]) ? stored : first;
 }
 
 export function parseStoredList(text: string | null): readonly string[] {

@@ -110,7 +110,7 @@ function WatchChip({
   const t = useTranslations('live');
   const status = state.watches.get(watchKey(target));
   const Icon = status === undefined ? LoaderCircle : status.active ? Eye : EyeOff;
-  const words =
+  const label =
     status === undefined
       ? t('pending')
       : status.active
@@ -134,7 +134,7 @@ function WatchChip({
           <span className="text-ink-3">{target.path === '/' ? '**' : '/**'}</span>
         )}
       </span>
-      <span className={status?.active === false ? 'text-warn-text' : 'text-ink-3'}>{words}</span>
+      <span className={status?.active === false ? 'text-warn-text' : 'text-ink-3'}>{label}</span>
       <IconButton
         icon={X}
         label={t('remove', { path: target.path })}

@@ -13,7 +13,7 @@ export interface CheckForm extends Readonly<Record<CheckTextField, string>> {
 
 /** The text that represents an empty string in the form. */
 const empty = '""';
-const typed = (value: unknown): string => (value === undefined ? '' : String(value) || empty);
+const textOf = (value: unknown): string => (value === undefined ? '' : String(value) || empty);
 
 export function checkFormOf(check: Check | null): CheckForm {
   const { name = '', path = '', severity = 'warn' } = check ?? {};
@@ -28,9 +28,9 @@ export function checkFormOf(check: Check | null): CheckForm {
     sameAs,
     json,
     contains,
-    children: typed(children),
-    is: typed(is),
-    isNot: typed(isNot),
+    children: textOf(children),
+    is: textOf(is),
+    isNot: textOf(isNot),
   };
 }
 
@@ -38,38 +38,38 @@ export function checkFormOf(check: Check | null): CheckForm {
 export function checkOf(form: CheckForm, before: Check | null): Check {
   const head = { name: form.name.trim(), path: form.path.trim(), severity: form.severity };
   if (!form.exists) return { ...head, expect: { exists: false } };
-  const given = (field: CheckTextField): string | undefined => form[field].trim() || undefined;
+  const trimmed = (field: CheckTextField): string | undefined => form[field].trim() || undefined;
   const scalar = (field: 'is' | 'isNot') => {
     const was = before?.expect.value?.[field];
-    return form[field] === typed(was) ? was : given(field) === empty ? '' : given(field);
+    return form[field] === textOf(was) ? was : trimmed(field) === empty ? '' : trimmed(field);
   };
   const value = {
-    json: given('json'),
+    json: trimmed('json'),
     is: scalar('is'),
     isNot: scalar('isNot'),
     contains: form.contains || undefined,
   };
   const hasAny = (fields: object): boolean => Object.values(fields).some((one) => one !== undefined);
   const more = {
-    children: given('children'),
+    children: trimmed('children'),
     value: hasAny(value) ? value : undefined,
-    ageBelow: given('ageBelow'),
-    sameAs: given('sameAs'),
+    ageBelow: trimmed('ageBelow'),
+    sameAs: trimmed('sameAs'),
   };
-  const staysOpen = before !== null && before.expect.exists === undefined && hasAny(more);
-  return { ...head, expect: { exists: staysOpen ? undefined : true, ...more } };
+  const omitsExists = before !== null && before.expect.exists === undefined && hasAny(more);
+  return { ...head, expect: { exists: omitsExists ? undefined : true, ...more } };
 }
 
 export function invalidCheckFieldsOf({
   path,
   expect: { children, ageBelow, value, sameAs },
 }: Check): CheckTextField[] {
-  const wrong = {
+  const invalid = {
     path: path !== '' && checkPathError(path) !== null,
     children: children !== undefined && parseCount(String(children)) === null,
     ageBelow: ageBelow !== undefined && parseAge(ageBelow) === null,
     json: value?.json !== undefined && parseValuePath(value.json) === null,
     sameAs: sameAs !== undefined && parseSameAs(sameAs, path) === null,
   };
-  return (Object.keys(wrong) as (keyof typeof wrong)[]).filter((field) => wrong[field]);
+  return (Object.keys(invalid) as (keyof typeof invalid)[]).filter((field) => invalid[field]);
 }

@@ -12,13 +12,13 @@ interface CheckResultSummaryProps {
   readonly isPreview?: boolean;
 }
 
-const previewed = 5;
+const previewMax = 5;
 
 /** Shows how many znodes fail the check, and lists the first ones. */
 export function CheckResultSummary({ cluster, result, isPreview = false }: CheckResultSummaryProps) {
   const t = useTranslations('checks.result');
   const { state, total, wrong, unread } = result;
-  const findings = isPreview ? result.findings.slice(0, previewed) : result.findings;
+  const findings = isPreview ? result.findings.slice(0, previewMax) : result.findings;
   const more = wrong + unread - findings.length;
   return (
     <>

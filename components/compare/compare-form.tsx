@@ -28,11 +28,11 @@ export interface CompareFormProps {
 export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRules }: CompareFormProps) {
   const t = useTranslations('compare');
   const [form, setForm] = useState(choice);
-  const set = (change: Partial<CompareChoice>): void => setForm((now) => ({ ...now, ...change }));
-  const wrong = [form.left, form.right].some(({ path }) => pathError(path) !== null);
+  const set = (change: Partial<CompareChoice>): void => setForm((prev) => ({ ...prev, ...change }));
+  const invalid = [form.left, form.right].some(({ path }) => pathError(path) !== null);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!wrong) onCompare(form);
+    if (!invalid) onCompare(form);
   };
   const count = nonBlankLines(form.ignore).length + nonBlankLines(form.substitute).length;
   const isChanged =
@@ -69,14 +69,14 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
         </div>
       </details>
       <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" tone="primary" icon={GitCompareArrows} busy={busy} disabled={wrong}>
+        <Button type="submit" tone="primary" icon={GitCompareArrows} busy={busy} disabled={invalid}>
           {t(canApply ? 'again' : 'compare')}
         </Button>
         <Button
           icon={ArrowLeftRight}
           onClick={() => {
             set({ left: form.right, right: form.left });
-            setSwaps((now) => now + 1);
+            setSwaps((prev) => prev + 1);
           }}
         >
           {t('swap')}

@@ -18,7 +18,7 @@ import type { NewRule } from './difference-view';
 import { Result } from './result';
 import type { TypedRules } from './rules-fields';
 import { SavedList } from './saved-list';
-import { addressOf, requestOf, useCompareAddress } from './use-compare-address';
+import { paramsOf, requestOf, useCompareParams } from './use-compare-address';
 
 const SaveDialog = dynamic(() => import('./save-dialog').then((module) => module.SaveDialog), { ssr: false });
 
@@ -31,7 +31,7 @@ export interface ComparePageProps {
 
 /** Starts and tracks the comparison that the URL describes, and applies changed rules to it. */
 function useComparing(cluster: string) {
-  const { address, setAddress, choice, isAsked } = useCompareAddress(cluster);
+  const { address, setAddress, choice, isAsked } = useCompareParams(cluster);
   const isKnown = useClusters().data !== undefined;
   const start = useStartComparison(cluster);
   const step = useComparisonStep(cluster);
@@ -40,16 +40,16 @@ function useComparing(cluster: string) {
   const isForgotten = isApiError(query.error, 'UNKNOWN_JOB');
   const { mutate } = start;
   const compare = useCallback(
-    (next: CompareChoice, keepsPlace = false): void => {
-      void setAddress({ ...addressOf(next), run: null, ...(!keepsPlace && { list: null, node: null }) });
+    (next: CompareChoice, keepOpen = false): void => {
+      void setAddress({ ...paramsOf(next), run: null, ...(!keepOpen && { list: null, node: null }) });
       mutate(requestOf(next), { onSuccess: ({ id }) => void setAddress({ run: id }) });
     },
     [mutate, setAddress],
   );
-  useSharedAddress(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
+  useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
   const apply = (rules: TypedRules): void => {
     const next = { ...choice, ...rules };
-    void setAddress({ ...addressOf(next), node: null });
+    void setAddress({ ...paramsOf(next), node: null });
     const { ignore, substitute, all } = requestOf(next);
     if (view !== undefined)
       step.mutate({
@@ -104,7 +104,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
       </PageHeader>
       {isKnown ? (
         <CompareForm
-          key={JSON.stringify(addressOf(choice))}
+          key={JSON.stringify(paramsOf(choice))}
           cluster={cluster}
           choice={choice}
           busy={start.isPending}
@@ -156,15 +156,15 @@ function joined(rules: string, more: string): string {
 }
 
 /** Runs the comparison once if the URL names both sides but no stored result exists. */
-function useSharedAddress(isWanted: boolean, compare: () => void): void {
-  const isBegun = useRef(false);
+function useAutoCompare(isWanted: boolean, compare: () => void): void {
+  const started = useRef(false);
   const run = useRef(compare);
   useEffect(() => {
     run.current = compare;
   });
   useEffect(() => {
-    if (!isWanted || isBegun.current) return;
-    isBegun.current = true;
+    if (!isWanted || started.current) return;
+    started.current = true;
     run.current();
   }, [isWanted]);
 }

@@ -12,7 +12,7 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ComparisonList, ComparisonView, DifferenceRow } from '@/lib/api/comparisons';
 import { formatNumber } from '@/lib/base/format';
-import { differencesPage, useDifferences } from '@/lib/queries/comparisons';
+import { differencesPerPage, useDifferences } from '@/lib/queries/comparisons';
 import { DifferenceView, type NewRule } from './difference-view';
 
 export interface DifferenceListProps {
@@ -35,10 +35,10 @@ export function DifferenceList(props: DifferenceListProps) {
   const t = useTranslations('compare.list');
   const [text, setText] = useState('');
   /** The `seq` of each previous page's last row. */
-  const [before, setBefore] = useState<readonly number[]>([]);
-  const query = useDifferences(cluster, view, { is: list, text, after: before.at(-1) ?? 0 });
+  const [cursors, setCursors] = useState<readonly number[]>([]);
+  const query = useDifferences(cluster, view, { is: list, text, after: cursors.at(-1) ?? 0 });
   const rows = query.data?.differences ?? [];
-  const isAll = rows.length > 0 && rows.every(({ path }) => marked.has(path));
+  const allMarked = rows.length > 0 && rows.every(({ path }) => marked.has(path));
   if (view.counts?.[list] === 0) return <EmptyState title={t('nothing')} />;
   return (
     <div>
@@ -47,11 +47,11 @@ export function DifferenceList(props: DifferenceListProps) {
           <input
             type="checkbox"
             aria-label={t('selectPage')}
-            checked={isAll}
+            checked={allMarked}
             onChange={() =>
               onMark(
                 rows.map(({ path }) => path),
-                !isAll,
+                !allMarked,
               )
             }
           />
@@ -62,7 +62,7 @@ export function DifferenceList(props: DifferenceListProps) {
             value={text}
             onChange={(event) => {
               setText(event.target.value);
-              setBefore([]);
+              setCursors([]);
             }}
           />
         </div>
@@ -95,11 +95,11 @@ export function DifferenceList(props: DifferenceListProps) {
       </ul>
       <Pages
         count={rows.length}
-        page={before.length}
+        page={cursors.length}
         total={text === '' ? (view.counts?.[list] ?? 0) : null}
         more={query.data?.more === true}
-        onBack={() => setBefore(before.slice(0, -1))}
-        onNext={() => setBefore([...before, rows.at(-1)?.seq ?? 0])}
+        onBack={() => setCursors(cursors.slice(0, -1))}
+        onNext={() => setCursors([...cursors, rows.at(-1)?.seq ?? 0])}
       />
     </div>
   );
@@ -162,7 +162,7 @@ function Pages({ count, page, total, more, onBack, onNext }: PagesProps) {
   const t = useTranslations('compare.list');
   const { locale } = useDisplay();
   if (page === 0 && !more) return null;
-  const from = page * differencesPage + 1;
+  const from = page * differencesPerPage + 1;
   const number = (value: number): string => formatNumber(value, locale);
   return (
     <nav aria-label={t('pages')} className="flex flex-wrap items-center gap-2 px-3 py-1.5 text-xs text-ink-2">

@@ -66,8 +66,8 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
         <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>
         {[view.left.side, view.right.side].map((side, index) => {
           const at = znodeLocationOf(side, path);
-          const there = index === 0 ? left : right;
-          return at === null || there === null ? null : (
+          const image = index === 0 ? left : right;
+          return at === null || image === null ? null : (
             <Link key={index} href={pagePaths.tree(at.cluster, at.path)} className={buttonClass()}>
               {`${t('open')} (${t(index === 0 ? 'left' : 'right')})`}
             </Link>
@@ -115,10 +115,10 @@ function FieldDifferences({ places, onRule }: FieldDifferencesProps) {
             <span className="ml-auto flex min-w-0 flex-wrap gap-1.5">
               {ignore !== null && <Button onClick={() => onRule({ ignore })}>{t('ignorePlace')}</Button>}
               {words !== null && substitute !== null && (
-                <TreatButton label={t('treat', shortened(words))} onClick={() => onRule({ substitute })} />
+                <RuleButton label={t('treat', shortened(words))} onClick={() => onRule({ substitute })} />
               )}
               {words !== null && substituteAll !== null && (
-                <TreatButton
+                <RuleButton
                   label={t('treatAll', shortened(words))}
                   onClick={() => onRule({ substitute: substituteAll })}
                 />
@@ -142,7 +142,7 @@ function shortened({
   return { from: cut(from), to: cut(to) };
 }
 
-function TreatButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
+function RuleButton({ label, onClick }: { readonly label: string; readonly onClick: () => void }) {
   return (
     <Button className="h-auto! min-h-7 max-w-full" onClick={onClick}>
       <span className="whitespace-normal">{label}</span>

@@ -141,7 +141,7 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
   const { left, right } = view;
   const count = counts.left + counts.right + counts.different;
   const { sequential = 0 } = counts;
-  const plain = [left, right].filter(({ hasAcls }) => !hasAcls);
+  const aclless = [left, right].filter(({ hasAcls }) => !hasAcls);
   return (
     <div className="flex flex-col gap-1 border-b border-line px-3 py-2.5">
       <p role="status" className="font-medium">
@@ -167,7 +167,7 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
               {t('notes.changed', { side, count: view[side].changed })}
             </li>
           ))}
-        {plain.map(({ file }, index) => (
+        {aclless.map(({ file }, index) => (
           <li key={index}>{t('notes.noAcls', { name: file?.name ?? '' })}</li>
         ))}
         <li>{t('notes.kinds')}</li>

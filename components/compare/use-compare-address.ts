@@ -6,7 +6,7 @@ import { lists } from './lists';
 import { nonBlankLines, parseComparedSide, formatComparedSide } from './side-text';
 
 /** The page's URL state: both sides, the rules, the id of the run, and the open list and difference. */
-export function useCompareAddress(cluster: string) {
+export function useCompareParams(cluster: string) {
   const [address, setAddress] = useQueryStates({
     left: parseAsString,
     right: parseAsString,
@@ -49,7 +49,7 @@ export const requestOf = ({ left, right, ignore, substitute, all }: CompareChoic
   all,
 });
 
-export const addressOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
+export const paramsOf = ({ left, right, ignore, substitute, all }: CompareChoice) => ({
   left: formatComparedSide(left),
   right: formatComparedSide(right),
   ignore: ignore.trim() === '' ? null : ignore,

@@ -12,21 +12,21 @@ import { Facts } from './facts';
 export function ProcessPanel({ report }: { readonly report: ConsoleResponse }) {
   const t = useTranslations('console');
   const { locale } = useDisplay();
-  const { process: own, databases } = report;
+  const { process: usage, databases } = report;
   return (
     <Panel title={t('process')}>
       <Facts
         facts={[
           [t('facts.running'), <Since key="running" at={report.startedAt} />],
-          [t('facts.resident'), <Bytes key="resident" value={own.residentBytes} />],
-          [t('facts.heap'), <Bytes key="heap" value={own.heapBytes} />],
-          [t('facts.cpu'), t('percent', { value: formatNumber(own.cpu * 100, locale, 1) })],
-          [t('facts.eventLoop'), t('millis', { value: formatMeasure(own.eventLoopP99Ms, locale) })],
+          [t('facts.resident'), <Bytes key="resident" value={usage.residentBytes} />],
+          [t('facts.heap'), <Bytes key="heap" value={usage.heapBytes} />],
+          [t('facts.cpu'), t('percent', { value: formatNumber(usage.cpu * 100, locale, 1) })],
+          [t('facts.eventLoop'), t('millis', { value: formatMeasure(usage.eventLoopP99Ms, locale) })],
           [
             t('facts.eventLoopLongest'),
-            t('millis', { value: formatMeasure(own.eventLoopLongestMs, locale) }),
+            t('millis', { value: formatMeasure(usage.eventLoopLongestMs, locale) }),
           ],
-          [t('facts.openFiles'), <Num key="files" value={own.openFiles} />],
+          [t('facts.openFiles'), <Num key="files" value={usage.openFiles} />],
           ...databases.map(({ name, bytes, kept }): [string, React.ReactNode] => [
             t(`databases.${name}`),
             kept ? (

@@ -18,8 +18,8 @@ export function Guide({ cluster }: { readonly cluster: string }) {
 
 function OfferedGuide({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('overview.guide');
-  const place = useGuidePosition(cluster);
-  const panel = useOnDemand(panels, place !== null);
+  const position = useGuidePosition(cluster);
+  const panel = useOnDemand(panels, position !== null);
   useRegisterActions({
     subject: '',
     actions: [
@@ -27,9 +27,9 @@ function OfferedGuide({ cluster }: { readonly cluster: string }) {
         id: 'guide',
         label: t('title'),
         icon: Clapperboard,
-        run: () => setGuidePosition(cluster, place ?? ''),
+        run: () => setGuidePosition(cluster, position ?? ''),
       },
     ],
   });
-  return panel !== null && place !== null && <panel.GuidePanel cluster={cluster} place={place} />;
+  return panel !== null && position !== null && <panel.GuidePanel cluster={cluster} place={position} />;
 }

@@ -85,15 +85,15 @@ function SceneButtons({ scene, texts, guide, run, busy, onPress, onOpen }: Scene
   const words = sceneTexts(texts, scene);
   const { moments, cue } = sceneOf(scene);
   if (run?.state === 'running') {
-    const waitsForPerson = cue !== undefined && moments[run.moments.length] === cue;
+    const waitsForUser = cue !== undefined && moments[run.moments.length] === cue;
     return (
       <>
-        {waitsForPerson && (
+        {waitsForUser && (
           <Button tone="primary" busy={busy} onClick={() => onPress('cue')}>
             {words.cue}
           </Button>
         )}
-        <Button busy={busy && !waitsForPerson} onClick={() => onPress('end')}>
+        <Button busy={busy && !waitsForUser} onClick={() => onPress('end')}>
           {texts.end}
         </Button>
       </>
@@ -125,9 +125,9 @@ function useShownZnode(cluster: string, run: SceneRun | null): void {
   const before = useRef(run?.moments.length ?? 0);
   const count = run?.moments.length ?? 0;
   useEffect(() => {
-    const isMade = before.current === 0 && count > 0;
+    const isCreated = before.current === 0 && count > 0;
     before.current = count;
-    if (isMade && run !== null && sceneOf(run.scene).page === 'tree') {
+    if (isCreated && run !== null && sceneOf(run.scene).page === 'tree') {
       router.push(pagePaths.tree(cluster, String(run.moments[0]!.facts.path)));
     }
   }, [cluster, count, router, run]);

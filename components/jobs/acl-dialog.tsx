@@ -13,18 +13,18 @@ import type { JobRequest } from '@/lib/api/jobs';
 export interface AclDialogProps {
   readonly paths: readonly string[];
   /** A znode whose ACL can be copied. Null if none is readable. */
-  readonly model: { readonly path: string; readonly acl: readonly AclEntry[] } | null;
+  readonly source: { readonly path: string; readonly acl: readonly AclEntry[] } | null;
   readonly onClose: () => void;
   readonly onPlan: (request: JobRequest) => void;
 }
 
 /** Selects the ACL to apply to subtrees: a preset, or the ACL of the znode on screen. */
-export function AclDialog({ paths, model, onClose, onPlan }: AclDialogProps) {
+export function AclDialog({ paths, source, onClose, onPlan }: AclDialogProps) {
   const t = useTranslations('jobs.acl');
   const create = useTranslations('node.create');
   const common = useTranslations('common');
-  const [chosen, setChosen] = useState<PresetName | 'model'>(model === null ? 'open' : 'model');
-  const acl = chosen === 'model' ? (model?.acl ?? []) : presets[chosen];
+  const [chosen, setChosen] = useState<PresetName | 'model'>(source === null ? 'open' : 'model');
+  const acl = chosen === 'model' ? (source?.acl ?? []) : presets[chosen];
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const entries = acl.map((entry) => ({ ...entry, permissions: [...entry.permissions] }));
@@ -50,9 +50,9 @@ export function AclDialog({ paths, model, onClose, onPlan }: AclDialogProps) {
             value={chosen}
             onChange={setChosen}
             options={[
-              ...(model === null
+              ...(source === null
                 ? []
-                : [{ value: 'model' as const, label: t('model', { path: model.path }) }]),
+                : [{ value: 'model' as const, label: t('model', { path: source.path }) }]),
               ...presetNames.map((value) => ({ value, label: create(`aclPresets.${value}`) })),
             ]}
           />

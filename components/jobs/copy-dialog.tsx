@@ -35,11 +35,11 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
   );
   const within = (path: string): boolean => `${to}/`.startsWith(`${path}/`);
   const clash = into && paths.some((path) => parentPath(path) === to);
-  const wrong =
+  const invalid =
     pathError(to) !== null || (to === '/' && !into) || (target === cluster && (clash || paths.some(within)));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!wrong) onPlan(target, { kind, from: { cluster, paths: [...paths] }, to, into });
+    if (!invalid) onPlan(target, { kind, from: { cluster, paths: [...paths] }, to, into });
   };
   return (
     <Dialog
@@ -54,7 +54,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
-          <Button type="submit" form="copy-tree" tone="primary" disabled={wrong}>
+          <Button type="submit" form="copy-tree" tone="primary" disabled={invalid}>
             {t('plan')}
           </Button>
         </>
@@ -83,7 +83,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
         <Field
           label={t(into ? 'into' : 'to')}
           help={t(into ? 'intoHelp' : 'toHelp')}
-          error={wrong ? t('toWrong') : undefined}
+          error={invalid ? t('toWrong') : undefined}
         >
           <Input ref={input} mono value={to} onChange={(event) => setTo(event.target.value)} />
         </Field>

@@ -29,8 +29,8 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
   if (!data.isKnown) return <p className="text-ink-2">{t('notKept')}</p>;
   const { before, after, item, fault } = data;
   if (item.state === 'failed') return <p className="text-ink-2">{t('notDone')}</p>;
-  const isForeseen = fault === null || after !== null || item.op === 'delete';
-  const isChanged = before === null || after === null || before.aclHash !== after.aclHash;
+  const hasPreview = fault === null || after !== null || item.op === 'delete';
+  const aclChanged = before === null || after === null || before.aclHash !== after.aclHash;
   return (
     <div className="flex flex-col gap-2">
       {fault !== null && (
@@ -38,8 +38,8 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
           {fault.code}: {fault.message}
         </p>
       )}
-      {item.op !== 'acl' && isForeseen && <Values data={data} valueChange={valueChange} />}
-      {isChanged && isForeseen && <AclChange before={before} after={after} />}
+      {item.op !== 'acl' && hasPreview && <Values data={data} valueChange={valueChange} />}
+      {aclChanged && hasPreview && <AclChange before={before} after={after} />}
     </div>
   );
 }

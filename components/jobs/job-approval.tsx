@@ -16,12 +16,14 @@ export function JobApproval({ view }: { readonly view: JobView }) {
   if (approval === null) return null;
   return (
     <section aria-label={t('title')} className="flex flex-col gap-2 rounded-base bg-sunken px-3 py-2 text-sm">
-      <ApprovalEntry words={t('asked', { name: approval.asked.name ?? '?' })} said={approval.asked} />
+      <ApprovalEntry words={t('asked', { name: approval.asked.name ?? '?' })} entry={approval.asked} />
       {approval.decided !== null && (
         <ApprovalEntry
           words={t(approval.decided.how, { name: approval.decided.name ?? '?' })}
           // An emergency run has only one reason, which is already shown above.
-          said={approval.decided.how === 'emergency' ? { ...approval.decided, note: null } : approval.decided}
+          entry={
+            approval.decided.how === 'emergency' ? { ...approval.decided, note: null } : approval.decided
+          }
         />
       )}
       {state === 'waiting' && (view.mayDecide ? <Decision view={view} /> : <p>{t('waits')}</p>)}
@@ -36,17 +38,17 @@ export function JobProposal({ view: { proposal } }: { readonly view: JobView }) 
   const { name } = proposal;
   return (
     <div className="flex flex-col gap-1 rounded-base bg-warn-soft px-3 py-2 text-sm">
-      <ApprovalEntry words={name === null ? t('made') : t('madeAs', { name })} said={proposal} />
+      <ApprovalEntry words={name === null ? t('made') : t('madeAs', { name })} entry={proposal} />
       <p>{t('check')}</p>
     </div>
   );
 }
 
-function ApprovalEntry({ words, said }: { readonly words: string; readonly said: ApprovalView['asked'] }) {
+function ApprovalEntry({ words, entry }: { readonly words: string; readonly entry: ApprovalView['asked'] }) {
   return (
     <p className="wrap-anywhere">
-      {words} <RelativeTime at={said.at} />
-      {said.note !== null && <span className="block text-ink-2">{said.note}</span>}
+      {words} <RelativeTime at={entry.at} />
+      {entry.note !== null && <span className="block text-ink-2">{entry.note}</span>}
     </p>
   );
 }

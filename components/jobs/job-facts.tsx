@@ -60,7 +60,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       >
         {view.ephemerals.map(({ path, owner }) => ({ path, note: t('owner', { owner }) }))}
       </Warning>
-      <LeftOut view={view} />
+      <Skipped view={view} />
       <RuleEffects view={view} />
       <Warning icon={Undo2} count={view.lostCount} words={t('lost', { count: view.lostCount })}>
         {view.lost.map(({ path, why }) => ({ path, note: t(`lostWhy.${why}`) }))}
@@ -141,7 +141,7 @@ function RuleEffects({ view: { substitutions, ignoredCopied } }: { readonly view
 }
 
 /** Lists the znodes that the plan skips or changes only in part. */
-function LeftOut({ view }: { readonly view: JobView }) {
+function Skipped({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const lines = view.left.map(({ path, why }) => ({
     path,
@@ -166,17 +166,17 @@ function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
   const t = useTranslations('jobs.quotas');
   const { locale } = useDisplay();
   const formatters = { count: formatNumber, bytes: formatBytes };
-  const isSure = quotas.every(({ enforced }) => enforced === 'on');
+  const isEnforced = quotas.every(({ enforced }) => enforced === 'on');
   return (
     <Warning
       icon={Gauge}
       count={quotas.length}
       words={t('over', { count: quotas.length })}
-      next={isSure ? t('enforced') : t('unknown')}
+      next={isEnforced ? t('enforced') : t('unknown')}
     >
       {quotas.map(({ path, what, used, added, limit }) => {
-        const form = (value: number) => formatters[what](value, locale);
-        const figures = { used: form(used), added: form(added), limit: form(limit) };
+        const format = (value: number) => formatters[what](value, locale);
+        const figures = { used: format(used), added: format(added), limit: format(limit) };
         return { path, note: t(what, figures) };
       })}
     </Warning>

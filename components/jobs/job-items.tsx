@@ -11,7 +11,7 @@ import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobItemRow, JobOp, JobView } from '@/lib/api/jobs';
-import { jobItemsPage, useJobItems } from '@/lib/queries/jobs';
+import { itemsPerPage, useJobItems } from '@/lib/queries/jobs';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { ItemChange } from './item-change';
 import { jobOpNames } from './op-names';
@@ -28,16 +28,16 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const { locale } = useDisplay();
   const [op, setOp] = useState<JobOp | 'all'>('all');
   /** The `seq` of each previous page's last item. */
-  const [before, setBefore] = useState<readonly number[]>([]);
+  const [cursors, setCursors] = useState<readonly number[]>([]);
   const [opened, setOpened] = useState<number | null>(null);
-  const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: before.at(-1) });
+  const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: cursors.at(-1) });
   const kinds = jobOpNames.filter((name) => view.ops[name] > 0);
   const total = op === 'all' ? view.items : view.ops[op];
   const items = query.data?.items ?? [];
-  const first = before.length * jobItemsPage + 1;
+  const first = cursors.length * itemsPerPage + 1;
   const number = (value: number): string => formatNumber(value, locale);
-  const turn = (next: readonly number[]): void => {
-    setBefore(next);
+  const setPage = (next: readonly number[]): void => {
+    setCursors(next);
     setOpened(null);
   };
   return (
@@ -51,7 +51,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             value={op}
             onChange={(next) => {
               setOp(next);
-              turn([]);
+              setPage([]);
             }}
             options={[
               { value: 'all', label: t('all') },
@@ -88,7 +88,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
           ))}
         </ol>
       )}
-      {total > jobItemsPage && items.length > 0 && (
+      {total > itemsPerPage && items.length > 0 && (
         <nav aria-label={t('pages')} className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
           <span className="tnum">
             {t('range', {
@@ -97,12 +97,12 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
               total: number(total),
             })}
           </span>
-          <Button disabled={before.length === 0} onClick={() => turn(before.slice(0, -1))}>
+          <Button disabled={cursors.length === 0} onClick={() => setPage(cursors.slice(0, -1))}>
             {t('previous')}
           </Button>
           <Button
             disabled={query.data?.more !== true || query.isFetching}
-            onClick={() => turn([...before, items.at(-1)?.seq ?? 0])}
+            onClick={() => setPage([...cursors, items.at(-1)?.seq ?? 0])}
           >
             {t('next')}
           </Button>
@@ -124,7 +124,7 @@ interface ItemProps {
 function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
   const t = useTranslations('jobs');
   const Icon = isOpen ? ChevronDown : ChevronRight;
-  const words = (
+  const label = (
     <>
       {withOp && <span className="shrink-0 text-xs text-ink-3">{t(`ops.${item.op}`)}</span>}
       <span className="min-w-0 font-mono text-xs break-all">
@@ -138,7 +138,7 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
   return (
     <li className="border-b border-line last:border-b-0">
       {onOpen === null ? (
-        <p className="flex flex-wrap items-baseline gap-x-2 px-2 py-1">{words}</p>
+        <p className="flex flex-wrap items-baseline gap-x-2 px-2 py-1">{label}</p>
       ) : (
         <button
           type="button"
@@ -147,7 +147,7 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
           className="flex w-full items-baseline gap-x-2 px-2 py-1 text-left hover:bg-hover max-phone:flex-wrap"
         >
           <Icon aria-hidden size={12} className="shrink-0 self-center text-ink-3" />
-          {words}
+          {label}
         </button>
       )}
       {isOpen && <div className="border-t border-line bg-surface px-2 py-2">{children}</div>}

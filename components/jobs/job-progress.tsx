@@ -15,7 +15,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
   const left =
     view.leastSeconds >= shownSecondsMin ? formatDuration(view.leastSeconds * 1_000, locale) : null;
   const counts = { done: formatNumber(view.done, locale), items: formatNumber(view.items, locale) };
-  const words = {
+  const status = {
     running: t('running', counts),
     cancelled: t('stopped', counts),
     interrupted: t('interrupted', counts),
@@ -42,7 +42,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
       )}
       {view.items > 0 && <ProgressBar label={t('progress')} value={view.done} max={view.items} />}
       <p role="status" className="tnum text-sm text-ink-2">
-        {words}
+        {status}
         {view.state === 'running' && left !== null && ` · ${t('leftAtLeast', { time: left })}`}
       </p>
       {view.faults.length > 0 && (

@@ -15,7 +15,7 @@ export interface JobTargetsProps {
 export function JobTargets({ cluster, view: { copy, path } }: JobTargetsProps) {
   const t = useTranslations('jobs.places');
   const clusters = useClusters().data?.clusters ?? [cluster];
-  const places =
+  const targets =
     copy === null
       ? ([['in', cluster.id, path]] as const)
       : ([
@@ -24,7 +24,7 @@ export function JobTargets({ cluster, view: { copy, path } }: JobTargetsProps) {
         ] as const);
   return (
     <dl className="grid grid-cols-[max-content_minmax(0,1fr)] items-center gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2 text-sm">
-      {places.map(([name, id, at]) => (
+      {targets.map(([name, id, at]) => (
         <div key={name} className="contents">
           <dt className="text-ink-2">{t(name)}</dt>
           <dd className="min-w-0">

@@ -51,12 +51,12 @@ export function JobWindow(props: JobWindowProps) {
   const [typed, setTyped] = useState('');
   const [reason, setReason] = useState('');
   const [allowLockout, setAllowLockout] = useState(false);
-  const wanted = view === undefined ? null : confirmOf(view);
-  const waiting = view !== undefined && isRunnable(view) && cluster.refusesChanges === null;
-  const asks = view !== undefined && needsApprovalRequest(view);
+  const expected = view === undefined ? null : confirmOf(view);
+  const canRun = view !== undefined && isRunnable(view) && cluster.refusesChanges === null;
+  const mustAsk = view !== undefined && needsApprovalRequest(view);
   const ready =
-    (wanted === null || typed === wanted) &&
-    !reasonMissing(cluster.requireReason || asks, reason) &&
+    (expected === null || typed === expected) &&
+    !reasonMissing(cluster.requireReason || mustAsk, reason) &&
     (view?.lockout.length === 0 || allowLockout);
   return (
     <Dialog
@@ -69,7 +69,7 @@ export function JobWindow(props: JobWindowProps) {
         <Footer
           {...props}
           linkTo={downloads.linkTo}
-          waiting={waiting}
+          canRun={canRun}
           ready={ready}
           cancelRef={cancel}
           onRun={(without) =>
@@ -95,21 +95,21 @@ export function JobWindow(props: JobWindowProps) {
         {view !== undefined && view.state !== 'planning' && view.items > 0 && (
           <JobItems cluster={cluster.id} view={view} valueChange={props.valueChange} />
         )}
-        {waiting && view.ops.delete > 0 && <JobEffects key={view.id} cluster={cluster.id} id={view.id} />}
-        {waiting && (
+        {canRun && view.ops.delete > 0 && <JobEffects key={view.id} cluster={cluster.id} id={view.id} />}
+        {canRun && (
           <>
             {view.lockout.length > 0 && (
               <Switch checked={allowLockout} onChange={setAllowLockout}>
                 {t('lockoutConfirm')}
               </Switch>
             )}
-            {wanted !== null && (
-              <Field label={<Confirm text={t('confirmLabel', { name: wanted })} />}>
+            {expected !== null && (
+              <Field label={<Confirm text={t('confirmLabel', { name: expected })} />}>
                 <Input mono value={typed} onChange={(event) => setTyped(event.target.value)} />
               </Field>
             )}
-            {asks && <p className="rounded-base bg-warn-soft px-3 py-2 text-sm">{t('approval.needed')}</p>}
-            <ReasonField required={cluster.requireReason || asks} value={reason} onChange={setReason} />
+            {mustAsk && <p className="rounded-base bg-warn-soft px-3 py-2 text-sm">{t('approval.needed')}</p>}
+            <ReasonField required={cluster.requireReason || mustAsk} value={reason} onChange={setReason} />
           </>
         )}
         {view?.state === 'planned' && view.items > 0 && <JobCommands cluster={cluster} id={view.id} />}
@@ -155,7 +155,7 @@ function confirmOf(view: JobView): string | null {
 }
 
 interface FooterProps extends JobWindowProps {
-  readonly waiting: boolean;
+  readonly canRun: boolean;
   /** Whether all required confirmations and the reason are given. */
   readonly ready: boolean;
   readonly cancelRef: RefObject<HTMLButtonElement | null>;
@@ -168,7 +168,7 @@ interface FooterProps extends JobWindowProps {
 const cancelKey = 'wayOut';
 
 function Footer(props: FooterProps) {
-  const { cluster, view, step, waiting, ready, cancelRef, onClose, onRun, onStop } = props;
+  const { cluster, view, step, canRun, ready, cancelRef, onClose, onRun, onStop } = props;
   const { onPlan, onStore, onRestore } = props;
   const t = useTranslations('jobs');
   const common = useTranslations('common');
@@ -184,9 +184,9 @@ function Footer(props: FooterProps) {
   }
   const ended = view !== undefined && ['done', 'failed', 'cancelled', 'refused'].includes(view.state);
   const isStorable = view?.error?.storable === true && onStore !== null;
-  const begun =
+  const started =
     view !== undefined && view.items > 0 && !['planned', 'waiting', 'refused'].includes(view.state);
-  const asks = view !== undefined && needsApprovalRequest(view);
+  const mustAsk = view !== undefined && needsApprovalRequest(view);
   return (
     <>
       {view !== undefined && isSavable(view) && (
@@ -194,7 +194,7 @@ function Footer(props: FooterProps) {
           {t('savePlan')}
         </a>
       )}
-      {begun && (
+      {started && (
         <a href={jobReportUrl(cluster.id, view.id)} download className={buttonClass()}>
           {t('report')}
         </a>
@@ -208,7 +208,7 @@ function Footer(props: FooterProps) {
       <Button key={cancelKey} ref={cancelRef} onClick={onClose}>
         {ended ? common('close') : common('cancel')}
       </Button>
-      {ended && view.state !== 'done' && !waiting && onPlan !== null && (
+      {ended && view.state !== 'done' && !canRun && onPlan !== null && (
         <Button tone={isStorable ? 'default' : 'primary'} onClick={onPlan}>
           {t('planAgain')}
         </Button>
@@ -218,19 +218,19 @@ function Footer(props: FooterProps) {
           {t('storeAsItIs')}
         </Button>
       )}
-      {waiting && asks && (
+      {canRun && mustAsk && (
         <Button disabled={!ready || step.isPending} onClick={() => onRun('emergency')}>
           {t('approval.runNow')}
         </Button>
       )}
-      {waiting && view !== undefined && (
+      {canRun && view !== undefined && (
         <Button
-          tone={view.ops.delete > 0 && !asks ? 'danger' : 'primary'}
+          tone={view.ops.delete > 0 && !mustAsk ? 'danger' : 'primary'}
           busy={step.isPending}
           disabled={!ready}
-          onClick={() => onRun(asks ? 'ask' : undefined)}
+          onClick={() => onRun(mustAsk ? 'ask' : undefined)}
         >
-          {asks
+          {mustAsk
             ? t('approval.ask')
             : t(view.resumable ? 'runOn' : `run.${view.kind}`, { count: view.items, cluster: cluster.label })}
         </Button>

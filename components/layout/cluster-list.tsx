@@ -36,7 +36,7 @@ const kindsThatNameMembers: ReadonlySet<ProblemKind> = new Set([
   'outOfReach',
 ]);
 
-const isTroubled = ({ health }: ClusterView): boolean => health !== null && health.problem !== null;
+const hasProblem = ({ health }: ClusterView): boolean => health !== null && health.problem !== null;
 
 const filterThreshold = 8;
 
@@ -53,7 +53,7 @@ export function ClusterList({ unknown, clusters }: ClusterListProps) {
   const t = useTranslations('frame.cluster');
   const [filter, setFilter] = useState('');
   const shown = sorted(clusters, filter);
-  const troubled = clusters.filter(isTroubled).length;
+  const troubled = clusters.filter(hasProblem).length;
   return (
     <Page>
       <PageHeader title={unknown === undefined ? t('choice') : t('unknownTitle', { id: unknown })} />

@@ -42,10 +42,10 @@ export function ClusterSwitcher({ cluster, clusters }: ClusterSwitcherProps) {
 }
 
 /** Shows the same badges on phones, as a strip above the bar, because there is no room next to the name. */
-export function MarkStrip({ cluster }: { readonly cluster: ClusterView }) {
+export function BadgeStrip({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('frame.cluster');
   if (!cluster.production && cluster.refusesChanges === null) return null;
-  const marks = [
+  const badges = [
     cluster.production && t('production'),
     cluster.refusesChanges && t(cluster.refusesChanges),
   ].filter(Boolean);
@@ -56,7 +56,7 @@ export function MarkStrip({ cluster }: { readonly cluster: ClusterView }) {
         cluster.production ? 'bg-danger text-accent-ink' : 'bg-warn-soft text-warn-text',
       )}
     >
-      {marks.join(' · ')}
+      {badges.join(' · ')}
     </p>
   );
 }

@@ -18,12 +18,12 @@ export function startKeyBuffer(): void {
   };
   // Capture on the window, to run before the single-letter shortcuts that listen on the document.
   window.addEventListener('keydown', onKey, true);
-  const giveUp = (): void => void end?.();
-  window.addEventListener('pointerdown', giveUp, true);
-  const timer = setTimeout(giveUp, timeoutMs);
+  const cancel = (): void => void end?.();
+  window.addEventListener('pointerdown', cancel, true);
+  const timer = setTimeout(cancel, timeoutMs);
   end = () => {
     window.removeEventListener('keydown', onKey, true);
-    window.removeEventListener('pointerdown', giveUp, true);
+    window.removeEventListener('pointerdown', cancel, true);
     clearTimeout(timer);
     end = null;
     return text;

@@ -23,15 +23,15 @@ export class NavigationGuard {
   /** `normalize` makes the URLs from links and from the router comparable. */
   constructor(
     private readonly history: Pick<History, 'pushState' | 'replaceState' | 'state'>,
-    private readonly here: () => string,
-    private readonly addressOf: (url: string) => string,
+    private readonly currentUrl: () => string,
+    private readonly normalize: (url: string) => string,
   ) {}
 
   /** Called when a navigation starts. The router has already patched the history by then. */
   start(to: string): void {
     this.pendingNavigation = {
-      from: this.addressOf(this.here()),
-      to: this.addressOf(to),
+      from: this.normalize(this.currentUrl()),
+      to: this.normalize(to),
       isInterrupted: false,
     };
     if (this.isInstalled) return;
@@ -63,10 +63,10 @@ export class NavigationGuard {
 
   /** Whether the navigation has arrived. A late write of the old page's earlier URL does not count. */
   private hasArrived({ from, to }: PendingNavigation, url: string | URL | null | undefined): boolean {
-    const address = this.addressOf(String(url ?? this.here()));
-    return address === to || pageOf(address) !== pageOf(from);
+    const target = this.normalize(String(url ?? this.currentUrl()));
+    return target === to || pageOf(target) !== pageOf(from);
   }
 }
 
 const isRouterState = (state: unknown): boolean => (state as RouterState | null)?.__NA === true;
-const pageOf = (address: string): string => address.split('?')[0]!;
+const pageOf = (target: string): string => target.split('?')[0]!;

@@ -47,31 +47,31 @@ const savedMax = 5;
  */
 export function paletteEntries(
   text: string,
-  places: PaletteSources,
+  sources: PaletteSources,
   known: readonly string[],
 ): PaletteEntry[] {
   // A znode's name may end in a space, so a path is trimmed only at the start.
   const isPath = text.trimStart().startsWith('/');
   const typed = isPath ? text.trimStart() : text.trim();
   const path = { kind: 'path' as const, path: normalPath(typed) };
-  const kept = savedEntries(places.kept);
+  const saved = savedEntries(sources.kept);
   if (isPath) {
     const trimmed = normalPath(typed.trimEnd());
-    const beside = kept.filter((entry) => entry.path !== path.path && entry.path.includes(path.path));
-    const taken = new Set([path.path, trimmed, ...beside.map((entry) => entry.path)]);
+    const savedMatches = saved.filter((entry) => entry.path !== path.path && entry.path.includes(path.path));
+    const taken = new Set([path.path, trimmed, ...savedMatches.map((entry) => entry.path)]);
     const completed = known
       .filter((candidate) => !taken.has(candidate))
       .map((candidate) => ({ kind: 'path' as const, path: candidate }));
-    const meant = trimmed === path.path ? [path] : [path, { ...path, path: trimmed }];
-    return [...meant, ...beside.slice(0, savedMax), ...completed].slice(0, entriesMax);
+    const exact = trimmed === path.path ? [path] : [path, { ...path, path: trimmed }];
+    return [...exact, ...savedMatches.slice(0, savedMax), ...completed].slice(0, entriesMax);
   }
   const named = [
-    ...places.offers.flatMap(actionsOf),
-    ...(typed === '' ? firstOfEach(kept) : kept),
-    ...places.pages.map((page) => ({ kind: 'page' as const, ...page })),
-    ...actionsOf(places.everywhere),
-    ...(typed === '' ? [] : places.members.flatMap(pagesOfMember)),
-    ...places.clusters.map((cluster) => ({ kind: 'cluster' as const, ...cluster })),
+    ...sources.offers.flatMap(actionsOf),
+    ...(typed === '' ? firstOfEach(saved) : saved),
+    ...sources.pages.map((page) => ({ kind: 'page' as const, ...page })),
+    ...actionsOf(sources.everywhere),
+    ...(typed === '' ? [] : sources.members.flatMap(pagesOfMember)),
+    ...sources.clusters.map((cluster) => ({ kind: 'cluster' as const, ...cluster })),
   ];
   if (typed === '') return named;
   const session = parseSessionId(typed);
@@ -94,9 +94,9 @@ function savedEntries({ bookmarks, recent }: SavedPaths): SavedEntry[] {
   ];
 }
 
-function firstOfEach(kept: readonly SavedEntry[]): SavedEntry[] {
+function firstOfEach(saved: readonly SavedEntry[]): SavedEntry[] {
   return (['bookmark', 'recent'] as const).flatMap((kind) =>
-    kept.filter((entry) => entry.kind === kind).slice(0, savedMax),
+    saved.filter((entry) => entry.kind === kind).slice(0, savedMax),
   );
 }
 

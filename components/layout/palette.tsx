@@ -148,7 +148,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
             id={`${id}-${index}`}
             entry={entry}
             current={index === current}
-            onPoint={() => setChosen(index)}
+            onHover={() => setChosen(index)}
             onChoose={() => onChoose(entry)}
           />
         ))}
@@ -163,7 +163,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
   const clusters = useQuery(clustersQuery).data?.clusters ?? [];
-  const places = {
+  const sources = {
     pages: pages
       .filter(({ right = 'read' }) => may.has(right))
       .map(({ name }) => ({
@@ -179,35 +179,35 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
       .filter(({ id: other }) => other !== cluster)
       .map(({ id: other, label }) => ({ id: other, title: label })),
   };
-  return paletteEntries(text, places, known);
+  return paletteEntries(text, sources, known);
 }
 
 interface EntryRowProps {
   readonly id: string;
   readonly entry: PaletteEntry;
   readonly current: boolean;
-  readonly onPoint: () => void;
+  readonly onHover: () => void;
   readonly onChoose: () => void;
 }
 
-function EntryRow({ id, entry, current, onPoint, onChoose }: EntryRowProps) {
+function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
   const t = useTranslations('frame.palette');
   const action = entry.kind === 'action' ? entry.action : null;
   const isName =
     ['action', 'page', 'cluster'].includes(entry.kind) || (entry.kind === 'bookmark' && entry.name !== '');
-  const off = action?.disabled === true;
+  const disabled = action?.disabled === true;
   return (
     <li
       id={id}
       role="option"
       aria-selected={current}
-      aria-disabled={off || undefined}
-      onPointerMove={onPoint}
+      aria-disabled={disabled || undefined}
+      onPointerMove={onHover}
       onClick={onChoose}
       className={cx(
         'flex h-8 shrink-0 cursor-pointer items-center gap-2 rounded-base px-2',
         current && 'bg-selected',
-        off && '!cursor-not-allowed',
+        disabled && '!cursor-not-allowed',
       )}
     >
       <span className="flex w-4 shrink-0 justify-center text-ink-3">
@@ -217,7 +217,7 @@ function EntryRow({ id, entry, current, onPoint, onChoose }: EntryRowProps) {
         className={cx(
           'shrink-0 truncate',
           !isName && '!shrink font-mono text-xs',
-          off ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
+          disabled ? 'text-ink-3' : action?.danger === true && 'text-danger-text',
         )}
       >
         {paletteLabelOf(entry)}
@@ -230,7 +230,7 @@ function EntryRow({ id, entry, current, onPoint, onChoose }: EntryRowProps) {
               ? entry.path
               : entry.kind !== 'path' && t(entry.kind)}
         </span>
-        {current && !off && <KeyHint keys={['↵']} />}
+        {current && !disabled && <KeyHint keys={['↵']} />}
       </span>
     </li>
   );

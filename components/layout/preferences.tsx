@@ -29,13 +29,18 @@ export interface PreferencesProviderProps {
   readonly children: ReactNode;
 }
 
-export function PreferencesProvider({ theme: firstTheme, zone, onZone, children }: PreferencesProviderProps) {
+export function PreferencesProvider({
+  theme: initialTheme,
+  zone,
+  onZone,
+  children,
+}: PreferencesProviderProps) {
   const router = useRouter();
-  const [theme, putTheme] = useState(firstTheme);
+  const [theme, setThemeState] = useState(initialTheme);
   const setTheme = useCallback((next: Theme) => {
     document.documentElement.dataset['theme'] = next;
     setCookie(themeCookie, next);
-    putTheme(next);
+    setThemeState(next);
   }, []);
   const setZone = useCallback(
     (next: ZoneChoice) => {

@@ -34,8 +34,8 @@ export function Providers(props: ProvidersProps) {
   const messages = useMemo(() => JSON.parse(props.messages) as Messages, [props.messages]);
   const [client] = useState(newQueryClient);
   const [chosen, setZone] = useState<ZoneChoice | null>(null);
-  const sent = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
-  const zone = chosen ?? (sent || firstZone);
+  const linkZone = useSyncExternalStore(subscribeToNothing, zoneFromLink, () => '');
+  const zone = chosen ?? (linkZone || firstZone);
   const display = useMemo(() => ({ zone }), [zone]);
   return (
     <CSPProvider nonce={nonce}>
@@ -64,6 +64,6 @@ let cachedLinkZone: string | null = null;
 
 /** Returns the time zone from the tab's first URL, or an empty string. It applies to this tab only and is not stored. */
 function zoneFromLink(): string {
-  const sent = (cachedLinkZone ??= new URLSearchParams(location.search).get('zone') ?? '');
-  return isZone(sent) ? sent : '';
+  const linkZone = (cachedLinkZone ??= new URLSearchParams(location.search).get('zone') ?? '');
+  return isZone(linkZone) ? linkZone : '';
 }

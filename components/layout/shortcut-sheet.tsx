@@ -57,7 +57,7 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
             <dl>
               {(Object.entries(shortcutTable[group]) as [ShortcutId, readonly string[]][]).map(
                 ([id, chords]) => (
-                  <Row key={id} does={t(`keys.${id}`)}>
+                  <Row key={id} label={t(`keys.${id}`)}>
                     {chords.map((chord) => (
                       <KeyHint key={chord} keys={keysOf(chord, t('keys.space'))} />
                     ))}
@@ -71,7 +71,7 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
           <h2 className="mb-1 text-xs text-ink-3">{t('pages.label')}</h2>
           <dl>
             {pages.map(({ name, key, otherKey }) => (
-              <Row key={name} does={t(`pages.${name}`)}>
+              <Row key={name} label={t(`pages.${name}`)}>
                 <KeyHint keys={[pagePrefix, key]} />
                 {otherKey !== undefined && <KeyHint keys={[pagePrefix, otherKey]} />}
               </Row>
@@ -83,10 +83,10 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
   );
 }
 
-function Row({ does, children }: { readonly does: string; readonly children: React.ReactNode }) {
+function Row({ label, children }: { readonly label: string; readonly children: React.ReactNode }) {
   return (
     <div className="flex min-h-7 items-center justify-between gap-4">
-      <dt>{does}</dt>
+      <dt>{label}</dt>
       <dd className="flex shrink-0 gap-2">{children}</dd>
     </div>
   );

@@ -8,7 +8,7 @@ import { Button, IconButton } from '@/components/ui/button';
 import { Skeleton } from '@/components/ui/panel';
 import { CopyId, KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
-import { ClusterSwitcher, MarkStrip } from './cluster-switcher';
+import { ClusterSwitcher, BadgeStrip } from './cluster-switcher';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { ActiveJobsLink } from './active-jobs-link';
 import { RailSheet } from './rail-sheet';
@@ -32,7 +32,7 @@ export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: Top
       className="shrink-0 border-t-3 border-b border-t-cluster border-b-line bg-surface"
     >
       <OpenNotice />
-      {cluster !== undefined && <MarkStrip cluster={cluster} />}
+      {cluster !== undefined && <BadgeStrip cluster={cluster} />}
       {/* Both sides have the same width, so the middle does not move when the session state changes. */}
       <div className="flex h-11 items-center gap-1.5 px-2 md:grid md:grid-cols-[minmax(0,1fr)_minmax(0,22rem)_minmax(max-content,1fr)] md:px-3">
         <span className="flex min-w-0 items-center gap-1.5">

@@ -14,12 +14,12 @@ const filterThreshold = 8;
 
 interface SystemListProps {
   readonly lenses: readonly LensView[];
-  readonly chosen: LensView;
-  readonly onChoose: (lens: LensView) => void;
+  readonly selected: LensView;
+  readonly onSelect: (lens: LensView) => void;
 }
 
 /** Lists all systems for selection. ClickHouse alone can have hundreds, one per table. */
-export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
+export function SystemList({ lenses, selected, onSelect }: SystemListProps) {
   const t = useTranslations('lenses');
   const [filter, setFilter] = useState('');
   const list = useRef<HTMLUListElement>(null);
@@ -54,11 +54,11 @@ export function SystemList({ lenses, chosen, onChoose }: SystemListProps) {
           <li key={systemKeyOf(lens)}>
             <button
               type="button"
-              aria-pressed={lens === chosen}
-              onClick={() => onChoose(lens)}
+              aria-pressed={lens === selected}
+              onClick={() => onSelect(lens)}
               className={cx(
                 'flex w-full items-start gap-2 px-3 py-1.5 text-left focus-visible:-outline-offset-2',
-                lens === chosen ? 'bg-selected' : 'hover:bg-sunken',
+                lens === selected ? 'bg-selected' : 'hover:bg-sunken',
               )}
             >
               <ToneIcon tone={systemStateOf(lens)} />

@@ -17,7 +17,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const { data, error, refetch } = useLenses(cluster);
   const sorted = [...(data?.lenses ?? [])].sort(worstFirst);
   const wrong = sorted.filter((lens) => systemStateOf(lens) !== 'good').length;
-  const chosen = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
+  const selected = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
   return (
     <Page>
       <PageHeader
@@ -31,33 +31,33 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
           <Skeleton className="h-40" />
         </div>
       )}
-      {data !== undefined && chosen === undefined && (
+      {data !== undefined && selected === undefined && (
         <Panel>
           <EmptyState icon={Boxes} title={t('none')}>
             {t('known', { names: systemNames.join(', ') })}
           </EmptyState>
         </Panel>
       )}
-      {chosen !== undefined && (
+      {selected !== undefined && (
         <div className="flex flex-col gap-3 lg:flex-row lg:items-start">
           {sorted.length > 1 && (
             <SystemList
               lenses={sorted}
-              chosen={chosen}
-              onChoose={(lens) => void choose({ system: lens.system, root: lens.root })}
+              selected={selected}
+              onSelect={(lens) => void choose({ system: lens.system, root: lens.root })}
             />
           )}
           <div className="flex min-w-0 flex-1 flex-col gap-3">
-            {systemStateOf(chosen) === 'unread' ? (
-              <Panel title={systemLabelOf(chosen)}>
-                <FindingList cluster={cluster} findings={chosen.findings} />
+            {systemStateOf(selected) === 'unread' ? (
+              <Panel title={systemLabelOf(selected)}>
+                <FindingList cluster={cluster} findings={selected.findings} />
               </Panel>
             ) : (
               <SystemReport
-                key={systemKeyOf(chosen)}
+                key={systemKeyOf(selected)}
                 cluster={cluster}
-                system={chosen.system}
-                root={chosen.root}
+                system={selected.system}
+                root={selected.root}
               />
             )}
           </div>

@@ -5,19 +5,19 @@ import { useTranslations } from 'use-intl';
 import type { DeadlockCycle } from '@/lib/api/locks';
 
 /** Shows a cycle of sessions that wait for each other. */
-export function Deadlock({ circle }: { readonly circle: DeadlockCycle }) {
+export function Deadlock({ cycle }: { readonly cycle: DeadlockCycle }) {
   const t = useTranslations('locks');
   const name = (index: number) => {
-    const { session, address } = circle[index % circle.length]!;
+    const { session, address } = cycle[index % cycle.length]!;
     return address === null ? session : `${session} (${address})`;
   };
   return (
     <div role="alert" className="flex items-start gap-2 border-b border-line bg-danger-soft px-3 py-2">
       <TriangleAlert aria-hidden size={15} className="mt-0.5 shrink-0 text-danger-text" />
       <div className="min-w-0">
-        <p className="font-medium text-danger-text">{t('deadlock', { count: String(circle.length) })}</p>
+        <p className="font-medium text-danger-text">{t('deadlock', { count: String(cycle.length) })}</p>
         <ol className="font-mono text-xs break-all">
-          {circle.map(({ session, path }, index) => (
+          {cycle.map(({ session, path }, index) => (
             <li key={session}>{t('deadlockStep', { session: name(index), path, other: name(index + 1) })}</li>
           ))}
         </ol>

@@ -52,8 +52,8 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
   return (
     <>
       <Panel flush title={t('locks')} note={t('found', { count: locks.length })}>
-        {list.deadlocks.map((circle) => (
-          <Deadlock key={circle.map(({ session }) => session).join()} circle={circle} />
+        {list.deadlocks.map((cycle) => (
+          <Deadlock key={cycle.map(({ session }) => session).join()} cycle={cycle} />
         ))}
         {locks.length === 0 ? (
           <EmptyState icon={Lock} title={t('noLocks')}>

@@ -41,7 +41,7 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
 export function LocksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('locks');
   const words = useTranslations('sessions');
-  const address = useLocksUrlState();
+  const url = useLocksUrlState();
   const [release, setRelease] = useState<LockRelease | null>(null);
   const view = useCluster(cluster);
   const sessions = useSessions(cluster);
@@ -50,10 +50,10 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
   const needsConfirmation = useReadOnOpen(read, cluster, sessions.isPending ? undefined : bytes);
   const readPrompt = useReadPrompt(bytes);
   const start = useStartLockScan(cluster);
-  const scan = (path: string) => start.mutate(path, { onSuccess: ({ id }) => address.setScan(id) });
+  const scan = (path: string) => start.mutate(path, { onSuccess: ({ id }) => url.setScan(id) });
   const onRelease = view?.refusesChanges === null ? setRelease : null;
   const reading = sessions.data?.reading ?? null;
-  const isList = address.path === null;
+  const isList = url.path === null;
   return (
     <Page>
       <PageHeader
@@ -63,32 +63,32 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
         {isList && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={words} />}
       </PageHeader>
       <div className="flex flex-col gap-3">
-        {address.scan !== null && (
+        {url.scan !== null && (
           <ScanPanel
             cluster={cluster}
-            id={address.scan}
-            shown={address.path}
-            onOpen={address.setPath}
-            onClose={() => address.setScan(null)}
+            id={url.scan}
+            shown={url.path}
+            onOpen={url.setPath}
+            onClose={() => url.setScan(null)}
           />
         )}
-        {address.path !== null ? (
+        {url.path !== null ? (
           <OneLock
             cluster={cluster}
-            path={address.path}
-            searched={address.scan !== null}
+            path={url.path}
+            searched={url.scan !== null}
             onRefresh={() => needsConfirmation || read.mutate()}
-            onBack={() => address.setPath(null)}
+            onBack={() => url.setPath(null)}
             onRelease={onRelease}
           />
         ) : (
-          address.scan === null && (
-            <OnRequest query={sessions} read={read} asks={needsConfirmation ? readPrompt : null}>
+          url.scan === null && (
+            <OnRequest query={sessions} read={read} prompt={needsConfirmation ? readPrompt : null}>
               {reading !== null && (
                 <AllLocks
                   cluster={cluster}
                   sources={reading.sources}
-                  onOpen={address.setPath}
+                  onOpen={url.setPath}
                   onRelease={onRelease}
                 />
               )}
@@ -96,10 +96,10 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
           )
         )}
         <PathForm
-          key={address.path ?? ''}
-          initial={address.path ?? '/'}
+          key={url.path ?? ''}
+          initial={url.path ?? '/'}
           searching={start.isPending}
-          onShow={address.setPath}
+          onShow={url.setPath}
           onScan={scan}
         />
         {start.error !== null && <ErrorNote error={start.error} />}
@@ -110,7 +110,7 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
           release={release}
           onClose={() => setRelease(null)}
           onDone={() => {
-            address.setPath(release.path);
+            url.setPath(release.path);
             setRelease(null);
           }}
         />
@@ -165,10 +165,10 @@ function OneLock(props: {
 }) {
   const { cluster, path } = props;
   const { data, error, refetch } = useLocks(cluster, path);
-  const again = () => {
+  const refresh = () => {
     void refetch();
     props.onRefresh();
   };
-  if (data !== undefined) return <LockQueues {...props} locks={data} onRefresh={again} />;
-  return error === null ? loading() : <ErrorState error={error} subject={path} onRetry={again} />;
+  if (data !== undefined) return <LockQueues {...props} locks={data} onRefresh={refresh} />;
+  return error === null ? loading() : <ErrorState error={error} subject={path} onRetry={refresh} />;
 }

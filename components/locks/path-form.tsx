@@ -17,16 +17,16 @@ export interface PathFormProps {
 export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) {
   const t = useTranslations('locks');
   const [text, setText] = useState(initial);
-  const [tried, setTried] = useState(false);
+  const [submitted, setTried] = useState(false);
   const path = text.trimStart();
   const fault = pathError(path);
-  const checked = (onPath: (path: string) => void) => {
+  const ifValid = (onPath: (path: string) => void) => {
     setTried(true);
     if (fault === null) onPath(path);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    checked(onShow);
+    ifValid(onShow);
   };
   return (
     <form
@@ -38,11 +38,11 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
           mono
           aria-label={t('path')}
           placeholder={t('path')}
-          aria-invalid={(tried && fault !== null) || undefined}
+          aria-invalid={(submitted && fault !== null) || undefined}
           value={text}
           onChange={(event) => setText(event.target.value)}
         />
-        {tried && fault !== null && (
+        {submitted && fault !== null && (
           <p role="alert" className="mt-0.5 text-xs text-danger-text">
             {t('pathFault', { fault })}
           </p>
@@ -51,7 +51,7 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
       <Button type="submit" tone="primary">
         {t('show')}
       </Button>
-      <Button icon={Search} busy={searching} onClick={() => checked(onScan)}>
+      <Button icon={Search} busy={searching} onClick={() => ifValid(onScan)}>
         {t('scan')}
       </Button>
     </form>

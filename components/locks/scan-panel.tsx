@@ -94,8 +94,8 @@ function ScanNotes({ scan }: { readonly scan: ScanView }) {
   const t = useTranslations('locks');
   return (
     <>
-      {scan.deadlocks.map((circle) => (
-        <Deadlock key={circle.map(({ session }) => session).join()} circle={circle} />
+      {scan.deadlocks.map((cycle) => (
+        <Deadlock key={cycle.map(({ session }) => session).join()} cycle={cycle} />
       ))}
       {scan.fault !== null && <p className="px-3 py-1.5 text-sm text-danger-text">{scan.fault}</p>}
       {scan.limited && <p className="bg-warn-soft px-3 py-1.5 text-xs text-warn-text">{t('limited')}</p>}

@@ -17,12 +17,12 @@ import type { useMembersUrlState } from './use-members-url-state';
 export function DriftPanel(props: {
   readonly members: MembersView['members'];
   readonly rows: readonly DriftRow[];
-  readonly address: ReturnType<typeof useMembersUrlState>;
+  readonly url: ReturnType<typeof useMembersUrlState>;
 }) {
-  const { members, rows, address } = props;
+  const { members, rows, url } = props;
   const t = useTranslations('members.drift');
   const differing = rows.filter(({ differs }) => differs).length;
-  const shown = address.all ? rows : rows.filter(({ differs }) => differs);
+  const shown = url.all ? rows : rows.filter(({ differs }) => differs);
   const columns: Column<DriftRow>[] = [
     {
       key: 'group',
@@ -54,7 +54,7 @@ export function DriftPanel(props: {
       title={t('title')}
       note={t('count', { differing: String(differing), total: String(rows.length) })}
       actions={
-        <Switch checked={address.all} onChange={address.setAll}>
+        <Switch checked={url.all} onChange={url.setAll}>
           {t('all')}
         </Switch>
       }
@@ -88,6 +88,6 @@ function Value({ row, index }: { readonly row: DriftRow; readonly index: number 
   const value = row.values[index] ?? null;
   if (value === null) return <Unknown />;
   const alike = row.values.filter((other) => other === value).length;
-  const odd = row.differs && alike * 2 <= row.values.filter((other) => other !== null).length;
-  return <span className={cx(odd && 'font-semibold')}>{value === '' ? t('absent') : value}</span>;
+  const isOutlier = row.differs && alike * 2 <= row.values.filter((other) => other !== null).length;
+  return <span className={cx(isOutlier && 'font-semibold')}>{value === '' ? t('absent') : value}</span>;
 }

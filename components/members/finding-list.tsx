@@ -16,13 +16,13 @@ interface FindingListProps {
 /** Lists mismatches between the actual ensemble and the connection string or the server IDs. */
 export function FindingList({ findings, unjudged, members }: FindingListProps) {
   const t = useTranslations('members.findings');
-  const judged = unjudged.length < members;
+  const anyChecked = unjudged.length < members;
   return (
     <Panel flush title={t('title')} note={findings.length > 0 ? findings.length : undefined}>
       {findings.length === 0 ? (
         <CompactEmptyState
-          icon={judged ? Link2 : CircleQuestionMark}
-          title={judged ? t('none') : t('unknown')}
+          icon={anyChecked ? Link2 : CircleQuestionMark}
+          title={anyChecked ? t('none') : t('unknown')}
         >
           {unjudged.length === 0 ? t('noneNext') : t('unjudged', { members: unjudged.join(', ') })}
         </CompactEmptyState>

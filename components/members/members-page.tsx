@@ -32,7 +32,7 @@ const MembersDialog = dynamic(
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
   const reconfig = useTranslations('reconfig');
-  const address = useMembersUrlState();
+  const url = useMembersUrlState();
   const query = useMembers(cluster);
   const read = useReadMembers(cluster);
   const reading = query.data?.reading ?? null;
@@ -42,22 +42,22 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
   return (
     <Page>
       <PageHeader title={t('title')} note={reading !== null && <ReadAgo at={reading.at} />}>
-        <Button icon={Users} onClick={() => address.setMembers(true)}>
+        <Button icon={Users} onClick={() => url.setMembers(true)}>
           {reconfig('open')}…
         </Button>
         <ReadButton read={read} again text={t} />
       </PageHeader>
       <div className="flex flex-col gap-3">
         <div className="grid items-start gap-3 lg:grid-cols-2">
-          <RestartPanel cluster={cluster} address={address} />
+          <RestartPanel cluster={cluster} url={url} />
           <ProbeList cluster={cluster} />
         </div>
         {usesKerberos && <KerberosPanel cluster={cluster} />}
-        <OnRequest query={query} read={read} asks={null}>
-          {reading !== null && <ReadingView cluster={cluster} reading={reading} address={address} />}
+        <OnRequest query={query} read={read} prompt={null}>
+          {reading !== null && <ReadingView cluster={cluster} reading={reading} url={url} />}
         </OnRequest>
       </div>
-      {address.members && <MembersDialog cluster={cluster} onClose={() => address.setMembers(false)} />}
+      {url.members && <MembersDialog cluster={cluster} onClose={() => url.setMembers(false)} />}
     </Page>
   );
 }

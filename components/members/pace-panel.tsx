@@ -10,7 +10,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
 import type { Blame, PaceRow, PaceView } from '@/lib/api/members';
 
-const figures = [
+const metrics = [
   'fsyncAvg',
   'fsyncMax',
   'ackAvg',
@@ -28,7 +28,7 @@ export function PacePanel({ pace }: { readonly pace: PaceView }) {
   const columns: Column<PaceRow>[] = [
     { key: 'member', head: t('member'), className: 'font-mono text-xs', cell: ({ member }) => member },
     { key: 'role', head: t('role'), cell: ({ role }) => <RoleBadge role={role} /> },
-    ...figures.map((key): Column<PaceRow> => ({
+    ...metrics.map((key): Column<PaceRow> => ({
       key,
       head: <span title={t(`${key}Hint`)}>{t(key)}</span>,
       numeric: true,
@@ -62,12 +62,12 @@ function BlameLine({ blame }: { readonly blame: Blame }) {
   const t = useTranslations('members.pace.blame');
   const { locale } = useDisplay();
   const { member, what, value, others } = blame;
-  const shown = (figure: number) =>
+  const format = (figure: number) =>
     what === 'behind' ? formatDuration(figure, locale) : formatMeasure(figure, locale);
   return (
     <li className="flex items-start gap-2.5">
       <TriangleAlert aria-hidden size={14} className="mt-[3px] shrink-0 text-warn-text" />
-      {t(what, { member, value: shown(value), others: others === null ? '' : shown(others) })}
+      {t(what, { member, value: format(value), others: others === null ? '' : format(others) })}
     </li>
   );
 }

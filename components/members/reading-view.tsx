@@ -13,9 +13,9 @@ import type { useMembersUrlState } from './use-members-url-state';
 export function ReadingView(props: {
   readonly cluster: string;
   readonly reading: MembersView;
-  readonly address: ReturnType<typeof useMembersUrlState>;
+  readonly url: ReturnType<typeof useMembersUrlState>;
 }) {
-  const { cluster, reading, address } = props;
+  const { cluster, reading, url } = props;
   return (
     <>
       <ReadingNotes sources={reading.sources} />
@@ -29,7 +29,7 @@ export function ReadingView(props: {
       </div>
       <PacePanel pace={reading.pace} />
       <BalancePanel cluster={cluster} balance={reading.balance} />
-      <DriftPanel members={reading.members} rows={reading.drift} address={address} />
+      <DriftPanel members={reading.members} rows={reading.drift} url={url} />
     </>
   );
 }

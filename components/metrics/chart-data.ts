@@ -90,10 +90,10 @@ export const sinceResetSpecs: readonly ChartSpec[] = [
   { id: 'latencyRange', unit: 'ms', lines: ['latencyMax', 'latencyMin'], note: 'latencyRange' },
 ];
 
-const levelUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges, ...findings };
+const gaugeUnits: Partial<Record<string, { readonly unit: Unit }>> = { ...gauges, ...findings };
 
 export function unitOf(series: SeriesName): Unit {
-  return levelUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
+  return gaugeUnits[series]?.unit ?? (series.endsWith('PerSecond') ? 'perSecond' : 'ms');
 }
 
 type MemberSeries = MetricsResponse['members'][number];
@@ -198,7 +198,7 @@ export function nearestIndex(times: readonly number[], at: number): number | nul
 }
 
 /** A chart is about 300 px wide, so marks that are closer than 1/150 of the range would touch. */
-const marksApart = 150;
+const marksMax = 150;
 const tickSteps = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360].map((minutes) => minutes * minuteMs);
 
 /** Returns at most `ticksMax` round times for the axis, aligned to the time zone's hours. */
@@ -212,11 +212,11 @@ export function timeTicks(from: number, to: number, ticksMax: number, zoneOffset
 
 /** Returns the times at which to draw marks. Marks that are too close to distinguish become one line. */
 export function markTimes(marks: readonly { readonly at: number }[], from: number, to: number): number[] {
-  const apartMs = (to - from) / marksApart;
+  const minGapMs = (to - from) / marksMax;
   return marks
     .map(({ at }) => at)
     .sort((a, b) => a - b)
-    .reduce<number[]>((kept, at) => (at - (kept.at(-1) ?? -Infinity) < apartMs ? kept : [...kept, at]), []);
+    .reduce<number[]>((kept, at) => (at - (kept.at(-1) ?? -Infinity) < minGapMs ? kept : [...kept, at]), []);
 }
 
 /** Returns the members that the URL selects, or all if it has no selection. Unknown names are ignored. */

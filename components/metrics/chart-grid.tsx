@@ -16,9 +16,9 @@ import { chartSpecs, hasData, sinceResetSpecs, type ChartSpec, type MemberLineSt
 interface GridProps {
   /** Contains only the selected members. */
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   readonly held: number | null;
-  readonly onHold: (at: number) => void;
+  readonly onPin: (at: number) => void;
 }
 
 export interface ChartGridProps extends GridProps {

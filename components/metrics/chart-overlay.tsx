@@ -46,11 +46,11 @@ export interface ChartCursorProps {
   readonly cursor: CursorStore;
   readonly rows: readonly ChartRow[];
   readonly lines: number;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
 }
 
 /** Draws the cursor, which all charts share, and the points under it. Their values appear in the chart headings. */
-export function ChartCursor({ cursor, rows, lines, looks }: ChartCursorProps) {
+export function ChartCursor({ cursor, rows, lines, styles }: ChartCursorProps) {
   const at = useCursor(cursor);
   const xOf = useXAxisScale();
   const yOf = useYAxisScale();
@@ -61,12 +61,12 @@ export function ChartCursor({ cursor, rows, lines, looks }: ChartCursorProps) {
   return (
     <g>
       <TimeLine x={x} stroke="var(--ink-3)" />
-      {looks.flatMap((look, index) =>
+      {styles.flatMap((style, index) =>
         Array.from({ length: lines }, (_, line) => {
           const key = lineKey(line, index);
           const value = row[key];
           if (typeof value !== 'number') return null;
-          return <circle key={key} cx={x} cy={yOf(value)} r={2.5} fill={look.color} />;
+          return <circle key={key} cx={x} cy={yOf(value)} r={2.5} fill={style.color} />;
         }),
       )}
     </g>
@@ -76,17 +76,17 @@ export function ChartCursor({ cursor, rows, lines, looks }: ChartCursorProps) {
 export type LonePointsProps = Omit<ChartCursorProps, 'cursor'>;
 
 /** Draws the points that no line connects. An idle member has requests in only a few intervals. */
-export function LonePoints({ rows, lines, looks }: LonePointsProps) {
+export function LonePoints({ rows, lines, styles }: LonePointsProps) {
   const xOf = useXAxisScale();
   const yOf = useYAxisScale();
   const points = useMemo(
     () =>
-      looks.flatMap(({ color }, index) =>
+      styles.flatMap(({ color }, index) =>
         Array.from({ length: lines }, (_, line) => lineKey(line, index)).flatMap((key) =>
           lonePoints(rows, key).map((point) => ({ ...point, key, color })),
         ),
       ),
-    [rows, lines, looks],
+    [rows, lines, styles],
   );
   if (xOf === undefined || yOf === undefined) return null;
   return (

@@ -11,15 +11,15 @@ import { chartRows, type ChartSpec, type MemberLineStyle } from './chart-data';
 export interface ChartPanelProps {
   readonly spec: ChartSpec;
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
   readonly held: number | null;
-  readonly onHold: (at: number) => void;
+  readonly onPin: (at: number) => void;
 }
 
 /** One chart with its name, its unit, and the values under the cursor or else the latest values. */
 export const ChartPanel = memo(function ChartPanel(props: ChartPanelProps) {
-  const { spec, metrics, looks, cursor, held, onHold } = props;
+  const { spec, metrics, styles, cursor, held, onPin } = props;
   const t = useTranslations('metrics');
   const rows = useMemo(() => chartRows(metrics.times, metrics.members, spec), [metrics, spec]);
   const note = spec.note === undefined ? t(`units.${spec.unit}`) : t(`notes.${spec.note}`);
@@ -30,7 +30,7 @@ export const ChartPanel = memo(function ChartPanel(props: ChartPanelProps) {
           <h2 className="truncate text-sm">{t(`charts.${spec.id}`)}</h2>
           <span className="truncate text-xs text-ink-3">{note}</span>
         </div>
-        <ChartValues spec={spec} metrics={metrics} looks={looks} cursor={cursor} />
+        <ChartValues spec={spec} metrics={metrics} styles={styles} cursor={cursor} />
       </header>
       <MetricChart
         spec={spec}
@@ -38,10 +38,10 @@ export const ChartPanel = memo(function ChartPanel(props: ChartPanelProps) {
         from={metrics.from}
         to={metrics.to}
         marks={metrics.marks}
-        looks={looks}
+        styles={styles}
         cursor={cursor}
         held={held}
-        onHold={onHold}
+        onPin={onPin}
       />
     </section>
   );

@@ -12,18 +12,18 @@ import { type SeriesName } from '@/lib/api/measures';
 export interface ChartValuesProps {
   readonly spec: ChartSpec;
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
 }
 
 /** Shows each member's value under the cursor, or else its latest value. A gap is shown as a dash. */
-export function ChartValues({ spec, metrics, looks, cursor }: ChartValuesProps) {
+export function ChartValues({ spec, metrics, styles, cursor }: ChartValuesProps) {
   const formatValue = useMetricFormatter();
   const { locale, zone } = useDisplay();
   const at = useCursor(cursor);
-  const alone = looks.length === 1;
+  const isSingle = styles.length === 1;
   // If several values share the line, the unit appears only once, in the heading.
-  const form = alone ? 'full' : 'bare';
+  const form = isSingle ? 'full' : 'bare';
   const read = (series: SeriesName, member: MetricsResponse['members'][number]) => {
     const values = member.series[series];
     const value = at === null ? latestValue(values) : valueAt(metrics.times, values, at);
@@ -33,11 +33,11 @@ export function ChartValues({ spec, metrics, looks, cursor }: ChartValuesProps) 
     <p className="tnum flex min-h-6 flex-wrap items-center gap-x-3 text-xs whitespace-nowrap">
       {metrics.members.map((member, index) => (
         <span key={member.name} title={member.name} className="inline-flex items-center gap-1.5">
-          {!alone && looks[index] !== undefined && <Swatch look={looks[index]} />}
-          <span className={alone ? 'text-md font-semibold' : 'font-medium'}>
+          {!isSingle && styles[index] !== undefined && <Swatch look={styles[index]} />}
+          <span className={isSingle ? 'text-md font-semibold' : 'font-medium'}>
             {spec.lines.map((line) => read(line, member)).join(' / ')}
           </span>
-          {alone && spec.band !== undefined && (
+          {isSingle && spec.band !== undefined && (
             <span className="text-ink-3">{spec.band.map((edge) => read(edge, member)).join(' – ')}</span>
           )}
         </span>

@@ -11,38 +11,38 @@ import { Swatch } from './swatch';
 
 export interface MemberFilterProps {
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   readonly shown: readonly string[];
   /** Null means all members. */
   readonly onChange: (members: string[] | null) => void;
 }
 
 /** The legend for all charts, which also filters the members. */
-export function MemberFilter({ metrics, looks, shown, onChange }: MemberFilterProps) {
+export function MemberFilter({ metrics, styles, shown, onChange }: MemberFilterProps) {
   const t = useTranslations('metrics');
   const { locale } = useDisplay();
   const toggle = (name: string, on: boolean) => {
-    const next = looks
-      .map((look) => look.name)
+    const next = styles
+      .map((style) => style.name)
       .filter((other) => (other === name ? on : shown.includes(other)));
-    onChange(next.length === looks.length ? null : next);
+    onChange(next.length === styles.length ? null : next);
   };
   return (
     <div className="flex flex-wrap items-center gap-1.5">
       <div role="group" aria-label={t('members')} className="flex flex-wrap gap-1.5">
-        {looks.map((look) => (
+        {styles.map((style) => (
           <Toggle
-            key={look.name}
-            pressed={shown.includes(look.name)}
-            onPressedChange={(on) => toggle(look.name, on)}
+            key={style.name}
+            pressed={shown.includes(style.name)}
+            onPressedChange={(on) => toggle(style.name, on)}
             className="flex h-7 items-center gap-2 rounded-base border border-dashed border-line-strong px-2 font-mono text-xs text-ink-3 hover:bg-hover data-pressed:border-solid data-pressed:bg-surface data-pressed:text-ink"
           >
-            <Swatch look={look} />
-            {look.name}
+            <Swatch look={style} />
+            {style.name}
           </Toggle>
         ))}
       </div>
-      {shown.length < looks.length && (
+      {shown.length < styles.length && (
         <Button tone="quiet" onClick={() => onChange(null)}>
           {t('showAll')}
         </Button>

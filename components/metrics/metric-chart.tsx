@@ -26,10 +26,10 @@ export interface MetricChartProps {
   readonly from: number;
   readonly to: number;
   readonly marks: MetricsResponse['marks'];
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   readonly cursor: CursorStore;
   readonly held: number | null;
-  readonly onHold: (at: number) => void;
+  readonly onPin: (at: number) => void;
 }
 
 const heightPx = 132;
@@ -37,7 +37,7 @@ const ticksMax = 6;
 const tick = { fontSize: 11, fill: 'var(--ink-3)' };
 
 export function MetricChart(props: MetricChartProps) {
-  const { spec, rows, from, to, marks, looks, cursor, held, onHold } = props;
+  const { spec, rows, from, to, marks, styles, cursor, held, onPin } = props;
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
   const formatValue = useMetricFormatter();
@@ -51,7 +51,7 @@ export function MetricChart(props: MetricChartProps) {
         data={rows}
         margin={{ top: 4, right: 12, bottom: 0, left: 0 }}
         title={title}
-        onClick={({ activeLabel }) => activeLabel !== undefined && onHold(Number(activeLabel))}
+        onClick={({ activeLabel }) => activeLabel !== undefined && onPin(Number(activeLabel))}
       >
         <ChartBackdrop marks={markTimes(marks, from, to)} held={held} />
         <XAxis
@@ -78,29 +78,29 @@ export function MetricChart(props: MetricChartProps) {
           tickFormatter={(value: number) => formatValue(value, spec.unit, 'axis')}
         />
         {spec.band !== undefined &&
-          looks.map((look, index) => (
+          styles.map((style, index) => (
             <Area
-              key={`band ${look.name}`}
+              key={`band ${style.name}`}
               dataKey={bandKey(index)}
               type="linear"
               stroke="none"
-              fill={look.color}
+              fill={style.color}
               fillOpacity={0.16}
               connectNulls={false}
               isAnimationActive={false}
               activeDot={false}
             />
           ))}
-        {looks.flatMap((look, index) =>
+        {styles.flatMap((style, index) =>
           spec.lines.map((series, order) => (
             <Line
-              key={`${series} ${look.name}`}
-              name={look.name}
+              key={`${series} ${style.name}`}
+              name={style.name}
               dataKey={lineKey(order, index)}
               type="linear"
-              stroke={look.color}
+              stroke={style.color}
               strokeWidth={1.5}
-              strokeDasharray={order > 0 ? '1 3' : look.dash}
+              strokeDasharray={order > 0 ? '1 3' : style.dash}
               dot={false}
               activeDot={false}
               connectNulls={false}
@@ -108,8 +108,8 @@ export function MetricChart(props: MetricChartProps) {
             />
           )),
         )}
-        <LonePoints rows={rows} lines={spec.lines.length} looks={looks} />
-        <ChartCursor cursor={cursor} rows={rows} lines={spec.lines.length} looks={looks} />
+        <LonePoints rows={rows} lines={spec.lines.length} styles={styles} />
+        <ChartCursor cursor={cursor} rows={rows} lines={spec.lines.length} styles={styles} />
         <CursorReport cursor={cursor} />
       </ComposedChart>
     </div>

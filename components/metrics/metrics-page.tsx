@@ -96,16 +96,16 @@ function MetricsBody({
   const t = useTranslations('metrics');
   const names = metrics.members.map(({ name }) => name);
   const shown = shownMembers(names, state.members);
-  const looks = memberLineStyles(names);
+  const styles = memberLineStyles(names);
   const members = metrics.members.filter(({ name }) => shown.includes(name));
-  const shownLooks = looks.filter(({ name }) => shown.includes(name));
+  const shownStyles = styles.filter(({ name }) => shown.includes(name));
   const sampled = metrics.members.some(({ series }) =>
     Object.values(series).some((values) => values?.some((value) => value !== null)),
   );
   return (
     <>
       <SourceNote metrics={metrics} />
-      <MemberFilter metrics={metrics} looks={looks} shown={shown} onChange={state.setMembers} />
+      <MemberFilter metrics={metrics} styles={styles} shown={shown} onChange={state.setMembers} />
       {!sampled ? (
         <NoSamples metrics={metrics} />
       ) : members.length === 0 ? (
@@ -118,15 +118,15 @@ function MetricsBody({
             cluster={cluster}
             state={state}
             metrics={{ ...metrics, members }}
-            looks={shownLooks}
+            styles={shownStyles}
             held={state.at}
-            onHold={state.setAt}
+            onPin={state.setAt}
           />
           <ValueTable
             metrics={{ ...metrics, members }}
-            looks={shownLooks}
+            styles={shownStyles}
             at={state.at}
-            onRelease={() => state.setAt(null)}
+            onUnpin={() => state.setAt(null)}
           />
         </>
       )}

@@ -45,11 +45,11 @@ function scaleOf(
     const [start = 0, end = 0] = range;
     return part === undefined ? undefined : start + part * (end - start);
   };
-  const made: Scale = Object.assign(scale, {
-    domain: (next?: Iterable<unknown>) => (next === undefined ? domain : ((domain = [...next]), made)),
+  const result: Scale = Object.assign(scale, {
+    domain: (next?: Iterable<unknown>) => (next === undefined ? domain : ((domain = [...next]), result)),
     range: (next?: Iterable<unknown>) =>
-      next === undefined ? range : ((range = Array.from(next, Number)), made),
+      next === undefined ? range : ((range = Array.from(next, Number)), result),
     copy: () => scaleOf(fractionOf, domain, range),
   }) as Scale;
-  return made;
+  return result;
 }

@@ -16,10 +16,10 @@ import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures'
 
 export interface ValueTableProps {
   readonly metrics: MetricsResponse;
-  readonly looks: readonly MemberLineStyle[];
+  readonly styles: readonly MemberLineStyle[];
   /** The pinned time, or null for the latest values. */
   readonly at: number | null;
-  readonly onRelease: () => void;
+  readonly onUnpin: () => void;
 }
 
 type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
@@ -27,7 +27,7 @@ type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
 const tableSeries = seriesNames.filter((name): name is TableSeries => !name.endsWith('Median'));
 
 /** The charts as a table, with a row per metric and a column per member. */
-export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
+export function ValueTable({ metrics, styles, at, onUnpin }: ValueTableProps) {
   const t = useTranslations('metrics');
   const { locale, zone } = useDisplay();
   const formatValue = useMetricFormatter();
@@ -42,7 +42,7 @@ export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
         numeric: true,
         head: (
           <span className="inline-flex items-center gap-1.5 font-mono">
-            {looks[index] !== undefined && <Swatch look={looks[index]} />}
+            {styles[index] !== undefined && <Swatch look={styles[index]} />}
             {member.name}
           </span>
         ),
@@ -53,7 +53,7 @@ export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
         },
       })),
     ],
-    [metrics, looks, at, t, formatValue],
+    [metrics, styles, at, t, formatValue],
   );
   const title = at === null ? t('table.latest') : t('table.at', { time: formatAbsolute(at, locale, zone) });
   return (
@@ -61,7 +61,7 @@ export function ValueTable({ metrics, looks, at, onRelease }: ValueTableProps) {
       flush
       title={title}
       note={at === null ? t('table.hint') : undefined}
-      actions={at !== null && <Button onClick={onRelease}>{t('table.release')}</Button>}
+      actions={at !== null && <Button onClick={onUnpin}>{t('table.release')}</Button>}
     >
       <Table label={title} columns={columns} rows={rows} rowKey={(series) => series} />
     </Panel>

@@ -34,8 +34,8 @@ export function ChildrenHead(props: {
       {(isMeasured ? measuredHeads : heads).map((head) => {
         const active = sort?.column === head ? sort : null;
         const Arrow = active?.descending === true ? ArrowDown : ArrowUp;
-        const isKnown = head === 'name' || sizeHeads.some((one) => one === head);
-        const tooMany = !isKnown && count > sortedMax;
+        const isLoaded = head === 'name' || sizeHeads.some((one) => one === head);
+        const tooMany = !isLoaded && count > sortedMax;
         return (
           <span
             key={head}

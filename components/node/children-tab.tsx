@@ -29,7 +29,7 @@ import { SubtreeSizes } from './subtree-sizes';
 import { useChildOrder } from './use-child-order';
 
 const rowHeightPx = 30;
-const settleMs = 80;
+const debounceMs = 80;
 
 export interface ChildrenTabProps {
   readonly cluster: string;
@@ -134,8 +134,8 @@ function ChildRows(props: {
   const last = virtualizer.range?.endIndex ?? 0;
   useEffect(() => {
     const timer = setTimeout(
-      () => void rows.want(names.slice(first, last + 1).map((name) => joinPath(path, name))),
-      settleMs,
+      () => void rows.load(names.slice(first, last + 1).map((name) => joinPath(path, name))),
+      debounceMs,
     );
     return () => clearTimeout(timer);
   }, [rows, revision, names, path, first, last]);

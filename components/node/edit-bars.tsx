@@ -14,7 +14,7 @@ export interface ChangedBannerProps {
 
 export function ChangedBanner({ value, node, onCompare }: ChangedBannerProps) {
   const t = useTranslations('node.changed');
-  if (value.behind === null || value.draft === null) return null;
+  if (value.newerVersion === null || value.draft === null) return null;
   const versions = { from: String(value.draft.version), to: String(node.stat.version) };
   return (
     <div

@@ -24,20 +24,20 @@ export interface GoneStateProps {
 /** Shown if there is no znode at the path, or if it was just deleted. */
 export function GoneState({ cluster, path, seen, bookmark, onCreate, onGo }: GoneStateProps) {
   const t = useTranslations('node');
-  const places = useTranslations('places');
+  const tPlaces = useTranslations('places');
   const isPast = usePointInTime() !== null;
   // Trailing spaces are part of a path, but they are usually pasted by accident.
-  const meant = path.trimEnd();
+  const trimmed = path.trimEnd();
   const actions = (
     <>
-      {meant !== path && meant !== '' && (
-        <Button onClick={() => onGo(meant)}>{t('gone.withoutBlanks', { path: meant })}</Button>
+      {trimmed !== path && trimmed !== '' && (
+        <Button onClick={() => onGo(trimmed)}>{t('gone.withoutBlanks', { path: trimmed })}</Button>
       )}
       <Button onClick={() => onGo(parentPath(path))}>{t('actions.parent')}</Button>
       {onCreate !== null && (
         <Button onClick={() => onCreate(parentPath(path), nodeName(path))}>{t('gone.create')}</Button>
       )}
-      {bookmark.is && <Button onClick={bookmark.toggle}>{places('remove')}</Button>}
+      {bookmark.is && <Button onClick={bookmark.toggle}>{tPlaces('remove')}</Button>}
     </>
   );
   const last = !isPast && <LastChange cluster={cluster} path={path} mzxid={null} />;
@@ -60,7 +60,7 @@ export function GoneState({ cluster, path, seen, bookmark, onCreate, onGo }: Gon
     return (
       <EmptyState
         icon={CircleSlash2}
-        title={bookmark.is ? places('gone') : t('gone.missingTitle')}
+        title={bookmark.is ? tPlaces('gone') : t('gone.missingTitle')}
         actions={actions}
       >
         {t('gone.missingNext')} {last}

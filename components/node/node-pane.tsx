@@ -15,7 +15,7 @@ import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { useLiveNode } from '@/lib/queries/live';
-import { useReadersBefore } from '@/lib/queries/readers';
+import { useReadersBaseline } from '@/lib/queries/readers';
 import { isAncestorOnlyError, useNode } from '@/lib/queries/znodes';
 import { ChangedBanner, UnsavedBar } from './edit-bars';
 import { GoneState } from './gone-state';
@@ -176,8 +176,8 @@ function ReadError({ cluster, path, error, onGo, onRetry }: ReadErrorProps) {
 }
 
 /** Mounted while there are unsaved edits. */
-function ReadersBefore({ cluster, path }: { readonly cluster: string; readonly path: string }) {
-  useReadersBefore(cluster, path);
+function ReadersBaseline({ cluster, path }: { readonly cluster: string; readonly path: string }) {
+  useReadersBaseline(cluster, path);
   return null;
 }
 
@@ -272,10 +272,10 @@ function NodeTabs(props: NodeTabsProps) {
           draft={value.draft}
           value={value}
           asked={reviewAt === node.path}
-          onTaken={() => setReviewAt(null)}
+          onHandled={() => setReviewAt(null)}
         />
       )}
-      {value.dirty && <ReadersBefore key={node.path} cluster={cluster.id} path={node.path} />}
+      {value.dirty && <ReadersBaseline key={node.path} cluster={cluster.id} path={node.path} />}
       {value.dirty && <UnsavedBar value={value} disabled={readOnly !== null} onReview={review} />}
     </>
   );

@@ -26,7 +26,7 @@ export interface PathBarProps extends CrumbsProps {
 /** Shows the path as breadcrumbs. The user can also edit it as text, or paste a path to jump there. */
 export function PathBar({ path, onGo, bookmark }: PathBarProps) {
   const t = useTranslations('node.path');
-  const places = useTranslations('places');
+  const tPlaces = useTranslations('places');
   const [editing, setEditing] = useState(false);
   const pencil = useRef<HTMLButtonElement>(null);
   const stop = (): void => {
@@ -40,7 +40,7 @@ export function PathBar({ path, onGo, bookmark }: PathBarProps) {
       <CopyButton text={path} what={t('what')} className="my-1" />
       <IconButton
         icon={Star}
-        label={bookmark.is ? places('remove') : places('add')}
+        label={bookmark.is ? tPlaces('remove') : tPlaces('add')}
         aria-pressed={bookmark.is}
         className={bookmark.is ? '[&_svg]:fill-current [&_svg]:text-warn-text' : undefined}
         onClick={bookmark.toggle}
@@ -113,12 +113,12 @@ function PathForm({ path, onGo, onDone }: CrumbsProps & { readonly onDone: () =>
   const [text, setText] = useState(path);
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => input.current?.select(), []);
-  const wanted = normalised(text);
-  const fault = pathError(wanted);
+  const target = normalised(text);
+  const fault = pathError(target);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (fault !== null) return;
-    onGo(wanted);
+    onGo(target);
     onDone();
   };
   return (

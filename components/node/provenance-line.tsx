@@ -21,11 +21,11 @@ export interface ProvenanceLineProps {
 export function ProvenanceLine({ node, pending, sync, onSync, children }: ProvenanceLineProps) {
   const t = useTranslations('node');
   const zxid = node?.provenance.zxid ?? '0x0';
-  const moment = usePointInTime();
-  if (moment !== null)
+  const past = usePointInTime();
+  if (past !== null)
     return (
       <p className="min-h-5 text-xs text-ink-3">
-        {t('asOf')} <AbsoluteTime at={moment.at} />
+        {t('asOf')} <AbsoluteTime at={past.at} />
       </p>
     );
   return (

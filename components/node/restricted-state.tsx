@@ -25,7 +25,7 @@ const namesMax = 12;
 /** Shown for a znode that the user's roles do not grant. It is either an ancestor of granted znodes, or hidden. */
 export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateProps) {
   const t = useTranslations('node.way');
-  const rights = (
+  const helpLink = (
     <Link href={pagePaths.rights()} className="text-accent-text underline underline-offset-2">
       {t('rights')}
     </Link>
@@ -33,7 +33,7 @@ export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateP
   if (!isAncestorOnlyError(error)) {
     return (
       <EmptyState icon={EyeOff} title={t('hiddenTitle')}>
-        {t('hiddenNext')} {rights}
+        {t('hiddenNext')} {helpLink}
       </EmptyState>
     );
   }
@@ -43,7 +43,7 @@ export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateP
       title={t('title')}
       actions={<ChildLinks cluster={cluster} path={path} onGo={onGo} />}
     >
-      {t('next')} {rights}
+      {t('next')} {helpLink}
     </EmptyState>
   );
 }

@@ -16,13 +16,13 @@ export interface BookmarkState {
 export function useBookmark(cluster: string, path: string, exists: boolean): BookmarkState {
   const t = useTranslations('places');
   const toast = useToast();
-  const places = useSavedPaths(cluster);
-  const { visit } = places;
+  const saved = useSavedPaths(cluster);
+  const { visit } = saved;
   useEffect(() => {
     if (exists) visit(path);
   }, [exists, path, visit]);
   const toggle = (): void => {
-    if (places.toggle(path)) return;
+    if (saved.toggle(path)) return;
     toast({ tone: 'danger', title: t('full', { max: String(bookmarksMax) }), detail: t('fullNext') });
   };
   useEffect(() => {
@@ -35,5 +35,5 @@ export function useBookmark(cluster: string, path: string, exists: boolean): Boo
     document.addEventListener('keydown', onKey);
     return () => document.removeEventListener('keydown', onKey);
   });
-  return { is: places.has(path), toggle };
+  return { is: saved.has(path), toggle };
 }

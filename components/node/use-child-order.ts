@@ -37,7 +37,7 @@ export function useChildOrder(
   const { locale } = useDisplay();
   const keyOf = sort === null || names.length > sortedMax ? undefined : keys[sort.column];
   useEffect(() => {
-    if (keyOf !== undefined) void stats.rows.want(names.map((name) => joinPath(path, name)));
+    if (keyOf !== undefined) void stats.rows.load(names.map((name) => joinPath(path, name)));
   }, [stats, keyOf, names, path]);
   return useMemo(() => {
     if (sort?.column === 'name' && sort.descending) return [...names].reverse();

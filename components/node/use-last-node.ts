@@ -7,6 +7,6 @@ import type { NodeResponse } from '@/lib/api/znodes';
 export function useLastNode(path: string, node: NodeResponse | undefined): NodeResponse | undefined {
   const [last, setLast] = useState(node);
   if (node !== undefined && node !== last) setLast(node);
-  const held = node ?? last;
-  return held?.path === path ? held : undefined;
+  const latest = node ?? last;
+  return latest?.path === path ? latest : undefined;
 }

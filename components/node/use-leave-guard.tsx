@@ -28,13 +28,13 @@ export function useLeaveGuard(): LeaveGuard {
     setPending({ go, stay, path: [...dirty.current.values()][0] ?? '' });
   }, []);
   useEffect(() => guardPage(isDirty, leave), [isDirty, leave]);
-  const useDirty = useCallback((what: string, path: string, is: boolean) => {
+  const useDirty = useCallback((what: string, path: string, unsaved: boolean) => {
     // eslint-disable-next-line react-hooks/rules-of-hooks -- handed out as a hook, and named as one
     useEffect(() => {
-      if (is) dirty.current.set(what, path);
+      if (unsaved) dirty.current.set(what, path);
       else dirty.current.delete(what);
       return () => void dirty.current.delete(what);
-    }, [what, path, is]);
+    }, [what, path, unsaved]);
   }, []);
   const dialog = (
     <AlertDialog

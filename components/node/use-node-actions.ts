@@ -52,21 +52,21 @@ export interface NodeActionGroups {
 export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
   const { path, node, refusal } = input;
   const t = useTranslations('node.actions');
-  const words = useTranslations('node');
-  const places = useTranslations('places');
+  const tNode = useTranslations('node');
+  const tPlaces = useTranslations('places');
   const missing = node === undefined;
   const owner = node === undefined || node.stat.ephemeralOwner === '0x0' ? null : node.stat.ephemeralOwner;
-  const offered = (refused: string | null) => ({
+  const gate = (refused: string | null) => ({
     disabled: refused !== null || missing,
     hint: refused ?? undefined,
   });
   const noClients = refusal('clients', 'below', path);
-  const ofClients = { disabled: noClients !== null, hint: noClients ?? undefined };
+  const clientsGate = { disabled: noClients !== null, hint: noClients ?? undefined };
   const create: Action = {
     id: 'create',
     icon: FilePlus2,
     label: t('create'),
-    ...offered(refusal('edit', 'child', path)),
+    ...gate(refusal('edit', 'child', path)),
     ...(input.isAncestorOnly && { disabled: refusal('edit', 'child', path) !== null }),
     run: input.onCreate,
   };
@@ -74,14 +74,14 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
     id: 'edit',
     icon: PencilLine,
     label: t('edit'),
-    ...offered(refusal('edit', 'at', path)),
+    ...gate(refusal('edit', 'at', path)),
     run: input.onEdit,
   };
   const refresh: Action = { id: 'refresh', icon: RotateCw, label: t('refresh'), run: input.onRefresh };
   const sync: Action = {
     id: 'sync',
     icon: RefreshCcwDot,
-    label: input.sync ? t('syncOff') : words('syncFirst'),
+    label: input.sync ? t('syncOff') : tNode('syncFirst'),
     run: () => input.onSync(!input.sync),
   };
   const internal =
@@ -91,20 +91,20 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
     icon: Trash2,
     label: `${t('delete')}…`,
     danger: true,
-    ...offered(refusal('delete', 'below', path) ?? internal),
+    ...gate(refusal('delete', 'below', path) ?? internal),
     run: input.onDelete,
   };
   const bookmark: Action = {
     id: 'bookmark',
     icon: Star,
-    label: input.bookmark.is ? places('remove') : places('add'),
+    label: input.bookmark.is ? tPlaces('remove') : tPlaces('add'),
     run: input.bookmark.toggle,
   };
   const viewActions: Action[] = [
     { id: 'copyPath', icon: Copy, label: t('copyPath'), run: () => void copyText(path) },
     { id: 'watch', icon: Radio, label: t('watch'), run: input.onWatch },
-    { id: 'watchers', icon: Eye, label: t('watchers'), ...ofClients, run: input.onWatchers },
-    { id: 'locks', icon: Lock, label: t('locks'), ...ofClients, run: input.onLocks },
+    { id: 'watchers', icon: Eye, label: t('watchers'), ...clientsGate, run: input.onWatchers },
+    { id: 'locks', icon: Lock, label: t('locks'), ...clientsGate, run: input.onLocks },
     ...(owner === null
       ? []
       : [{ id: 'session', icon: Zap, label: t('session'), run: () => input.onSession(owner) }]),

@@ -8,13 +8,13 @@ import { usePermissions } from '@/lib/queries/permissions';
 
 type Permission = Grant['can'][number];
 
-const changes: readonly Permission[] = ['edit', 'delete', 'acl', 'jobs'];
+const writes: readonly Permission[] = ['edit', 'delete', 'acl', 'jobs'];
 
 /**
  * Returns why the user cannot use a permission on a znode (`at`), on its subtree (`below`) or on any child (`child`),
  * or null if they can. Menus show the reason beside the disabled item.
  */
-export type Refusal = (right: Permission, place: 'at' | 'below' | 'child', path: string) => string | null;
+export type Refusal = (right: Permission, scope: 'at' | 'below' | 'child', path: string) => string | null;
 
 export function useRefusal(
   { id, refusesChanges }: Pick<ClusterView, 'id' | 'refusesChanges'>,
@@ -25,10 +25,10 @@ export function useRefusal(
   const t = useTranslations('node.actions');
   const isPast = usePointInTime() !== null && !ignoresPointInTime;
   return useCallback(
-    (right, place, path) => {
-      if (isPast && changes.includes(right)) return t('past');
-      if (refusesChanges !== null && changes.includes(right)) return t(refusesChanges);
-      const isGranted = place === 'child' ? may.children(right, path)?.size !== 0 : may[place](right, path);
+    (right, scope, path) => {
+      if (isPast && writes.includes(right)) return t('past');
+      if (refusesChanges !== null && writes.includes(right)) return t(refusesChanges);
+      const isGranted = scope === 'child' ? may.children(right, path)?.size !== 0 : may[scope](right, path);
       return isGranted ? null : t('notGranted', { right });
     },
     [may, t, refusesChanges, isPast],

@@ -12,7 +12,7 @@ export function DifferenceList({ differences }: { readonly differences: readonly
   const t = useTranslations('problems.differences');
   const { locale } = useDisplay();
   if (differences.length === 0) return null;
-  const shown = (name: Difference['name'], value: number) =>
+  const format = (name: Difference['name'], value: number) =>
     name === 'dataBytes' ? formatBytes(value, locale) : formatNumber(value, locale);
   return (
     <dl aria-label={t('label')} className="flex flex-col gap-1 px-4 text-ink-2">
@@ -20,11 +20,11 @@ export function DifferenceList({ differences }: { readonly differences: readonly
         <div key={name} className="tnum flex flex-wrap gap-x-2">
           <dt>{t(name)}</dt>
           <dd>
-            <span className="font-medium text-ink">{shown(name, now)}</span>
+            <span className="font-medium text-ink">{format(name, now)}</span>
             {before.map(({ at, value }) => (
               <Fragment key={at}>
                 {' · '}
-                {t('before', { value: shown(name, value) })} <AbsoluteTime at={at} toSecond />
+                {t('before', { value: format(name, value) })} <AbsoluteTime at={at} toSecond />
               </Fragment>
             ))}
           </dd>

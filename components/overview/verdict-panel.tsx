@@ -34,11 +34,11 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
   const t = useTranslations('overview.verdict');
   const facts = useTranslations('overview.facts');
   const [problem] = overview.problems;
-  const standing = ensembleStatusOf(overview);
-  const { kind } = standing;
+  const status = ensembleStatusOf(overview);
+  const { kind } = status;
   const tone = problem === undefined ? (calm.has(kind) ? 'calm' : 'warn') : problem.tone;
   const { icon: Icon, box, mark } = styles[tone === 'note' ? 'calm' : tone];
-  const figures = { down: standing.voters - standing.votersUp, canLose: standing.canLose ?? 0 };
+  const counts = { down: status.voters - status.votersUp, canLose: status.canLose ?? 0 };
   // If the jump host fails, the members behind it may still be healthy.
   const isTunnelDown = problem?.kind === 'tunnel';
   const showsDetail = !isTunnelDown && kind !== 'stopped' && kind !== 'reading';
@@ -54,11 +54,11 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
         <Icon aria-hidden size={28} strokeWidth={1.75} className={cx('mt-0.5 shrink-0', mark)} />
         <div className="min-w-0">
           {problem === undefined ? (
-            <p className="text-md font-semibold">{t(kind, figures)}</p>
+            <p className="text-md font-semibold">{t(kind, counts)}</p>
           ) : (
             <ProblemDescription cluster={cluster} problem={problem} isFirst />
           )}
-          {(problem === undefined || showsDetail) && <p className="text-ink-2">{t(detail, figures)}</p>}
+          {(problem === undefined || showsDetail) && <p className="text-ink-2">{t(detail, counts)}</p>}
         </div>
       </div>
       {problem !== undefined && (
@@ -67,7 +67,7 @@ export function VerdictPanel({ cluster, overview }: VerdictPanelProps) {
       {!isTunnelDown && (
         <dl className="flex flex-wrap gap-x-8 gap-y-2">
           {overview.quorum.mode === 'ensemble' ? (
-            <EnsembleFacts standing={standing} overview={overview} />
+            <EnsembleFacts status={status} overview={overview} />
           ) : (
             overview.members.length === 1 && <ServerFacts overview={overview} />
           )}
@@ -87,15 +87,15 @@ function NewestZxid({ overview }: { readonly overview: OverviewResponse }) {
 }
 
 function EnsembleFacts({
-  standing,
+  status,
   overview,
 }: {
-  readonly standing: EnsembleStatus;
+  readonly status: EnsembleStatus;
   readonly overview: OverviewResponse;
 }) {
   const t = useTranslations('overview.facts');
   const { observers, observersUp } = overview.quorum;
-  const { leader, zxid, voters, votersUp, canLose } = standing;
+  const { leader, zxid, voters, votersUp, canLose } = status;
   return (
     <>
       <Fact name={<Term id="leader">{t('leader')}</Term>}>

@@ -65,8 +65,8 @@ function QuotaEditor({
   const first = useRef<HTMLInputElement>(null);
   const plan = planOf(form, quota);
   const locked = refused !== null || plan.isNested;
-  const missing = reasonMissing(cluster.requireReason, reason);
-  const ready = plan.changes.length > 0 && !plan.isEmpty && !locked && !missing;
+  const needsReason = reasonMissing(cluster.requireReason, reason);
+  const ready = plan.changes.length > 0 && !plan.isEmpty && !locked && !needsReason;
   const send = (wanted: QuotaLimits | null): void =>
     save.mutate(
       { path, limits: wanted, version: quota.version, reason },
@@ -91,7 +91,7 @@ function QuotaEditor({
             {quota.limits !== null && (
               <Button
                 tone="danger"
-                disabled={refused !== null || save.isPending || missing}
+                disabled={refused !== null || save.isPending || needsReason}
                 onClick={() => setDeleting(true)}
               >
                 {t('delete')}…
@@ -127,7 +127,7 @@ function QuotaEditor({
           {save.error !== null && <ErrorNote error={save.error} subject={path} />}
         </form>
       </Dialog>
-      <DeletionQuestion
+      <ConfirmDelete
         cluster={cluster}
         path={path}
         open={deleting}
@@ -139,7 +139,7 @@ function QuotaEditor({
   );
 }
 
-interface DeletionQuestionProps {
+interface ConfirmDeleteProps {
   readonly cluster: ClusterView;
   readonly path: string;
   readonly open: boolean;
@@ -148,7 +148,7 @@ interface DeletionQuestionProps {
   readonly onConfirm: () => void;
 }
 
-function DeletionQuestion({ cluster, path, open, busy, onClose, onConfirm }: DeletionQuestionProps) {
+function ConfirmDelete({ cluster, path, open, busy, onClose, onConfirm }: ConfirmDeleteProps) {
   const t = useTranslations('quota');
   return (
     <AlertDialog

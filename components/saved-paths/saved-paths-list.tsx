@@ -43,7 +43,7 @@ export function SavedPathsList({ cluster, onGo }: SavedPathsProps) {
       <section aria-label={t('recent')}>
         <Heading words={t('recent')}>
           {recent.length > 0 && (
-            <Button tone="quiet" icon={Trash2} onClick={store.forget}>
+            <Button tone="quiet" icon={Trash2} onClick={store.clearRecent}>
               {t('forget')}
             </Button>
           )}

@@ -26,12 +26,12 @@ export interface SearchFormProps {
 export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
   const t = useTranslations('search');
   const [form, setForm] = useState(choice);
-  const set = (change: Partial<SearchChoice>): void => setForm((now) => ({ ...now, ...change }));
-  const wrong = pathError(form.path) !== null;
-  const nowhere = !form.name && !form.whole && !form.value;
+  const set = (change: Partial<SearchChoice>): void => setForm((prev) => ({ ...prev, ...change }));
+  const badPath = pathError(form.path) !== null;
+  const noScope = !form.name && !form.whole && !form.value;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!wrong && !nowhere && form.text !== '') onSearch(form);
+    if (!badPath && !noScope && form.text !== '') onSearch(form);
   };
   return (
     <form onSubmit={submit} className="flex flex-col gap-3">
@@ -43,7 +43,7 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
             onChange={(event) => set({ text: event.target.value })}
           />
         </Field>
-        <Field label={t('below')} error={wrong ? t('wrongPath') : undefined}>
+        <Field label={t('below')} error={badPath ? t('wrongPath') : undefined}>
           <Input mono value={form.path} onChange={(event) => set({ path: event.target.value })} />
         </Field>
       </div>
@@ -65,7 +65,7 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
           tone="primary"
           icon={Search}
           busy={busy}
-          disabled={wrong || nowhere || form.text === ''}
+          disabled={badPath || noScope || form.text === ''}
           className="ml-auto"
         >
           {t('search')}

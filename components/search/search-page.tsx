@@ -33,7 +33,7 @@ export function SearchPage({ cluster }: { readonly cluster: string }) {
   const query = useSearch(cluster, run ?? undefined);
   const view = start.isPending ? undefined : query.data;
   // The console keeps only the latest searches.
-  const isForgotten = isApiError(query.error, 'UNKNOWN_JOB');
+  const isExpired = isApiError(query.error, 'UNKNOWN_JOB');
   const search = (next: SearchChoice): void => {
     void setChoice(next);
     if (run !== null && view?.state === 'running') stop.mutate(run);
@@ -58,10 +58,10 @@ export function SearchPage({ cluster }: { readonly cluster: string }) {
       </PageHeader>
       <SearchForm key={JSON.stringify(choice)} choice={choice} busy={start.isPending} onSearch={search} />
       {start.error !== null && <ErrorNote error={start.error} className="mt-3" />}
-      {query.error !== null && !isForgotten && <ErrorNote error={query.error} className="mt-3" />}
+      {query.error !== null && !isExpired && <ErrorNote error={query.error} className="mt-3" />}
       <Panel flush className="mt-3">
         {view === undefined ? (
-          <EmptyState icon={Search} title={isForgotten ? t('forgotten') : t('idle')}>
+          <EmptyState icon={Search} title={isExpired ? t('forgotten') : t('idle')}>
             {t('idleNext')}
           </EmptyState>
         ) : (

@@ -57,7 +57,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
             {head === null ? t('ask') : words('readAgain')}
           </Button>
         </span>
-        {data !== undefined && <Holder found={data} />}
+        {data !== undefined && <Holder details={data} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} className="mx-3 mb-2" />}
       {head !== null && head.sources.some(({ fault, truncated }) => fault !== null || truncated) && (
@@ -72,7 +72,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
           role="region"
           aria-label={t('details')}
         >
-          <SessionFacts cluster={cluster} found={data} />
+          <SessionFacts cluster={cluster} details={data} />
           <p className="px-3 pb-2">
             <Link
               href={pagePaths.sessions(cluster, { id })}
@@ -87,11 +87,11 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
   );
 }
 
-function Holder({ found }: { readonly found: SessionResponse }) {
+function Holder({ details }: { readonly details: SessionResponse }) {
   const t = useTranslations('sessions.owner');
   const ago = useAgo();
-  const { session, head, ephemerals } = found;
-  if (found.own) return <span className="w-full">{t('own')}</span>;
+  const { session, head, ephemerals } = details;
+  if (details.own) return <span className="w-full">{t('own')}</span>;
   if (head === null) return null;
   if (session === null)
     return <span className="w-full text-warn-text">{t('unknown', { ago: ago(head.at) })}</span>;

@@ -51,7 +51,7 @@ export function SessionDetail({ cluster, id, onClose }: SessionDetailProps) {
           {t('unknownNext')}
         </EmptyState>
       ) : (
-        <SessionFacts cluster={cluster} found={data} />
+        <SessionFacts cluster={cluster} details={data} />
       )}
     </section>
   );

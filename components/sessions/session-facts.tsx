@@ -24,16 +24,16 @@ import { ReadAgo } from '@/components/ui/reading-notes';
 
 export function SessionFacts({
   cluster,
-  found,
+  details,
 }: {
   readonly cluster: string;
-  readonly found: SessionResponse;
+  readonly details: SessionResponse;
 }) {
   const t = useTranslations('sessions.detail');
-  const { session } = found;
+  const { session } = details;
   return (
     <div className="flex flex-col">
-      {found.own && <p className="px-3 pt-2 text-sm text-accent-text">{t('own')}</p>}
+      {details.own && <p className="px-3 pt-2 text-sm text-accent-text">{t('own')}</p>}
       {session?.local === true && <p className="px-3 pt-2 text-sm text-ink-2">{t('local')}</p>}
       {session !== null && session.address === null && (
         <p className="px-3 pt-2 text-sm text-warn-text">{t('notConnected')}</p>
@@ -41,16 +41,16 @@ export function SessionFacts({
       <dl className="grid grid-cols-[minmax(104px,auto)_minmax(0,1fr)] gap-x-3 gap-y-1 px-3 py-2 text-sm">
         <Fact name={t('decimal')}>
           <span className="tnum inline-flex items-center gap-0.5 font-mono text-xs">
-            {found.decimal}
-            <CopyButton text={found.decimal} what={t('decimal')} />
+            {details.decimal}
+            <CopyButton text={details.decimal} what={t('decimal')} />
           </span>
         </Fact>
-        {session !== null && <RowFacts session={session} readAt={found.head?.at ?? null} />}
+        {session !== null && <RowFacts session={session} readAt={details.head?.at ?? null} />}
       </dl>
       <SessionPaths
         cluster={cluster}
         title={<Term id="ephemeral">{t('ephemerals')}</Term>}
-        paths={found.ephemerals}
+        paths={details.ephemerals}
         empty={t('noEphemerals')}
       >
         {t('ephemeralsUnknown')}
@@ -58,9 +58,9 @@ export function SessionFacts({
       <SessionPaths
         cluster={cluster}
         title={<Term id="watch">{t('watches')}</Term>}
-        paths={found.watches}
+        paths={details.watches}
         empty={t('noWatches')}
-        note={found.watchesAt !== null && <ReadAgo at={found.watchesAt} />}
+        note={details.watchesAt !== null && <ReadAgo at={details.watchesAt} />}
       >
         <UnreadWatches cluster={cluster} />
       </SessionPaths>

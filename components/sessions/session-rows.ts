@@ -38,10 +38,10 @@ export interface HostRow {
 export function byHost(rows: readonly SessionRow[]): HostRow[] {
   const hosts = new Map<string | null, { row: HostRow; members: Set<string> }>();
   for (const session of rows) {
-    const held = hosts.get(session.host);
-    const members = held?.members ?? new Set<string>();
+    const entry = hosts.get(session.host);
+    const members = entry?.members ?? new Set<string>();
     if (session.member !== null) members.add(session.member);
-    const before = held?.row;
+    const before = entry?.row;
     hosts.set(session.host, {
       members,
       row: {

@@ -47,43 +47,43 @@ const WatchesView = dynamic(() => import('./watches-view').then((module) => modu
 
 export function SessionsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions');
-  const address = useSessionsUrlState();
+  const url = useSessionsUrlState();
   const query = useSessions(cluster);
   const read = useReadSessions(cluster);
   const reading = query.data?.reading ?? null;
-  const watching = address.view === 'watches';
+  const isWatches = url.view === 'watches';
   const { locale } = useDisplay();
   const bytes = useSessionsBytes(cluster);
-  const needsConfirmation = useReadOnOpen(read, cluster, query.isPending || watching ? undefined : bytes);
+  const needsConfirmation = useReadOnOpen(read, cluster, query.isPending || isWatches ? undefined : bytes);
   const sizes = { size: formatBytes(bytes ?? 0, locale), limit: formatBytes(ownReadBytesMax, locale) };
   return (
     <Page>
       <PageHeader
         title={<Term id="session">{t('title')}</Term>}
-        note={!watching && reading !== null && <ReadAgo at={reading.at} />}
+        note={!isWatches && reading !== null && <ReadAgo at={reading.at} />}
       >
         <Segmented<SessionView>
           label={t('views.label')}
-          value={address.view}
-          onChange={address.setView}
+          value={url.view}
+          onChange={url.setView}
           options={sessionViews.map((value) => ({ value, label: t(`views.${value}`) }))}
         />
-        {!watching && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={t} />}
+        {!isWatches && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={t} />}
       </PageHeader>
-      {watching ? (
-        <WatchesView cluster={cluster} address={address} />
+      {isWatches ? (
+        <WatchesView cluster={cluster} address={url} />
       ) : (
         <div className="flex flex-col gap-3">
           <OnRequest
             query={query}
             read={read}
-            asks={
+            prompt={
               needsConfirmation
                 ? { icon: Users, title: t('notRead'), next: bytes === null ? t('cost') : t('large', sizes) }
                 : null
             }
           >
-            {reading !== null && <SessionsBody cluster={cluster} reading={reading} address={address} />}
+            {reading !== null && <SessionsBody cluster={cluster} reading={reading} url={url} />}
           </OnRequest>
         </div>
       )}
@@ -94,28 +94,26 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
 function SessionsBody(props: {
   readonly cluster: string;
   readonly reading: SessionsReading;
-  readonly address: SessionsUrlState;
+  readonly url: SessionsUrlState;
 }) {
-  const { cluster, reading, address } = props;
+  const { cluster, reading, url } = props;
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
-  const isPart = !usePermissions(cluster).hasAll('clients');
-  const filter = useDeferredValue(address.q);
+  const isPartial = !usePermissions(cluster).hasAll('clients');
+  const filter = useDeferredValue(url.q);
   const rows = useMemo(() => matchingSessions(reading.sessions, filter), [reading, filter]);
   const number = (value: number) => formatNumber(value, locale);
   const counts = { shown: number(rows.length), total: number(reading.total) };
   return (
     <>
       <ReadingNotes sources={reading.sources} />
-      <div
-        className={cx('grid items-start gap-3', address.id !== null && 'lg:grid-cols-[minmax(0,1fr)_360px]')}
-      >
+      <div className={cx('grid items-start gap-3', url.id !== null && 'lg:grid-cols-[minmax(0,1fr)_360px]')}>
         <div className="min-w-0 overflow-clip rounded-base border border-line bg-surface">
           <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
             <SearchInput
               label={t('search')}
-              value={address.q}
-              onChange={(event) => address.setQ(event.target.value)}
+              value={url.q}
+              onChange={(event) => url.setQ(event.target.value)}
               className="w-full max-w-80"
             />
             <span role="status" className="tnum text-xs text-ink-3">
@@ -126,24 +124,24 @@ function SessionsBody(props: {
             <NoSessions
               filter={filter}
               total={reading.total}
-              told={reading.sources.some(({ fault }) => fault === null)}
-              isPart={isPart}
-              onClear={() => address.setQ('')}
+              answered={reading.sources.some(({ fault }) => fault === null)}
+              isPartial={isPartial}
+              onClear={() => url.setQ('')}
             />
-          ) : address.view === 'hosts' ? (
+          ) : url.view === 'hosts' ? (
             <HostTable
               rows={rows}
-              sort={address.sort}
-              onSort={address.setSort}
-              onOpen={(host) => address.showHost(host ?? '')}
+              sort={url.sort}
+              onSort={url.setSort}
+              onOpen={(host) => url.showHost(host ?? '')}
             />
           ) : (
             <SessionTable
               rows={rows}
-              sort={address.sort}
-              onSort={address.setSort}
-              openId={address.id}
-              onOpen={address.setId}
+              sort={url.sort}
+              onSort={url.setSort}
+              openId={url.id}
+              onOpen={url.setId}
             />
           )}
           {reading.sessions.length < reading.total && (
@@ -152,9 +150,9 @@ function SessionsBody(props: {
             </p>
           )}
         </div>
-        {address.id !== null && (
+        {url.id !== null && (
           <div className="order-first min-w-0 lg:order-none">
-            <SessionDetail cluster={cluster} id={address.id} onClose={() => address.setId(null)} />
+            <SessionDetail cluster={cluster} id={url.id} onClose={() => url.setId(null)} />
           </div>
         )}
       </div>
@@ -165,16 +163,16 @@ function SessionsBody(props: {
 function NoSessions(props: {
   readonly filter: string;
   readonly total: number;
-  readonly told: boolean;
+  readonly answered: boolean;
   /** Whether the user may see only the clients of some znodes. */
-  readonly isPart: boolean;
+  readonly isPartial: boolean;
   readonly onClear: () => void;
 }) {
   const t = useTranslations('sessions');
   if (props.total === 0) {
     return (
-      <EmptyState icon={Users} title={props.told ? t('none') : t('untold')}>
-        {!props.told ? t('untoldNext') : t(props.isPart ? 'nonePart' : 'noneNext')}
+      <EmptyState icon={Users} title={props.answered ? t('none') : t('untold')}>
+        {!props.answered ? t('untoldNext') : t(props.isPartial ? 'nonePart' : 'noneNext')}
       </EmptyState>
     );
   }

@@ -8,7 +8,7 @@ export type SessionView = (typeof sessionViews)[number];
 export const watchSides = ['path', 'session'] as const;
 export type WatchSide = (typeof watchSides)[number];
 
-const typed = { history: 'replace', throttleMs: 200 } as const;
+const throttled = { history: 'replace', throttleMs: 200 } as const;
 
 export function useSessionsUrlState() {
   const [query, setQuery] = useQueryStates({
@@ -28,7 +28,7 @@ export function useSessionsUrlState() {
     watched: query.watched,
     setView: (view: SessionView) =>
       void setQuery({ view, sort: null, q: null, id: null, watched: null }, { history: 'push' }),
-    setQ: (q: string) => void setQuery({ q: q === '' ? null : q }, typed),
+    setQ: (q: string) => void setQuery({ q: q === '' ? null : q }, throttled),
     setSort: (sort: Sort | null) => void setQuery({ sort: sortToText(sort) }),
     setId: (id: string | null) => void setQuery({ id }, { history: 'push' }),
     setBy: (by: WatchSide) => void setQuery({ by, sort: null, watched: null, id: null }, { history: 'push' }),

@@ -31,7 +31,7 @@ export function TerminalPanel({
   const field = useRef<HTMLTextAreaElement>(null);
   const log = useFollowedLog(entries);
   const id = useId();
-  const act = (work: () => unknown): void => {
+  const withFocus = (work: () => unknown): void => {
     work();
     field.current?.focus();
   };
@@ -42,14 +42,18 @@ export function TerminalPanel({
       note={<ClusterName cluster={cluster} />}
       actions={
         <>
-          {isBusy && <Button onClick={() => act(cancel)}>{t('stop')}</Button>}
-          <Button tone="quiet" disabled={isBusy} onClick={() => act(() => terminal.run(cluster, 'help'))}>
+          {isBusy && <Button onClick={() => withFocus(cancel)}>{t('stop')}</Button>}
+          <Button
+            tone="quiet"
+            disabled={isBusy}
+            onClick={() => withFocus(() => terminal.run(cluster, 'help'))}
+          >
             {t('help')}
           </Button>
           <Button
             tone="quiet"
             disabled={isBusy || entries.length === 0}
-            onClick={() => act(() => terminal.clear())}
+            onClick={() => withFocus(() => terminal.clear())}
           >
             {t('clear')}
           </Button>

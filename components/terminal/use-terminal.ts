@@ -24,17 +24,17 @@ export function useTerminal(cluster: string): readonly [Terminal, TerminalState]
   const key = `${cluster}:${useVisitor().person?.name ?? ''}`;
   const invalidate = useInvalidateTree(cluster);
   const [terminal] = useState(() => {
-    const known = terminals.get(live);
-    if (known !== undefined) return known;
+    const existing = terminals.get(live);
+    if (existing !== undefined) return existing;
     const send: Send = (resource, { query, ...options } = {}) =>
       request(apiPaths.of(cluster, resource, query), options);
     const onIdle = (history: readonly string[]): void => {
       histories.write(key, storedHistory(history));
       invalidate();
     };
-    const made = new Terminal({ cluster, version, send, live, history: histories.read(key), onIdle });
-    terminals.set(live, made);
-    return made;
+    const created = new Terminal({ cluster, version, send, live, history: histories.read(key), onIdle });
+    terminals.set(live, created);
+    return created;
   });
   return [terminal, useSyncExternalStore(terminal.subscribe, terminal.getState, terminal.getState)];
 }

@@ -14,20 +14,20 @@ export interface TermListProps {
   readonly texts: TermTexts;
   readonly groups: readonly TermGroup[];
   /** The search text. The dialog keeps it while the user reads a term. */
-  readonly typed: string;
-  readonly onType: (typed: string) => void;
+  readonly search: string;
+  readonly onSearch: (search: string) => void;
   readonly onOpen: (id: TermId) => void;
 }
 
 /** Lists all terms by subject, with a search. Arrow keys move the focus, and Enter opens the first match. */
-export function TermList({ texts, groups, typed, onType, onOpen }: TermListProps) {
+export function TermList({ texts, groups, search, onSearch, onOpen }: TermListProps) {
   const { labels } = texts;
   const box = useRef<HTMLDivElement>(null);
-  const found = findTerms(groups, typed);
+  const found = findTerms(groups, search);
   const count = found.reduce((sum, { terms }) => sum + terms.length, 0);
   const first = found[0]?.terms[0];
   const onKey = (event: KeyboardEvent): void => {
-    if (event.key === 'Enter' && event.target instanceof HTMLInputElement && typed.trim() !== '') {
+    if (event.key === 'Enter' && event.target instanceof HTMLInputElement && search.trim() !== '') {
       if (first !== undefined) onOpen(first.id);
       return event.preventDefault();
     }
@@ -42,8 +42,8 @@ export function TermList({ texts, groups, typed, onType, onOpen }: TermListProps
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
         <SearchInput
           label={labels.search}
-          value={typed}
-          onChange={(event) => onType(event.target.value)}
+          value={search}
+          onChange={(event) => onSearch(event.target.value)}
           className="min-w-48 grow"
         />
         <span role="status" className="tnum text-xs text-ink-3">
@@ -53,8 +53,8 @@ export function TermList({ texts, groups, typed, onType, onOpen }: TermListProps
       {found.length === 0 && (
         <EmptyState
           icon={SearchX}
-          title={labels.none.replace('{text}', () => typed.trim())}
-          actions={<Button onClick={() => onType('')}>{labels.clear}</Button>}
+          title={labels.none.replace('{text}', () => search.trim())}
+          actions={<Button onClick={() => onSearch('')}>{labels.clear}</Button>}
         >
           {labels.noneNext}
         </EmptyState>

@@ -17,19 +17,21 @@ export function TermText({ texts, groups, term, onOpen }: TermTextProps) {
   const { labels } = texts;
   const terms = groups.flatMap((group) => group.terms);
   const related = term.related.filter((id) => id !== term.id);
-  const shown = (text: string): ReactNode => <Text texts={texts} own={term.id} text={text} onOpen={onOpen} />;
+  const render = (text: string): ReactNode => (
+    <Text texts={texts} own={term.id} text={text} onOpen={onOpen} />
+  );
   return (
     <div className="flex flex-col gap-2.5 text-sm">
-      <p className="text-md">{shown(term.sentence)}</p>
+      <p className="text-md">{render(term.sentence)}</p>
       {term.more.map((paragraph) => (
         <p
           key={paragraph}
           className={cx(paragraph.startsWith(labels.example) && 'rounded-base bg-sunken px-3 py-2')}
         >
-          {shown(paragraph)}
+          {render(paragraph)}
         </p>
       ))}
-      {term.setting !== null && <SettingFacts texts={texts} term={term} shown={shown} />}
+      {term.setting !== null && <SettingFacts texts={texts} term={term} render={render} />}
       {related.length > 0 && (
         <section className="mt-1 border-t border-line pt-2.5">
           <h3 className="text-xs text-ink-3">{labels.related}</h3>
@@ -56,7 +58,7 @@ export function TermText({ texts, groups, term, onOpen }: TermTextProps) {
 function SettingFacts(props: {
   readonly texts: TermTexts;
   readonly term: Explanation;
-  readonly shown: (text: string) => ReactNode;
+  readonly render: (text: string) => ReactNode;
 }) {
   const { labels } = props.texts;
   const { setting, name } = props.term;
@@ -72,7 +74,7 @@ function SettingFacts(props: {
       {facts.map(([fact, value]) => (
         <div key={fact} className="contents">
           <dt className="text-ink-2">{fact}</dt>
-          <dd>{props.shown(value)}</dd>
+          <dd>{props.render(value)}</dd>
         </div>
       ))}
     </dl>

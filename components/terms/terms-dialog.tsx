@@ -35,7 +35,7 @@ function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: 
   const { labels } = texts;
   const groups = useMemo(() => allTerms(texts), [texts]);
   const [visited, setVisited] = useState<readonly [DialogPage, ...DialogPage[]]>([start]);
-  const [typed, setTyped] = useState('');
+  const [search, setSearch] = useState('');
   const body = useRef<HTMLDivElement>(null);
   const [id] = visited;
   const term = groups.flatMap(({ terms }) => terms).find((one) => one.id === id);
@@ -82,8 +82,8 @@ function Loaded({ texts, start, onClose }: TermsDialogProps & { readonly texts: 
           <TermList
             texts={texts}
             groups={groups}
-            typed={typed}
-            onType={setTyped}
+            search={search}
+            onSearch={setSearch}
             onOpen={(next) => go([next, ...visited])}
           />
         ) : (

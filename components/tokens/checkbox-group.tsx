@@ -6,14 +6,14 @@ export interface CheckboxGroupProps {
   readonly all: string;
   readonly options: readonly { readonly value: string; readonly label: string }[];
   /** Null means all. */
-  readonly chosen: readonly string[] | null;
-  readonly onChosen: (chosen: readonly string[] | null) => void;
+  readonly selected: readonly string[] | null;
+  readonly onChange: (selected: readonly string[] | null) => void;
 }
 
-export function CheckboxGroup({ label, all, options, chosen, onChosen }: CheckboxGroupProps) {
-  const tick = (value: string, isOn: boolean): void => {
-    const others = (chosen ?? []).filter((one) => one !== value);
-    onChosen(isOn ? [...others, value] : others);
+export function CheckboxGroup({ label, all, options, selected, onChange }: CheckboxGroupProps) {
+  const toggle = (value: string, isOn: boolean): void => {
+    const others = (selected ?? []).filter((one) => one !== value);
+    onChange(isOn ? [...others, value] : others);
   };
   return (
     <fieldset className="flex flex-col gap-1">
@@ -22,20 +22,20 @@ export function CheckboxGroup({ label, all, options, chosen, onChosen }: Checkbo
         <input
           type="checkbox"
           className="accent-accent"
-          checked={chosen === null}
-          onChange={(event) => onChosen(event.target.checked ? null : [])}
+          checked={selected === null}
+          onChange={(event) => onChange(event.target.checked ? null : [])}
         />
         {all}
       </label>
-      {chosen !== null && (
+      {selected !== null && (
         <div className="grid gap-1 pl-5 sm:grid-cols-2">
           {options.map(({ value, label: text }) => (
             <label key={value} className="flex items-center gap-2 text-sm">
               <input
                 type="checkbox"
                 className="accent-accent"
-                checked={chosen.includes(value)}
-                onChange={(event) => tick(value, event.target.checked)}
+                checked={selected.includes(value)}
+                onChange={(event) => toggle(value, event.target.checked)}
               />
               {text}
             </label>

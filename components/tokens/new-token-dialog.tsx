@@ -15,7 +15,7 @@ import { CheckboxGroup } from './checkbox-group';
 export interface NewTokenDialogProps {
   readonly offered: TokensResponse;
   readonly onClose: () => void;
-  readonly onMade: (made: NewTokenResponse) => void;
+  readonly onCreated: (created: NewTokenResponse) => void;
 }
 
 const lifetimes = { days7: 7, days30: 30, days90: 90, days365: 365, daysNever: null } as const;
@@ -33,12 +33,12 @@ const linesOf = (text: string): string[] =>
     .filter((line) => line !== '');
 
 /** Asks for a new token's name and lifetime, and which of its owner's permissions it gets. */
-export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps) {
+export function NewTokenDialog({ offered, onClose, onCreated }: NewTokenDialogProps) {
   const t = useTranslations('tokens.form');
   const common = useTranslations('common');
   const creation = useNewToken();
   const [name, setName] = useState('');
-  const [length, setLength] = useState<Lifetime>('days90');
+  const [lifetime, setLifetime] = useState<Lifetime>('days90');
   /** Null means all. */
   const [can, setCan] = useState<readonly string[] | null>(null);
   const [clusters, setClusters] = useState<readonly string[] | null>(null);
@@ -52,12 +52,12 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
     creation.mutate(
       {
         name: name.trim(),
-        days: lifetimes[length],
+        days: lifetimes[lifetime],
         can: can === null ? null : [...can],
         clusters: clusters === null ? null : [...clusters],
         paths: pathLines.length === 0 ? null : pathLines,
       },
-      { onSuccess: onMade },
+      { onSuccess: onCreated },
     );
   };
   const rights = permissionNames.filter((right) => offered.rights.includes(right));
@@ -88,25 +88,25 @@ export function NewTokenDialog({ offered, onClose, onMade }: NewTokenDialogProps
         </Field>
         <Field label={t('days')}>
           <Select
-            value={length}
+            value={lifetime}
             options={lifetimeNames.map((one) => ({ value: one, label: t(one) }))}
-            onChange={setLength}
+            onChange={setLifetime}
           />
         </Field>
         <CheckboxGroup
           label={t('can')}
           all={t('allRights')}
           options={rights.map((right) => ({ value: right, label: t(`rights.${right}`) }))}
-          chosen={can}
-          onChosen={setCan}
+          selected={can}
+          onChange={setCan}
         />
         {offered.clusters.length > 1 && (
           <CheckboxGroup
             label={t('clusters')}
             all={t('allClusters')}
             options={offered.clusters.map((id) => ({ value: id, label: id }))}
-            chosen={clusters}
-            onChosen={setClusters}
+            selected={clusters}
+            onChange={setClusters}
           />
         )}
         <Field label={t('paths')} help={t('pathsHelp')}>

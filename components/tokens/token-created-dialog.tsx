@@ -8,12 +8,12 @@ import type { NewTokenResponse } from '@/lib/api/tokens';
 import { apiPaths } from '@/lib/queries/paths';
 
 export interface TokenCreatedDialogProps {
-  readonly made: NewTokenResponse;
+  readonly created: NewTokenResponse;
   readonly onClose: () => void;
 }
 
 /** Shows a new token. This is the only time that it can be read. */
-export function TokenCreatedDialog({ made: { text, token }, onClose }: TokenCreatedDialogProps) {
+export function TokenCreatedDialog({ created: { text, token }, onClose }: TokenCreatedDialogProps) {
   const t = useTranslations('tokens.made');
   const command = `curl -H 'Authorization: Bearer ${text}' '${window.location.origin}${apiPaths.clusters()}'`;
   return (

@@ -18,8 +18,8 @@ import { TokenTable } from './token-table';
 export function TokensPage() {
   const t = useTranslations('tokens');
   const { data, error, refetch } = useTokens();
-  const [isNew, setNew] = useState(false);
-  const [made, setMade] = useState<NewTokenResponse | null>(null);
+  const [isCreating, setCreating] = useState(false);
+  const [created, setCreated] = useState<NewTokenResponse | null>(null);
   return (
     <Page>
       <PageHeader title={t('title')} note={t('about')}>
@@ -27,7 +27,7 @@ export function TokensPage() {
           {t('api')}
         </Link>
         {data?.block === null && (
-          <Button tone="primary" icon={Plus} onClick={() => setNew(true)}>
+          <Button tone="primary" icon={Plus} onClick={() => setCreating(true)}>
             {t('create')}
           </Button>
         )}
@@ -41,17 +41,17 @@ export function TokensPage() {
       ) : (
         <Skeleton className="h-48" />
       )}
-      {data !== undefined && isNew && (
+      {data !== undefined && isCreating && (
         <NewTokenDialog
           offered={data}
-          onClose={() => setNew(false)}
-          onMade={(response) => {
-            setNew(false);
-            setMade(response);
+          onClose={() => setCreating(false)}
+          onCreated={(response) => {
+            setCreating(false);
+            setCreated(response);
           }}
         />
       )}
-      {made !== null && <TokenCreatedDialog made={made} onClose={() => setMade(null)} />}
+      {created !== null && <TokenCreatedDialog created={created} onClose={() => setCreated(null)} />}
     </Page>
   );
 }

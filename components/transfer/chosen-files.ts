@@ -22,8 +22,8 @@ export function listedFiles(list: FileList | null): ChosenFile[] {
   return [...(list ?? [])].map((file) => ({ name: file.webkitRelativePath || file.name, file }));
 }
 
-async function filesOf(entry: FileSystemEntry, above: string): Promise<ChosenFile[]> {
-  const name = `${above}${entry.name}`;
+async function filesOf(entry: FileSystemEntry, prefix: string): Promise<ChosenFile[]> {
+  const name = `${prefix}${entry.name}`;
   if (entry.isFile) {
     const file = await new Promise<File>((resolve, reject) =>
       (entry as FileSystemFileEntry).file(resolve, reject),
@@ -34,11 +34,11 @@ async function filesOf(entry: FileSystemEntry, above: string): Promise<ChosenFil
   const found: ChosenFile[] = [];
   // `readEntries` returns batches of up to 100, and an empty one at the end.
   for (;;) {
-    const some = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
     );
-    if (some.length === 0) break;
-    for (const child of some) found.push(...(await filesOf(child, `${name}/`)));
+    if (batch.length === 0) break;
+    for (const child of batch) found.push(...(await filesOf(child, `${name}/`)));
   }
   return found.length === 0 ? [{ name: `${name}/`, file: null }] : found;
 }

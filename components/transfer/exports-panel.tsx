@@ -41,31 +41,31 @@ export function ExportsPanel({ exports }: { readonly exports: readonly FollowedE
       className="pop fixed right-3 bottom-3 z-40 max-h-[50dvh] w-[calc(100vw-24px)] max-w-96 overflow-auto rounded-base bg-surface shadow-lift"
     >
       <ul className="divide-y divide-line">
-        {exports.map((one) => (
-          <Followed key={one.id} one={one} />
+        {exports.map((item) => (
+          <ExportRow key={item.id} item={item} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Followed({ one }: { readonly one: FollowedExport }) {
+function ExportRow({ item }: { readonly item: FollowedExport }) {
   const t = useTranslations('transfer.exports');
-  const { data: view, error } = useExport(one);
-  const stop = useStopExport(one);
-  const again = useStartExport();
-  const path = view?.path ?? one.paths[0] ?? '/';
+  const { data: view, error } = useExport(item);
+  const stop = useStopExport(item);
+  const restart = useStartExport();
+  const path = view?.path ?? item.paths[0] ?? '/';
   const state = error === null ? (view?.state ?? 'waiting') : 'failed';
-  const isWhole = state === 'done' && view?.unread === 0;
+  const isComplete = state === 'done' && view?.unread === 0;
   useEffect(() => {
-    if (!isWhole) return;
-    const timer = setTimeout(() => forgetExport(one.id), doneShownMs);
+    if (!isComplete) return;
+    const timer = setTimeout(() => forgetExport(item.id), doneShownMs);
     return () => clearTimeout(timer);
-  }, [isWhole, one.id]);
+  }, [isComplete, item.id]);
   const isOver = state !== 'waiting' && state !== 'running';
   return (
     <li className="flex items-start gap-2.5 p-3 text-sm">
-      <Mark state={state} />
+      <StateIcon state={state} />
       <div className="min-w-0 grow">
         <p role={isOver && state !== 'done' ? 'alert' : 'status'} className="font-medium wrap-anywhere">
           {t.rich(`titles.${state}`, { path: () => <VisibleText text={path} /> })}
@@ -82,8 +82,8 @@ function Followed({ one }: { readonly one: FollowedExport }) {
             </p>
             <Button
               className="mt-2"
-              busy={again.isPending}
-              onClick={() => again.mutate(one, { onSuccess: () => forgetExport(one.id) })}
+              busy={restart.isPending}
+              onClick={() => restart.mutate(item, { onSuccess: () => forgetExport(item.id) })}
             >
               {t('again')}
             </Button>
@@ -99,18 +99,18 @@ function Followed({ one }: { readonly one: FollowedExport }) {
         icon={X}
         label={t(isOver ? 'close' : 'hide')}
         className="-mt-0.5 -mr-1"
-        onClick={() => forgetExport(one.id)}
+        onClick={() => forgetExport(item.id)}
       />
     </li>
   );
 }
 
-function Mark({ state }: { readonly state: ExportView['state'] }): ReactNode {
-  const shape = 'mt-0.5 shrink-0';
-  if (state === 'done') return <CircleCheck aria-hidden size={16} className={`${shape} text-good-text`} />;
+function StateIcon({ state }: { readonly state: ExportView['state'] }): ReactNode {
+  const base = 'mt-0.5 shrink-0';
+  if (state === 'done') return <CircleCheck aria-hidden size={16} className={`${base} text-good-text`} />;
   if (state === 'stopped' || state === 'failed')
-    return <CircleAlert aria-hidden size={16} className={`${shape} text-danger-text`} />;
-  return <LoaderCircle aria-hidden size={16} className={`${shape} animate-spin text-accent-text`} />;
+    return <CircleAlert aria-hidden size={16} className={`${base} text-danger-text`} />;
+  return <LoaderCircle aria-hidden size={16} className={`${base} animate-spin text-accent-text`} />;
 }
 
 function Amount({ view }: { readonly view: ExportView }) {

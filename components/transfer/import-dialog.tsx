@@ -28,16 +28,16 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
   const common = useTranslations('common');
   const [to, setTo] = useState(path);
   const [typedFrom, setTypedFrom] = useState<string | null>(null);
-  const [treatment, setTreatment] = useState({ keepTop: false, asItIs: false });
+  const [options, setOptions] = useState({ keepTop: false, asItIs: false });
   const [overwrite, setOverwrite] = useState(true);
   const [prune, setPrune] = useState(false);
   const input = useRef<HTMLInputElement>(null);
   const { uploading, start, take } = useUpload(cluster);
   const sent = uploading?.view ?? null;
-  const root = treatment.asItIs ? null : (sent?.root ?? null);
+  const root = options.asItIs ? null : (sent?.root ?? null);
   const from = typedFrom ?? root ?? '/';
   const subtree = root === null ? '/' : subtreeInBackup(root, from);
-  const wrong = subtree === null || pathError(to) !== null;
+  const invalid = subtree === null || pathError(to) !== null;
   const setPaths = (paths: RestorePaths): void => {
     if (root !== null) setTypedFrom(paths.from);
     setTo(paths.to);
@@ -46,18 +46,18 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
     setTypedFrom(null);
     const origin = (await start(file))?.root ?? null;
     // If the dialog was opened at the root, a backup defaults to its original path.
-    if (origin !== null && path === '/') setTo((now) => (now === '/' ? origin : now));
+    if (origin !== null && path === '/') setTo((prev) => (prev === '/' ? origin : prev));
   };
   const choose = (choice: FileToSend | null): void => {
-    setTreatment({ keepTop: choice?.keepTop ?? false, asItIs: choice?.asItIs ?? false });
+    setOptions({ keepTop: choice?.keepTop ?? false, asItIs: choice?.asItIs ?? false });
     if (choice === null || choice.file !== uploading?.file) void send(choice?.file ?? null);
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (uploading === null || sent === null || wrong) return;
+    if (uploading === null || sent === null || invalid) return;
     take();
     const { name } = uploading.file;
-    onPlan({ kind: 'import', path: to, subtree, upload: sent.id, name, overwrite, prune, ...treatment });
+    onPlan({ kind: 'import', path: to, subtree, upload: sent.id, name, overwrite, prune, ...options });
   };
   return (
     <Dialog
@@ -69,7 +69,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
-          <Button type="submit" form="import-tree" tone="primary" disabled={sent === null || wrong}>
+          <Button type="submit" form="import-tree" tone="primary" disabled={sent === null || invalid}>
             {t('plan')}
           </Button>
         </>

@@ -30,16 +30,16 @@ export function PathFields({
   onChange,
 }: PathFieldsProps) {
   const t = useTranslations('transfer');
-  const isFromWrong = root !== null && subtreeInBackup(root, from) === null;
-  const isToWrong = pathError(to) !== null;
-  const nested = root === null || isFromWrong ? null : nestedCopy(from, to);
+  const badFrom = root !== null && subtreeInBackup(root, from) === null;
+  const badTo = pathError(to) !== null;
+  const nested = root === null || badFrom ? null : nestedCopy(from, to);
   return (
     <>
       {root !== null && (
         <Field
           label={t('subtree')}
           help={t('subtreeHelp')}
-          error={isFromWrong ? t('subtreeWrong', { root }) : undefined}
+          error={badFrom ? t('subtreeWrong', { root }) : undefined}
         >
           <Input
             mono
@@ -49,7 +49,7 @@ export function PathFields({
           />
         </Field>
       )}
-      <Field label={t('to')} help={toHelp} error={isToWrong ? t('toWrong') : undefined}>
+      <Field label={t('to')} help={toHelp} error={badTo ? t('toWrong') : undefined}>
         <Input
           mono
           value={to}

@@ -26,11 +26,11 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
   const common = useTranslations('common');
   const { mutate, data, error, take } = useBackupUpload(cluster);
   const { schedule, name } = file;
-  const asked = useRef(false);
+  const started = useRef(false);
   const read = () => mutate({ id: schedule, file: name });
   useEffect(() => {
-    if (asked.current) return;
-    asked.current = true;
+    if (started.current) return;
+    started.current = true;
     mutate({ id: schedule, file: name });
   }, [mutate, schedule, name]);
   const [typed, setTyped] = useState<RestorePaths | null>(null);
@@ -39,10 +39,10 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
   const root = data?.root ?? '/';
   const paths = typed ?? { from: root, to: root };
   const subtree = subtreeInBackup(root, paths.from);
-  const wrong = subtree === null || pathError(paths.to) !== null;
+  const invalid = subtree === null || pathError(paths.to) !== null;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (data === undefined || wrong) return;
+    if (data === undefined || invalid) return;
     take();
     onPlan({
       kind: 'import',
@@ -69,7 +69,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
             form="restore-backup"
             tone="primary"
             busy={data === undefined && error === null}
-            disabled={data === undefined || wrong}
+            disabled={data === undefined || invalid}
           >
             {transfer('plan')}
           </Button>

@@ -12,7 +12,7 @@ export interface FileToSend extends ImportOptions {
   readonly file: File;
 }
 
-const untouched: ImportOptions = { keepTop: false, asItIs: false };
+const defaults: ImportOptions = { keepTop: false, asItIs: false };
 
 /** A single file is sent unchanged. Several files or a folder are zipped. */
 async function fileOf({ files, top }: FileSelection): Promise<File | null> {
@@ -26,7 +26,7 @@ async function fileOf({ files, top }: FileSelection): Promise<File | null> {
 export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
   const [chosen, setChosen] = useState<FileSelection | null>(null);
   const [file, setFile] = useState<File | null>(null);
-  const [treatment, setTreatment] = useState(untouched);
+  const [treatment, setTreatment] = useState(defaults);
   const [failed, setFailed] = useState(false);
 
   // Reading and zipping are slow. Only the latest selection is sent, with its latest options, and none after unmount.
@@ -39,17 +39,17 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
   );
 
   const choose = async (reading: ChosenFile[] | Promise<ChosenFile[]>): Promise<void> => {
-    const own = { treatment: untouched };
+    const own = { treatment: defaults };
     last.current = own;
     setFailed(false);
     setFile(null);
     onChoose(null);
     try {
-      const now = await fileSelectionOf(await reading);
+      const next = await fileSelectionOf(await reading);
       if (last.current !== own) return;
-      setChosen(now);
-      setTreatment(untouched);
-      const sent = now && (await fileOf(now));
+      setChosen(next);
+      setTreatment(defaults);
+      const sent = next && (await fileOf(next));
       if (last.current !== own || sent === null) return;
       setFile(sent);
       onChoose({ file: sent, ...own.treatment });
@@ -58,10 +58,10 @@ export function useChosenFiles(onChoose: (chosen: FileToSend | null) => void) {
     }
   };
   const treat = (more: Partial<ImportOptions>): void => {
-    const now = { ...treatment, ...more };
-    setTreatment(now);
-    if (last.current !== null) last.current.treatment = now;
-    if (file !== null) onChoose({ file, ...now });
+    const next = { ...treatment, ...more };
+    setTreatment(next);
+    if (last.current !== null) last.current.treatment = next;
+    if (file !== null) onChoose({ file, ...next });
   };
   return { chosen, failed, choose, treat, ...treatment };
 }

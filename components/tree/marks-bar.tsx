@@ -14,17 +14,17 @@ export interface MarksBarProps {
 /** Shows the number of selected znodes and their bulk actions, and registers these with the command palette. */
 export function MarksBar({ count, actions, onClear }: MarksBarProps) {
   const t = useTranslations('tree.marks');
-  const words = t('count', { count });
+  const summary = t('count', { count });
   const clear: Action = { id: 'unmark', icon: X, label: t('clear'), run: onClear };
-  useRegisterActions({ subject: words, actions: [...actions, clear] });
+  useRegisterActions({ subject: summary, actions: [...actions, clear] });
   return (
     <div
       role="toolbar"
-      aria-label={words}
+      aria-label={summary}
       className="flex items-center gap-0.5 border-b border-line bg-accent-soft py-1 pr-2 pl-3"
     >
       <span role="status" className="tnum mr-auto text-sm font-medium text-accent-text">
-        {words}
+        {summary}
       </span>
       {[...actions, clear].map(({ id, icon, label, hint, disabled, danger, run }) => (
         <IconButton

@@ -13,14 +13,14 @@ export interface PointInTimeBarProps {
   /** The selected znode, whose subtree a restore applies to. */
   readonly path: string;
   /** Null returns to the live tree. */
-  readonly onMoment: (at: number | null) => void;
+  readonly onTime: (at: number | null) => void;
   /** Why a restore is not allowed. Null if it is. */
   readonly refused: string | null;
-  readonly onBringBack: () => void;
+  readonly onRestore: () => void;
 }
 
 /** A banner for the tree at a point in time. It offers to return to the live tree, or to restore the subtree. */
-export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBack }: PointInTimeBarProps) {
+export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }: PointInTimeBarProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   return (
@@ -42,7 +42,7 @@ export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBa
             key={at}
             at={at}
             since={since}
-            onChange={onMoment}
+            onChange={onTime}
             trigger={<Button icon={History}>{t('other')}</Button>}
           />
         )}
@@ -50,11 +50,11 @@ export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBa
           icon={Undo2}
           disabled={refused !== null}
           title={refused ?? t('bringBackHint', { path })}
-          onClick={onBringBack}
+          onClick={onRestore}
         >
           {t('bringBack')}
         </Button>
-        <Button tone="primary" icon={X} onClick={() => onMoment(null)}>
+        <Button tone="primary" icon={X} onClick={() => onTime(null)}>
           {t('now')}
         </Button>
       </span>
@@ -64,11 +64,11 @@ export function PointInTimeBar({ cluster, at, path, onMoment, refused, onBringBa
 
 export interface PointInTimeButtonProps {
   readonly cluster: string;
-  readonly onMoment: (at: number) => void;
+  readonly onTime: (at: number) => void;
 }
 
 /** Opens the picker for a point in time. Renders nothing if no history is recorded. */
-export function PointInTimeButton({ cluster, onMoment }: PointInTimeButtonProps) {
+export function PointInTimeButton({ cluster, onTime }: PointInTimeButtonProps) {
   const t = useTranslations('tree.moment');
   const since = useRecorder(cluster).data?.kept?.since ?? null;
   if (since === null) return null;
@@ -76,7 +76,7 @@ export function PointInTimeButton({ cluster, onMoment }: PointInTimeButtonProps)
     <PointInTimePicker
       at={null}
       since={since}
-      onChange={onMoment}
+      onChange={onTime}
       trigger={<IconButton icon={FolderClock} label={t('choose')} />}
     />
   );

@@ -39,10 +39,10 @@ function Choice({ at, since, onChange }: Omit<PointInTimePickerProps, 'trigger'>
   const [typed, setTyped] = useState<number | null>(
     at ?? Math.floor(Math.max(since, now - presetOffsetsMs.hour)),
   );
-  const isKnown = typed !== null && typed >= since && typed <= now;
+  const inRange = typed !== null && typed >= since && typed <= now;
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (isKnown) onChange(typed);
+    if (inRange) onChange(typed);
   };
   return (
     <form onSubmit={submit} className="flex flex-col gap-3">
@@ -58,7 +58,7 @@ function Choice({ at, since, onChange }: Omit<PointInTimePickerProps, 'trigger'>
         ))}
       </div>
       <TimeField label={t('time')} value={typed} onChange={setTyped} min={since} max={now} />
-      <Button type="submit" tone="primary" disabled={!isKnown}>
+      <Button type="submit" tone="primary" disabled={!inRange}>
         {t('show')}
       </Button>
     </form>

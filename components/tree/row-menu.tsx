@@ -28,9 +28,9 @@ export interface TreeMenuActions {
   readonly watch: (path: string) => void;
   readonly create: (path: string) => void;
   /** Returns why no child can be created, or null if one can. */
-  readonly notCreated: (path: string) => string | null;
+  readonly createRefusal: (path: string) => string | null;
   readonly remove: (path: string) => void;
-  readonly notRemoved: (path: string) => string | null;
+  readonly removeRefusal: (path: string) => string | null;
 }
 
 export interface TreeMenuProps {
@@ -88,7 +88,7 @@ export function RowMenu({ target, open, onOpenChange, actions, marking, ...props
             <Item icon={RotateCw} onSelect={() => actions.refresh(row.path)}>
               {t('refresh')}
             </Item>
-            <Line />
+            <Separator />
             <Item icon={Copy} onSelect={() => void copyText(row.path)}>
               {t('copyPath')}
             </Item>
@@ -98,10 +98,10 @@ export function RowMenu({ target, open, onOpenChange, actions, marking, ...props
             <Item icon={Radio} onSelect={() => actions.watch(row.path)}>
               {t('watch')}
             </Item>
-            <Line />
+            <Separator />
             <Item
               icon={FilePlus2}
-              refused={actions.notCreated(row.path)}
+              refused={actions.createRefusal(row.path)}
               onSelect={() => actions.create(row.path)}
             >
               {t('create')}
@@ -110,7 +110,7 @@ export function RowMenu({ target, open, onOpenChange, actions, marking, ...props
               icon={Trash2}
               danger
               disabled={row.path === '/' || isSystem(row.path)}
-              refused={actions.notRemoved(row.path)}
+              refused={actions.removeRefusal(row.path)}
               onSelect={() => actions.remove(row.path)}
             >
               {t('delete')}…
@@ -150,6 +150,6 @@ function Item({ icon: Icon, onSelect, refused = null, danger = false, children, 
   );
 }
 
-function Line() {
+function Separator() {
   return <Menu.Separator className="my-1 h-px bg-line" />;
 }

@@ -32,8 +32,8 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
   const { rows, index, pageRows } = context;
   const row = rows[index];
   if (row === undefined) return null;
-  const within = (to: number): number => Math.max(0, Math.min(rows.length - 1, to));
-  const move = (to: number): TreeCommand => ({ kind: 'move', index: within(to) });
+  const clamp = (to: number): number => Math.max(0, Math.min(rows.length - 1, to));
+  const move = (to: number): TreeCommand => ({ kind: 'move', index: clamp(to) });
   const ofNode = (kind: 'select' | 'mark' | 'markSiblings'): TreeCommand | null =>
     row.kind === 'node' ? { kind, path: row.path } : null;
   switch (shortcutOf(press, 'tree')) {
@@ -60,9 +60,9 @@ export function commandFor(press: KeyPress, context: KeyContext): TreeCommand | 
     case 'treeMark':
       return ofNode('mark');
     case 'treeMarkNext':
-      return { kind: 'markTo', index: within(index + 1) };
+      return { kind: 'markTo', index: clamp(index + 1) };
     case 'treeMarkPrevious':
-      return { kind: 'markTo', index: within(index - 1) };
+      return { kind: 'markTo', index: clamp(index - 1) };
     case 'treeMarkAll':
       return ofNode('markSiblings');
     case 'treeUnmark':

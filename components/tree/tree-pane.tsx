@@ -25,7 +25,7 @@ export interface TreePaneProps {
   readonly onFilter: (filter: string) => void;
   readonly onSelect: (path: string) => void;
   readonly menu: TreeMenuActions;
-  readonly onMarked: (paths: readonly string[]) => readonly Action[];
+  readonly bulkActions: (paths: readonly string[]) => readonly Action[];
   /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;
 }
@@ -58,7 +58,7 @@ export function TreePane(props: TreePaneProps) {
       {marking.marks.size > 0 && (
         <MarksBar
           count={marking.marks.size}
-          actions={props.onMarked([...marking.marks])}
+          actions={props.bulkActions([...marking.marks])}
           onClear={marking.clear}
         />
       )}

@@ -118,7 +118,7 @@ export interface NoteRowProps {
 /** A status row in place of children: loading, empty, no match, or an error. */
 export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, index }: NoteRowProps) {
   const t = useTranslations('tree');
-  const words = useNoteText(row);
+  const text = useNoteText(row);
   const fault = row.note === 'fault';
   const busy = row.note === 'loading' || row.note === 'loadingMore';
   return (
@@ -140,7 +140,7 @@ export const TreeNoteRow = memo(function TreeNoteRow({ id, row, active, top, ind
         {busy && <LoaderCircle size={12} className="animate-spin" />}
         {fault && <CircleAlert size={12} />}
       </span>
-      <span className="truncate">{words}</span>
+      <span className="truncate">{text}</span>
       {fault && (
         <span
           data-retry

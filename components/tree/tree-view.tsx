@@ -24,7 +24,7 @@ import { useVisibleWatches } from './use-visible-watches';
 import type { TreeMenuActions } from './row-menu';
 
 const overscanRows = 24;
-const typedRestMs = 700;
+const typeAheadMs = 700;
 
 export interface TreeViewProps {
   readonly rows: readonly TreeRow[];
@@ -303,7 +303,7 @@ function useTreeKeys(
     }
     const pageRows = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeightPx) - 1);
     // During type-ahead, a space is part of the text. Otherwise it marks the row.
-    const typing = performance.now() - typed.current.at < typedRestMs && typed.current.text !== '';
+    const typing = performance.now() - typed.current.at < typeAheadMs && typed.current.text !== '';
     const command = typing && event.key === ' ' ? null : commandFor(event, { ...context, pageRows });
     if (command !== null) {
       event.preventDefault();

@@ -14,12 +14,12 @@ export interface Expansion {
 
 /** Keeps the expanded paths in the URL. Selecting a path expands its ancestors. `start` is expanded initially. */
 export function useExpanded(path: string, start: string): Expansion {
-  const [inAddress, setInAddress] = useQueryState(
+  const [inUrl, setInUrl] = useQueryState(
     'open',
     parseAsArrayOf(parseAsString, ',').withDefault([]).withOptions({ history: 'replace', throttleMs: 300 }),
   );
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(
-    () => new Set(['/', ...ancestors(start), start, ...inAddress, ...ancestors(path)]),
+    () => new Set(['/', ...ancestors(start), start, ...inUrl, ...ancestors(path)]),
   );
   const [shownPath, setShownPath] = useState(path);
   if (path !== shownPath) {
@@ -34,13 +34,13 @@ export function useExpanded(path: string, start: string): Expansion {
     }
     const implied = new Set(['/', start, ...ancestors(start), ...ancestors(path)]);
     const rest = [...expanded].filter((other) => !implied.has(other));
-    void setInAddress(rest.length === 0 ? null : [...truncateForUrl(rest)]);
-  }, [expanded, path, start, setInAddress]);
+    void setInUrl(rest.length === 0 ? null : [...truncateForUrl(rest)]);
+  }, [expanded, path, start, setInUrl]);
   const expand = useCallback(
-    (paths: readonly string[]) => setExpanded((now) => withExpanded(now, paths)),
+    (paths: readonly string[]) => setExpanded((prev) => withExpanded(prev, paths)),
     [],
   );
-  const collapse = useCallback((at: string) => setExpanded((now) => withoutSubtree(now, at)), []);
+  const collapse = useCallback((at: string) => setExpanded((prev) => withoutSubtree(prev, at)), []);
   const collapseAll = useCallback(() => setExpanded(new Set(['/'])), []);
   return { expanded, expand, collapse, collapseAll };
 }

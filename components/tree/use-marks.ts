@@ -17,12 +17,12 @@ export interface Marking {
 export function useMarks(folders: ReadonlyMap<string, Folder>): Marking {
   const t = useTranslations('tree.marks');
   const toast = useToast();
-  const [kept, setKept] = useState(noMarks);
-  const marks = withoutDeletedMarks(kept, folders);
-  if (marks !== kept) setKept(marks);
+  const [stored, setStored] = useState(noMarks);
+  const marks = withoutDeletedMarks(stored, folders);
+  if (marks !== stored) setStored(marks);
   const put = (next: Marks, wanted: number): void => {
     if (wanted > next.size) toast({ title: t('full', { max: String(marksMax) }) });
-    setKept(next);
+    setStored(next);
   };
   return {
     marks,
@@ -30,6 +30,6 @@ export function useMarks(folders: ReadonlyMap<string, Folder>): Marking {
       if (path !== '/') put(toggled(marks, path), marks.has(path) ? 0 : marks.size + 1);
     },
     set: (paths) => put(marksOf(paths), paths.filter((path) => path !== '/').length),
-    clear: () => setKept(noMarks),
+    clear: () => setStored(noMarks),
   };
 }

@@ -73,8 +73,8 @@ function useFolders(
   found: readonly Result[],
 ): ReadonlyMap<string, Folder> {
   // The results are new objects on every render, but their contents are stable.
-  const held = [...whole, ...found].flatMap(({ data, error, isFetching }) => [data, error, isFetching]);
-  const signature = held.map(identity).join();
+  const deps = [...whole, ...found].flatMap(({ data, error, isFetching }) => [data, error, isFetching]);
+  const signature = deps.map(identity).join();
   return useMemo(() => {
     const folders = new Map(open.map((path, index) => [path, folderOf(whole[index], '')]));
     searched.forEach(({ path, filter }, index) => {

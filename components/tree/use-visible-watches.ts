@@ -7,7 +7,7 @@ import { useWatches } from '@/lib/queries/live';
 import type { TreeRow } from './tree-model';
 
 /** Rows are read and watched once scrolling has paused for this long. */
-const settleMs = 80;
+const debounceMs = 80;
 const watchedRowsMax = 80;
 const watchedFoldersMax = 60;
 
@@ -26,11 +26,11 @@ export function useVisibleWatches(
   useEffect(() => {
     const timer = setTimeout(() => {
       const paths = rows.slice(first, last + 1).flatMap((row) => (row.kind === 'node' ? [row.path] : []));
-      setOnScreen((held) => (held.join('\0') === paths.join('\0') ? held : paths));
-    }, settleMs);
+      setOnScreen((prev) => (prev.join('\0') === paths.join('\0') ? prev : paths));
+    }, debounceMs);
     return () => clearTimeout(timer);
   }, [rows, first, last]);
-  useEffect(() => void stats.want(onScreen), [stats, onScreen, revision]);
+  useEffect(() => void stats.load(onScreen), [stats, onScreen, revision]);
 
   const key = useMemo(() => {
     const folders = rows

@@ -68,15 +68,15 @@ export interface FieldProps {
 
 export function Field({ label, help, error, className, children }: FieldProps) {
   const id = useId();
-  const wrong = error !== undefined && error !== null && error !== '';
-  const described = wrong ? `${id}-error` : help !== undefined ? `${id}-help` : undefined;
+  const invalid = error !== undefined && error !== null && error !== '';
+  const described = invalid ? `${id}-error` : help !== undefined ? `${id}-help` : undefined;
   return (
     <div className={cx('flex flex-col gap-1', className)}>
       <label htmlFor={id} className="text-xs font-medium text-ink-2">
         {label}
       </label>
-      {cloneElement(children, { id, 'aria-describedby': described, 'aria-invalid': wrong || undefined })}
-      {wrong ? (
+      {cloneElement(children, { id, 'aria-describedby': described, 'aria-invalid': invalid || undefined })}
+      {invalid ? (
         <p id={`${id}-error`} className="text-xs text-danger-text">
           {error}
         </p>

@@ -40,10 +40,10 @@ export function OnRequest(props: {
   readonly query: { readonly isPending: boolean; readonly error: Error | null; refetch(): unknown };
   readonly read: Read;
   /** The prompt to show if the page waits for the user. Null if it reads automatically. */
-  readonly asks: { readonly icon: LucideIcon; readonly title: string; readonly next: string } | null;
+  readonly prompt: { readonly icon: LucideIcon; readonly title: string; readonly next: string } | null;
   readonly children: ReactNode | false;
 }) {
-  const { query, read, asks, children } = props;
+  const { query, read, prompt, children } = props;
   return (
     <>
       {read.error !== null && <ErrorNote error={read.error} />}
@@ -51,9 +51,9 @@ export function OnRequest(props: {
         children
       ) : query.error !== null ? (
         <ErrorState error={query.error} onRetry={() => void query.refetch()} />
-      ) : asks !== null && !query.isPending && !read.isPending ? (
-        <EmptyState icon={asks.icon} title={asks.title}>
-          {asks.next}
+      ) : prompt !== null && !query.isPending && !read.isPending ? (
+        <EmptyState icon={prompt.icon} title={prompt.title}>
+          {prompt.next}
         </EmptyState>
       ) : (
         read.error === null && <Skeleton className="h-96" />

@@ -29,13 +29,15 @@ export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSo
   if (failed.length + cut.length === 0) return null;
   // An unreachable member fails every query with the same message.
   const faults = [...new Set(failed.map(({ fault }) => fault))];
-  const silent = new Set(failed.map(({ member }) => member)).size;
+  const failedCount = new Set(failed.map(({ member }) => member)).size;
   const lines = [...new Set(failed.flatMap(({ enableWith }) => (enableWith === null ? [] : [enableWith])))];
   return (
     <div role="status" className="flex items-start gap-2 rounded-base bg-warn-soft px-3 py-2 text-sm">
       <TriangleAlert aria-hidden size={15} className="mt-0.5 shrink-0 text-warn-text" />
       <div className="min-w-0 grow">
-        {failed.length > 0 && <p className="font-medium text-warn-text">{t('failed', { count: silent })}</p>}
+        {failed.length > 0 && (
+          <p className="font-medium text-warn-text">{t('failed', { count: failedCount })}</p>
+        )}
         <ul className="text-xs text-ink-2">
           {faults.map((fault) => (
             <li key={fault}>{fault}</li>

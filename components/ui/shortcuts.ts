@@ -82,11 +82,11 @@ export function shortcutOf<Group extends ShortcutGroup>(
   group: Group,
 ): ShortcutOf<Group> | null {
   const table: Readonly<Record<string, readonly string[]>> = shortcutTable[group];
-  const found = Object.entries(table).find(([, chords]) => chords.some((chord) => fits(press, chord)));
+  const found = Object.entries(table).find(([, chords]) => chords.some((chord) => matches(press, chord)));
   return found === undefined ? null : (found[0] as string as ShortcutOf<Group>);
 }
 
-function fits(press: KeyPress, chord: string): boolean {
+function matches(press: KeyPress, chord: string): boolean {
   const { key, isMod, isShift } = partsOf(chord);
   const mod = press.ctrlKey === true || press.metaKey === true;
   // Shift counts for named keys, but not for plain characters: some layouts need it for `?` or `*`.
@@ -108,7 +108,7 @@ function partsOf(chord: string): {
   return { key: names.at(-1)!, isMod: names.includes('mod'), isShift: names.includes('Shift') };
 }
 
-const shown: Readonly<Record<string, string>> = {
+const keyLabels: Readonly<Record<string, string>> = {
   ArrowUp: '↑',
   ArrowDown: '↓',
   ArrowLeft: '←',
@@ -124,7 +124,7 @@ export function keysOf(chord: string, space: string): string[] {
   return chord.split('+').map((name) => {
     if (name === ' ') return space;
     if (name.length === 1 && /[a-z]/.test(name) && chord.includes('+')) return name.toUpperCase();
-    return shown[name] ?? name;
+    return keyLabels[name] ?? name;
   });
 }
 

@@ -35,13 +35,13 @@ export function show({ tone = 'info', title, detail, action }: ToastOptions): vo
 }
 
 /** `queued` holds the toasts that were added while this code was loading. */
-export function Toaster({ first }: { readonly first: readonly ToastOptions[] }) {
+export function Toaster({ queued }: { readonly queued: readonly ToastOptions[] }) {
   const shown = useRef(false);
   useEffect(() => {
     if (shown.current) return;
     shown.current = true;
-    first.forEach(show);
-  }, [first]);
+    queued.forEach(show);
+  }, [queued]);
   return (
     <Base.Provider toastManager={manager} limit={toastsMax}>
       <Base.Portal>

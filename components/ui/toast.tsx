@@ -29,11 +29,11 @@ export function useToast(): (options: ToastOptions) => void {
 
 /** Renders the toasts. Mounted once, at the root. */
 export function Toaster() {
-  const first = useSyncExternalStore(
+  const queued = useSyncExternalStore(
     subscribe,
     () => waiting,
     () => waiting,
   );
-  const impl = useOnDemand(toasters, first.length > 0);
-  return impl && <impl.Toaster first={first} />;
+  const impl = useOnDemand(toasters, queued.length > 0);
+  return impl && <impl.Toaster queued={queued} />;
 }

@@ -47,7 +47,7 @@ export class TooltipStore {
     this.set(null);
   }
 
-  renew(owner: string, content: ReactNode): void {
+  update(owner: string, content: ReactNode): void {
     if (this.shown?.owner === owner && this.shown.content !== content) this.set({ ...this.shown, content });
   }
 
@@ -101,9 +101,9 @@ export function placeTooltip(
           ? left >= edgePx
           : left + box.width <= view.width - edgePx;
   const wanted = at(side);
-  const place = fits(wanted, side) ? wanted : at(opposite[side]);
+  const position = fits(wanted, side) ? wanted : at(opposite[side]);
   return {
-    left: Math.max(edgePx, Math.min(place.left, view.width - box.width - edgePx)),
-    top: Math.max(edgePx, Math.min(place.top, view.height - box.height - edgePx)),
+    left: Math.max(edgePx, Math.min(position.left, view.width - box.width - edgePx)),
+    top: Math.max(edgePx, Math.min(position.top, view.height - box.height - edgePx)),
   };
 }

@@ -39,7 +39,7 @@ export function Tooltip({ content, side = 'top', children }: TooltipProps) {
   const owner = useId();
   const child = children as ReactElement<TriggerProps>;
   // The content may change while it is shown, for example to "Copied".
-  useEffect(() => store.renew(owner, content), [owner, content]);
+  useEffect(() => store.update(owner, content), [owner, content]);
   useEffect(() => () => store.hide(owner), [owner]);
   return cloneElement(child, {
     onPointerEnter: (event) => {
@@ -84,13 +84,13 @@ export function TooltipLayer() {
   }, [shown]);
   useEffect(() => {
     if (shown === null) return;
-    const away = () => store.hide(shown.owner);
-    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && away();
+    const hide = () => store.hide(shown.owner);
+    const onKey = (event: KeyboardEvent) => event.key === 'Escape' && hide();
     document.addEventListener('keydown', onKey, true);
-    document.addEventListener('scroll', away, true);
+    document.addEventListener('scroll', hide, true);
     return () => {
       document.removeEventListener('keydown', onKey, true);
-      document.removeEventListener('scroll', away, true);
+      document.removeEventListener('scroll', hide, true);
     };
   }, [shown]);
   if (shown === null) return null;

@@ -25,9 +25,9 @@ function coversPath({ paths }: Role, { path, isDeep }: PermissionQuery): boolean
   return paths.some((pattern) => (isDeep ? patternCoversSubtree : patternMatchesPath)(pattern, path));
 }
 
-export function verdictOf(role: Role, claims: Claims, question: PermissionQuery): Verdict {
+export function verdictOf(role: Role, claims: Claims, query: PermissionQuery): Verdict {
   if (matchedBy(role, claims).length === 0) return 'who';
-  if (!appliesToCluster(role, question.cluster)) return 'cluster';
-  if (!role.can.has(question.right)) return 'right';
-  return coversPath(role, question) ? 'grants' : 'path';
+  if (!appliesToCluster(role, query.cluster)) return 'cluster';
+  if (!role.can.has(query.right)) return 'right';
+  return coversPath(role, query) ? 'grants' : 'path';
 }

@@ -18,11 +18,11 @@ export function pathPatternError(text: string): string | null {
   const path = text.endsWith('/**') ? text.slice(0, -'/**'.length) || '/' : text;
   const fault = pathError(path);
   if (fault !== null) return fault;
-  const odd = namesOf(path).find((name) => name.includes('*') && name !== '*');
-  if (odd === undefined) return null;
-  return odd === '**'
+  const invalid = namesOf(path).find((name) => name.includes('*') && name !== '*');
+  if (invalid === undefined) return null;
+  return invalid === '**'
     ? '** is allowed only at the end'
-    : `* matches one whole name and cannot be part of "${odd}"`;
+    : `* matches one whole name and cannot be part of "${invalid}"`;
 }
 
 /** `text` must be a valid pattern. */

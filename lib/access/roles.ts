@@ -117,7 +117,7 @@ export function permissionsOfRoles(roles: readonly Role[]): ClusterPermissions {
   };
 }
 
-function inBoth(
+function intersect(
   left: ReadonlySet<string> | null,
   right: ReadonlySet<string> | null,
 ): ReadonlySet<string> | null {
@@ -136,7 +136,7 @@ export function intersectPermissions(
     at: (can, path) => left.at(can, path) && right.at(can, path),
     below: (can, path) => left.below(can, path) && right.below(can, path),
     leads: (can, path) => left.leads(can, path) && right.leads(can, path),
-    children: (can, path) => inBoth(left.children(can, path), right.children(can, path)),
+    children: (can, path) => intersect(left.children(can, path), right.children(can, path)),
   };
 }
 

@@ -20,6 +20,6 @@ export interface ReadSource {
 
 export const seesSources = (viewer: Viewer, sources: readonly ReadSource[]): boolean =>
   sources.every(({ cluster, path }) => {
-    const reach = viewer.permissionsIn(cluster);
-    return path === null ? reach.hasAll('backups') : reach.below('read', path);
+    const permissions = viewer.permissionsIn(cluster);
+    return path === null ? permissions.hasAll('backups') : permissions.below('read', path);
   });

@@ -25,7 +25,7 @@ const quoted = /^(?:(["'])(.*)\1|[“‘](.*)[”’])$/s;
 const list = /^\[(\s*["'].*)\]$/s;
 const listItem = /^\s*-\s+/gm;
 /** Full-width punctuation from Chinese keyboards. */
-const wide: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';' };
+const fullWidth: Readonly<Record<string, string>> = { '：': ':', '，': ',', '、': ',', '；': ';' };
 /** Must not match `zookeeper:2181`, which is a host and its port. */
 const scheme =
   /^(?:metadata-store:)?(?:zk|zookeeper|tcp)(?:\+[a-z]+)?:(?:\/\/|(?=(?:\[[^\]]+\]|[^:,;/\s]+):\d))/i;
@@ -97,7 +97,7 @@ function valueIn(given: string): string {
   const value = line.replace(option, '').replace(setting, '').replace(quoted, '$2$3').trim();
   const isList = list.test(value) || /^-\s/.test(value);
   const plain = isList ? value.replace(list, '$1').replace(listItem, '').replace(/["']/g, '').trim() : value;
-  return plain.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => wide[mark]!));
+  return plain.replace(/^[^/]*/, (hosts) => hosts.replace(/[：，、；]/g, (mark) => fullWidth[mark]!));
 }
 
 export function copiedConnection(given: string): CopiedConnection {

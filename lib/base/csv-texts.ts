@@ -5,7 +5,7 @@ import { formula } from './csv';
 /** Too many digits for a spreadsheet, or leading zeros, which it drops. */
 const longNumber = /^(0\d+|\d{12,})$/;
 /** Decimals, dates, times, fractions and amounts. Their conversion depends on the locale. */
-const figures = /^(?=.*\d)(?=.*\D)[\d\s.,:/\-%$€£¥()年月日时時分秒년월일시분초]+([ap]m?)?$/i;
+const numberLike = /^(?=.*\d)(?=.*\D)[\d\s.,:/\-%$€£¥()年月日时時分秒년월일시분초]+([ap]m?)?$/i;
 const address = /^\d+(\.\d+){3}$/;
 const exponent = /^\d+([.,]\d+)?e[+-]?\d+$/i;
 const booleanWord =
@@ -35,7 +35,7 @@ function isRewritten(text: string): boolean {
   if (text.length > 40 && !formula.test(text)) return longNumber.test(text);
   if ([formula, longNumber, exponent, booleanWord].some((form) => form.test(text))) return true;
   if (!/\d/.test(text)) return false;
-  return (figures.test(text) && !address.test(text)) || (month ??= monthPattern()).test(text);
+  return (numberLike.test(text) && !address.test(text)) || (month ??= monthPattern()).test(text);
 }
 
 /** Prefixes an apostrophe if a spreadsheet would change the text. */

@@ -52,7 +52,7 @@ export function* csvRecords(text: string, separator: string): Generator<CsvRecor
   for (let at = 0; at < text.length;) {
     const cells: string[] = [];
     const first = line;
-    for (let isOver = false; !isOver;) {
+    for (let isLast = false; !isLast;) {
       let quoted: string | null = null;
       opening.lastIndex = at;
       if (opening.test(text)) {
@@ -67,9 +67,9 @@ export function* csvRecords(text: string, separator: string): Generator<CsvRecor
       if (quoted !== null && plain.trim() !== '')
         throw new CsvQuoteError('text follows a closing quote; write a quote within a cell twice', line);
       cells.push(quoted ?? plain);
-      isOver = text[end] !== separator;
+      isLast = text[end] !== separator;
       at = end + 1;
-      if (isOver && text[end] === '\r' && text[at] === '\n') at += 1;
+      if (isLast && text[end] === '\r' && text[at] === '\n') at += 1;
     }
     line += 1;
     yield { cells, line: first };

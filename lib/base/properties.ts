@@ -26,9 +26,9 @@ function logicalLines(text: string): LogicalLine[] {
       if (part === '' || part.startsWith('#') || part.startsWith('!')) continue;
       first = index + 1;
     }
-    const goesOn = isContinued(part);
-    parts.push(goesOn ? part.slice(0, -1) : part);
-    if (goesOn) continue;
+    const continues = isContinued(part);
+    parts.push(continues ? part.slice(0, -1) : part);
+    if (continues) continue;
     lines.push({ text: parts.join(''), line: first });
     parts = [];
   }

@@ -46,7 +46,7 @@ export interface Difference {
 export const shortNameMax = 16;
 
 /** The minimum length of a common prefix. Other names can be distinguished by their start. */
-const alikeMin = 8;
+const prefixMin = 8;
 
 /** Returns null if no other name has a common prefix. */
 export function differenceOf(name: string, others: readonly string[]): Difference | null {
@@ -56,7 +56,7 @@ export function differenceOf(name: string, others: readonly string[]): Differenc
     if (other === name) continue;
     let at = 0;
     while (at < name.length && name[at] === other[at]) at += 1;
-    if (at < alikeMin) continue;
+    if (at < prefixMin) continue;
     first = Math.min(first, at);
     last = Math.max(last, at);
   }

@@ -54,12 +54,12 @@ export function knowledgeOf(kind: MemberKind, code: number): Knowledge {
 }
 
 function knowledgeOfKeeper({ release, flags }: MemberKind & { product: 'keeper' }, code: number): Knowledge {
-  const had = opOf(code)?.keeper ?? 'always';
-  if (had === 'always') return 'has';
-  if (had === 'never') return 'lacks';
+  const support = opOf(code)?.keeper ?? 'always';
+  if (support === 'always') return 'has';
+  if (support === 'never') return 'lacks';
   if (release !== null) return isAtLeast(release, keeperFlagsSince) ? 'has' : 'lacks';
   if (flags === null || flags.length === 0) return 'unknown';
-  const flag = keeperFlags[had];
+  const flag = keeperFlags[support];
   return ((flags[flag >> 3] ?? 0) & (0x80 >> (flag & 7))) === 0 ? 'lacks' : 'has';
 }
 
@@ -72,7 +72,7 @@ export function hasOperation(version: string | null, { code }: Op): boolean {
 /** Returns the version that a member (`host:port`) reports in four-letter words, or null if it is unknown. */
 export type VersionOf = (member: string) => string | null;
 
-interface Experience {
+interface Observed {
   readonly version: string | null;
   readonly has: Map<number, boolean>;
 }
@@ -80,12 +80,12 @@ interface Experience {
 /** One client's knowledge of the operations that its members support. */
 export class Capabilities {
   private readonly kinds = new Map<string, MemberKind>();
-  private readonly experiences = new Map<string, Experience>();
+  private readonly observed = new Map<string, Observed>();
 
   constructor(private readonly versionOf: VersionOf) {}
 
   /** Whether the member's version is known, so that its system znodes need not be read. */
-  isTold(member: string): boolean {
+  hasVersion(member: string): boolean {
     return kindOfVersion(this.versionOf(member)) !== null;
   }
 
@@ -104,8 +104,8 @@ export class Capabilities {
 
   of(member: string, code: number): Knowledge {
     const version = this.versionOf(member);
-    const experience = this.experiences.get(member);
-    const has = experience?.version === version ? experience.has.get(code) : undefined;
+    const entry = this.observed.get(member);
+    const has = entry?.version === version ? entry.has.get(code) : undefined;
     if (has !== undefined) return has ? 'has' : 'lacks';
     const kind = this.kindOf(member);
     return kind === null ? 'unknown' : knowledgeOf(kind, code);
@@ -113,16 +113,16 @@ export class Capabilities {
 
   learn(member: string, code: number, has: boolean): void {
     const version = this.versionOf(member);
-    let experience = this.experiences.get(member);
-    if (experience === undefined || experience.version !== version) {
-      experience = { version, has: new Map() };
-      this.experiences.set(member, experience);
+    let entry = this.observed.get(member);
+    if (entry === undefined || entry.version !== version) {
+      entry = { version, has: new Map() };
+      this.observed.set(member, entry);
     }
-    experience.has.set(code, has);
+    entry.has.set(code, has);
   }
 
   /** Discards the observed results, because the member may have restarted with another release. */
   forget(member: string): void {
-    this.experiences.delete(member);
+    this.observed.delete(member);
   }
 }

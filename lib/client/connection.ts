@@ -34,7 +34,7 @@ import type { ConnectionOptions, SessionStatus, WatchNotification } from './sess
 
 const { STATES } = ConnectionManager;
 /** A shorter connection counts as a failed attempt, so that the client backs off from a member that drops it. */
-const steadyAfterMs = 5_000;
+const stableAfterMs = 5_000;
 /** How long the client stays on a read-only member before it looks for a writable one again. */
 const readOnlyPeriodMs = 60_000;
 const closeWaitMs = 1_000;
@@ -56,7 +56,7 @@ export class Connection extends PackageConnection {
   private lostAt: number | null = null;
   private newSession = true;
   private authRefused = false;
-  private takesNoWrites = false;
+  private isReadOnly = false;
   /** The client closed the connection. */
   private isDropped = false;
   private readonly pulse = new Pulse(
@@ -102,7 +102,7 @@ export class Connection extends PackageConnection {
   }
 
   protected ping(): void {
-    this.pulse.ask();
+    this.pulse.ping();
   }
 
   private setStatus(change: Partial<Omit<SessionStatus, 'since'>>): void {
@@ -160,13 +160,13 @@ export class Connection extends PackageConnection {
   }
 
   private forgetSession(): void {
-    if (!this.newSession || this.takesNoWrites) this.sessionNumber += 1;
+    if (!this.newSession || this.isReadOnly) this.sessionNumber += 1;
     this.lease.end();
     this.sessionId.fill(0);
     this.sessionPassword.fill(0);
     this.updateTimeout(this.settings.sessionTimeoutMs);
     this.newSession = true;
-    this.takesNoWrites = false;
+    this.isReadOnly = false;
     if (this.status.sessionId !== null) this.setStatus({ sessionId: null });
   }
 
@@ -193,8 +193,8 @@ export class Connection extends PackageConnection {
         lastZxid: this.lastZxid,
         // Accept a read-only member only after a whole round found no member with a quorum.
         readOnly: settings.readOnly && rounds.isPastFirstRound,
-        isDoubted: this.mayBeReplaced,
-        isKnown: capabilities.isTold(member),
+        checksZxid: this.mayBeReplaced,
+        hasVersion: capabilities.hasVersion(member),
         credentials: this.credentials,
       },
       {
@@ -222,14 +222,14 @@ export class Connection extends PackageConnection {
 
   private onHandshakeEnd(end: HandshakeEnd): void {
     if (end.kind === 'open') return this.attach(end.session);
-    if (end.kind === 'refused') return this.refusedAs(`${this.member} ${end.fault}`);
+    if (end.kind === 'refused') return this.failAuth(`${this.member} ${end.fault}`);
     if (end.kind === 'notServing')
       return this.drop(`${this.member} serves no requests: it has no quorum, or is still starting`);
     if (end.kind === 'expired') {
       this.setState(STATES.SESSION_EXPIRED);
       this.rounds.stay();
     }
-    const isReplaced = end.kind === 'behind' || end.isDoubted;
+    const isReplaced = end.kind === 'behind' || end.checksZxid;
     this.forgetSession();
     // The ensemble's data was rolled back or replaced, so the last zxid no longer applies.
     if (isReplaced) this.lastZxid = 0n;
@@ -241,24 +241,24 @@ export class Connection extends PackageConnection {
   }
 
   private attach(session: OpenSession): void {
-    this.callOffTimers();
+    this.cancelTimers();
     const { newSession } = this;
-    const { sessionId, password, timeoutMs, takesNoWrites } = session;
+    const { sessionId, password, timeoutMs, isReadOnly } = session;
     this.sessionId.writeBigInt64BE(sessionId);
     this.sessionPassword = password;
     this.updateTimeout(timeoutMs);
-    this.takesNoWrites = takesNoWrites;
+    this.isReadOnly = isReadOnly;
     this.authRefused = false;
     this.connectedAt = Date.now();
     this.lostAt = null;
     this.pulse.begin(this.pingTimeout);
-    if (takesNoWrites) this.after(readOnlyPeriodMs, () => this.drop('looking for a writable member'));
+    if (isReadOnly) this.after(readOnlyPeriodMs, () => this.drop('looking for a writable member'));
     else this.lease.begin(this.helloAt, timeoutMs);
     // A session on a read-only member is not valid on other members.
-    this.newSession = takesNoWrites;
-    this.setState(takesNoWrites ? STATES.CONNECTED_READ_ONLY : STATES.CONNECTED);
+    this.newSession = isReadOnly;
+    this.setState(isReadOnly ? STATES.CONNECTED_READ_ONLY : STATES.CONNECTED);
     this.setStatus({
-      state: takesNoWrites ? 'readOnly' : 'connected',
+      state: isReadOnly ? 'readOnly' : 'connected',
       sessionId,
       member: this.member,
       timeoutMs,
@@ -271,8 +271,8 @@ export class Connection extends PackageConnection {
 
   /** Called when a request times out. If nothing has arrived since it was sent, the member is considered hung. */
   suspect(sentAt: number): void {
-    if (this.attached && this.pulse.heardAt < sentAt) {
-      this.drop(`${this.member} has not answered for ${Date.now() - this.pulse.heardAt} ms`);
+    if (this.attached && this.pulse.receivedAt < sentAt) {
+      this.drop(`${this.member} has not answered for ${Date.now() - this.pulse.receivedAt} ms`);
     }
   }
 
@@ -281,16 +281,16 @@ export class Connection extends PackageConnection {
   override onSocketData(chunk: Buffer): void {
     // A process that was paused must learn that its lease ran out before it handles the buffered messages.
     if (this.attached && this.lease.leftMs === 0) this.emit('overdue');
-    this.pulse.heardAt = Date.now();
-    if (this.isSilent) this.rounds.hasSpoken();
+    this.pulse.receivedAt = Date.now();
+    if (this.isSilent) this.rounds.resetSilent();
     this.isSilent = false;
     this.incoming.push(chunk);
   }
 
   private onMessage(header: proto.ReplyHeader, body: JuteReader, frame: Frame): boolean {
     const { handshake } = this.incoming;
-    if (header.err === errorCodes.SESSIONCLOSEDREQUIRESASLAUTH && !handshake.isLogin) this.requiresLogin();
-    else if (handshake.heard(header, body)) return false;
+    if (header.err === errorCodes.SESSIONCLOSEDREQUIRESASLAUTH && !handshake.isLogin) this.onLoginRequired();
+    else if (handshake.onReply(header, body)) return false;
     else if (header.xid === proto.xids.ping) this.onPong();
     else if (header.xid === proto.xids.notification) this.onEvent(header.zxid, body);
     else if (header.xid === proto.xids.setWatches) {
@@ -305,9 +305,9 @@ export class Connection extends PackageConnection {
   private onPong(): void {
     const sentAt = this.pulse.answered();
     if (sentAt !== null) this.lease.renew(sentAt);
-    if (!this.pulse.isLevel) return;
-    this.trials.goesOn();
-    this.goOn();
+    if (!this.pulse.allAnswered) return;
+    this.trials.deliverRefusals();
+    this.resume();
   }
 
   private onEvent(headerZxid: bigint, reader: JuteReader): void {
@@ -317,14 +317,14 @@ export class Connection extends PackageConnection {
   }
 
   /** Handles the SASL error in reply to the first request, even a ping. No pending request was executed. */
-  private requiresLogin(): void {
+  private onLoginRequired(): void {
     const reason = `${this.member} ${loginRequired}`;
     for (const { request, callback } of this.pendingQueue.splice(0))
       if (request instanceof ProtocolRequest) callback(new ConnectionFault('authFailed', reason));
-    this.refusedAs(reason);
+    this.failAuth(reason);
   }
 
-  private refusedAs(reason: string): void {
+  private failAuth(reason: string): void {
     this.authRefused = true;
     this.setState(STATES.AUTHENTICATION_FAILED);
     this.drop(reason);
@@ -350,7 +350,7 @@ export class Connection extends PackageConnection {
       const reply: RawReply = { header, body, member: this.member ?? '' };
       this.trials.answered(packet, header.err, () => packet.callback(null, reply));
     }
-    this.goOn();
+    this.resume();
   }
 
   // --- the end of a connection ------------------------------------------------------------------------------------
@@ -362,15 +362,15 @@ export class Connection extends PackageConnection {
 
   override onSocketClosed(hadError: boolean): void {
     this.incoming.handshake.abandon();
-    this.callOffTimers();
+    this.cancelTimers();
     this.pulse.end();
     const wasAttached = this.connectedAt !== null;
     if (wasAttached) {
       this.lostAt = Date.now();
-      if (this.lostAt - this.connectedAt! >= steadyAfterMs) this.rounds.hasServed();
+      if (this.lostAt - this.connectedAt! >= stableAfterMs) this.rounds.resetBackoff();
       this.connectedAt = null;
     }
-    if (this.isSilent) this.rounds.wasSilent();
+    if (this.isSilent) this.rounds.markSilent();
     if (this.newSession) this.forgetSession();
     const trial = this.trials.ended(wasAttached && !this.isDropped, this.member ?? '');
     if (trial === null) this.settings.capabilities.forget(this.member ?? '');
@@ -394,10 +394,10 @@ export class Connection extends PackageConnection {
     super.onSocketClosed(hadError);
     for (const packet of unsent) packet.callback(new ConnectionFault('disconnected', 'the connection ended'));
     trial?.deliver();
-    if (this.state === STATES.CLOSED) this.hasClosed();
+    if (this.state === STATES.CLOSED) this.markClosed();
   }
 
-  private hasClosed(): void {
+  private markClosed(): void {
     this.lease.end();
     this.setStatus({ state: 'closed', member: null, nextAttemptAt: null });
     this.failUnsent();
@@ -408,8 +408,8 @@ export class Connection extends PackageConnection {
     this.timers.push(runAfter(ms, work));
   }
 
-  private callOffTimers(): void {
-    for (const callOff of this.timers.splice(0)) callOff();
+  private cancelTimers(): void {
+    for (const cancel of this.timers.splice(0)) cancel();
   }
 
   /**
@@ -429,13 +429,13 @@ export class Connection extends PackageConnection {
       setTimeout(() => link?.end(), closeWaitMs).unref();
       return closed;
     }
-    this.callOffTimers();
+    this.cancelTimers();
     this.pulse.end();
     this.incoming.handshake.abandon();
     this.socket = undefined;
-    link?.leave();
+    link?.abandon();
     this.setState(STATES.CLOSED);
-    this.hasClosed();
+    this.markClosed();
     return closed;
   }
 }

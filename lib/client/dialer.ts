@@ -46,28 +46,28 @@ export interface DialerOptions {
 export function dialerOver(way: Way, { tls, isSecured = () => false, onOpen }: DialerOptions): Dialer {
   return {
     async connect(target, { withinMs, signal, onAddresses, ...how }) {
-      const ending = new AbortController();
-      const end = () => ending.abort(signal?.reason);
-      const callOff = runAfter(withinMs, () => ending.abort(lateFault(withinMs)));
+      const controller = new AbortController();
+      const end = () => controller.abort(signal?.reason);
+      const cancel = runAfter(withinMs, () => controller.abort(timeoutError(withinMs)));
       if (signal?.aborted === true) end();
       signal?.addEventListener('abort', end);
       let opened: Duplex | null = null;
       try {
-        opened = await way(target, { withinMs, onAddresses, signal: ending.signal });
+        opened = await way(target, { withinMs, onAddresses, signal: controller.signal });
         const needsTls = (how.tls ?? tls !== null) && !isSecured(opened);
-        const stream = needsTls ? await secured(opened, tls, target.host, ending.signal) : opened;
+        const stream = needsTls ? await secured(opened, tls, target.host, controller.signal) : opened;
         onOpen?.(target, stream);
         return stream;
       } catch (error) {
         opened?.destroy();
         throw isDialFault(error) ? error : dialFault(error, 'connection');
       } finally {
-        callOff();
+        cancel();
         signal?.removeEventListener('abort', end);
       }
     },
   };
 }
 
-const lateFault = (withinMs: number): Error =>
+const timeoutError = (withinMs: number): Error =>
   Object.assign(new Error(`no connection within ${withinMs} ms`), { code: 'ETIMEDOUT' });

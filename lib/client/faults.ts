@@ -46,7 +46,7 @@ export function isConnectionFault(error: unknown, kind?: ConnectionFaultKind): e
   return kind === undefined || (error as ConnectionFault).kind === kind;
 }
 
-const passingKinds: ReadonlySet<ConnectionFaultKind> = new Set([
+const transientKinds: ReadonlySet<ConnectionFaultKind> = new Set([
   'disconnected',
   'sessionEnded',
   'lost',
@@ -56,7 +56,7 @@ const passingKinds: ReadonlySet<ConnectionFaultKind> = new Set([
 
 /** Whether the error is transient and a retry is safe: a read failed, or the request was never sent. */
 export function isPassing(error: unknown): boolean {
-  return isConnectionFault(error) && passingKinds.has(error.kind);
+  return isConnectionFault(error) && transientKinds.has(error.kind);
 }
 
 /** A `multi` was rolled back because one operation failed. The code and the path belong to that operation. */

@@ -16,9 +16,9 @@ export interface SessionOffer {
   readonly lastZxid: bigint;
   readonly readOnly: boolean;
   /** Connect with zxid 0, and check the member's zxid before the session is used. */
-  readonly isDoubted: boolean;
+  readonly checksZxid: boolean;
   /** The member's version is known, so its system znodes need not be read. */
-  readonly isKnown: boolean;
+  readonly hasVersion: boolean;
   readonly credentials: readonly { readonly scheme: string; readonly auth: Buffer }[];
 }
 
@@ -26,7 +26,7 @@ export interface OpenSession {
   readonly sessionId: bigint;
   readonly password: Buffer;
   readonly timeoutMs: number;
-  readonly takesNoWrites: boolean;
+  readonly isReadOnly: boolean;
 }
 
 /** ClickHouse Keeper sends this protocol version to refuse a session when it has no leader. */
@@ -35,7 +35,7 @@ const keeperRejects = 42;
 /** `fault` is a message that follows the member's name. */
 export type HandshakeEnd =
   | { readonly kind: 'open'; readonly session: OpenSession }
-  | { readonly kind: 'expired'; readonly isDoubted: boolean }
+  | { readonly kind: 'expired'; readonly checksZxid: boolean }
   | { readonly kind: 'behind' }
   | { readonly kind: 'notServing' }
   | { readonly kind: 'refused'; readonly fault: string };
@@ -64,7 +64,7 @@ export class Handshake {
     private readonly onEnd: (end: HandshakeEnd) => void,
   ) {
     this.questions = new KindQuestions(send);
-    this.isIdentified = offer.isKnown;
+    this.isIdentified = offer.hasVersion;
   }
 
   /** The member has not replied yet, so it may not speak ZooKeeper's protocol. */
@@ -86,7 +86,7 @@ export class Handshake {
     writer.int(0);
     proto.connectRequest.write(writer, {
       protocolVersion: 0,
-      lastZxidSeen: offer.isDoubted ? 0n : offer.lastZxid,
+      lastZxidSeen: offer.checksZxid ? 0n : offer.lastZxid,
       timeOut: offer.timeoutMs,
       sessionId: offer.sessionId,
       passwd: offer.password,
@@ -97,24 +97,24 @@ export class Handshake {
   }
 
   /** Handles the connect response, which has no reply header. */
-  greeted(bytes: Buffer): void {
+  onConnect(bytes: Buffer): void {
     const reader = new JuteReader(bytes);
     const response = proto.connectResponse.read(reader);
     if (response.protocolVersion === keeperRejects) return this.onEnd({ kind: 'notServing' });
-    const takesNoWrites = reader.remaining > 0 && reader.boolean();
-    if (response.timeOut <= 0) return this.onEnd({ kind: 'expired', isDoubted: this.offer.isDoubted });
+    const isReadOnly = reader.remaining > 0 && reader.boolean();
+    if (response.timeOut <= 0) return this.onEnd({ kind: 'expired', checksZxid: this.offer.checksZxid });
     this.session = {
       sessionId: response.sessionId,
       password: Buffer.from(response.passwd ?? Buffer.alloc(16)),
       timeoutMs: response.timeOut,
-      takesNoWrites,
+      isReadOnly,
     };
-    if (this.options.sasl === null) return this.introduce();
+    if (this.options.sasl === null) return this.sendAuth();
     this.phase = 'sasl';
     this.sasl = saslLogin(this.options.sasl);
     const first = this.sasl.start(this.options.target());
-    if (first instanceof Promise) void first.then((move) => this.isAbandoned || this.onSaslMove(move));
-    else this.onSaslMove(first);
+    if (first instanceof Promise) void first.then((step) => this.isAbandoned || this.onSaslStep(step));
+    else this.onSaslStep(first);
   }
 
   /** Ignores pending results, such as a Kerberos ticket, after the connection has closed. */
@@ -123,58 +123,58 @@ export class Handshake {
   }
 
   /** Handles a reply. Returns false if it is not part of the handshake. */
-  heard(header: proto.ReplyHeader, body: JuteReader): boolean {
-    if (this.phase === 'sasl') this.onSaslMove(this.sasl!.heard(header.err, body));
+  onReply(header: proto.ReplyHeader, body: JuteReader): boolean {
+    if (this.phase === 'sasl') this.onSaslStep(this.sasl!.onReply(header.err, body));
     else if (header.xid === proto.xids.auth) this.onAuthReply(header.err);
     else if (this.questions.isAnswer(header)) this.onKindReply(header, body);
-    else if (header.xid === proto.xids.ping && this.phase === 'proof') this.prove(header.zxid);
+    else if (header.xid === proto.xids.ping && this.phase === 'proof') this.checkZxid(header.zxid);
     else return false;
     return true;
   }
 
-  private onSaslMove(move: ReturnType<SaslLogin['heard']>): void {
-    if (move === 'passed') this.introduce();
-    else if ('send' in move) this.send(move.send);
-    else this.onEnd({ kind: 'refused', fault: move.fault });
+  private onSaslStep(step: ReturnType<SaslLogin['onReply']>): void {
+    if (step === 'passed') this.sendAuth();
+    else if ('send' in step) this.send(step.send);
+    else this.onEnd({ kind: 'refused', fault: step.fault });
   }
 
-  private introduce(): void {
+  private sendAuth(): void {
     const { credentials } = this.offer;
     this.phase = 'auth';
     this.authRepliesDue = credentials.length;
     for (const { scheme, auth } of credentials)
       this.send(frameOf(proto.xids.auth, ops.auth.code, proto.authPacket.encode({ type: 0, scheme, auth })));
     if (!this.isIdentified) this.questions.start();
-    this.settleOnceReady();
+    this.restoreIfReady();
   }
 
   private onAuthReply(err: number): void {
     if (err !== 0) return this.onEnd({ kind: 'refused', fault: "refused the console's credentials" });
     this.authRepliesDue -= 1;
-    this.settleOnceReady();
+    this.restoreIfReady();
   }
 
   private onKindReply(header: proto.ReplyHeader, body: JuteReader): void {
-    const kind = this.questions.heard(header, body);
+    const kind = this.questions.onReply(header, body);
     if (kind === null) return;
     this.isIdentified = true;
     this.options.onKind(kind);
-    this.settleOnceReady();
+    this.restoreIfReady();
   }
 
-  private settleOnceReady(): void {
-    if (this.authRepliesDue === 0 && this.isIdentified && this.phase === 'auth') this.settle();
+  private restoreIfReady(): void {
+    if (this.authRepliesDue === 0 && this.isIdentified && this.phase === 'auth') this.restoreWatches();
   }
 
   /** Restores the watches, once the session is open, all credentials are accepted and the member is identified. */
-  private settle(): void {
+  private restoreWatches(): void {
     for (const frame of this.options.watchFrames(this.offer.lastZxid)) this.send(frame);
-    if (!this.offer.isDoubted) return this.finish();
+    if (!this.offer.checksZxid) return this.finish();
     this.phase = 'proof';
     this.send(frameOf(proto.xids.ping, ops.ping.code, null));
   }
 
-  private prove(zxid: bigint): void {
+  private checkZxid(zxid: bigint): void {
     if (zxid >= this.offer.lastZxid) this.finish();
     else this.onEnd({ kind: 'behind' });
   }

@@ -20,7 +20,7 @@ export class Incoming {
     readonly handshake: Handshake,
     private readonly onMessage: OnMessage,
     /** Called for invalid data, with a message that follows the member's name. */
-    private readonly onNonsense: (fault: string) => void,
+    private readonly onInvalid: (fault: string) => void,
   ) {
     this.frames = new FrameReader(replyBytesMax, proto.replyHeaderBytes);
     this.inbox = new Inbox(
@@ -52,7 +52,7 @@ export class Incoming {
   private onFrame(frame: Frame): boolean {
     try {
       if (this.handshake.isFirst) {
-        this.handshake.greeted(frame.bytes);
+        this.handshake.onConnect(frame.bytes);
         return false;
       }
       const body = new JuteReader(frame.bytes);
@@ -68,6 +68,6 @@ export class Incoming {
     const foreign = this.handshake.isFirst
       ? (refusedSession(firstChunk) ?? foreignProtocol(firstChunk))
       : null;
-    this.onNonsense(foreign ?? `sent bytes that are not ZooKeeper's: ${error.message}`);
+    this.onInvalid(foreign ?? `sent bytes that are not ZooKeeper's: ${error.message}`);
   }
 }

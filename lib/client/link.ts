@@ -11,46 +11,46 @@ export interface LinkListeners {
 
 /** One connection, from the attempt to open it until it closes. */
 export class Link {
-  private readonly ending = new AbortController();
+  private readonly controller = new AbortController();
   private stream: Duplex | null = null;
-  private isOver = false;
+  private isClosed = false;
 
   constructor(
     open: (signal: AbortSignal) => Promise<Duplex>,
     private readonly listeners: LinkListeners,
   ) {
-    open(this.ending.signal).then(
+    open(this.controller.signal).then(
       (stream) => this.opened(stream),
       (error: Error) => this.failed(error),
     );
   }
 
   private opened(stream: Duplex): void {
-    if (this.isOver) return void stream.destroy();
+    if (this.isClosed) return void stream.destroy();
     if (stream.destroyed) return this.closed(true);
     this.stream = stream;
     const { listeners } = this;
-    const present = <Arguments extends unknown[]>(listener: (...received: Arguments) => void) => {
+    const whileOpen = <Arguments extends unknown[]>(listener: (...received: Arguments) => void) => {
       return (...received: Arguments) => {
-        if (!this.isOver) listener(...received);
+        if (!this.isClosed) listener(...received);
       };
     };
-    stream.on('data', present(listeners.data));
-    stream.on('drain', present(listeners.drain));
-    stream.on('error', present(listeners.error));
+    stream.on('data', whileOpen(listeners.data));
+    stream.on('drain', whileOpen(listeners.drain));
+    stream.on('error', whileOpen(listeners.error));
     stream.on('close', (hadError?: boolean) => this.closed(hadError ?? false));
     listeners.opened(stream);
   }
 
   private failed(error: Error): void {
-    if (this.isOver) return;
+    if (this.isClosed) return;
     this.listeners.error(error);
     this.closed(true);
   }
 
   private closed(hadError: boolean): void {
-    if (this.isOver) return;
-    this.isOver = true;
+    if (this.isClosed) return;
+    this.isClosed = true;
     this.listeners.close(hadError);
   }
 
@@ -58,13 +58,13 @@ export class Link {
   end(): void {
     if (this.stream !== null) return void this.stream.destroy();
     queueMicrotask(() => this.closed(false));
-    this.ending.abort();
+    this.controller.abort();
   }
 
   /** Closes the connection without calling any listener. */
-  leave(): void {
-    this.isOver = true;
+  abandon(): void {
+    this.isClosed = true;
     this.stream?.destroy();
-    this.ending.abort();
+    this.controller.abort();
   }
 }

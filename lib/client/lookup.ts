@@ -8,21 +8,21 @@ import type { MovedName } from './dial-fault';
  * would block all four for minutes, and with them the lookups of healthy members.
  */
 export function sharedLookup(resolve: LookupFunction): LookupFunction {
-  const underWay = new Map<string, Parameters<LookupFunction>[2][]>();
+  const pending = new Map<string, Parameters<LookupFunction>[2][]>();
   return (hostname, options, callback) => {
     const key = JSON.stringify([hostname, options.family, options.hints, options.all]);
-    const waiting = underWay.get(key);
+    const waiting = pending.get(key);
     if (waiting !== undefined) return void waiting.push(callback);
     const callbacks = [callback];
-    underWay.set(key, callbacks);
+    pending.set(key, callbacks);
     try {
       resolve(hostname, options, (...answer) => {
-        underWay.delete(key);
+        pending.delete(key);
         for (const each of callbacks) each(...answer);
       });
     } catch (error) {
       // Node throws for an invalid name. Later callers must not wait for an answer that never comes.
-      underWay.delete(key);
+      pending.delete(key);
       throw error;
     }
   };
@@ -63,12 +63,12 @@ export class ReachedAddresses {
       if (!Array.isArray(answer)) return callback(error, answer, family);
       const isReached = ({ address }: LookupAddress) => address === this.reached.get(hostname);
       if (answer.some(isReached)) this.moved.delete(hostname);
-      else this.leadsElsewhere(hostname, answer);
+      else this.markMoved(hostname, answer);
       callback(error, [...answer.filter(isReached), ...answer.filter((one) => !isReached(one))], family);
     });
   };
 
-  private leadsElsewhere(hostname: string, answer: readonly LookupAddress[]): void {
+  private markMoved(hostname: string, answer: readonly LookupAddress[]): void {
     const from = this.reached.get(hostname);
     if (from === undefined || answer.length === 0) return;
     const since = this.moved.get(hostname)?.since ?? this.now();

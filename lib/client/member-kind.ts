@@ -45,13 +45,13 @@ export class KindQuestions {
   }
 
   /** Handles a reply. Returns the member's kind, or null if another read is needed. */
-  heard({ err }: proto.ReplyHeader, body: JuteReader): MemberKind | null {
-    const isThere = err !== errorCodes.NONODE;
+  onReply({ err }: proto.ReplyHeader, body: JuteReader): MemberKind | null {
+    const exists = err !== errorCodes.NONODE;
     if (this.asked === 'config') {
-      return isThere ? { product: 'zookeeper', release: [3, 5, 3], isExact: false } : this.ask('flags');
+      return exists ? { product: 'zookeeper', release: [3, 5, 3], isExact: false } : this.ask('flags');
     }
-    if (this.asked === 'flags' && !isThere) return this.ask('keeper');
-    if (!isThere) return { product: 'zookeeper', release: [3, 4, 0], isExact: false };
+    if (this.asked === 'flags' && !exists) return this.ask('keeper');
+    if (!exists) return { product: 'zookeeper', release: [3, 4, 0], isExact: false };
     const flags = this.asked === 'flags' && err === 0 ? proto.getDataResponse.read(body).data : null;
     // A release without feature flags predates all the features that they describe.
     if (this.asked === 'keeper') return { product: 'keeper', release: [22, 0, 0], flags: null };

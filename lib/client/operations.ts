@@ -94,7 +94,7 @@ export class OperationsClient extends SessionClient {
 
   private watching<T>(wire: string, watch: Watching, shape: RequestShape<T>): Promise<Answered<T>> {
     const asked = this.request(shape);
-    return watch === false ? asked : this.watches.whileAsked(wire, asked);
+    return watch === false ? asked : this.watches.track(wire, asked);
   }
 
   /** Reads a znode's ACL. ClickHouse Keeper's empty list is returned as the open ACL, which is valid for `create`. */
@@ -206,10 +206,10 @@ export class OperationsClient extends SessionClient {
   ): Promise<Stat> {
     const now = await this.exists(path).catch(() => null);
     if (now?.value?.czxid === zxid) return now.value;
-    return this.birthOf(zxid, data, proto.createFlags[mode]);
+    return this.initialStat(zxid, data, proto.createFlags[mode]);
   }
 
-  private birthOf(zxid: bigint, data: Buffer | null, flags: number): Stat {
+  private initialStat(zxid: bigint, data: Buffer | null, flags: number): Stat {
     const isEphemeral =
       flags === proto.createFlags.ephemeral || flags === proto.createFlags.ephemeralSequential;
     const owner = isEphemeral ? (this.status.sessionId ?? 0n) : 0n;
@@ -291,14 +291,14 @@ export class OperationsClient extends SessionClient {
       body: encode(operations),
       read,
       replace: (knows) => {
-        const suited = suitedTo(operations, knows);
-        return suited === operations ? null : { op: ops.multi, body: encode(suited), read };
+        const adapted = adaptMulti(operations, knows);
+        return adapted === operations ? null : { op: ops.multi, body: encode(adapted), read };
       },
     });
     const value = answered.value.map((result, index) => {
       const asked = operations[index];
       if (result.op !== 'create' || asked?.op !== 'create2') return result;
-      const stat = this.birthOf(answered.zxid, asked.data, asked.flags);
+      const stat = this.initialStat(answered.zxid, asked.data, asked.flags);
       return { op: 'create2', path: result.path, stat } as const;
     });
     return { ...answered, value };
@@ -348,7 +348,7 @@ export class OperationsClient extends SessionClient {
     locally: boolean,
   ): Promise<WatchKind[]> {
     const wire = this.toWire(path);
-    const kinds = this.watches.kindsOn(wire).filter((standing) => kindsOf[kind].includes(standing));
+    const kinds = this.watches.kindsOn(wire).filter((active) => kindsOf[kind].includes(active));
     if (kinds.length === 0) throw new KeeperError('NOWATCHER', { path });
     const type = proto.watcherTypes[kind];
     try {
@@ -362,7 +362,7 @@ export class OperationsClient extends SessionClient {
 }
 
 /** Adapts a transaction to the member: replaces `create2` with `create`, and throws for other unsupported operations. */
-function suitedTo(operations: readonly MultiOp[], knows: Knows): readonly MultiOp[] {
+function adaptMulti(operations: readonly MultiOp[], knows: Knows): readonly MultiOp[] {
   const lacking = operations.find(({ op }) => op !== 'create2' && knows(ops[op]) === 'lacks');
   if (lacking !== undefined) throw new KeeperError('UNIMPLEMENTED', { path: lacking.path });
   if (knows(ops.create2) === 'has' || !operations.some(({ op }) => op === 'create2')) return operations;

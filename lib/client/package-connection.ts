@@ -59,8 +59,8 @@ export abstract class PackageConnection extends ConnectionManager {
     queue.push(...held);
   }
 
-  protected goOn(): void {
-    if (this.trials.mayGoOn) this.onPacketQueueReadable();
+  protected resume(): void {
+    if (this.trials.canResume) this.onPacketQueueReadable();
   }
 
   /** Members before 3.6 reject an unknown operation out of order, before the replies to earlier requests. */

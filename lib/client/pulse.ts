@@ -6,7 +6,7 @@ import { frameOf } from './protocol-request';
 /** Pings after a third of the session timeout without traffic, and drops a member that is silent for two thirds. */
 export class Pulse {
   /** The wall-clock time of the last data from the member. */
-  heardAt = 0;
+  receivedAt = 0;
   private sentAt = 0;
   private pingsSentAt: Moment[] = [];
   private timer: NodeJS.Timeout | null = null;
@@ -17,7 +17,7 @@ export class Pulse {
   ) {}
 
   begin(thirdMs: number): void {
-    this.heardAt = this.sentAt = Date.now();
+    this.receivedAt = this.sentAt = Date.now();
     this.pingsSentAt = [];
     this.timer = setInterval(() => this.check(thirdMs), Math.max(50, Math.floor(thirdMs / 4)));
     this.timer.unref();
@@ -28,13 +28,13 @@ export class Pulse {
     this.timer = null;
   }
 
-  ask(): void {
+  ping(): void {
     this.sentAt = Date.now();
     this.pingsSentAt.push(presentMoment());
     this.send(frameOf(xids.ping, ops.ping.code, null));
   }
 
-  get isLevel(): boolean {
+  get allAnswered(): boolean {
     return this.pingsSentAt.length === 0;
   }
 
@@ -45,8 +45,8 @@ export class Pulse {
 
   private check(thirdMs: number): void {
     const now = Date.now();
-    const silentMs = now - this.heardAt;
+    const silentMs = now - this.receivedAt;
     if (silentMs >= thirdMs * 2) return this.onSilent(silentMs);
-    if (silentMs >= thirdMs || now - this.sentAt >= thirdMs) this.ask();
+    if (silentMs >= thirdMs || now - this.sentAt >= thirdMs) this.ping();
   }
 }

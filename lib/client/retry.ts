@@ -79,11 +79,11 @@ export async function retry<Result>(
 export function pause(forMs: number, signal?: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
     const done = (): void => {
-      callOff();
+      cancel();
       signal?.removeEventListener('abort', done);
       resolve();
     };
-    const callOff = runAfter(forMs, done);
+    const cancel = runAfter(forMs, done);
     signal?.addEventListener('abort', done);
     if (signal?.aborted === true) done();
   });

@@ -63,15 +63,15 @@ export class Rounds {
     this.next += this.members.length - 1;
   }
 
-  wasSilent(): void {
+  markSilent(): void {
     this.silent += 1;
   }
 
-  hasSpoken(): void {
+  resetSilent(): void {
     this.silent = 0;
   }
 
-  hasServed(): void {
+  resetBackoff(): void {
     this.attempts = 0;
   }
 }

@@ -29,13 +29,13 @@ export function saslTarget(member: string, stream: Duplex | undefined): SaslTarg
 }
 
 /** `fault` is a message that follows the member's name. */
-type Move = 'passed' | { readonly send: Buffer } | { readonly fault: string };
+type Step = 'passed' | { readonly send: Buffer } | { readonly fault: string };
 
 /** The SASL exchange of one connection, which runs before any other request. */
 export interface SaslLogin {
   /** Returns the first frame. It may have to fetch a ticket first. */
-  start(target: SaslTarget): Move | Promise<Move>;
-  heard(err: number, body: JuteReader): Move;
+  start(target: SaslTarget): Step | Promise<Step>;
+  onReply(err: number, body: JuteReader): Step;
 }
 
 export const saslLogin = (login: Login | KerberosClient): SaslLogin =>
@@ -50,11 +50,11 @@ class PasswordLogin implements SaslLogin {
     this.client = new DigestClient(login, clientService);
   }
 
-  start(): Move {
+  start(): Step {
     return { send: tokenFrame(Buffer.alloc(0)) };
   }
 
-  heard(err: number, body: JuteReader): Move {
+  onReply(err: number, body: JuteReader): Step {
     if (err !== 0) return { fault: 'refused the SASL user or password' };
     const { token } = saslResponse.read(body);
     if (token === null) return { fault: 'does not authenticate by SASL' };
@@ -66,7 +66,7 @@ class PasswordLogin implements SaslLogin {
   }
 }
 
-const refusal = (error: unknown): Move => {
+const refusal = (error: unknown): Step => {
   if (!(error instanceof KerberosError)) throw error;
   return { fault: `is not accessible because the Kerberos login failed: ${error.message}` };
 };
@@ -77,7 +77,7 @@ class TicketLogin implements SaslLogin {
 
   constructor(private readonly client: KerberosClient) {}
 
-  async start({ host, address }: SaslTarget): Promise<Move> {
+  async start({ host, address }: SaslTarget): Promise<Step> {
     try {
       this.exchange = await this.client.begin(host, address);
       return { send: tokenFrame(this.exchange.start()) };
@@ -86,7 +86,7 @@ class TicketLogin implements SaslLogin {
     }
   }
 
-  heard(err: number, body: JuteReader): Move {
+  onReply(err: number, body: JuteReader): Step {
     const exchange = this.exchange!;
     if (err !== 0) {
       // The service may have a new key, which requires a new ticket.

@@ -61,7 +61,7 @@ export const PackageClientClass = Object.getPrototypeOf(createClient('localhost:
 export class SessionClient extends PackageClientClass {
   declare connectionManager: Connection;
   protected readonly watches = new WatchRegistry();
-  private underWay = 0;
+  private inFlight = 0;
   private readonly requestTimeoutMs: number;
   private readonly requestBytesMax: number;
   /** Empty if there is no chroot. */
@@ -330,26 +330,26 @@ export class SessionClient extends PackageClientClass {
         this.requestBytesMax,
       );
     }
-    if (this.underWay >= requestsMax) {
+    if (this.inFlight >= requestsMax) {
       throw new ConnectionFault('busy', `${requestsMax} requests are already pending`);
     }
     const deadline = Date.now() + this.requestTimeoutMs;
     const { sessionNumber } = this.connectionManager;
-    this.underWay += 1;
+    this.inFlight += 1;
     this.onRequest();
     try {
       if (!this.connectionManager.attached) await this.waitForSession(deadline);
       // A write may depend on locks of the old session, so it must not be sent in a new one.
       if (asked.op.write && sessionNumber !== this.connectionManager.sessionNumber)
         throw new ConnectionFault('sessionEnded', 'the session ended while the request waited to be sent');
-      return await this.send(this.suited(asked), Math.max(1, deadline - Date.now()));
+      return await this.send(this.adapt(asked), Math.max(1, deadline - Date.now()));
     } finally {
-      this.underWay -= 1;
+      this.inFlight -= 1;
     }
   }
 
   /** Adapts a request to the member. Throws for an unsupported operation, which would close the connection. */
-  private suited<T>(asked: RequestShape<T>): RequestShape<T> {
+  private adapt<T>(asked: RequestShape<T>): RequestShape<T> {
     const replacement = asked.replace?.((op) => this.knowledgeOf(op)) ?? null;
     const shape = replacement === null ? asked : { ...asked, ...replacement };
     if (this.knowledgeOf(shape.op) === 'lacks') throw new KeeperError('UNIMPLEMENTED', { path: shape.path });
@@ -359,12 +359,12 @@ export class SessionClient extends PackageClientClass {
   private send<T>(shape: RequestShape<T>, timeoutMs: number): Promise<Answered<T>> {
     const request = new ProtocolRequest(shape.op.code, shape.body);
     return new Promise((resolve, reject) => {
-      const callOff = runAfter(timeoutMs, () => {
+      const cancel = runAfter(timeoutMs, () => {
         reject(this.unanswered(request, shape, `no answer within ${this.requestTimeoutMs} ms`, 'timeout'));
         if (request.sentAt !== null) this.connectionManager.suspect(request.sentAt.wallMs);
       });
       this.connectionManager.queue(request, (error, response) => {
-        callOff();
+        cancel();
         if (error instanceof ConnectionFault && ['tooLarge', 'authFailed'].includes(error.kind))
           return reject(error);
         if (error !== null) return reject(this.unanswered(request, shape, 'the connection ended', 'lost'));

@@ -36,24 +36,24 @@ export class Trials {
   constructor(private readonly ports: TrialPorts) {}
 
   /** How many packets of the queue may be sent now. */
-  sendable(queue: readonly Packet[], underWay: number): number {
-    const count = this.countOf(queue, underWay);
+  sendable(queue: readonly Packet[], inFlight: number): number {
+    const count = this.countOf(queue, inFlight);
     this.isHolding = count < queue.length;
     return count;
   }
 
-  private countOf(queue: readonly Packet[], underWay: number): number {
+  private countOf(queue: readonly Packet[], inFlight: number): number {
     if (this.trial !== null || this.refusals.length > 0) return 0;
     const at = queue.findIndex(
       (packet) => packet.request instanceof ProtocolRequest && this.ports.knows(codeOf(packet)) === 'unknown',
     );
     if (at !== 0) return at < 0 ? queue.length : at;
-    if (underWay > 0) return 0;
+    if (inFlight > 0) return 0;
     this.trial = queue[0]!;
     return 1;
   }
 
-  get mayGoOn(): boolean {
+  get canResume(): boolean {
     return this.isHolding && this.trial === null && this.refusals.length === 0;
   }
 
@@ -73,7 +73,7 @@ export class Trials {
   }
 
   /** Delivers the refusals after a ping reply has shown that the connection survived. */
-  goesOn(): void {
+  deliverRefusals(): void {
     for (const deliver of this.refusals.splice(0)) deliver();
   }
 

@@ -39,7 +39,7 @@ export function missedEvent(kind: OneTimeKind, stat: Stat | null, since: bigint)
   return stat.mzxid > since ? 'NodeDataChanged' : null;
 }
 
-const sideBySide = 100;
+const batchSize = 100;
 
 /** Calls `onMissed` for each missed event. Rejects if the connection is lost meanwhile. */
 export async function watchByReading(
@@ -57,6 +57,6 @@ export async function watchByReading(
     const event = stat === undefined ? null : missedEvent(watch.kind, stat, since);
     if (event !== null) onMissed(event, watch.path);
   };
-  for (let at = 0; at < watches.length; at += sideBySide)
-    await Promise.all(watches.slice(at, at + sideBySide).map(one));
+  for (let at = 0; at < watches.length; at += batchSize)
+    await Promise.all(watches.slice(at, at + batchSize).map(one));
 }

@@ -33,7 +33,7 @@ const forEverybody: Set<WatchOwner> = new Set([everybody]);
 
 export class WatchRegistry {
   /** The number of watch requests in flight, by path. */
-  private readonly coming = new Map<string, number>();
+  private readonly inFlight = new Map<string, number>();
   /** A late reply registers no watch for these owners. */
   private readonly released = new WeakSet<WatchOwner>();
   /** The owners of each watch, by kind and path. */
@@ -69,14 +69,14 @@ export class WatchRegistry {
   }
 
   /** Tracks a watch request in flight. Until it completes, removing the path's watches could remove this one too. */
-  async whileAsked<Answer>(path: string, asked: Promise<Answer>): Promise<Answer> {
-    this.coming.set(path, (this.coming.get(path) ?? 0) + 1);
+  async track<Answer>(path: string, asked: Promise<Answer>): Promise<Answer> {
+    this.inFlight.set(path, (this.inFlight.get(path) ?? 0) + 1);
     try {
       return await asked;
     } finally {
-      const left = this.coming.get(path)! - 1;
-      if (left === 0) this.coming.delete(path);
-      else this.coming.set(path, left);
+      const left = this.inFlight.get(path)! - 1;
+      if (left === 0) this.inFlight.delete(path);
+      else this.inFlight.set(path, left);
     }
   }
 
@@ -93,7 +93,7 @@ export class WatchRegistry {
     for (const kind of free) this.paths[kind].delete(path);
     // Older members remove persistent watches together with the others.
     const hasPersistent = this.kindsOn(path).some((kind) => kind.startsWith('persistent'));
-    return this.coming.has(path) || hasPersistent ? [] : free;
+    return this.inFlight.has(path) || hasPersistent ? [] : free;
   }
 
   clearPersistent(): void {

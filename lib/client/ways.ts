@@ -22,7 +22,7 @@ export function directly(resolve: LookupFunction = lookup): Way {
   const turns = new AddressTurns(resolve);
   return async ({ host, port }, { withinMs, signal, onAddresses }) => {
     let address = net.isIP(host) === 0 ? null : host;
-    const noting =
+    const recording =
       (lookup: LookupFunction): LookupFunction =>
       (hostname, options, callback) =>
         lookup(hostname, options, (error, answer, family) => {
@@ -35,11 +35,11 @@ export function directly(resolve: LookupFunction = lookup): Way {
       noDelay: true,
       ...(onAddresses === undefined
         ? {
-            lookup: noting(reached.lookup),
+            lookup: recording(reached.lookup),
             autoSelectFamily: true,
             autoSelectFamilyAttemptTimeout: Math.ceil(withinMs / 2),
           }
-        : { lookup: noting(turns.lookup(onAddresses)), autoSelectFamily: false }),
+        : { lookup: recording(turns.lookup(onAddresses)), autoSelectFamily: false }),
     });
     try {
       await untilOpen(socket, 'connect', signal);

@@ -10,7 +10,7 @@ export interface BundledControl {
   /** Kills the member's process and restarts it after `forMs`. Returns false if it is not running. */
   stop(member: string, forMs: number): boolean;
   /** Injects a failure. Returns false if the member is not running or does not accept failures. */
-  disturb(member: string, fault: InjectedFailure, forMs: number): boolean;
+  inject(member: string, fault: InjectedFailure, forMs: number): boolean;
   /** Ends all injected failures. */
   restore(): void;
 }

@@ -32,7 +32,7 @@ export function fieldName(path: readonly PropertyKey[]): string {
 const secretGroups: ReadonlySet<PropertyKey> = new Set(['auth', 'sasl', 'prometheus', 'alerts', 'webhook']);
 
 /** Formats a value for a message. It truncates long values, and omits any that could be a misplaced secret. */
-function shown(value: unknown, path: readonly PropertyKey[]): string {
+function valueHint(value: unknown, path: readonly PropertyKey[]): string {
   if (path.some((part) => secretGroups.has(part))) return '';
   if (value === null) return ' (it is null)';
   if (typeof value === 'object') return Array.isArray(value) ? ' (it is a list)' : '';
@@ -40,7 +40,7 @@ function shown(value: unknown, path: readonly PropertyKey[]): string {
   return ` (it is ${text.length > 80 ? `${text.slice(0, 80)}…` : text})`;
 }
 
-function sizeSentence(issue: z.core.$ZodIssueTooBig | z.core.$ZodIssueTooSmall): string {
+function sizeMessage(issue: z.core.$ZodIssueTooBig | z.core.$ZodIssueTooSmall): string {
   const [word, limit] = issue.code === 'too_big' ? ['at most', issue.maximum] : ['at least', issue.minimum];
   const value = issue.input;
   if (issue.origin === 'string') {
@@ -50,7 +50,7 @@ function sizeSentence(issue: z.core.$ZodIssueTooBig | z.core.$ZodIssueTooSmall):
     const count = Array.isArray(value) ? value.length : 0;
     return `must have ${word} ${limit} ${Number(limit) === 1 ? 'entry' : 'entries'} (it has ${count})`;
   }
-  return `must be ${word} ${limit}${shown(value, issue.path)}`;
+  return `must be ${word} ${limit}${valueHint(value, issue.path)}`;
 }
 
 const typeWords: Readonly<Record<string, string>> = {
@@ -72,16 +72,18 @@ export function configIssuesOf(source: string, issue: z.core.$ZodIssue): ConfigI
   switch (issue.code) {
     case 'invalid_type': {
       if (issue.input === undefined) return [at('is missing')];
-      return [at(`must be ${typeWords[issue.expected] ?? issue.expected}${shown(issue.input, issue.path)}`)];
+      return [
+        at(`must be ${typeWords[issue.expected] ?? issue.expected}${valueHint(issue.input, issue.path)}`),
+      ];
     }
     case 'too_big':
     case 'too_small':
-      return [at(sizeSentence(issue))];
+      return [at(sizeMessage(issue))];
     case 'invalid_value':
-      return [at(`must be one of ${issue.values.join(', ')}${shown(issue.input, issue.path)}`)];
+      return [at(`must be one of ${issue.values.join(', ')}${valueHint(issue.input, issue.path)}`)];
     case 'unrecognized_keys':
       return issue.keys.map((key) => at('is not a known field', [...issue.path, key]));
     default:
-      return [at(`${issue.message}${shown(issue.input, issue.path)}`)];
+      return [at(`${issue.message}${valueHint(issue.input, issue.path)}`)];
   }
 }

@@ -37,11 +37,11 @@ export function accessOf(
     ['masked', masked],
     ['approval', approval],
   ];
-  for (const [name, places] of rules) {
-    if (content.login === undefined && places.length > 0)
+  for (const [name, scopes] of rules) {
+    if (content.login === undefined && scopes.length > 0)
       addError(name, 'works only with login: without it the console cannot identify the user');
-    places.forEach((place, index) => {
-      const unknown = place.clusters?.find((id) => !clusters.includes(id));
+    scopes.forEach((scope, index) => {
+      const unknown = scope.clusters?.find((id) => !clusters.includes(id));
       const field = `${name}[${index}]${name === 'roles' ? '.on' : ''}.clusters`;
       if (unknown !== undefined)
         addError(field, `names the cluster "${unknown}"; there are ${clusters.join(', ')}`);

@@ -17,7 +17,7 @@ export function sshOf(
 ): SshSettings | null {
   if (entry === undefined) return null;
   const file = (name: string): string => (name.startsWith('~') ? name : inputs.absolutePath(name, 'file'));
-  const needed = (key: string, name: string): string => {
+  const required = (key: string, name: string): string => {
     if (!name.startsWith('~'))
       collect.attempt(inputs.file?.name ?? '', `${field}.${key}`, () => inputs.readText(name));
     return file(name);
@@ -26,10 +26,11 @@ export function sshOf(
   const passphrase = (secretEnv ?? secretFile) === undefined ? null : secretOf(entry, field, inputs, collect);
   return {
     jump,
-    keyFile: keyFile === undefined ? null : needed('keyFile', keyFile),
+    keyFile: keyFile === undefined ? null : required('keyFile', keyFile),
     passphrase: passphrase === null ? null : new Secret(passphrase),
     agent: typeof agent === 'string' ? file(agent) : agent,
-    config: typeof config === 'string' ? needed('config', config) : config ? defaultSshSettings.config : null,
+    config:
+      typeof config === 'string' ? required('config', config) : config ? defaultSshSettings.config : null,
     knownHosts: knownHosts === undefined ? null : file(knownHosts),
   };
 }

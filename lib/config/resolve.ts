@@ -94,12 +94,12 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     ['--connect', options.connect],
     ['ZOODECK_CONNECT', env.ZOODECK_CONNECT],
   ]);
-  const asksConnect = options.connect !== undefined || (env.ZOODECK_CONNECT ?? '') !== '';
-  const configured = asksConnect || (file?.content.clusters.length ?? 0) > 0;
+  const hasConnect = options.connect !== undefined || (env.ZOODECK_CONNECT ?? '') !== '';
+  const configured = hasConnect || (file?.content.clusters.length ?? 0) > 0;
   const withServer = options.withServer === true || !configured;
   const plan = planOf(inputs, collect);
-  const unusable = withServer ? bundledPortsError(plan) : null;
-  if (unusable !== null) collect.faults.push({ source: '--server-port', field: '', message: unusable });
+  const portError = withServer ? bundledPortsError(plan) : null;
+  if (portError !== null) collect.faults.push({ source: '--server-port', field: '', message: portError });
   const host =
     collect.pick(hostName, [
       ['--host', options.host],
@@ -202,8 +202,8 @@ function planOf({ options, env }: ConfigInputs, collect: ConfigIssueCollector): 
       ['--peer-port', options.peerPort],
       ['ZOODECK_PEER_PORT', env.ZOODECK_PEER_PORT],
     ]) ?? serverPort + peerPortOffset;
-  const saysSingle = collect.pick(textYesNo, [['ZOODECK_SINGLE', env.ZOODECK_SINGLE]]) ?? false;
-  const single = options.single === true || saysSingle;
+  const envSingle = collect.pick(textYesNo, [['ZOODECK_SINGLE', env.ZOODECK_SINGLE]]) ?? false;
+  const single = options.single === true || envSingle;
   return { kind: single ? 'single' : 'ensemble', serverPort, peerPort };
 }
 

@@ -39,8 +39,8 @@ export function secretOf(
   }
   if (Buffer.byteLength(text) > secretBytesMax) return addError(`is longer than ${secretBytesMax} bytes`);
   if (isPlaceholder(text)) return addError('contains a placeholder such as ${NAME} that was not expanded');
-  const wrong = validate(text);
-  return wrong === null ? text : addError(wrong);
+  const error = validate(text);
+  return error === null ? text : addError(error);
 }
 
 export function prometheusOf(

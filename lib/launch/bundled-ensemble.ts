@@ -64,7 +64,7 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
   try {
     mkdirSync(folder, { recursive: true });
     if (!existsSync(myid)) writeFileSync(myid, `${member.serverId}\n`);
-    text = memberZooCfg(configBefore(configFile, dataDir), folder, member, members);
+    text = memberZooCfg(existingConfig(configFile, dataDir), folder, member, members);
     writeFileSync(configFile, text);
   } catch (cause) {
     throw unusableFolderError(`The folder of ${member.name}`, folder, cause);
@@ -78,7 +78,7 @@ function prepare({ dataDir, members }: EnsembleOptions, member: BundledMember): 
 }
 
 /** Returns the existing zoo.cfg. A new member inherits the operator's settings from the standalone server. */
-function configBefore(configFile: string, dataDir: string): string | null {
+function existingConfig(configFile: string, dataDir: string): string | null {
   if (existsSync(configFile)) return readFileSync(configFile, 'utf8');
   const single = path.join(singleFolder(dataDir), 'zoo.cfg');
   return existsSync(single) ? readFileSync(single, 'utf8') : null;
@@ -107,8 +107,8 @@ async function untilServing(
   const voters = started.filter(({ member }) => member.role === 'participant').length;
   const spare = voters - (Math.floor(voters / 2) + 1);
   let votersEnded = 0;
-  let tooMany: (fault: StartupError) => void = () => undefined;
-  const impossible = new Promise<never>((_, reject) => (tooMany = reject));
+  let fail: (fault: StartupError) => void = () => undefined;
+  const noQuorum = new Promise<never>((_, reject) => (fail = reject));
   const each = started.map(async ({ member, process }) => {
     const first = await process.firstStart();
     if ('mode' in first) {
@@ -117,11 +117,11 @@ async function untilServing(
     }
     if (member.role === 'participant') votersEnded += 1;
     if (votersEnded > spare) {
-      tooMany(new StartupError(`Member ${member.name} stopped while starting ${first.ended}`));
+      fail(new StartupError(`Member ${member.name} stopped while starting ${first.ended}`));
     }
   });
   // A failed member is reported when it is restarted.
-  const all = await withStartupTimeout(Promise.race([Promise.all(each), impossible]), signal);
+  const all = await withStartupTimeout(Promise.race([Promise.all(each), noQuorum]), signal);
   if (all === null)
     throw new StartupError('The ensemble did not start in time. See the server.log of each member.');
 }

@@ -79,17 +79,17 @@ export function unusableFolderError(what: string, folder: string, cause: unknown
 /** Returns the result of `work`, or null after the startup timeout. Rejects if the start is cancelled. */
 export async function withStartupTimeout<T>(work: Promise<T>, signal: AbortSignal): Promise<T | null> {
   let timer: NodeJS.Timeout | undefined;
-  let giveUp: (() => void) | undefined;
-  const late = new Promise<null>((resolve, reject) => {
+  let onAbort: (() => void) | undefined;
+  const timeout = new Promise<null>((resolve, reject) => {
     timer = setTimeout(() => resolve(null), readyTimeoutMs);
-    giveUp = () => reject(new StartupError('Stopped while starting.'));
-    if (signal.aborted) giveUp();
-    signal.addEventListener('abort', giveUp);
+    onAbort = () => reject(new StartupError('Stopped while starting.'));
+    if (signal.aborted) onAbort();
+    signal.addEventListener('abort', onAbort);
   });
   try {
-    return await Promise.race([work, late]);
+    return await Promise.race([work, timeout]);
   } finally {
     clearTimeout(timer);
-    signal.removeEventListener('abort', giveUp!);
+    signal.removeEventListener('abort', onAbort!);
   }
 }

@@ -41,7 +41,7 @@ export class ConsoleServer {
       response.end();
     });
   });
-  private answer: Responder | null = null;
+  private handler: Responder | null = null;
   private app: NextApp | null = null;
 
   constructor(
@@ -71,7 +71,7 @@ export class ConsoleServer {
         else socket.destroy();
       });
     }
-    await this.listen(answerWithNext(app, root, dev, host.settings.basePath));
+    await this.listen(nextHandler(app, root, dev, host.settings.basePath));
     this.app = app;
     for (const start of host.onStart) start();
   }
@@ -83,14 +83,14 @@ export class ConsoleServer {
     const closed = http.close();
     const hooks = Promise.allSettled(host.onStop.map(async (hook) => hook()));
     await Promise.race([hooks, new Promise((resolve) => setTimeout(resolve, stopHookTimeoutMs).unref())]);
-    const cut = setTimeout(() => http.server.closeAllConnections(), 1_000);
+    const timer = setTimeout(() => http.server.closeAllConnections(), 1_000);
     await closed;
-    clearTimeout(cut);
+    clearTimeout(timer);
     await this.app?.close();
   }
 
-  private async listen(answer: Responder): Promise<void> {
-    this.answer = answer;
+  private async listen(handler: Responder): Promise<void> {
+    this.handler = handler;
     const { host, port } = this.host.settings;
     if (!this.http.server.listening) await this.http.listen(host, port);
   }
@@ -111,12 +111,12 @@ export class ConsoleServer {
     if (foreign !== null) return refuseHost(foreign, response);
     const nonce = newNonce();
     setSecurityHeaders(request, response, contentSecurityPolicy(nonce, this.dev));
-    await this.answer?.(request, response, { url, prefix, nonce });
+    await this.handler?.(request, response, { url, prefix, nonce });
   }
 }
 
 /** Rewrites each URL to the base path that Next was built with. */
-function answerWithNext(app: NextApp, root: string, dev: boolean, basePath: string): Responder {
+function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string): Responder {
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
   const files = dev ? null : new StaticFiles(root);

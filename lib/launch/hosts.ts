@@ -11,10 +11,10 @@ const wildcardHosts = ['0.0.0.0', '::'];
 
 export function allowedHostNames(host: string, more: readonly string[]): ReadonlySet<string> {
   const own = wildcardHosts.includes(host) ? [] : [host];
-  return new Set([...loopbackNames, ...own, ...more].map((name) => bare(name)));
+  return new Set([...loopbackNames, ...own, ...more].map((name) => normalize(name)));
 }
 
-function bare(name: string): string {
+function normalize(name: string): string {
   return name.toLowerCase().replace(/^\[|\]$/g, '');
 }
 
@@ -22,7 +22,7 @@ function bare(name: string): string {
 function nameIn(header: string): string | null {
   if (!URL.canParse(`http://${header}`)) return null;
   const { hostname, username, password, pathname } = new URL(`http://${header}`);
-  return username === '' && password === '' && pathname === '/' ? bare(hostname) : null;
+  return username === '' && password === '' && pathname === '/' ? normalize(hostname) : null;
 }
 
 export function isAllowedHost(header: string | undefined, allowed: ReadonlySet<string>): boolean {
@@ -60,7 +60,7 @@ export interface HostNames {
 }
 
 export function hostNames(host: string, more: readonly string[]): HostNames {
-  return { allowed: allowedHostNames(host, more), named: new Set(more.map(bare)) };
+  return { allowed: allowedHostNames(host, more), named: new Set(more.map(normalize)) };
 }
 
 /**
@@ -76,7 +76,7 @@ export function hostAsSent(
   const name = nameIn(host);
   if (origin === undefined || name === null || !URL.canParse(origin)) return host;
   const sent = new URL(origin);
-  const originName = bare(sent.hostname);
+  const originName = normalize(sent.hostname);
   const isOwn =
     site === 'same-origin'
       ? name === originName || allowed.has(originName)

@@ -39,20 +39,20 @@ export interface HttpServer {
   close(): Promise<void>;
 }
 
-export function createHttpServer(answer: RequestListener): HttpServer {
-  const answering = new Set<ServerResponse>();
+export function createHttpServer(handler: RequestListener): HttpServer {
+  const pending = new Set<ServerResponse>();
   /** Connections that browsers opened in advance. Node does not count them as idle. */
   const unused = new Set<Socket>();
   const server = createServer(limits, (request, response) => {
     unused.delete(request.socket);
-    answering.add(response);
+    pending.add(response);
     if (!server.listening) response.shouldKeepAlive = false;
     response.once('close', () => {
-      answering.delete(response);
+      pending.delete(response);
       if (!server.listening) server.closeIdleConnections();
     });
     endWhenStalled(request, response);
-    answer(request, response);
+    handler(request, response);
   });
   server.on('connection', (socket) => {
     unused.add(socket);
@@ -72,7 +72,7 @@ export function createHttpServer(answer: RequestListener): HttpServer {
       }),
     close() {
       const closed = new Promise<void>((resolve) => server.close(() => resolve()));
-      for (const response of answering) response.shouldKeepAlive = false;
+      for (const response of pending) response.shouldKeepAlive = false;
       for (const socket of unused) socket.destroy();
       return closed;
     },

@@ -13,10 +13,10 @@ export function memberControl(processes: ReadonlyMap<number, ServerProcess>): Bu
   return {
     members: [...byName.keys()],
     stop: (member, forMs) => byName.get(member)?.stopFor(bounded(forMs)) ?? false,
-    disturb: (member, fault, forMs) => byName.get(member)?.send({ fault, forMs: bounded(forMs) }) ?? false,
+    inject: (member, fault, forMs) => byName.get(member)?.send({ fault, forMs: bounded(forMs) }) ?? false,
     restore() {
       for (const process of byName.values()) {
-        process.startAgain();
+        process.resume();
         for (const fault of injectedFailures) process.send({ fault, forMs: 0 });
       }
     },

@@ -24,12 +24,12 @@ const rewritten = /^(text\/html|text\/x-component|text\/css|(text|application)\/
 
 export function encodingOf(accept: string | undefined): Encoding {
   const offers = (accept ?? '').split(',').map((part) => part.trim().toLowerCase());
-  const takes = (name: string) =>
+  const accepts = (name: string) =>
     offers.some(
       (offer) => offer === name || (offer.startsWith(`${name};`) && !/;\s*q=0(\.0*)?$/.test(offer)),
     );
-  if (takes('br')) return 'br';
-  return takes('gzip') ? 'gzip' : null;
+  if (accepts('br')) return 'br';
+  return accepts('gzip') ? 'gzip' : null;
 }
 
 /** Without a base path, a link to the root would be empty, which means the current page. So it becomes `/`. */
@@ -56,7 +56,7 @@ export function rewriteResponse(response: ServerResponse, prefix: string, encodi
     write: response.write.bind(response) as (...args: unknown[]) => boolean,
     end: response.end.bind(response) as (...args: unknown[]) => ServerResponse,
   };
-  const kept: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let isBuffering: boolean | null = null;
   /** Decides from the headers, at the first write or the end. A pass-through response sends its headers then. */
   const shouldBuffer = (): boolean => {
@@ -72,8 +72,8 @@ export function rewriteResponse(response: ServerResponse, prefix: string, encodi
   const bufferChunk = (args: readonly unknown[]): void => {
     const [chunk, charset] = args;
     if (typeof chunk === 'string') {
-      kept.push(Buffer.from(chunk, typeof charset === 'string' ? (charset as BufferEncoding) : 'utf8'));
-    } else if (chunk instanceof Uint8Array) kept.push(Buffer.from(chunk));
+      chunks.push(Buffer.from(chunk, typeof charset === 'string' ? (charset as BufferEncoding) : 'utf8'));
+    } else if (chunk instanceof Uint8Array) chunks.push(Buffer.from(chunk));
     const callback = args.findLast((arg) => typeof arg === 'function') as (() => void) | undefined;
     if (callback !== undefined) queueMicrotask(callback);
   };
@@ -96,7 +96,7 @@ export function rewriteResponse(response: ServerResponse, prefix: string, encodi
     end: (...args: unknown[]) => {
       if (!shouldBuffer()) return originals.end(...args);
       bufferChunk(args);
-      const text = withPrefix(Buffer.concat(kept).toString('utf8'), prefix);
+      const text = withPrefix(Buffer.concat(chunks).toString('utf8'), prefix);
       void sendText(response, Buffer.from(text), encoding, originals);
       return response;
     },
@@ -113,13 +113,13 @@ async function sendText(
   encoding: Encoding,
   originals: { writeHead: (status: number) => unknown; end: (body: Buffer) => unknown },
 ): Promise<void> {
-  const worth = encoding !== null && body.length >= compressedFromBytes;
-  const sent = worth ? await compress(body, encoding) : body;
+  const compresses = encoding !== null && body.length >= compressedFromBytes;
+  const sent = compresses ? await compress(body, encoding) : body;
   if (response.destroyed) return;
   response.setHeader('vary', [response.getHeader('vary'), varyHeader].flat().filter(Boolean).join(', '));
   response.removeHeader('transfer-encoding');
   response.setHeader('content-length', sent.length);
-  if (worth) response.setHeader('content-encoding', encoding);
+  if (compresses) response.setHeader('content-encoding', encoding);
   originals.writeHead(response.statusCode);
   originals.end(sent);
 }

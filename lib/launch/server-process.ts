@@ -31,7 +31,7 @@ const logTailBytes = 4_000;
 /** The pid file that zkServer looks for in the data folder. */
 const pidName = 'zookeeper_server.pid';
 /** Exit codes of a clean stop: 0, or 128 plus SIGINT or SIGTERM, as a JVM reports it. */
-const orderlyCodes = [0, 128 + 2, 128 + 15];
+const cleanCodes = [0, 128 + 2, 128 + 15];
 
 export interface ServerProcessOptions {
   /** Starts a sentence: `The bundled server`, `Member zk2`. */
@@ -92,16 +92,16 @@ export class ServerProcess {
     if (child.pid !== undefined) writeFileSync(pidFile, `${child.pid}\n`);
     child.once('exit', () => {
       rmSync(pidFile, { force: true });
-      if (this.isSupervised && !this.stopping) this.onEnded();
+      if (this.isSupervised && !this.stopping) this.onExit();
     });
     return child;
   }
 
-  private onEnded(): void {
+  private onExit(): void {
     if (this.pauseMs !== null) return this.restartIn(this.pauseMs);
     const { exitCode, signalCode } = this.child;
-    const orderly = exitCode === null ? signalCode === 'SIGTERM' : orderlyCodes.includes(exitCode);
-    if (!orderly) return this.restartLater();
+    const isClean = exitCode === null ? signalCode === 'SIGTERM' : cleanCodes.includes(exitCode);
+    if (!isClean) return this.restartLater();
     const { name, printLine } = this.options;
     printLine(`${name} was stopped externally, and stays stopped until the next start.`);
   }
@@ -113,7 +113,7 @@ export class ServerProcess {
       if (mode !== null) return { mode };
       await new Promise((resolve) => setTimeout(resolve, readyEveryMs));
     }
-    const { how, lastLogLine } = this.ending();
+    const { how, lastLogLine } = this.exitInfo();
     return { ended: `(${how}): ${lastLogLine}` };
   }
 
@@ -123,7 +123,7 @@ export class ServerProcess {
     if (hasEnded(this.child)) this.restartLater();
   }
 
-  private ending(): { how: string; lastLogLine: string } {
+  private exitInfo(): { how: string; lastLogLine: string } {
     const { exitCode, signalCode } = this.child;
     const how = exitCode === null ? `signal ${signalCode ?? 'unknown'}` : `code ${exitCode}`;
     return { how, lastLogLine: lastLogLine(this.options.logFile) };
@@ -135,7 +135,7 @@ export class ServerProcess {
       ? restartDelayMinMs
       : Math.min(restartDelayMaxMs, Math.max(restartDelayMinMs, this.restartDelayMs * 2));
     const { name, printLine } = this.options;
-    const { how, lastLogLine } = this.ending();
+    const { how, lastLogLine } = this.exitInfo();
     printLine(
       `${name} stopped (${how}) and is started again in ${this.restartDelayMs / 1000} s: ${lastLogLine}`,
     );
@@ -163,7 +163,7 @@ export class ServerProcess {
   }
 
   /** Ends the downtime of `stopFor` early. */
-  startAgain(): void {
+  resume(): void {
     if (this.pauseMs === null || this.stopping) return;
     // The exit event may not have arrived yet.
     if (this.restartTimer === null) this.pauseMs = 0;

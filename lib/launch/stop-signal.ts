@@ -20,7 +20,7 @@ export function stopSignal(env: NodeJS.ProcessEnv): { signal: AbortSignal; reque
     controller.abort();
   };
   const unfollow = followNpm(env, stop);
-  const staysWithoutTerminal = isUnderNohup(env);
+  const isNohup = isUnderNohup(env);
   // Windows has SIGBREAK for Ctrl-Break, and SIGHUP for a closed window.
   for (const name of ['SIGTERM', 'SIGBREAK'] as const) process.on(name, stop);
   process.on('SIGINT', () => {
@@ -28,7 +28,7 @@ export function stopSignal(env: NodeJS.ProcessEnv): { signal: AbortSignal; reque
     stop();
   });
   process.on('SIGHUP', () => {
-    if (!staysWithoutTerminal) return stop();
+    if (!isNohup) return stop();
     // The same signal terminates npm.
     unfollow();
     printLine('The terminal was closed. Zoodeck continues under nohup.');

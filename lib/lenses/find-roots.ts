@@ -20,7 +20,7 @@ export interface RootSearchResult {
   readonly isPartial: boolean;
 }
 
-const deepest = 9;
+const depthMax = 9;
 /** By depth: after this many siblings without a system, the remaining siblings are skipped. */
 const emptyMax = [200, 60, 30, 15];
 const emptyDeep = 8;
@@ -30,7 +30,7 @@ const batchSize = 25;
 
 const numbered = (prefix: string, number: number): string => `${prefix}${String(number).padStart(10, '0')}`;
 
-function spaced(names: readonly string[], count: number): string[] {
+function sampleOf(names: readonly string[], count: number): string[] {
   if (names.length <= count) return [...names];
   return Array.from({ length: count }, (_, index) => names[Math.floor((index * names.length) / count)]!);
 }
@@ -38,14 +38,14 @@ function spaced(names: readonly string[], count: number): string[] {
 class Search {
   readonly roots = new Map<string, LensRoot>();
   isPartial = false;
-  private left: number;
+  private visitsLeft: number;
 
   constructor(
     private readonly reader: LensReader,
     private readonly lenses: readonly Lens[],
     visitsMax: number,
   ) {
-    this.left = visitsMax;
+    this.visitsLeft = visitsMax;
   }
 
   private add(lens: Lens, path: string): void {
@@ -54,7 +54,7 @@ class Search {
 
   /** Whether a system is at or below the znode. */
   async below(path: string, stat: Stat, depth: number): Promise<boolean> {
-    this.left -= 1;
+    this.visitsLeft -= 1;
     const names = await this.reader.children(path);
     if (names === null) return this.longList(path, stat);
     const areFolders = await this.areFoldersWithIds(path, names);
@@ -66,13 +66,13 @@ class Search {
     for (const lens of this.lenses)
       if (lens.emptyBelow?.includes(nodeName(path)) === true)
         for (const name of names) this.add(lens, joinPath(path, name));
-    if (depth >= deepest || found.some(({ lens, root }) => lens.owns === 'all' && root === path))
+    if (depth >= depthMax || found.some(({ lens, root }) => lens.owns === 'all' && root === path))
       return found.length > 0;
     // A root was recognised above this znode, so the other children would only match it again.
     if (found.some(({ root }) => root !== path)) return true;
     const owned = new Set(found.flatMap(({ lens }) => lens.owns));
     const others = names.filter((name) => !owned.has(name) && !(path === '/' && name === 'zookeeper'));
-    return (await this.among(path, others, depth)) || found.length > 0;
+    return (await this.searchChildren(path, others, depth)) || found.length > 0;
   }
 
   /** ClickHouse's default path `tables/{uuid}/{shard}` looks like service instances, but those have no children. */
@@ -83,12 +83,14 @@ class Search {
     return first !== null && (first.numChildren > 0 || first.cversion > 0);
   }
 
-  private async among(path: string, names: readonly string[], depth: number): Promise<boolean> {
-    const sample = await this.reader.stats(spaced(names, leafSampleSize).map((name) => joinPath(path, name)));
+  private async searchChildren(path: string, names: readonly string[], depth: number): Promise<boolean> {
+    const sample = await this.reader.stats(
+      sampleOf(names, leafSampleSize).map((name) => joinPath(path, name)),
+    );
     if (sample.every((stat) => (stat?.numChildren ?? 0) === 0)) return false;
     const paths = names.map((name) => joinPath(path, name));
     const stats = await this.reader.stats(paths);
-    this.left -= names.length;
+    this.visitsLeft -= names.length;
     const parents = paths.flatMap((at, index) => {
       const stat = stats[index] ?? null;
       return stat === null || stat.numChildren === 0 ? [] : [{ at, stat }];
@@ -96,7 +98,7 @@ class Search {
     let isFound = false;
     let empty = 0;
     for (let from = 0; from < parents.length; from += batchSize) {
-      if (this.left <= 0 || (!isFound && empty >= (emptyMax[depth] ?? emptyDeep))) {
+      if (this.visitsLeft <= 0 || (!isFound && empty >= (emptyMax[depth] ?? emptyDeep))) {
         this.isPartial = true;
         break;
       }

@@ -19,7 +19,7 @@ const cut = (text: string): string => (text.length <= textMax ? text : `${text.s
 const cutLocalized = ({ en, zh }: LocalizedText): LocalizedText => say(cut(en), cut(zh));
 const cutText = (text: LensText): LensText => (typeof text === 'string' ? cut(text) : cutLocalized(text));
 /** A truncated command could do something else, so it is dropped. */
-const whole = (command: Command | null): Command | null =>
+const unlessTooLong = (command: Command | null): Command | null =>
   command !== null && command.line.length > textMax ? null : command;
 
 function bounded({ title, facts, findings, tables, warnings, names }: Report): Report {
@@ -31,18 +31,22 @@ function bounded({ title, facts, findings, tables, warnings, names }: Report): R
       kind: cut(one.kind),
       is: cutLocalized(one.is),
       next: cutLocalized(one.next),
-      command: whole(one.command),
+      command: unlessTooLong(one.command),
     })),
     tables: tables.map((table) => ({
       ...table,
       rows: table.rows.map((row) => row.map((cell) => ({ ...cell, text: cutText(cell.text) }))),
     })),
-    warnings: warnings.map((one) => ({ ...one, text: cutLocalized(one.text), command: whole(one.command) })),
+    warnings: warnings.map((one) => ({
+      ...one,
+      text: cutLocalized(one.text),
+      command: unlessTooLong(one.command),
+    })),
     names: new Map([...(names ?? [])].map(([path, name]) => [path, cut(name)])),
   };
 }
 
-function leftOut(kind: string, [path]: readonly string[], is: LocalizedText): Finding[] {
+function skipNote(kind: string, [path]: readonly string[], is: LocalizedText): Finding[] {
   const next = say('The figures and findings may be incomplete.', '数据和问题列表可能不完整。');
   return path === undefined ? [] : [{ kind, tone: 'note', is, next, since: null, command: null, path }];
 }
@@ -67,7 +71,7 @@ export async function readReport(
 ): Promise<Report | null> {
   const damaged = new Set<string>();
   const unlisted = new Set<string>();
-  const noting: LensReader = {
+  const tracking: LensReader = {
     ...reader,
     znodes: (paths) => reader.znodes(paths),
     stats: (paths) => reader.stats(paths),
@@ -78,12 +82,12 @@ export async function readReport(
     },
     noteDamaged: (path) => void damaged.add(path),
   };
-  const report = await lens.report(noting, root, wasSeen);
+  const report = await lens.report(tracking, root, wasSeen);
   if (report === null) return null;
   const findings = [
     ...report.findings,
-    ...leftOut('damaged', [...damaged], damagedText([...damaged])),
-    ...leftOut('unlisted', [...unlisted], unlistedText([...unlisted])),
+    ...skipNote('damaged', [...damaged], damagedText([...damaged])),
+    ...skipNote('unlisted', [...unlisted], unlistedText([...unlisted])),
   ];
   return bounded({ ...report, findings });
 }

@@ -5,14 +5,14 @@ import type { LensRoot } from './find-roots';
 
 /** Decides from the path alone whether a value could be a credential of a system. Pure. */
 
-const places = lenses.flatMap((lens) =>
+const patterns = lenses.flatMap((lens) =>
   (lens.secrets?.places ?? []).map((place) => ({ lens, pattern: pathPattern(`/${place}`) })),
 );
 
 /** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
 export function possibleRoots(path: string): LensRoot[] {
   const roots: LensRoot[] = [];
-  for (const { lens, pattern } of places) {
+  for (const { lens, pattern } of patterns) {
     if (lens.secrets?.name?.test(nodeName(path)) === false) continue;
     const start = `/${pattern.names[0] ?? ''}`;
     for (let at = path.indexOf(start); at >= 0; at = path.indexOf(start, at + 1))

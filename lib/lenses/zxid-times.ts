@@ -12,7 +12,7 @@ export class ZxidTimes {
   private pairs: { readonly zxid: bigint; readonly at: number }[] = [];
   private isSorted = true;
 
-  see({ czxid, ctime, mzxid, mtime }: Pick<Stat, 'czxid' | 'ctime' | 'mzxid' | 'mtime'>): void {
+  record({ czxid, ctime, mzxid, mtime }: Pick<Stat, 'czxid' | 'ctime' | 'mzxid' | 'mtime'>): void {
     this.add(czxid, ctime);
     this.add(mzxid, mtime);
   }

@@ -3,7 +3,7 @@ import type { AccessResponse } from '@/lib/api/access';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-export interface AccessQuestion {
+export interface AccessParams {
   readonly user?: string | undefined;
   readonly groups?: string | undefined;
   readonly cluster?: string | undefined;
@@ -11,8 +11,8 @@ export interface AccessQuestion {
   readonly path?: string | undefined;
 }
 
-export function useAccess(question: AccessQuestion) {
-  const query = { ...question };
+export function useAccess(params: AccessParams) {
+  const query = { ...params };
   return useQuery({
     queryKey: ['access', query],
     queryFn: ({ signal }) => request<AccessResponse>(apiPaths.access(query), { signal }),

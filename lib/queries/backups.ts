@@ -9,7 +9,7 @@ import { dropUpload } from './uploads';
 /** Queries and mutations for a cluster's scheduled backups. Each mutation returns the whole list. */
 
 const runningPollMs = 1_000;
-const restingPollMs = 10_000;
+const idlePollMs = 10_000;
 /** The server may have to copy a large file. */
 const uploadTimeoutMs = 300_000;
 
@@ -25,7 +25,7 @@ export function useBackups(cluster: string) {
     refetchInterval: ({ state }) =>
       state.data?.schedules.some(({ running, asked }) => running !== null || asked)
         ? runningPollMs
-        : restingPollMs,
+        : idlePollMs,
   });
 }
 

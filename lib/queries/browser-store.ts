@@ -16,7 +16,7 @@ export function browserStore<Value>(
   parse: (text: string | null) => Value,
 ): BrowserStore<Value> {
   const listeners = new Set<() => void>();
-  const held = new Map<string, { readonly text: string | null; readonly value: Value }>();
+  const cache = new Map<string, { readonly text: string | null; readonly value: Value }>();
   /** Texts that the browser failed to store. A full storage can still be read, but returns the previous text. */
   const unsaved = new Map<string, string>();
   const keyOf = (cluster: string): string => `zoodeck.${name}${basePath}:${cluster}`;
@@ -24,17 +24,17 @@ export function browserStore<Value>(
     try {
       return unsaved.get(key) ?? localStorage.getItem(key);
     } catch {
-      return held.get(key)?.text ?? null;
+      return cache.get(key)?.text ?? null;
     }
   };
   return {
     read(cluster) {
       const key = keyOf(cluster);
       const text = latest(key);
-      const known = held.get(key);
+      const known = cache.get(key);
       if (known?.text === text) return known.value;
       const value = parse(text);
-      held.set(key, { text, value });
+      cache.set(key, { text, value });
       return value;
     },
     write(cluster, text) {

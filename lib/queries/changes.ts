@@ -40,9 +40,9 @@ function readChanges(
 }
 
 /** The poll interval of the Changes page. Other lists are read once. */
-const followMs = 5_000;
+const pollMs = 5_000;
 /** The poll interval with a recorder, which gets every change immediately. */
-const followCloselyMs = 2_000;
+const fastPollMs = 2_000;
 
 export function useChanges(
   cluster: string,
@@ -57,8 +57,7 @@ export function useChanges(
     initialPageParam: undefined as number | undefined,
     getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
     staleTime: 0,
-    refetchInterval:
-      how !== 'once' && refreshEvery(choice, how === 'followsClosely' ? followCloselyMs : followMs),
+    refetchInterval: how !== 'once' && refreshEvery(choice, how === 'followsClosely' ? fastPollMs : pollMs),
   });
 }
 

@@ -6,7 +6,7 @@ import { apiPaths } from './paths';
 /** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
 
 /** The delay before a preview. */
-const typingMs = 400;
+const debounceMs = 400;
 
 export function useChecks(cluster: string, locale: string) {
   return useQuery({
@@ -21,7 +21,7 @@ export function useCheckPreview(cluster: string, check: Check | null, locale: st
   return useQuery({
     queryKey: ['checkPreview', cluster, body, locale],
     queryFn: async ({ signal }) => {
-      await new Promise((resolve) => setTimeout(resolve, typingMs));
+      await new Promise((resolve) => setTimeout(resolve, debounceMs));
       signal.throwIfAborted();
       return request<CheckResult>(apiPaths.of(cluster, 'checks/preview'), { method: 'POST', body });
     },

@@ -63,18 +63,18 @@ export function childrenQuery(
   at: number | null = null,
 ) {
   const queryKey = childrenKey(cluster, path, filter, at);
-  const wanted = { cluster, path, filter, at };
+  const params = { cluster, path, filter, at };
   return queryOptions({
     queryKey,
     queryFn: async ({ signal }): Promise<ChildList> => {
       const show = (list: ChildList): void => {
-        const held = client.getQueryData<ChildList>(queryKey);
+        const cached = client.getQueryData<ChildList>(queryKey);
         // A partial list may only replace another partial list, never a complete one.
-        const growing = held === undefined || held.names.length < held.matching;
+        const growing = cached === undefined || cached.names.length < cached.matching;
         if (growing && !signal.aborted) client.setQueryData(queryKey, list);
       };
       for (let attempt = 0; ; attempt += 1) {
-        const list = await readWhole(wanted, signal, attempt >= restartsMax, show);
+        const list = await readWhole(params, signal, attempt >= restartsMax, show);
         if (list !== null) return list;
       }
     },
@@ -91,17 +91,17 @@ export function childrenQuery(
 
 /** Returns null if the list changed between pages, unless `acceptTorn` is set. */
 async function readWhole(
-  wanted: ListRequest,
+  params: ListRequest,
   signal: AbortSignal,
   acceptTorn: boolean,
   show: (list: ChildList) => void,
 ): Promise<ChildList | null> {
-  const first = await readPage(wanted, 0, signal);
+  const first = await readPage(params, 0, signal);
   let names: readonly string[] = first.names;
   const listOf = (): ChildList => ({ names, total: first.total, matching: first.matching, stat: first.stat });
   while (names.length < first.matching) {
     show(listOf());
-    const page = await readPage(wanted, names.length, signal);
+    const page = await readPage(params, names.length, signal);
     const torn = page.stat?.pzxid !== first.stat?.pzxid || page.stat?.cversion !== first.stat?.cversion;
     if (torn && !acceptTorn) return null;
     names = torn ? [...new Set([...names, ...page.names])] : [...names, ...page.names];
@@ -119,10 +119,10 @@ export function useChildren(client: QueryClient, cluster: string, path: string, 
 export function useChildLists(
   client: QueryClient,
   cluster: string,
-  wanted: readonly { readonly path: string; readonly filter: string }[],
+  params: readonly { readonly path: string; readonly filter: string }[],
 ) {
   const at = usePointInTime()?.at ?? null;
   return useQueries({
-    queries: wanted.map(({ path, filter }) => childrenQuery(client, cluster, path, filter, at)),
+    queries: params.map(({ path, filter }) => childrenQuery(client, cluster, path, filter, at)),
   });
 }

@@ -27,9 +27,9 @@ export function useReasonRequired(cluster: string): boolean {
 
 /** Advances the cached session's zxid to that of an event. It never moves backwards. */
 export function writeZxid(client: QueryClient, cluster: string, zxid: string): void {
-  const held = client.getQueryData(clustersQuery.queryKey)?.clusters.find(({ id }) => id === cluster);
-  if (held === undefined || BigInt(held.session.zxid) >= BigInt(zxid)) return;
-  writeSession(client, cluster, { ...held.session, zxid });
+  const cached = client.getQueryData(clustersQuery.queryKey)?.clusters.find(({ id }) => id === cluster);
+  if (cached === undefined || BigInt(cached.session.zxid) >= BigInt(zxid)) return;
+  writeSession(client, cluster, { ...cached.session, zxid });
 }
 
 export function writeSession(client: QueryClient, cluster: string, session: SessionView): void {

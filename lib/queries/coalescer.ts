@@ -8,11 +8,11 @@ export class Coalescer {
 
   /** `pauseFactor`: the pause after a run, as a multiple of the run's duration. */
   constructor(
-    private readonly restFactor = 2,
+    private readonly pauseFactor = 2,
     private readonly now: () => number = () => performance.now(),
   ) {}
 
-  demand(key: string, work: () => Promise<unknown>): void {
+  request(key: string, work: () => Promise<unknown>): void {
     const entry = this.busy.get(key);
     if (entry !== undefined) {
       entry.again = true;
@@ -29,11 +29,11 @@ export class Coalescer {
     } catch {
       // The query that failed stores and shows its own error.
     }
-    const restMs = (this.now() - started) * this.restFactor;
+    const pauseMs = (this.now() - started) * this.pauseFactor;
     setTimeout(() => {
       const again = this.busy.get(key)?.again === true;
       this.busy.delete(key);
-      if (again) this.demand(key, work);
-    }, restMs);
+      if (again) this.request(key, work);
+    }, pauseMs);
   }
 }

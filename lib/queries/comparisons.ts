@@ -13,7 +13,7 @@ import { pollBackoffMs } from './poll-backoff';
 import { apiPaths } from './paths';
 
 const pollMaxMs = 500;
-const restingPollMs = 15_000;
+const idlePollMs = 15_000;
 const savedPollMs = 1_000;
 const startTimeoutMs = 60_000;
 
@@ -65,7 +65,7 @@ export interface DifferencesPageRequest {
   readonly after: number;
 }
 
-export const differencesPage = 100;
+export const differencesPerPage = 100;
 
 /** The rules of `view` are part of the key, because other rules give other differences. */
 export function useDifferences(
@@ -73,7 +73,7 @@ export function useDifferences(
   view: ComparisonView,
   { is, text, after }: DifferencesPageRequest,
 ) {
-  const query = { is, text: text === '' ? undefined : text, after, limit: differencesPage };
+  const query = { is, text: text === '' ? undefined : text, after, limit: differencesPerPage };
   return useQuery({
     queryKey: ['differences', cluster, view.id, view.rules, query],
     queryFn: ({ signal }) =>
@@ -99,7 +99,7 @@ export function useSavedComparisons(cluster: string) {
     queryKey: ['savedComparisons', cluster],
     queryFn: ({ signal }) => request<SavedResponse>(apiPaths.of(cluster, 'saved-comparisons'), { signal }),
     refetchInterval: ({ state }) =>
-      state.data?.comparisons.some(({ running }) => running) ? savedPollMs : restingPollMs,
+      state.data?.comparisons.some(({ running }) => running) ? savedPollMs : idlePollMs,
   });
 }
 

@@ -55,7 +55,7 @@ export function useFollowedExports(): readonly FollowedExport[] {
 }
 
 export function forgetExport(id: string): void {
-  set(current().filter((one) => one.id !== id));
+  set(current().filter((item) => item.id !== id));
 }
 
 /** The response is a file, so the browser does not leave the page. */
@@ -83,10 +83,10 @@ export function useStartExport() {
 
 const exportPath = ({ cluster, id }: FollowedExport): string => apiPaths.of(cluster, `exports/${id}`);
 
-export function useExport(one: FollowedExport) {
+export function useExport(item: FollowedExport) {
   return useQuery({
-    queryKey: ['export', one.cluster, one.id],
-    queryFn: ({ signal }) => request<ExportView>(exportPath(one), { signal }),
+    queryKey: ['export', item.cluster, item.id],
+    queryFn: ({ signal }) => request<ExportView>(exportPath(item), { signal }),
     staleTime: 0,
     refetchInterval: ({ state }) => {
       // A restarted console does not know earlier exports.
@@ -99,10 +99,10 @@ export function useExport(one: FollowedExport) {
   });
 }
 
-export function useStopExport(one: FollowedExport) {
+export function useStopExport(item: FollowedExport) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () => request<ExportView>(exportPath(one), { method: 'DELETE' }),
-    onSuccess: (view) => client.setQueryData(['export', one.cluster, one.id], view),
+    mutationFn: () => request<ExportView>(exportPath(item), { method: 'DELETE' }),
+    onSuccess: (view) => client.setQueryData(['export', item.cluster, item.id], view),
   });
 }

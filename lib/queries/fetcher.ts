@@ -76,15 +76,15 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
 /** Combines the caller's signal with a timeout. Some supported browsers lack `AbortSignal.any`. */
 function signalWithTimeout(signal: AbortSignal | undefined, timeoutMs: number) {
   const controller = new AbortController();
-  const end = (): void => controller.abort(signal?.reason);
-  if (signal?.aborted === true) end();
-  signal?.addEventListener('abort', end);
-  const timer = setTimeout(end, timeoutMs);
+  const abort = (): void => controller.abort(signal?.reason);
+  if (signal?.aborted === true) abort();
+  signal?.addEventListener('abort', abort);
+  const timer = setTimeout(abort, timeoutMs);
   return {
     signal: controller.signal,
     clear: () => {
       clearTimeout(timer);
-      signal?.removeEventListener('abort', end);
+      signal?.removeEventListener('abort', abort);
     },
   };
 }

@@ -9,7 +9,7 @@ export type GuidePosition = string | null;
 
 const listeners = new Set<() => void>();
 /** The fallback if sessionStorage is not available. */
-const held = new Map<string, GuidePosition>();
+const fallback = new Map<string, GuidePosition>();
 const keyOf = (cluster: string): string => `zoodeck.guide${basePath}:${cluster}`;
 
 function read(cluster: string): GuidePosition {
@@ -17,17 +17,17 @@ function read(cluster: string): GuidePosition {
   try {
     return sessionStorage.getItem(key);
   } catch {
-    return held.get(key) ?? null;
+    return fallback.get(key) ?? null;
   }
 }
 
-export function setGuidePosition(cluster: string, place: GuidePosition): void {
+export function setGuidePosition(cluster: string, position: GuidePosition): void {
   const key = keyOf(cluster);
   try {
-    if (place === null) sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, place);
+    if (position === null) sessionStorage.removeItem(key);
+    else sessionStorage.setItem(key, position);
   } catch {
-    held.set(key, place);
+    fallback.set(key, position);
   }
   for (const listener of listeners) listener();
 }

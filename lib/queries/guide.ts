@@ -6,14 +6,14 @@ import { apiPaths } from './paths';
 
 const playingPollMs = 500;
 /** The available scenes depend on the state of the sample. */
-const restingPollMs = 5_000;
+const idlePollMs = 5_000;
 const keyOf = (cluster: string) => ['guide', cluster] as const;
 
 export function useGuide(cluster: string) {
   return useQuery({
     queryKey: keyOf(cluster),
     queryFn: ({ signal }) => request<GuideResponse>(apiPaths.of(cluster, 'guide'), { signal }),
-    refetchInterval: ({ state }) => (state.data?.run?.state === 'running' ? playingPollMs : restingPollMs),
+    refetchInterval: ({ state }) => (state.data?.run?.state === 'running' ? playingPollMs : idlePollMs),
   });
 }
 

@@ -18,7 +18,7 @@ import type { WithReason } from './znodes';
 
 const pollMaxMs = 400;
 const listPollMs = 2_000;
-const restingListPollMs = 15_000;
+const idleListPollMs = 15_000;
 
 function isInProgress(view: JobView | undefined): boolean {
   return view?.state === 'planning' || view?.state === 'running';
@@ -36,7 +36,7 @@ export function useJobs(cluster: string) {
   return useQuery({
     queryKey: ['jobs', cluster],
     queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs'), { signal }),
-    refetchInterval: ({ state }) => (state.data?.jobs.some(isInProgress) ? listPollMs : restingListPollMs),
+    refetchInterval: ({ state }) => (state.data?.jobs.some(isInProgress) ? listPollMs : idleListPollMs),
   });
 }
 
@@ -51,7 +51,7 @@ export function useJob(cluster: string, id: string | undefined) {
   });
 }
 
-export const jobItemsPage = 100;
+export const itemsPerPage = 100;
 
 export interface JobItemsFilter {
   readonly op: JobOp | undefined;
@@ -64,7 +64,7 @@ export function useJobItems(cluster: string, id: string, filter: JobItemsFilter)
     queryKey: ['jobItems', cluster, id, filter],
     queryFn: ({ signal }) =>
       request<JobItemsResponse>(
-        apiPaths.of(cluster, `jobs/${id}/items`, { ...filter, limit: jobItemsPage }),
+        apiPaths.of(cluster, `jobs/${id}/items`, { ...filter, limit: itemsPerPage }),
         { signal },
       ),
     staleTime: 0,

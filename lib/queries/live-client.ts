@@ -19,7 +19,7 @@ import { watchesPerStreamMax } from '@/lib/api/limits';
  * watch. The first two emit `resync` and the third `armed`. Both make components read again.
  */
 
-const settleMs = 20;
+const debounceMs = 20;
 const retryFirstMs = 500;
 const retryMaxMs = 15_000;
 /** A hidden tab closes its stream after this time, because all tabs share a limit of six connections per host. */
@@ -45,7 +45,7 @@ export interface LiveState {
   readonly refused: number;
 }
 
-export const liveStart: LiveState = {
+export const initialLiveState: LiveState = {
   connection: 'connecting',
   stream: null,
   session: null,
@@ -53,7 +53,7 @@ export const liveStart: LiveState = {
   refused: 0,
 };
 
-export type LiveStep =
+export type LiveAction =
   | { readonly kind: 'connecting' }
   | { readonly kind: 'hello'; readonly hello: HelloEvent }
   | { readonly kind: 'session'; readonly session: SessionView }
@@ -61,7 +61,7 @@ export type LiveStep =
   | { readonly kind: 'asleep' }
   | { readonly kind: 'watches'; readonly answer: WatchesResponse; readonly refused: number };
 
-export function stepLive(state: LiveState, step: LiveStep): LiveState {
+export function reduceLive(state: LiveState, step: LiveAction): LiveState {
   switch (step.kind) {
     case 'connecting':
       return { ...state, connection: state.connection === 'open' ? 'lost' : state.connection, stream: null };
@@ -93,9 +93,12 @@ export function watchKey(target: WatchTarget): string {
 }
 
 /** Returns the distinct targets in request order, up to the limit. Early ones, like the selected znode, take priority. */
-export function unionOf(asked: Iterable<readonly WatchTarget[]>): { set: WatchTarget[]; refused: number } {
+export function unionOf(requested: Iterable<readonly WatchTarget[]>): {
+  set: WatchTarget[];
+  refused: number;
+} {
   const union = new Map<string, WatchTarget>();
-  for (const targets of asked) for (const target of targets) union.set(watchKey(target), target);
+  for (const targets of requested) for (const target of targets) union.set(watchKey(target), target);
   const all = [...union.values()];
   return { set: all.slice(0, watchesPerStreamMax), refused: Math.max(0, all.length - watchesPerStreamMax) };
 }
@@ -118,18 +121,18 @@ export interface LiveTransport {
 }
 
 export class LiveClient {
-  private state: LiveState = liveStart;
+  private state: LiveState = initialLiveState;
   private source: EventSource | null = null;
   private lastEventId: string | null = null;
-  private greeted = false;
+  private hadHello = false;
   /** The console will end the response shortly, and the browser will reconnect by itself. */
   private isBrief = false;
   private retryMs = retryFirstMs;
   private retryTimer: ReturnType<typeof setTimeout> | undefined;
-  private settleTimer: ReturnType<typeof setTimeout> | undefined;
+  private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private sleepTimer: ReturnType<typeof setTimeout> | undefined;
   private putting = false;
-  private readonly asked = new Map<symbol, readonly WatchTarget[]>();
+  private readonly requested = new Map<symbol, readonly WatchTarget[]>();
   private readonly stateListeners = new Set<() => void>();
   private readonly listeners = new Set<(message: LiveMessage) => void>();
 
@@ -150,10 +153,10 @@ export class LiveClient {
   /** Requests watches until the returned function is called. Each call is independent of the others. */
   watch(targets: readonly WatchTarget[]): () => void {
     const subscriber = Symbol('watch');
-    this.asked.set(subscriber, targets);
+    this.requested.set(subscriber, targets);
     this.scheduleWatchUpdate();
     return () => {
-      this.asked.delete(subscriber);
+      this.requested.delete(subscriber);
       this.scheduleWatchUpdate();
     };
   }
@@ -183,12 +186,12 @@ export class LiveClient {
       this.step({ kind: 'watches', answer, refused });
     });
     on('overview', () => this.emit({ kind: 'overview' }));
-    source.onerror = () => this.failed(source);
+    source.onerror = () => this.onError(source);
   }
 
   stop(): void {
     clearTimeout(this.retryTimer);
-    clearTimeout(this.settleTimer);
+    clearTimeout(this.debounceTimer);
     clearTimeout(this.sleepTimer);
     this.source?.close();
     this.source = null;
@@ -202,7 +205,7 @@ export class LiveClient {
     this.start();
   };
 
-  visible(shown: boolean): void {
+  setVisible(shown: boolean): void {
     clearTimeout(this.sleepTimer);
     if (shown) {
       if (this.state.connection === 'asleep') this.start();
@@ -219,13 +222,13 @@ export class LiveClient {
     this.isBrief = hello.brief;
     this.step({ kind: 'hello', hello });
     this.emit({ kind: 'session', session: hello.session });
-    if (this.greeted && !hello.resumed) this.emit({ kind: 'resync' });
-    this.greeted = true;
+    if (this.hadHello && !hello.resumed) this.emit({ kind: 'resync' });
+    this.hadHello = true;
     this.scheduleWatchUpdate();
   }
 
   /** The browser reconnects an interrupted stream by itself. It gives up on a rejected one, so we retry with backoff. */
-  private failed(source: EventSource): void {
+  private onError(source: EventSource): void {
     if (source !== this.source) return;
     if (source.readyState !== source.CLOSED) {
       if (!this.isBrief) this.step({ kind: 'connecting' });
@@ -240,14 +243,14 @@ export class LiveClient {
   }
 
   private scheduleWatchUpdate(): void {
-    clearTimeout(this.settleTimer);
-    this.settleTimer = setTimeout(() => void this.putWatches(), settleMs);
+    clearTimeout(this.debounceTimer);
+    this.debounceTimer = setTimeout(() => void this.putWatches(), debounceMs);
   }
 
   private async putWatches(): Promise<void> {
     const stream = this.state.stream;
     if (stream === null || this.putting) return;
-    const { set, refused } = unionOf(this.asked.values());
+    const { set, refused } = unionOf(this.requested.values());
     if (sameTargets(set, this.state.watches)) return;
     this.putting = true;
     try {
@@ -264,7 +267,7 @@ export class LiveClient {
       if (this.state.stream === stream) this.reopen();
     } finally {
       this.putting = false;
-      if (!sameTargets(unionOf(this.asked.values()).set, this.state.watches)) this.scheduleWatchUpdate();
+      if (!sameTargets(unionOf(this.requested.values()).set, this.state.watches)) this.scheduleWatchUpdate();
     }
   }
 
@@ -277,8 +280,8 @@ export class LiveClient {
     this.retryMs = Math.min(retryMaxMs, this.retryMs * 2);
   }
 
-  private step(step: LiveStep): void {
-    const next = stepLive(this.state, step);
+  private step(step: LiveAction): void {
+    const next = reduceLive(this.state, step);
     if (next === this.state) return;
     this.state = next;
     for (const listener of this.stateListeners) listener();

@@ -32,15 +32,15 @@ export interface FeedState {
   readonly rows: readonly FeedRow[];
   readonly pinned: readonly FeedRow[];
   /** The number of rows evicted because the feed was full. */
-  readonly displaced: number;
+  readonly evicted: number;
   /** While paused, the key of the newest row on screen. Newer rows are held back. */
   readonly pausedAt: number | null;
   readonly nextKey: number;
 }
 
-export const emptyFeed: FeedState = { rows: [], pinned: [], displaced: 0, pausedAt: null, nextKey: 1 };
+export const emptyFeed: FeedState = { rows: [], pinned: [], evicted: 0, pausedAt: null, nextKey: 1 };
 
-export type FeedStep =
+export type FeedAction =
   | { readonly kind: 'event'; readonly event: ZnodeEvent }
   | { readonly kind: 'gap'; readonly gap: DroppedEvent; readonly at: number }
   | { readonly kind: 'pause' }
@@ -49,7 +49,7 @@ export type FeedStep =
   | { readonly kind: 'pin'; readonly key: number }
   | { readonly kind: 'unpin'; readonly key: number };
 
-export function stepFeed(feed: FeedState, step: FeedStep, rowsMax = feedRowsMax): FeedState {
+export function reduceFeed(feed: FeedState, step: FeedAction, rowsMax = feedRowsMax): FeedState {
   switch (step.kind) {
     case 'event':
       return add(
@@ -64,7 +64,7 @@ export function stepFeed(feed: FeedState, step: FeedStep, rowsMax = feedRowsMax)
     case 'resume':
       return { ...feed, pausedAt: null };
     case 'clear':
-      return { ...feed, rows: [], displaced: 0 };
+      return { ...feed, rows: [], evicted: 0 };
     case 'pin': {
       const row = feed.rows.find((candidate) => candidate.key === step.key);
       if (row === undefined || feed.pinned.some((pin) => pin.key === step.key)) return feed;
@@ -79,7 +79,7 @@ function add(feed: FeedState, row: FeedRow, rowsMax: number): FeedState {
   const rows = [row, ...feed.rows];
   const over = Math.max(0, rows.length - rowsMax);
   rows.length -= over;
-  return { ...feed, rows, displaced: feed.displaced + over, nextKey: feed.nextKey + 1 };
+  return { ...feed, rows, evicted: feed.evicted + over, nextKey: feed.nextKey + 1 };
 }
 
 function statBefore(feed: FeedState, path: string): StatView | null {
@@ -113,7 +113,7 @@ const batchMs = 100;
 /** Holds one feed and notifies its subscribers. Its owner dispatches the events. */
 export class FeedStore {
   private feed: FeedState = emptyFeed;
-  private pending: FeedStep[] = [];
+  private pending: FeedAction[] = [];
   private timer: ReturnType<typeof setTimeout> | null = null;
   private readonly listeners = new Set<() => void>();
 
@@ -127,7 +127,7 @@ export class FeedStore {
   };
 
   /** Events and gaps are batched. A user action flushes the batch and is applied immediately. */
-  readonly dispatch = (step: FeedStep): void => {
+  readonly dispatch = (step: FeedAction): void => {
     this.pending.push(step);
     // Browsers throttle the timers of hidden tabs, so the queue needs a limit.
     const full = this.pending.length >= this.rowsMax;
@@ -143,7 +143,7 @@ export class FeedStore {
     this.timer = null;
     const pending = this.pending;
     this.pending = [];
-    for (const step of pending) this.feed = stepFeed(this.feed, step, this.rowsMax);
+    for (const step of pending) this.feed = reduceFeed(this.feed, step, this.rowsMax);
     for (const listener of this.listeners) listener();
   }
 }

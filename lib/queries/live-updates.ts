@@ -38,7 +38,7 @@ export class LiveUpdates {
         return this.resync();
       case 'overview':
         // Refetches only in `auto` refresh mode and in a visible tab. Otherwise the overview is only marked as stale.
-        return this.nodes.demand('overview', () =>
+        return this.nodes.request('overview', () =>
           this.client.invalidateQueries({
             queryKey: ['overview', this.cluster],
             refetchType: refreshChoice() === 'auto' && !document.hidden ? 'active' : 'none',
@@ -65,8 +65,8 @@ export class LiveUpdates {
     }
     const lists = this.client.getQueriesData<ChildList>({ queryKey: childrenKey(this.cluster, path) });
     for (const [, list] of lists) {
-      const held = list?.stat ?? null;
-      if (held !== null && noOlder(stat, held) && childrenDiffer(held, stat)) this.readChildren(path);
+      const cached = list?.stat ?? null;
+      if (cached !== null && noOlder(stat, cached) && childrenDiffer(cached, stat)) this.readChildren(path);
     }
   };
 
@@ -96,29 +96,29 @@ export class LiveUpdates {
   private armed(targets: readonly WatchTarget[]): void {
     const paths = targets.map((target) => target.path);
     this.rows().expire(paths.filter((path) => path !== '/'));
-    void this.rows().want(paths);
+    void this.rows().load(paths);
     if (paths.includes('/')) this.readNode('/');
   }
 
   private resync(): void {
     this.rows().expire();
     void this.client.invalidateQueries({ queryKey: ['node', this.cluster] });
-    void this.client.invalidateQueries({ queryKey: ['children', this.cluster], predicate: mayReadAgain });
+    void this.client.invalidateQueries({ queryKey: ['children', this.cluster], predicate: mayRefetch });
   }
 
   private readNode(path: string): void {
     const queryKey = nodeKey(this.cluster, path);
-    this.nodes.demand(path, () => this.client.invalidateQueries({ queryKey }));
+    this.nodes.request(path, () => this.client.invalidateQueries({ queryKey }));
   }
 
   private readChildren(path: string): void {
     const queryKey = childrenKey(this.cluster, path);
-    this.lists.demand(path, () => this.client.invalidateQueries({ queryKey, predicate: mayReadAgain }));
+    this.lists.request(path, () => this.client.invalidateQueries({ queryKey, predicate: mayRefetch }));
   }
 
   private readHistory(): void {
     const queryKey = ['changes', this.cluster];
-    this.lists.demand('history', () => this.client.invalidateQueries({ queryKey }));
+    this.lists.request('history', () => this.client.invalidateQueries({ queryKey }));
   }
 
   private patchStat(path: string, stat: StatView): void {
@@ -129,6 +129,6 @@ export class LiveUpdates {
 }
 
 /** A list that was too large is read again only on request. Requesting it on every change brings servers down. */
-function mayReadAgain(query: Query): boolean {
+function mayRefetch(query: Query): boolean {
   return !isApiError(query.state.error, 'TOO_LARGE');
 }

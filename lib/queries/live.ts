@@ -17,10 +17,10 @@ import { refreshEvery } from '@/lib/base/refresh';
 import { writeSession } from './clusters';
 import { request } from './fetcher';
 import { loginGate } from './login-gate';
-import { LiveClient, liveStart, watchKey, type LiveMessage, type LiveState } from './live-client';
+import { LiveClient, initialLiveState, watchKey, type LiveMessage, type LiveState } from './live-client';
 import { FeedStore, coveredBy } from './live-feed';
 import { LiveUpdates } from './live-updates';
-import { nameBrowser } from './browser-name';
+import { ensureBrowserId } from './browser-name';
 import { usePointInTime } from './point-in-time';
 import { apiPaths } from './paths';
 import { ReconnectRefetcher } from './reconnect-refetcher';
@@ -64,14 +64,14 @@ export function LiveProvider({
         writeSession(queryClient, cluster, message.session);
         refetcher.session(message.session);
       }
-      feedFrom(feed, message, live.watched);
+      addToFeed(feed, message, live.watched);
     });
-    const onVisibility = (): void => client.visible(document.visibilityState === 'visible');
+    const onVisibility = (): void => client.setVisible(document.visibilityState === 'visible');
     document.addEventListener('visibilitychange', onVisibility);
     client.start();
-    const forget = loginGate.onReturn(client.retry);
+    const offLogin = loginGate.onLogin(client.retry);
     return () => {
-      forget();
+      offLogin();
       document.removeEventListener('visibilitychange', onVisibility);
       unsubscribe();
       stopRefetcher();
@@ -91,7 +91,7 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
         body: { watches },
       }),
     open: (url) => {
-      nameBrowser();
+      ensureBrowserId();
       return new EventSource(url);
     },
   });
@@ -113,7 +113,7 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
 }
 
 /** Adds the events that the targets cover to a feed. Gaps go to every feed that has targets. */
-function feedFrom(feed: FeedStore, message: LiveMessage, targets: readonly WatchTarget[]): void {
+function addToFeed(feed: FeedStore, message: LiveMessage, targets: readonly WatchTarget[]): void {
   if (message.kind === 'znode' && coveredBy(targets, message.event.path)) {
     feed.dispatch({ kind: 'event', event: message.event });
   }
@@ -130,16 +130,16 @@ export function useLive(): Live {
 
 export function useLiveState(): LiveState {
   const { client } = useLive();
-  return useSyncExternalStore(client.onState, client.getState, () => liveStart);
+  return useSyncExternalStore(client.onState, client.getState, () => initialLiveState);
 }
 
 /** Watches the targets while mounted, unless the page shows a point in time. Pass a stable array. */
 export function useWatches(targets: readonly WatchTarget[]): void {
   const { client } = useLive();
-  const isNow = usePointInTime() === null;
+  const isLive = usePointInTime() === null;
   useEffect(
-    () => (targets.length === 0 || !isNow ? undefined : client.watch(targets)),
-    [client, targets, isNow],
+    () => (targets.length === 0 || !isLive ? undefined : client.watch(targets)),
+    [client, targets, isLive],
   );
 }
 
@@ -149,7 +149,7 @@ const fallbackPollMs = 5_000;
 /** Watches the znode. Falls back to polling if the console's watch limit is reached or the stream is down. */
 export function useLiveNode(path: string): void {
   useWatches(useMemo((): readonly WatchTarget[] => [{ path, mode: 'node' }], [path]));
-  const { revalidate: look } = useLive();
+  const { revalidate: recheck } = useLive();
   const { connection, watches } = useLiveState();
   const everyMs = refreshEvery(useRefreshChoice(), fallbackPollMs);
   const isPast = usePointInTime() !== null;
@@ -158,10 +158,10 @@ export function useLiveNode(path: string): void {
   useEffect(() => {
     if (isWatched === true || everyMs === false) return;
     const timer = setInterval(() => {
-      if (document.visibilityState === 'visible') look(path);
+      if (document.visibilityState === 'visible') recheck(path);
     }, everyMs);
     return () => clearInterval(timer);
-  }, [isWatched, everyMs, look, path]);
+  }, [isWatched, everyMs, recheck, path]);
 }
 
 /** Returns a separate feed for the targets, which is reset when they change. It does not set watches. */
@@ -169,7 +169,7 @@ export function useFeed(targets: readonly WatchTarget[], rowsMax: number): FeedS
   const { client } = useLive();
   // eslint-disable-next-line react-hooks/exhaustive-deps -- a new list of targets is a new feed
   const feed = useMemo(() => new FeedStore(rowsMax), [targets, rowsMax]);
-  useEffect(() => client.subscribe((message) => feedFrom(feed, message, targets)), [client, feed, targets]);
+  useEffect(() => client.subscribe((message) => addToFeed(feed, message, targets)), [client, feed, targets]);
   return feed;
 }
 

@@ -6,9 +6,9 @@ export type GateState = 'open' | 'asking' | 'dismissed';
 
 export class LoginGate {
   private state: GateState = 'open';
-  private waiting: ((isBack: boolean) => void)[] = [];
+  private waiting: ((loggedIn: boolean) => void)[] = [];
   private readonly listeners = new Set<() => void>();
-  private readonly returns = new Set<() => void>();
+  private readonly loginListeners = new Set<() => void>();
 
   readonly get = (): GateState => this.state;
 
@@ -17,38 +17,38 @@ export class LoginGate {
     return () => this.listeners.delete(listener);
   };
 
-  readonly onReturn = (listener: () => void): (() => void) => {
-    this.returns.add(listener);
-    return () => this.returns.delete(listener);
+  readonly onLogin = (listener: () => void): (() => void) => {
+    this.loginListeners.add(listener);
+    return () => this.loginListeners.delete(listener);
   };
 
   /** Resolves to true if the request may be sent again, and to false if the login dialog was dismissed. */
   wait(isChange: boolean): Promise<boolean> {
     if (this.state === 'dismissed' && !isChange) return Promise.resolve(false);
-    this.step('asking');
+    this.setState('asking');
     return new Promise((resolve) => this.waiting.push(resolve));
   }
 
-  readonly ask = (): void => this.step('asking');
+  readonly ask = (): void => this.setState('asking');
 
   readonly dismiss = (): void => {
-    this.step('dismissed');
+    this.setState('dismissed');
     this.settle(false);
   };
 
   readonly resume = (): void => {
-    this.step('open');
+    this.setState('open');
     this.settle(true);
-    for (const listener of this.returns) listener();
+    for (const listener of this.loginListeners) listener();
   };
 
-  private settle(isBack: boolean): void {
+  private settle(loggedIn: boolean): void {
     const waiting = this.waiting;
     this.waiting = [];
-    for (const resolve of waiting) resolve(isBack);
+    for (const resolve of waiting) resolve(loggedIn);
   }
 
-  private step(state: GateState): void {
+  private setState(state: GateState): void {
     if (state === this.state) return;
     this.state = state;
     for (const listener of this.listeners) listener();

@@ -9,7 +9,7 @@ const permissionsByGrants = new WeakMap<readonly Grant[], ClusterPermissions>();
 function permissionsOfGrants(grants: readonly Grant[]): ClusterPermissions {
   const known = permissionsByGrants.get(grants);
   if (known !== undefined) return known;
-  const reach = permissionsOfRoles(
+  const permissions = permissionsOfRoles(
     grants.map(({ can, paths }) => ({
       name: '',
       who: [],
@@ -18,8 +18,8 @@ function permissionsOfGrants(grants: readonly Grant[]): ClusterPermissions {
       paths: paths?.map(pathPattern) ?? null,
     })),
   );
-  permissionsByGrants.set(grants, reach);
-  return reach;
+  permissionsByGrants.set(grants, permissions);
+  return permissions;
 }
 
 /**
@@ -32,6 +32,6 @@ export function usePermissions(cluster: string): ClusterPermissions {
 }
 
 /** Returns the start path for a user who sees only one subtree, or null for the root. */
-export function useHome(cluster: string): string | null {
+export function useHomePath(cluster: string): string | null {
   return homePathOf(visibilityOf(usePermissions(cluster)));
 }

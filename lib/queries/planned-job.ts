@@ -21,10 +21,10 @@ export function usePlannedJob(cluster: string, request: JobRequest, onDone: (vie
   const planning = usePlanJob(cluster);
   const step = useJobStep(cluster);
   const { mutate } = planning;
-  const asked = useRef(false);
+  const started = useRef(false);
   useEffect(() => {
-    if (asked.current) return;
-    asked.current = true;
+    if (started.current) return;
+    started.current = true;
     mutate(request);
   }, [mutate, request]);
   const followed = useJob(cluster, planning.data?.id).data ?? planning.data;

@@ -21,7 +21,7 @@ interface Read {
  */
 export function useReadOnOpen(read: Read, cluster: string, bytes: number | null | undefined): boolean {
   const opened = useRef<string | null>(null);
-  const again = useRef<ReturnType<typeof setTimeout>>(undefined);
+  const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const { mutate } = read;
   const isSmall = typeof bytes === 'number' && bytes <= ownReadBytesMax;
   useEffect(() => {
@@ -31,11 +31,11 @@ export function useReadOnOpen(read: Read, cluster: string, bytes: number | null 
     mutate(undefined, {
       onSuccess({ reading }) {
         const age = reading === null ? 0 : openedAt - reading.at;
-        if (age > 0) again.current = setTimeout(() => mutate(), Math.max(0, readingEveryMs - age) + marginMs);
+        if (age > 0) timer.current = setTimeout(() => mutate(), Math.max(0, readingEveryMs - age) + marginMs);
       },
     });
   }, [isSmall, cluster, mutate]);
-  useEffect(() => () => clearTimeout(again.current), [cluster]);
+  useEffect(() => () => clearTimeout(timer.current), [cluster]);
   return bytes !== undefined && !isSmall;
 }
 

@@ -19,11 +19,11 @@ export function useReaders(cluster: string) {
  * Reads the watches when the user starts to edit a value, if that is cheap. This baseline is needed to report later
  * which sessions were notified of the change.
  */
-export function useReadersBefore(cluster: string, path: string): void {
+export function useReadersBaseline(cluster: string, path: string): void {
   const { mutate } = useReaders(cluster);
-  const mayAsk = usePermissions(cluster).at('clients', path);
+  const mayQuery = usePermissions(cluster).at('clients', path);
   const bytes = useWatchesBytes(cluster);
-  const isSmall = mayAsk && typeof bytes === 'number' && bytes <= ownReadBytesMax;
+  const isSmall = mayQuery && typeof bytes === 'number' && bytes <= ownReadBytesMax;
   useEffect(() => {
     if (isSmall) mutate({ path });
   }, [isSmall, mutate, path]);

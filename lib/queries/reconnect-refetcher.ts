@@ -5,13 +5,13 @@ import { isApiError } from '@/lib/api/errors';
 /** The pause between refetches doubles as long as they are less than `resetMs` apart. */
 const pauseFirstMs = 500;
 const pauseMaxMs = 30_000;
-const calmMs = 60_000;
+const resetMs = 60_000;
 
 /** Refetches the queries that failed with DISCONNECTED once the session is back, so that pages recover by themselves. */
 export class ReconnectRefetcher {
   private hasSession = false;
   private timer: ReturnType<typeof setTimeout> | undefined;
-  private readAt = -Infinity;
+  private fetchedAt = -Infinity;
   private pauseMs = pauseFirstMs;
 
   constructor(
@@ -21,7 +21,7 @@ export class ReconnectRefetcher {
 
   /** Runs until the returned function is called. */
   start(): () => void {
-    const ends = [
+    const cleanups = [
       // An error response may arrive after the event that the session is back.
       this.client.getQueryCache().subscribe((event) => {
         if (event.type === 'updated' && event.action.type === 'error') this.schedule();
@@ -29,7 +29,7 @@ export class ReconnectRefetcher {
       focusManager.subscribe(() => this.schedule()),
     ];
     return () => {
-      for (const end of ends) end();
+      for (const cleanup of cleanups) cleanup();
       clearTimeout(this.timer);
       this.timer = undefined;
     };
@@ -46,15 +46,15 @@ export class ReconnectRefetcher {
   private schedule(): void {
     if (!this.hasSession || this.timer !== undefined || !focusManager.isFocused()) return;
     if (!this.client.getQueryCache().getAll().some(this.hasFailed)) return;
-    this.timer = setTimeout(() => this.read(), Math.max(0, this.readAt + this.pauseMs - Date.now()));
+    this.timer = setTimeout(() => this.refetch(), Math.max(0, this.fetchedAt + this.pauseMs - Date.now()));
   }
 
-  private read(): void {
+  private refetch(): void {
     this.timer = undefined;
     if (!this.hasSession) return;
     const now = Date.now();
-    this.pauseMs = now - this.readAt > calmMs ? pauseFirstMs : Math.min(pauseMaxMs, this.pauseMs * 2);
-    this.readAt = now;
+    this.pauseMs = now - this.fetchedAt > resetMs ? pauseFirstMs : Math.min(pauseMaxMs, this.pauseMs * 2);
+    this.fetchedAt = now;
     // Inactive queries are removed, because some would not be retried on mount.
     this.client.removeQueries({ type: 'inactive', predicate: this.hasFailed });
     void this.client.refetchQueries({ type: 'active', predicate: this.hasFailed });

@@ -35,11 +35,11 @@ type RestartAction =
 export function useRestartAction(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (asked: RestartAction) => {
-      const url = apiPaths.of(cluster, asked.id === null ? 'restarts' : `restarts/${asked.id}`);
-      if (asked.act === 'run')
-        return request(url, { method: 'POST', body: asked.options, reason: asked.reason });
-      return asked.act === 'stop'
+    mutationFn: (action: RestartAction) => {
+      const url = apiPaths.of(cluster, action.id === null ? 'restarts' : `restarts/${action.id}`);
+      if (action.act === 'run')
+        return request(url, { method: 'POST', body: action.options, reason: action.reason });
+      return action.act === 'stop'
         ? request(url, { method: 'DELETE' })
         : request(`${url}/close`, { method: 'POST' });
     },

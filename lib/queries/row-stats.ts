@@ -32,7 +32,7 @@ export class RowStats {
   constructor(
     private readonly cluster: string,
     /** Receives every Stat that is read (null if there is none), so that other views can compare it with theirs. */
-    private readonly seen: (path: string, stat: StatView | null) => void,
+    private readonly onStat: (path: string, stat: StatView | null) => void,
     /** The point in time to read. Null for the live tree. */
     private readonly at: number | null = null,
   ) {}
@@ -49,7 +49,7 @@ export class RowStats {
   };
 
   /** Loads the Stats of the paths that are missing or stale. */
-  async want(paths: readonly string[]): Promise<void> {
+  async load(paths: readonly string[]): Promise<void> {
     const byParent = new Map<string, string[]>();
     for (const path of paths) {
       if (path === '/' || this.inFlight.has(path)) continue;
@@ -64,23 +64,23 @@ export class RowStats {
   put(path: string, stat: StatView): void {
     this.set(path, stat, null);
     this.stale.delete(path);
-    this.changed();
+    this.notify();
   }
 
   forget(path: string): void {
-    if (this.rows.delete(path)) this.changed();
+    if (this.rows.delete(path)) this.notify();
   }
 
   /** Marks rows as stale, by default all of them. */
   expire(paths: Iterable<string> = this.rows.keys()): void {
     for (const path of paths) this.stale.add(path);
-    this.changed();
+    this.notify();
   }
 
   private async read(parent: string, names: readonly string[]): Promise<void> {
     for (let start = 0; start < names.length; start += statsPageMax) {
-      const some = names.slice(start, start + statsPageMax);
-      const paths = some.map((name) => joinPath(parent, name));
+      const batch = names.slice(start, start + statsPageMax);
+      const paths = batch.map((name) => joinPath(parent, name));
       for (const path of paths) {
         this.inFlight.add(path);
         this.stale.delete(path);
@@ -88,14 +88,14 @@ export class RowStats {
       try {
         const answer = await request<StatsResponse>(apiPaths.of(this.cluster, 'stats'), {
           method: 'POST',
-          body: { path: parent, names: some, at: this.at ?? undefined },
+          body: { path: parent, names: batch, at: this.at ?? undefined },
         });
         for (const child of answer.children) {
           const path = joinPath(parent, child.name);
           this.set(path, child.stat, child.fault, child);
-          this.seen(path, child.stat);
+          this.onStat(path, child.stat);
         }
-        this.changed();
+        this.notify();
       } catch {
         // The rows stay without details and are requested again when they are next visible.
       } finally {
@@ -124,7 +124,7 @@ export class RowStats {
     if (this.rows.size > rowsMax) this.rows.delete(this.rows.keys().next().value as string);
   }
 
-  private changed(): void {
+  private notify(): void {
     this.revision += 1;
     for (const listener of this.listeners) listener();
   }

@@ -21,7 +21,7 @@ function write(cluster: string, places: SavedPaths): void {
 export interface SavedPathsStore {
   readonly places: SavedPaths;
   readonly visit: (path: string) => void;
-  readonly forget: () => void;
+  readonly clearRecent: () => void;
   readonly has: (path: string) => boolean;
   /** Adds or removes a bookmark. Returns false if the limit of bookmarks is reached. */
   readonly toggle: (path: string) => boolean;
@@ -41,7 +41,7 @@ export function useSavedPaths(cluster: string): SavedPathsStore {
         const next = withRecentPath(read(cluster), path);
         if (next !== read(cluster)) write(cluster, next);
       },
-      forget: () => write(cluster, { ...read(cluster), recent: [] }),
+      clearRecent: () => write(cluster, { ...read(cluster), recent: [] }),
       has: (path) => isBookmarked(places, path),
       toggle: (path) => {
         const now = read(cluster);

@@ -21,8 +21,8 @@ export function childrenDiffer(before: StatView, after: StatView): boolean {
 }
 
 /** Whether `candidate` is at least as new as `cached`, judging by their zxids. */
-export function noOlder(candidate: StatView, held: StatView): boolean {
-  return newest(candidate) >= newest(held);
+export function noOlder(candidate: StatView, cached: StatView): boolean {
+  return newest(candidate) >= newest(cached);
 }
 
 function newest(stat: StatView): bigint {

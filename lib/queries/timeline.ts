@@ -7,14 +7,14 @@ import { apiPaths } from './paths';
 
 /** A cluster's events and operator notes, over the same ranges as its charts. */
 
-const pollLeastMs = 10_000;
+const pollMinMs = 10_000;
 
 export function useTimeline(cluster: string, { range, to, refresh }: MetricsOptions) {
   return useQuery({
     queryKey: ['timeline', cluster, range, to],
     queryFn: ({ signal }) =>
       request<TimelineResponse>(apiPaths.of(cluster, 'timeline', { range, to: to ?? undefined }), { signal }),
-    refetchInterval: to === null && refreshEvery(refresh, Math.max(pollLeastMs, metricsPollMs[range])),
+    refetchInterval: to === null && refreshEvery(refresh, Math.max(pollMinMs, metricsPollMs[range])),
     refetchOnWindowFocus: refresh !== 'off',
     placeholderData: keepPreviousData,
   });

@@ -37,7 +37,7 @@ async function upload(
   cluster: string,
   file: Blob,
   signal: AbortSignal,
-  onSent: (view: UploadView) => void,
+  onProgress: (view: UploadView) => void,
 ): Promise<UploadView> {
   let view: UploadView | null = null;
   let size = firstBytes;
@@ -52,7 +52,7 @@ async function upload(
         view === null
           ? await request<UploadView>(pathOf(cluster), { method: 'POST', ...options })
           : await request<UploadView>(pathOf(cluster, view.id, at), { method: 'PUT', ...options });
-      onSent(view);
+      onProgress(view);
       tries = 0;
       size = nextPartBytes(size, performance.now() - began, largest);
     } catch (error) {

@@ -13,19 +13,19 @@ export async function unpackOnServer(bytes: Uint8Array): Promise<Uint8Array> {
 }
 
 /** Caches the schemas of one cluster and revision for all values. */
-const held = new Map<string, Promise<(message: string) => Schema | null>>();
+const cache = new Map<string, Promise<(message: string) => Schema | null>>();
 
 /** Returns a message's schema, or null if no file defines it or the request fails. */
 export async function schemaFor(cluster: string, hint: ProtobufHint): Promise<Schema | null> {
   if (hint.fault !== null) return null;
   const key = `${cluster} ${hint.revision}`;
-  const schemas = held.get(key) ?? loadSchemas(cluster);
-  held.clear();
-  held.set(key, schemas);
+  const schemas = cache.get(key) ?? loadSchemas(cluster);
+  cache.clear();
+  cache.set(key, schemas);
   try {
     return (await schemas)(hint.message);
   } catch {
-    held.delete(key);
+    cache.delete(key);
     return null;
   }
 }

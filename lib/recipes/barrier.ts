@@ -43,14 +43,14 @@ export class Barrier {
     await waitFor(
       client,
       path,
-      async (owner) => ((await madeBy(client, path, owner)) === null ? true : undefined),
+      async (owner) => ((await czxidOf(client, path, owner)) === null ? true : undefined),
       options,
     );
   }
 }
 
 /** Returns a znode's czxid, or null if it does not exist. Sets a watch only if it exists. */
-async function madeBy(client: ZooKeeperClient, path: string, owner: WatchOwner): Promise<bigint | null> {
+async function czxidOf(client: ZooKeeperClient, path: string, owner: WatchOwner): Promise<bigint | null> {
   try {
     return (await client.getData(path, owner)).value.stat.czxid;
   } catch (error) {
@@ -77,7 +77,7 @@ export class DoubleBarrier {
   /** The zxid that started this participant's round. */
   private began: bigint | null = null;
   /** The session in which this participant last created its znode. */
-  private stoodIn: bigint | null = null;
+  private joinedSession: bigint | null = null;
 
   constructor(
     private readonly client: ZooKeeperClient,
@@ -96,20 +96,20 @@ export class DoubleBarrier {
   async enter(options: WaitOptions = {}): Promise<void> {
     const { client } = this;
     const own = znodeOfId(this.path, this.id, [ready]);
-    this.stoodIn = null;
-    let looking: Promise<unknown> = Promise.resolve();
-    const look = (owner: WatchOwner) => {
-      const found = this.lookIn(owner);
-      looking = found;
+    this.joinedSession = null;
+    let checking: Promise<unknown> = Promise.resolve();
+    const check = (owner: WatchOwner) => {
+      const found = this.checkRound(owner);
+      checking = found;
       return found;
     };
     try {
-      this.began = await waitFor(client, [this.mark, own], look, options);
+      this.began = await waitFor(client, [this.mark, own], check, options);
     } catch (error) {
       if (error instanceof IdTaken) throw error;
       // The znode's creation may still be in flight.
       const leave = () => ensureEphemeralGone(client, own);
-      looking.then(leave, leave).catch(client.report);
+      checking.then(leave, leave).catch(client.report);
       throw error;
     }
   }
@@ -118,13 +118,13 @@ export class DoubleBarrier {
   async leave(options: WaitOptions = {}): Promise<void> {
     const { client, began } = this;
     await ensureEphemeralGone(client, this.own, options);
-    for (let other = await this.insider(began, options); other !== null;) {
+    for (let other = await this.findActive(began, options); other !== null;) {
       const { path, czxid } = other;
       // It may already have left, and be waiting for the next round under the same name.
-      const look = async (owner: WatchOwner) =>
-        (await madeBy(client, path, owner)) === czxid ? undefined : true;
-      await waitFor(client, path, look, options);
-      other = await this.insider(began, options);
+      const check = async (owner: WatchOwner) =>
+        (await czxidOf(client, path, owner)) === czxid ? undefined : true;
+      await waitFor(client, path, check, options);
+      other = await this.findActive(began, options);
     }
     await this.endRound(began, options);
   }
@@ -138,24 +138,24 @@ export class DoubleBarrier {
   }
 
   /** Returns the zxid that started the round, or undefined if it has not started. */
-  private async lookIn(owner: WatchOwner): Promise<bigint | undefined> {
+  private async checkRound(owner: WatchOwner): Promise<bigint | undefined> {
     const { client, path, count } = this;
     // Recreates the znode if the session changed before all participants arrived.
-    const stood = await this.stand(owner);
+    const stat = await this.register(owner);
     const mark = (await client.exists(this.mark, owner)).value;
     // An earlier late join succeeded, but its reply was lost.
-    if (stood.version > 0) return mark?.mzxid ?? stood.mzxid;
-    if (mark !== null && stood.czxid < mark.mzxid) return mark.mzxid;
+    if (stat.version > 0) return mark?.mzxid ?? stat.mzxid;
+    if (mark !== null && stat.czxid < mark.mzxid) return mark.mzxid;
     // An older marker belongs to a running round only while a participant is inside. Otherwise it is a leftover.
-    if (mark !== null && (await this.insider(mark.mzxid)) !== null)
-      return (await this.joinLate(mark)) ? mark.mzxid : this.lookIn(owner);
+    if (mark !== null && (await this.findActive(mark.mzxid)) !== null)
+      return (await this.joinLate(mark)) ? mark.mzxid : this.checkRound(owner);
     const { children } = (await client.getChildren(path)).value;
     if (children.filter((child) => child !== ready).length < count) return undefined;
     const waiting = (await this.others()).filter(({ isLate }) => !isLate);
     if (waiting.length + 1 < count) return undefined;
     // The marker shows the outcome, even if the reply was lost or another participant was faster.
     await this.begin(mark, waiting);
-    return this.lookIn(owner);
+    return this.checkRound(owner);
   }
 
   /** Starts the round if all participants are still waiting. `mark` is the marker left by an earlier round. */
@@ -190,7 +190,7 @@ export class DoubleBarrier {
   }
 
   /** Returns a participant that is still in the round, or null. */
-  private async insider(began: bigint | null, options: WaitOptions = {}): Promise<Participant | null> {
+  private async findActive(began: bigint | null, options: WaitOptions = {}): Promise<Participant | null> {
     const others = await this.others(options);
     return others.find(({ czxid, isLate }) => isLate || began === null || czxid < began) ?? null;
   }
@@ -229,22 +229,22 @@ export class DoubleBarrier {
   }
 
   /** Creates and watches this participant's znode. Another participant with the same id would replace it. */
-  private async stand(owner: WatchOwner): Promise<Stat> {
+  private async register(owner: WatchOwner): Promise<Stat> {
     const { client, own, options } = this;
     for (;;) {
       const { sessionId } = client.status;
-      const there = (await client.exists(own)).value;
-      if (there !== null && there.ephemeralOwner === sessionId) {
-        this.stoodIn = sessionId;
+      const existing = (await client.exists(own)).value;
+      if (existing !== null && existing.ephemeralOwner === sessionId) {
+        this.joinedSession = sessionId;
         const watched = (await client.exists(own, owner)).value;
-        if (watched !== null && watched.czxid === there.czxid) return watched;
+        if (watched !== null && watched.czxid === existing.czxid) return watched;
         continue;
       }
       // A znode of an earlier session may be replaced. One that replaced this session's belongs to another participant.
-      if (there !== null && (there.ephemeralOwner === 0n || this.stoodIn === sessionId))
+      if (existing !== null && (existing.ephemeralOwner === 0n || this.joinedSession === sessionId))
         throw new IdTaken(`${own} belongs to another participant: each participant needs a unique id`);
       try {
-        if (there !== null) await ensureGone(client, own);
+        if (existing !== null) await ensureGone(client, own);
         await client.create(own, null, options.acl ?? openAcl, 'ephemeral');
       } catch (error) {
         if (isKeeperError(error, 'NONODE')) await ensurePath(client, this.path, options);

@@ -40,15 +40,15 @@ export class Cache {
   private readonly nodes = new Map<string, CachedNode>();
   private readonly names = new Map<string, Set<string>>();
   private readonly owner: WatchOwner = {};
-  private readonly ending = new AbortController();
+  private readonly controller = new AbortController();
   private readonly changeListeners = new Set<(change: CacheChange) => void>();
   private readonly settledListeners = new Set<() => void>();
   /** The pending reads, as `data:/path` and `children:/path`. */
-  private readonly wanted = new Set<string>();
+  private readonly queued = new Set<string>();
   private readonly reading = new Set<string>();
   private readonly depth: number;
   private readonly onFault: (error: unknown) => void;
-  private readonly offs: (() => void)[];
+  private readonly cleanups: (() => void)[];
 
   constructor(
     private readonly client: ZooKeeperClient,
@@ -56,17 +56,17 @@ export class Cache {
     { depth = Number.POSITIVE_INFINITY, onFault = () => undefined }: CacheOptions = {},
   ) {
     // Node warns above ten listeners.
-    setMaxListeners(2 * readsMax, this.ending.signal);
+    setMaxListeners(2 * readsMax, this.controller.signal);
     this.depth = depth;
     this.onFault = onFault;
-    this.offs = [
+    this.cleanups = [
       client.onWatch((event) => this.onEvent(event)),
       client.onAttached(({ newSession }) => {
         // Read everything again, because members whose data was rolled back send no events.
-        if (newSession) for (const known of this.nodes.keys()) this.want(known);
+        if (newSession) for (const known of this.nodes.keys()) this.enqueue(known);
       }),
     ];
-    this.want(path);
+    this.enqueue(path);
   }
 
   get(path: string): CachedNode | null {
@@ -85,12 +85,12 @@ export class Cache {
 
   /** Whether no reads are pending, so that the cache reflects all events received so far. */
   get isSettled(): boolean {
-    return this.wanted.size === 0 && this.reading.size === 0;
+    return this.queued.size === 0 && this.reading.size === 0;
   }
 
   /** Resolves when no reads are pending. */
   async settled(): Promise<void> {
-    while (!this.isSettled && !this.ending.signal.aborted)
+    while (!this.isSettled && !this.controller.signal.aborted)
       await new Promise<void>((resolve) => {
         const off = this.onSettled(() => {
           off();
@@ -111,10 +111,10 @@ export class Cache {
   }
 
   end(): void {
-    if (this.ending.signal.aborted) return;
-    this.ending.abort(new Error('the cache was ended'));
-    for (const off of this.offs) off();
-    this.tellSettled();
+    if (this.controller.signal.aborted) return;
+    this.controller.abort(new Error('the cache was ended'));
+    for (const off of this.cleanups) off();
+    this.notifySettled();
     void this.release([...new Set([...this.nodes.keys(), ...this.names.keys(), this.path])]);
   }
 
@@ -127,30 +127,30 @@ export class Cache {
     if (path !== this.path && !this.siblingsOf(path)?.has(nodeName(path))) return;
     if (type === 'NodeDeleted') {
       this.forget(path);
-      if (path === this.path) this.want(path);
-    } else if (type === 'NodeChildrenChanged') this.wantPart('children', path);
-    else if (type === 'NodeCreated') this.want(path);
-    else this.wantPart('data', path);
+      if (path === this.path) this.enqueue(path);
+    } else if (type === 'NodeChildrenChanged') this.enqueuePart('children', path);
+    else if (type === 'NodeCreated') this.enqueue(path);
+    else this.enqueuePart('data', path);
   }
 
   // --- reading ----------------------------------------------------------------------------------------------------
 
-  private want(path: string): void {
-    this.wantPart('data', path);
-    if (this.depthOf(path) < this.depth) this.wantPart('children', path);
+  private enqueue(path: string): void {
+    this.enqueuePart('data', path);
+    if (this.depthOf(path) < this.depth) this.enqueuePart('children', path);
   }
 
-  private wantPart(part: Part, path: string): void {
-    this.wanted.add(`${part}:${path}`);
+  private enqueuePart(part: Part, path: string): void {
+    this.queued.add(`${part}:${path}`);
     this.run();
   }
 
   private run(): void {
-    for (const task of this.wanted) {
+    for (const task of this.queued) {
       if (this.reading.size >= readsMax) return;
       // If the znode is being read, a new change waits for that read to finish.
       if (this.reading.has(task)) continue;
-      this.wanted.delete(task);
+      this.queued.delete(task);
       this.reading.add(task);
       void this.read(task);
     }
@@ -162,46 +162,46 @@ export class Cache {
       if (task.startsWith('data:')) await this.readData(path);
       else await this.readChildren(path);
     } catch (error) {
-      if (isKeeperError(error, 'NONODE')) await this.missing(path);
-      else if (!this.ending.signal.aborted) callSafely(this.onFault, [error], this.client.report);
+      if (isKeeperError(error, 'NONODE')) await this.onMissing(path);
+      else if (!this.controller.signal.aborted) callSafely(this.onFault, [error], this.client.report);
     }
     this.reading.delete(task);
-    if (this.ending.signal.aborted) return;
+    if (this.controller.signal.aborted) return;
     this.run();
-    if (this.isSettled) this.tellSettled();
+    if (this.isSettled) this.notifySettled();
   }
 
   private async readData(path: string): Promise<void> {
     const { client, owner } = this;
-    const options = { signal: this.ending.signal };
+    const options = { signal: this.controller.signal };
     const { data, stat } = (await readWhenPossible(client, () => client.getData(path, owner), options)).value;
     const before = this.nodes.get(path);
     if (before !== undefined && before.stat.czxid !== stat.czxid) this.forget(path);
     const node = { path, data: data ?? Buffer.alloc(0), stat };
     const isNew = !this.nodes.has(path);
     this.nodes.set(path, node);
-    if (isNew || before?.stat.mzxid !== stat.mzxid) this.tell(isNew ? 'added' : 'changed', node);
+    if (isNew || before?.stat.mzxid !== stat.mzxid) this.notify(isNew ? 'added' : 'changed', node);
   }
 
   private async readChildren(path: string): Promise<void> {
     const { client, owner } = this;
-    const options = { signal: this.ending.signal };
+    const options = { signal: this.controller.signal };
     const { value } = await readWhenPossible(client, () => client.getChildren(path, owner), options);
     const before = this.names.get(path) ?? new Set();
     const names = new Set(value.children);
     this.names.set(path, names);
     for (const name of before) if (!names.has(name)) this.forget(joinPath(path, name));
-    for (const name of names) if (!before.has(name)) this.want(joinPath(path, name));
+    for (const name of names) if (!before.has(name)) this.enqueue(joinPath(path, name));
   }
 
   /** Handles a missing znode. The parent's child watch reports its return; the root needs a watch of its own. */
-  private async missing(path: string): Promise<void> {
+  private async onMissing(path: string): Promise<void> {
     this.forget(path);
     if (path !== this.path) return;
     const { client, owner } = this;
-    const options = { signal: this.ending.signal };
+    const options = { signal: this.controller.signal };
     const found = await readWhenPossible(client, () => client.exists(path, owner), options).catch(() => null);
-    if (found !== null && found.value !== null) this.want(path);
+    if (found !== null && found.value !== null) this.enqueue(path);
   }
 
   // --- cached state -----------------------------------------------------------------------------------------------
@@ -223,14 +223,14 @@ export class Cache {
     this.nodes.delete(path);
     // So it counts as new if it is recreated before its parent is read.
     if (path !== this.path) this.siblingsOf(path)?.delete(nodeName(path));
-    if (node !== undefined) this.tell('removed', node);
+    if (node !== undefined) this.notify('removed', node);
   }
 
-  private tell(kind: CacheChange['kind'], node: CachedNode): void {
+  private notify(kind: CacheChange['kind'], node: CachedNode): void {
     for (const listener of this.changeListeners) callSafely(listener, [{ kind, node }], this.client.report);
   }
 
-  private tellSettled(): void {
+  private notifySettled(): void {
     for (const listener of this.settledListeners) callSafely(listener, [], this.client.report);
   }
 }

@@ -18,7 +18,7 @@ export class Claim {
   private readonly token = Buffer.from(randomUUID());
   readonly guard: SessionGuard;
   /** The outcome: true if the item was completed. The first call decides. */
-  private ending: Promise<boolean> | null = null;
+  private outcome: Promise<boolean> | null = null;
 
   constructor(
     private readonly client: ZooKeeperClient,
@@ -31,7 +31,7 @@ export class Claim {
   /** Returns the item's data, or null if it is taken or the session ended. Rejects with NONODE without a parent. */
   async take(acl: readonly Acl[]): Promise<Buffer | null> {
     try {
-      const found = (await this.mark(acl)) ? await valueOf(this.client, this.item) : null;
+      const found = (await this.create(acl)) ? await valueOf(this.client, this.item) : null;
       if (found !== null && !this.guard.isOver) {
         this.watch();
         return found.data;
@@ -48,7 +48,7 @@ export class Claim {
   }
 
   /** Creates the claim. Returns false if another worker has taken the item. */
-  private async mark(acl: readonly Acl[]): Promise<boolean> {
+  private async create(acl: readonly Acl[]): Promise<boolean> {
     const { client, item, path, token } = this;
     try {
       const { value } = await client.tryMulti([
@@ -61,8 +61,10 @@ export class Claim {
       return failure === null;
     } catch (error) {
       if (!isConnectionFault(error, 'outcomeUnknown')) throw error;
-      const there = await valueOf(client, path);
-      return there?.data.equals(token) === true && there.stat.ephemeralOwner === client.status.sessionId;
+      const existing = await valueOf(client, path);
+      return (
+        existing?.data.equals(token) === true && existing.stat.ephemeralOwner === client.status.sessionId
+      );
     }
   }
 
@@ -71,14 +73,14 @@ export class Claim {
     const { client, guard, path, token } = this;
     const over = new AbortController();
     guard.onEnd(() => over.abort());
-    const look = async (owner: WatchOwner): Promise<true | undefined> => {
+    const check = async (owner: WatchOwner): Promise<true | undefined> => {
       const { data } = (await client.getData(path, owner)).value;
       return data?.equals(token) === true ? undefined : true;
     };
     const lose = (): void => {
-      if (this.ending === null) guard.lose(`${path} was removed`);
+      if (this.outcome === null) guard.lose(`${path} was removed`);
     };
-    waitFor(client, path, look, over).then(lose, (error: unknown) => {
+    waitFor(client, path, check, over).then(lose, (error: unknown) => {
       if (isKeeperError(error, 'NONODE')) lose();
     });
   }
@@ -93,12 +95,12 @@ export class Claim {
   }
 
   private end(work: () => Promise<boolean>): Promise<boolean> {
-    if (this.ending === null) {
-      this.ending = work();
+    if (this.outcome === null) {
+      this.outcome = work();
       // Allow a retry after a failure.
-      this.ending.catch(() => (this.ending = null));
+      this.outcome.catch(() => (this.outcome = null));
     }
-    return this.ending;
+    return this.outcome;
   }
 
   private async finish(): Promise<boolean> {
@@ -143,8 +145,8 @@ export class Claim {
     try {
       await this.client.delete(this.path, -1);
     } catch (error) {
-      const isOpen = isPassing(error) || isConnectionFault(error, 'outcomeUnknown');
-      if (!isOpen && !isKeeperError(error, 'NONODE')) throw error;
+      const isUnknown = isPassing(error) || isConnectionFault(error, 'outcomeUnknown');
+      if (!isUnknown && !isKeeperError(error, 'NONODE')) throw error;
     }
   }
 }

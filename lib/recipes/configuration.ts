@@ -62,7 +62,7 @@ export class Configuration {
   ): Subscription {
     const { client, path } = this;
     // A reconnection also reads the value, so duplicates must be suppressed.
-    let told: string | null = null;
+    let lastWrite: string | null = null;
     return follow(
       client,
       path,
@@ -72,8 +72,8 @@ export class Configuration {
       },
       (published) => {
         const write = published === null ? 'none' : `${published.czxid}:${published.version}`;
-        if (write === told) return;
-        told = write;
+        if (write === lastWrite) return;
+        lastWrite = write;
         listener(published);
       },
       onFault,

@@ -29,14 +29,14 @@ export class Balancer {
   private credits = new Map<string, number>();
   private readonly subscription: Subscription;
   private readonly waiting = new Set<() => void>();
-  private readonly ending = new AbortController();
+  private readonly controller = new AbortController();
 
   constructor(client: ZooKeeperClient, path: string, onFault?: (error: unknown) => void) {
     this.subscription = new Group(client, path).follow((members) => this.changed(members), onFault);
     const off = client.onStatus(({ state }) => {
       if (state === 'closed') this.end();
     });
-    this.ending.signal.addEventListener('abort', off);
+    this.controller.signal.addEventListener('abort', off);
   }
 
   get all(): readonly Instance[] {
@@ -59,28 +59,28 @@ export class Balancer {
 
   /** Resolves once `count` instances are registered. Rejects if the balancer is ended or the client is closed. */
   async atLeast(count: number, { signal }: WaitOptions = {}): Promise<readonly Instance[]> {
-    const ends = AbortSignal.any([this.ending.signal, ...(signal === undefined ? [] : [signal])]);
-    while (this.instances.length < count) await this.nextList(ends);
+    const combined = AbortSignal.any([this.controller.signal, ...(signal === undefined ? [] : [signal])]);
+    while (this.instances.length < count) await this.nextList(combined);
     return this.instances;
   }
 
   end(): void {
-    if (this.ending.signal.aborted) return;
-    this.ending.abort(new Error('the balancer was ended'));
+    if (this.controller.signal.aborted) return;
+    this.controller.abort(new Error('the balancer was ended'));
     this.subscription.end();
   }
 
-  private nextList(ends: AbortSignal): Promise<void> {
+  private nextList(combined: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const done = (): void => {
         this.waiting.delete(done);
-        ends.removeEventListener('abort', done);
-        if (ends.aborted) reject(reasonOf(ends));
+        combined.removeEventListener('abort', done);
+        if (combined.aborted) reject(reasonOf(combined));
         else resolve();
       };
-      if (ends.aborted) return done();
+      if (combined.aborted) return done();
       this.waiting.add(done);
-      ends.addEventListener('abort', done);
+      combined.addEventListener('abort', done);
     });
   }
 

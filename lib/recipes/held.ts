@@ -44,9 +44,9 @@ export async function askToRelease(client: ZooKeeperClient, path: string): Promi
 export function hold(client: ZooKeeperClient, place: Place): Held {
   const { guard, path, czxid } = place;
   const revokers = new Set<() => void>();
-  const ending = new AbortController();
+  const controller = new AbortController();
   let isReleased = false;
-  guard.lost.addEventListener('abort', () => ending.abort());
+  guard.lost.addEventListener('abort', () => controller.abort());
   watchNumbers(client, path, counterOf(path), guard);
   watchOwn(
     client,
@@ -54,7 +54,7 @@ export function hold(client: ZooKeeperClient, place: Place): Held {
     () => {
       for (const listener of revokers) callSafely(listener, [], client.report);
     },
-    { signal: ending.signal, isOver: () => isReleased },
+    { signal: controller.signal, isOver: () => isReleased },
   );
   return {
     path,
@@ -74,7 +74,7 @@ export function hold(client: ZooKeeperClient, place: Place): Held {
     release: async () => {
       isReleased = true;
       await place.leave();
-      ending.abort();
+      controller.abort();
     },
   };
 }
@@ -86,13 +86,13 @@ function watchOwn(
   onRevoke: () => void,
   { signal, isOver }: { readonly signal: AbortSignal; readonly isOver: () => boolean },
 ): void {
-  const look = async (owner: WatchOwner): Promise<true | undefined> => {
+  const check = async (owner: WatchOwner): Promise<true | undefined> => {
     if (isOver()) return true;
     const data = (await client.getData(path, owner)).value.data?.toString();
     if (data === revokeText && !signal.aborted) onRevoke();
     return undefined;
   };
-  waitFor(client, path, look, { signal }).catch((error: unknown) => {
+  waitFor(client, path, check, { signal }).catch((error: unknown) => {
     if (isKeeperError(error, 'NONODE') && !isOver()) guard.lose(`${path} was removed`);
   });
 }

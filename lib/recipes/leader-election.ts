@@ -41,32 +41,32 @@ export class LeaderElection {
    * each leader.
    */
   stand(lead: Lead, { onFault = this.client.report }: StandOptions = {}): Candidacy {
-    const ending = new AbortController();
-    const tell = (error: unknown): void => callSafely(onFault, [error], this.client.report);
-    const done = this.loop(lead, ending.signal, tell);
+    const controller = new AbortController();
+    const report = (error: unknown): void => callSafely(onFault, [error], this.client.report);
+    const done = this.loop(lead, controller.signal, report);
     return {
       end: async () => {
-        ending.abort(new Error('the candidacy was ended'));
+        controller.abort(new Error('the candidacy was ended'));
         await done;
       },
     };
   }
 
-  private async loop(lead: Lead, ended: AbortSignal, tell: (error: unknown) => void): Promise<void> {
+  private async loop(lead: Lead, ended: AbortSignal, report: (error: unknown) => void): Promise<void> {
     const lock = new Lock(this.client, this.path, this.options);
     const data = Buffer.from(this.id);
-    let faults = 0;
+    let failures = 0;
     while (!ended.aborted) {
       try {
         await serveTerm(lead, await lock.acquire({ data, signal: ended }), ended);
-        faults = 0;
+        failures = 0;
       } catch (error) {
         if (ended.aborted || isConnectionFault(error, 'closed')) return;
         // Rejoin at once with a new session. Other errors need a backoff, because they would recur.
         if (error instanceof SessionLost) continue;
-        tell(error);
-        faults += 1;
-        await pause(backoffMs(faults, Math.random()), ended);
+        report(error);
+        failures += 1;
+        await pause(backoffMs(failures, Math.random()), ended);
       }
     }
   }

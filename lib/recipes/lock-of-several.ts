@@ -26,11 +26,11 @@ export class LockOfSeveral {
     const held: Held[] = [];
     try {
       for (const lock of this.locks) {
-        const ends = [
+        const signals = [
           ...held.map(({ lost }) => lost),
           ...(options.signal === undefined ? [] : [options.signal]),
         ];
-        held.push(await lock.acquire({ ...options, signal: AbortSignal.any(ends) }));
+        held.push(await lock.acquire({ ...options, signal: AbortSignal.any(signals) }));
       }
     } catch (error) {
       await releaseAll(held);

@@ -38,12 +38,12 @@ export class Lock {
   /** Waits for the lock. Rejects with the signal's reason, or with SessionLost if the session ends meanwhile. */
   async acquire({ mode = 'exclusive', data = null, signal }: LockOptions = {}): Promise<Held> {
     for (;;) {
-      const place = (await this.stand(mode, data, signal, true))!;
+      const place = (await this.enqueue(mode, data, signal, true))!;
       const { lost } = place.guard;
       if (
         await this.orLeave(
           place,
-          this.turnOf(place, signal === undefined ? lost : AbortSignal.any([lost, signal])),
+          this.awaitTurn(place, signal === undefined ? lost : AbortSignal.any([lost, signal])),
         )
       )
         return hold(this.client, place);
@@ -56,7 +56,7 @@ export class Lock {
   async tryAcquire({ withinMs = 0, ...options }: TryOptions = {}): Promise<Held | null> {
     if (withinMs > 0) return within(withinMs, options, (given) => this.acquire(given));
     const { mode = 'exclusive', data = null, signal } = options;
-    const place = await this.stand(mode, data, signal, false);
+    const place = await this.enqueue(mode, data, signal, false);
     if (place === null) return null;
     const children = await this.orLeave(place, this.queue(place.guard.lost));
     if (children.includes(place.name) && blockerOf(place.name, children) === undefined)
@@ -82,7 +82,7 @@ export class Lock {
   }
 
   /** Joins the queue. Returns null if that requires waiting for new sequence numbers, and `isPatient` is false. */
-  private stand(
+  private enqueue(
     mode: LockMode,
     data: Uint8Array | null,
     signal: AbortSignal | undefined,
@@ -109,7 +109,7 @@ export class Lock {
   }
 
   /** Waits for the lock. Returns false if the waiter's own znode was deleted. */
-  private async turnOf({ name }: Place, signal: AbortSignal): Promise<boolean> {
+  private async awaitTurn({ name }: Place, signal: AbortSignal): Promise<boolean> {
     for (;;) {
       const children = await this.queue(signal);
       throwIfAborted(signal);

@@ -38,7 +38,7 @@ export class IdTaken extends Error {
 }
 
 /** How many session timeouts a member waits for its id, which its own process may have held before a crash. */
-const patienceShare = 1.5;
+const idWaitFactor = 1.5;
 
 export class Group {
   constructor(
@@ -74,32 +74,32 @@ export class Group {
     onFault: (error: unknown) => void = () => undefined,
   ): Subscription {
     const { client, path, options } = this;
-    const ending = new AbortController();
+    const controller = new AbortController();
     let isUnreadable = false;
-    const hear = (error: unknown): void => {
+    const onError = (error: unknown): void => {
       isUnreadable = true;
       onFault(error);
     };
-    const cache = new Cache(client, path, { depth: 1, onFault: hear });
+    const cache = new Cache(client, path, { depth: 1, onFault: onError });
     // A reconnection reads everything again, which must not count as a change.
-    let hasNews = true;
-    cache.onChange(({ node }) => (hasNews ||= node.path !== path));
+    let isChanged = true;
+    cache.onChange(({ node }) => (isChanged ||= node.path !== path));
     cache.onSettled(() => {
       // The error may have concerned only one group member.
       if (cache.get(path) !== null) isUnreadable = false;
       // Do not report an unreadable group as empty.
-      if (!hasNews || isUnreadable) return;
-      hasNews = false;
+      if (!isChanged || isUnreadable) return;
+      isChanged = false;
       const members = cache.childrenOf(path).filter((node) => !isSystem(node.path) || client.chroot !== '');
       listener(members.map((node) => ({ id: nodeName(node.path), data: node.data })));
     });
-    ensureThere(client, path, { ...options, signal: ending.signal }).catch((error: unknown) => {
-      if (!ending.signal.aborted && !isConnectionFault(error, 'closed'))
+    ensureGroup(client, path, { ...options, signal: controller.signal }).catch((error: unknown) => {
+      if (!controller.signal.aborted && !isConnectionFault(error, 'closed'))
         callSafely(onFault, [error], client.report);
     });
     return {
       end: () => {
-        ending.abort(new Error('the subscription was ended'));
+        controller.abort(new Error('the subscription was ended'));
         cache.end();
       },
     };
@@ -107,7 +107,7 @@ export class Group {
 }
 
 /** Like `ensurePath`, but needs no create permission if the group exists. */
-async function ensureThere(
+async function ensureGroup(
   client: ZooKeeperClient,
   path: string,
   options: ZnodeOptions & WaitOptions,
@@ -117,7 +117,7 @@ async function ensureThere(
 }
 
 class Membership implements Joined {
-  private readonly ending = new AbortController();
+  private readonly controller = new AbortController();
   private entering: Promise<unknown> = Promise.resolve();
   /** This member's sessions. A znode that one of them left behind may be replaced. */
   private readonly sessions = new Set<bigint>();
@@ -132,18 +132,18 @@ class Membership implements Joined {
 
   /** Resolves when the member has joined. */
   async begin(): Promise<void> {
-    const patience = new AbortController();
-    const waitMs = (this.client.status.timeoutMs ?? 0) * patienceShare;
+    const timeout = new AbortController();
+    const waitMs = (this.client.status.timeoutMs ?? 0) * idWaitFactor;
     let timer: NodeJS.Timeout | null = null;
-    const look = async (owner: WatchOwner): Promise<true | undefined> => {
-      const stranger = await this.enter(owner);
-      if (stranger === null) return true;
-      if (stranger === 0n) throw this.taken(stranger);
-      timer ??= setTimeout(() => patience.abort(this.taken(stranger)), waitMs);
+    const check = async (owner: WatchOwner): Promise<true | undefined> => {
+      const holder = await this.enter(owner);
+      if (holder === null) return true;
+      if (holder === 0n) throw this.taken(holder);
+      timer ??= setTimeout(() => timeout.abort(this.taken(holder)), waitMs);
       return undefined;
     };
     try {
-      await waitFor(this.client, this.path, look, { signal: patience.signal });
+      await waitFor(this.client, this.path, check, { signal: timeout.signal });
     } finally {
       if (timer !== null) clearTimeout(timer);
     }
@@ -151,12 +151,12 @@ class Membership implements Joined {
 
   /** Recreates the znode whenever it disappears, until the member leaves. */
   keep(onFault: (error: unknown) => void): void {
-    const look = async (owner: WatchOwner): Promise<undefined> => {
-      const stranger = await this.enter(owner);
-      if (stranger !== null) onFault(this.taken(stranger));
+    const check = async (owner: WatchOwner): Promise<undefined> => {
+      const holder = await this.enter(owner);
+      if (holder !== null) onFault(this.taken(holder));
     };
-    waitFor(this.client, this.path, look, { signal: this.ending.signal }).catch((error: unknown) => {
-      if (!this.ending.signal.aborted && !isConnectionFault(error, 'closed')) onFault(error);
+    waitFor(this.client, this.path, check, { signal: this.controller.signal }).catch((error: unknown) => {
+      if (!this.controller.signal.aborted && !isConnectionFault(error, 'closed')) onFault(error);
     });
   }
 
@@ -171,7 +171,7 @@ class Membership implements Joined {
   }
 
   async leave(): Promise<void> {
-    this.ending.abort(new Error('the member left'));
+    this.controller.abort(new Error('the member left'));
     await this.entering.catch(() => undefined);
     await ensureEphemeralGone(this.client, this.path);
   }
@@ -193,7 +193,7 @@ class Membership implements Joined {
 
   private async tryToEnter(owner: WatchOwner): Promise<bigint | null> {
     const { client, path } = this;
-    while (!this.ending.signal.aborted) {
+    while (!this.controller.signal.aborted) {
       const { sessionId } = client.status;
       if (sessionId !== null) this.sessions.add(sessionId);
       const found = await this.find(owner);

@@ -20,12 +20,12 @@ import type { ZnodeOptions } from './waiting';
  */
 
 /** No znode may join the queue from this number on. */
-const placesEnd = sequenceMax - 2_000_000;
+const joinLimit = sequenceMax - 2_000_000;
 /** Holders lose their lock when the parent's counter reaches this number. */
-const holdsEnd = sequenceMax - 1_000_000;
+const holdLimit = sequenceMax - 1_000_000;
 /** More znodes than an ensemble can create in a millisecond. */
 const createsPerMsMax = 100;
-const lookAgainMs = 1_000;
+const recheckMs = 1_000;
 
 /** The parent has used up its sequence numbers. */
 export class NumbersUsedUp extends Error {
@@ -44,7 +44,7 @@ export class NumbersUsedUp extends Error {
 }
 
 /** Whether this sequence number is low enough to guarantee the order. */
-export const hasOrder = (number: number): boolean => number >= 0 && number < placesEnd;
+export const hasOrder = (number: number): boolean => number >= 0 && number < joinLimit;
 
 const warned = new WeakMap<ZooKeeperClient, Set<string>>();
 
@@ -69,20 +69,20 @@ export function watchNumbers(
   guard: SessionGuard,
 ): void {
   const parent = parentPath(path);
-  let callOff = (): void => undefined;
-  const lookAt = (next: number): void => {
-    if (next >= holdsEnd) return guard.lose(`the sequence numbers of ${parent} are nearly used up`);
-    callOff = runAfter(Math.max(lookAgainMs, (holdsEnd - next) / createsPerMsMax), () => void look());
+  let cancel = (): void => undefined;
+  const checkCounter = (next: number): void => {
+    if (next >= holdLimit) return guard.lose(`the sequence numbers of ${parent} are nearly used up`);
+    cancel = runAfter(Math.max(recheckMs, (holdLimit - next) / createsPerMsMax), () => void check());
   };
-  const look = async (): Promise<void> => {
+  const check = async (): Promise<void> => {
     // If the read fails, retry soon. The guard handles a lost session.
     const stat = await client.exists(parent).catch(() => undefined);
     if (guard.isOver || stat?.value === null) return;
-    if (stat !== undefined) lookAt(nextSequence(stat.value));
-    else callOff = runAfter(lookAgainMs, () => void look());
+    if (stat !== undefined) checkCounter(nextSequence(stat.value));
+    else cancel = runAfter(recheckMs, () => void check());
   };
-  guard.onEnd(() => callOff());
-  lookAt(number);
+  guard.onEnd(() => cancel());
+  checkCounter(number);
 }
 
 export interface RenewOptions extends WaitOptions, ZnodeOptions {
@@ -102,7 +102,7 @@ export async function renewNumbers(
   since: bigint,
   options: RenewOptions,
 ): Promise<boolean> {
-  const look = async (owner: WatchOwner): Promise<boolean | undefined> => {
+  const check = async (owner: WatchOwner): Promise<boolean | undefined> => {
     const { children, stat } = (await client.getChildren(parent, owner)).value;
     if (stat.czxid > since) return true;
     if (children.length > 0 && !children.some(options.isInLine)) throw new NumbersUsedUp(parent);
@@ -110,7 +110,7 @@ export async function renewNumbers(
     return isNew || (options.isPatient ? undefined : false);
   };
   try {
-    return await waitFor(client, parent, look, options);
+    return await waitFor(client, parent, check, options);
   } catch (error) {
     // Another client deleted it.
     if (isKeeperError(error, 'NONODE')) return true;

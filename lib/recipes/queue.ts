@@ -28,7 +28,7 @@ export interface Item {
 /** Suitable for a few thousand items, because the list of their names must fit into jute.maxbuffer. */
 export class Queue {
   /** The czxid of each item, used when sequence numbers no longer give the order. */
-  private readonly made = new Map<string, bigint>();
+  private readonly czxids = new Map<string, bigint>();
 
   constructor(
     private readonly client: ZooKeeperClient,
@@ -66,26 +66,26 @@ export class Queue {
     const { client, items, claims } = this;
     // Fail if the chroot does not exist, because no item could ever arrive.
     await ensurePath(client, '/', options);
-    let looking: Promise<Item | undefined> = Promise.resolve(undefined);
+    let claiming: Promise<Item | undefined> = Promise.resolve(undefined);
     try {
       return await waitFor(
         client,
         [items, claims],
-        (owner) => (looking = this.look(owner, options)),
+        (owner) => (claiming = this.claimFirst(owner, options)),
         options,
       );
     } catch (error) {
       // Release an item that is claimed after the wait was cancelled.
-      looking.then((item) => item?.giveBack()).catch(this.reportOpen);
+      claiming.then((item) => item?.giveBack()).catch(this.reportFatal);
       throw error;
     }
   }
 
-  private readonly reportOpen = (error: unknown): void => {
+  private readonly reportFatal = (error: unknown): void => {
     if (!isPassing(error) && !isConnectionFault(error, 'closed')) this.client.report(error);
   };
 
-  private async look(owner: WatchOwner, options: WaitOptions): Promise<Item | undefined> {
+  private async claimFirst(owner: WatchOwner, options: WaitOptions): Promise<Item | undefined> {
     const claimed = new Set(await this.namesIn(this.claims, owner));
     for (const name of await this.inOrder(await this.namesIn(this.items, owner))) {
       const item = claimed.has(name) ? null : await this.claim(name, options);
@@ -112,14 +112,16 @@ export class Queue {
     const isNumbered = (name: string): boolean => counterOf(name) >= 0 && counterOf(name) < sequenceMax;
     if (names.every(isNumbered)) return names;
     const present = new Set(names);
-    for (const name of this.made.keys()) if (!present.has(name)) this.made.delete(name);
+    for (const name of this.czxids.keys()) if (!present.has(name)) this.czxids.delete(name);
     await readInTurn(names, async (name) => {
-      const stat = this.made.has(name) ? null : (await this.client.exists(joinPath(this.items, name))).value;
-      if (stat !== null) this.made.set(name, stat.czxid);
+      const stat = this.czxids.has(name)
+        ? null
+        : (await this.client.exists(joinPath(this.items, name))).value;
+      if (stat !== null) this.czxids.set(name, stat.czxid);
     });
     // An item that was deleted meanwhile has no czxid.
-    const madeAt = (name: string): bigint => this.made.get(name) ?? 0n;
-    return names.sort((a, b) => Number(madeAt(a) - madeAt(b)));
+    const czxidOf = (name: string): bigint => this.czxids.get(name) ?? 0n;
+    return names.sort((a, b) => Number(czxidOf(a) - czxidOf(b)));
   }
 
   /** Returns null if another worker was faster, or if the session ended. */

@@ -16,7 +16,7 @@ interface Use {
  */
 export class ReentrantLock {
   private readonly lock: Lock;
-  private readonly present = new AsyncLocalStorage<Use>();
+  private readonly context = new AsyncLocalStorage<Use>();
 
   constructor(client: ZooKeeperClient, path: string, options: ZnodeOptions = {}) {
     this.lock = new Lock(client, path, options);
@@ -25,10 +25,10 @@ export class ReentrantLock {
   /** Runs the work while holding the lock. An exclusive holder may also take it shared, but not the reverse. */
   async run<Result>(work: (held: Held) => Promise<Result>, options: LockOptions = {}): Promise<Result> {
     const { mode = 'exclusive' } = options;
-    const outer = this.present.getStore();
+    const outer = this.context.getStore();
     if (outer === undefined || outer.count === 0) {
       const use: Use = { held: await this.lock.acquire(options), mode, count: 0 };
-      return this.present.run(use, () => this.count(use, work));
+      return this.context.run(use, () => this.count(use, work));
     }
     if (outer.mode === 'shared' && mode === 'exclusive')
       throw new Error(`${this.lock.path} is held shared: taking it exclusively would wait for itself`);

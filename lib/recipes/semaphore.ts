@@ -43,9 +43,9 @@ export class Semaphore {
     try {
       const ends = signal === undefined ? turn.lost : AbortSignal.any([turn.lost, signal]);
       for (;;) {
-        const place = (await this.stand(data, ends, true))!;
-        const isIn = await orLeave(place, () => this.untilIn(place, ends));
-        if (isIn) return hold(this.client, place);
+        const place = (await this.createLease(data, ends, true))!;
+        const granted = await orLeave(place, () => this.awaitLease(place, ends));
+        if (granted) return hold(this.client, place);
         // The lease's znode was deleted, so try again.
         place.guard.end();
       }
@@ -60,13 +60,13 @@ export class Semaphore {
     ...options
   }: LeaseOptions & { readonly withinMs?: number } = {}): Promise<Held | null> {
     if (withinMs > 0) return within(withinMs, options, (given) => this.acquire(given));
-    const place = await this.stand(options.data ?? null, options.signal, false);
+    const place = await this.createLease(options.data ?? null, options.signal, false);
     if (place === null) return null;
     const { lost } = place.guard;
-    const isIn = await orLeave(place, () =>
-      readWhenPossible(this.client, async () => ({ now: await this.look(place) }), { signal: lost }),
+    const granted = await orLeave(place, () =>
+      readWhenPossible(this.client, async () => ({ now: await this.checkLease(place) }), { signal: lost }),
     );
-    if (isIn.now === true) return hold(this.client, place);
+    if (granted.now === true) return hold(this.client, place);
     await place.leave();
     return null;
   }
@@ -82,7 +82,7 @@ export class Semaphore {
   }
 
   /** Creates a lease's znode. Returns null if it would have to wait for new sequence numbers without `isPatient`. */
-  private stand(
+  private createLease(
     data: Uint8Array | null,
     signal: AbortSignal | undefined,
     isPatient: boolean,
@@ -92,15 +92,15 @@ export class Semaphore {
   }
 
   /** Waits for the lease. Returns false if its znode was deleted. */
-  private untilIn(place: Place, signal: AbortSignal): Promise<boolean> {
-    return waitFor(this.client, this.leases, (owner) => this.look(place, owner), { signal });
+  private awaitLease(place: Place, signal: AbortSignal): Promise<boolean> {
+    return waitFor(this.client, this.leases, (owner) => this.checkLease(place, owner), { signal });
   }
 
   /**
    * Returns true if this lease is among the first `permits`, undefined if not yet, and false if its znode is gone.
    * Later leases do not count, because their owners wait or give up.
    */
-  private async look({ name }: Place, owner?: WatchOwner): Promise<boolean | undefined> {
+  private async checkLease({ name }: Place, owner?: WatchOwner): Promise<boolean | undefined> {
     try {
       const { children } = (await this.client.getChildren(this.leases, owner)).value;
       const rank = inOrder(children.filter(isLease)).indexOf(name);

@@ -68,7 +68,7 @@ export async function createInOrder(
 ): Promise<SequentialNode> {
   const { acl = openAcl, signal, prefixOf = (token) => `${token}-${kind}-` } = options;
   const prefix = prefixOf(randomUUID(), kind);
-  for (let lacks = 0; ;) {
+  for (let misses = 0; ;) {
     throwIfAborted(signal);
     const creating = client.create(joinPath(parent, prefix), data, acl, mode);
     try {
@@ -82,7 +82,7 @@ export async function createInOrder(
       }
       if (isKeeperError(error, 'NONODE')) {
         // Wait before retrying, to avoid a busy loop if another client keeps deleting the parent.
-        if (++lacks > 1) await untilWorthRepeating(client, options);
+        if (++misses > 1) await untilWorthRepeating(client, options);
         await ensurePath(client, parent, options);
       } else if (isConnectionFault(error, 'outcomeUnknown')) {
         const found = await findOrRemove(client, parent, prefix, options);

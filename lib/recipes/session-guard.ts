@@ -27,7 +27,7 @@ export class SessionGuard {
   private readonly listeners = new Set<(hold: Hold) => void>();
   private readonly marginMs: number;
   private timer: NodeJS.Timeout | null = null;
-  private present: Hold = 'certain';
+  private current: Hold = 'certain';
   private hasEnded = false;
   private readonly cleanups: (() => void)[];
 
@@ -42,15 +42,15 @@ export class SessionGuard {
       client.onStatus((status) => {
         if (status.state === 'closed') this.lose('the session was closed');
         else if (status.sessionId !== sessionId) this.lose('the session expired');
-        else this.turn(status.state === 'connected' ? 'certain' : 'suspended');
+        else this.setHold(status.state === 'connected' ? 'certain' : 'suspended');
       }),
-      client.onOverdue(() => this.watchTime()),
+      client.onOverdue(() => this.checkExpiry()),
     ];
     const { state } = client.status;
     if (state === 'closed') this.lose('the session was closed');
     else {
-      if (state !== 'connected') this.turn('suspended');
-      this.watchTime();
+      if (state !== 'connected') this.setHold('suspended');
+      this.checkExpiry();
     }
   }
 
@@ -62,8 +62,8 @@ export class SessionGuard {
   /** The current state. It is also `lost` after `end()`. */
   get hold(): Hold {
     // After the process was paused, this may be read before any timer fires.
-    if (!this.hasEnded && this.certainForMs <= 0) this.watchTime();
-    return this.hasEnded ? 'lost' : this.present;
+    if (!this.hasEnded && this.certainForMs <= 0) this.checkExpiry();
+    return this.hasEnded ? 'lost' : this.current;
   }
 
   get isOver(): boolean {
@@ -100,21 +100,21 @@ export class SessionGuard {
   lose(why: string): void {
     if (this.hasEnded) return;
     this.end();
-    this.turn('lost');
+    this.setHold('lost');
     this.controller.abort(new SessionLost(why));
   }
 
-  private turn(hold: Hold): void {
-    if (this.present === hold || this.present === 'lost') return;
-    this.present = hold;
+  private setHold(hold: Hold): void {
+    if (this.current === hold || this.current === 'lost') return;
+    this.current = hold;
     for (const listener of this.listeners) callSafely(listener, [hold], this.client.report);
   }
 
   /** Replies extend the lease while the timer runs, so the timer checks again when it fires. */
-  private watchTime(): void {
+  private checkExpiry(): void {
     if (this.timer !== null) clearTimeout(this.timer);
     const leftMs = this.certainForMs;
     if (leftMs <= 0) return this.lose('no member replied in time, so the session may have expired');
-    this.timer = setTimeout(() => this.watchTime(), Math.ceil(leftMs));
+    this.timer = setTimeout(() => this.checkExpiry(), Math.ceil(leftMs));
   }
 }

@@ -20,19 +20,19 @@ export function follow<Value>(
   listener: (value: Value) => void,
   onFault: (error: unknown) => void = client.report,
 ): Subscription {
-  const ending = new AbortController();
+  const controller = new AbortController();
   waitFor<never>(
     client,
     path,
     async (owner) => {
       const value = await read(owner);
-      if (!ending.signal.aborted) callSafely(listener, [value], client.report);
+      if (!controller.signal.aborted) callSafely(listener, [value], client.report);
       return undefined;
     },
-    { signal: ending.signal },
+    { signal: controller.signal },
   ).catch((error: unknown) => {
-    if (!ending.signal.aborted && !isConnectionFault(error, 'closed'))
+    if (!controller.signal.aborted && !isConnectionFault(error, 'closed'))
       callSafely(onFault, [error], client.report);
   });
-  return { end: () => ending.abort(new Error('the subscription was ended')) };
+  return { end: () => controller.abort(new Error('the subscription was ended')) };
 }

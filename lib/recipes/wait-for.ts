@@ -28,7 +28,7 @@ export function throwIfAborted(signal: AbortSignal | undefined): void {
 const isAttached = ({ status }: ZooKeeperClient): boolean =>
   status.state === 'connected' || status.state === 'readOnly';
 
-interface Turn {
+interface Wakeup {
   /** Resolves when the condition may have changed. Rejects if the wait is cancelled or the client is closed. */
   readonly happened: Promise<void>;
   /** Schedules a retry after a failure, if the client is connected. */
@@ -36,14 +36,18 @@ interface Turn {
   end(): void;
 }
 
-function nextTurn(client: ZooKeeperClient, paths: readonly string[], signal: AbortSignal | undefined): Turn {
+function nextWakeup(
+  client: ZooKeeperClient,
+  paths: readonly string[],
+  signal: AbortSignal | undefined,
+): Wakeup {
   let end = (): void => undefined;
   let repeatSoon = (): void => undefined;
   const happened = new Promise<void>((resolve, reject) => {
     let timer: NodeJS.Timeout | null = null;
     const closed = (): void => reject(new ConnectionFault('closed', 'the session was closed'));
     const aborted = (): void => reject(reasonOf(signal!));
-    const offs = [
+    const cleanups = [
       client.onWatch((event) => {
         if (paths.includes(event.path)) resolve();
       }),
@@ -57,7 +61,7 @@ function nextTurn(client: ZooKeeperClient, paths: readonly string[], signal: Abo
       if (isAttached(client)) timer = setTimeout(resolve, repeatAfterMs);
     };
     end = () => {
-      for (const off of offs) off();
+      for (const off of cleanups) off();
       signal?.removeEventListener('abort', aborted);
       if (timer !== null) clearTimeout(timer);
     };
@@ -77,7 +81,7 @@ function nextTurn(client: ZooKeeperClient, paths: readonly string[], signal: Abo
 export async function waitFor<Found>(
   client: ZooKeeperClient,
   paths: string | readonly string[],
-  look: (owner: WatchOwner) => Promise<Found | undefined>,
+  check: (owner: WatchOwner) => Promise<Found | undefined>,
   { signal }: WaitOptions = {},
 ): Promise<Found> {
   const watched = typeof paths === 'string' ? [paths] : paths;
@@ -85,14 +89,14 @@ export async function waitFor<Found>(
   try {
     for (;;) {
       throwIfAborted(signal);
-      const turn = nextTurn(client, watched, signal);
+      const wakeup = nextWakeup(client, watched, signal);
       try {
-        const found = await Promise.race([orFault(() => look(owner)), endOf(turn)]);
-        if (found === fault) turn.repeatSoon();
+        const found = await Promise.race([orFault(() => check(owner)), endOf(wakeup)]);
+        if (found === fault) wakeup.repeatSoon();
         else if (found !== undefined) return found;
-        await turn.happened;
+        await wakeup.happened;
       } finally {
-        turn.end();
+        wakeup.end();
       }
     }
   } finally {
@@ -102,9 +106,9 @@ export async function waitFor<Found>(
 
 const fault = Symbol('a transient error');
 
-async function orFault<Found>(look: () => Promise<Found>): Promise<Found | typeof fault> {
+async function orFault<Found>(check: () => Promise<Found>): Promise<Found | typeof fault> {
   try {
-    return await look();
+    return await check();
   } catch (error) {
     if (isPassing(error)) return fault;
     throw error;
@@ -112,7 +116,8 @@ async function orFault<Found>(look: () => Promise<Found>): Promise<Found | typeo
 }
 
 /** Rejects if the wakeup rejects, but never resolves, so that an event does not interrupt `check`. */
-const endOf = (turn: Turn): Promise<never> => turn.happened.then(() => new Promise<never>(() => undefined));
+const endOf = (wakeup: Wakeup): Promise<never> =>
+  wakeup.happened.then(() => new Promise<never>(() => undefined));
 
 /** Retries a read until a member answers it. */
 export function readWhenPossible<Found extends object>(
@@ -131,12 +136,12 @@ export async function untilWorthRepeating(
   client: ZooKeeperClient,
   { signal }: WaitOptions = {},
 ): Promise<void> {
-  const turn = nextTurn(client, [], signal);
+  const wakeup = nextWakeup(client, [], signal);
   try {
-    turn.repeatSoon();
-    await turn.happened;
+    wakeup.repeatSoon();
+    await wakeup.happened;
   } finally {
-    turn.end();
+    wakeup.end();
   }
 }
 

@@ -7,18 +7,18 @@ export async function within<Options extends WaitOptions, Result>(
   options: Options,
   wait: (options: Options) => Promise<Result>,
 ): Promise<Result | null> {
-  const late = new AbortController();
-  const callOff = runAfter(forMs, () => late.abort(new Error(`not acquired within ${forMs} ms`)));
+  const timeout = new AbortController();
+  const cancel = runAfter(forMs, () => timeout.abort(new Error(`not acquired within ${forMs} ms`)));
   const { signal } = options;
   try {
     return await wait({
       ...options,
-      signal: signal === undefined ? late.signal : AbortSignal.any([late.signal, signal]),
+      signal: signal === undefined ? timeout.signal : AbortSignal.any([timeout.signal, signal]),
     });
   } catch (error) {
-    if (late.signal.aborted && error === late.signal.reason) return null;
+    if (timeout.signal.aborted && error === timeout.signal.reason) return null;
     throw error;
   } finally {
-    callOff();
+    cancel();
   }
 }

@@ -97,7 +97,7 @@ export class DigestServer {
   }
 
   /** Verifies a response. Returns the reply and the user, or why it is rejected. */
-  judge(response: Buffer): { readonly answer: Buffer; readonly user: string } | { readonly fault: string } {
+  verify(response: Buffer): { readonly answer: Buffer; readonly user: string } | { readonly fault: string } {
     const fields = directivesOf(response.toString('utf8'));
     if (fields === null) return { fault: 'its response cannot be read' };
     const username = fields.get('username');

@@ -75,7 +75,7 @@ export class GssapiServer {
 
   step(token: Buffer): GssapiStep {
     try {
-      return withKerberosErrors(() => this.move(token));
+      return withKerberosErrors(() => this.advance(token));
     } catch (error) {
       if (!(error instanceof KerberosError)) throw error;
       this.isOver = true;
@@ -83,7 +83,7 @@ export class GssapiServer {
     }
   }
 
-  private move(token: Buffer): GssapiStep {
+  private advance(token: Buffer): GssapiStep {
     if (this.isOver) return { fault: 'its exchange is over already' };
     const { accepted } = this;
     if (accepted === null) {

@@ -29,7 +29,7 @@ export class KerberosClient {
         unknown ??= error;
       }
     throw new KerberosError(
-      `${unknown!.message}${explained(names, services.map(formatPrincipal))}`,
+      `${unknown!.message}${explain(names, services.map(formatPrincipal))}`,
       'unknownService',
     );
   }
@@ -40,9 +40,9 @@ export class KerberosClient {
 }
 
 /** Explains how the service name was derived, so that an operator knows what to fix. */
-function explained({ host, address, reverse }: HostNames, asked: readonly string[]): string {
+function explain({ host, address, reverse }: HostNames, asked: readonly string[]): string {
   const others = asked.length > 1 ? `, nor ${asked.slice(1).join(', ')}` : '';
   const at = address === null ? 'has no address' : `has the address ${address}`;
-  const back = reverse === null ? 'no name' : `the name ${reverse}`;
-  return `${others}; ${host} ${at}, whose reverse lookup gives ${back}`;
+  const reverseText = reverse === null ? 'no name' : `the name ${reverse}`;
+  return `${others}; ${host} ${at}, whose reverse lookup gives ${reverseText}`;
 }

@@ -147,7 +147,7 @@ export function parsed<Schema extends z.ZodType>(
   throw new ApiError('BAD_REQUEST', `The ${what} is not valid: ${faults.join('; ')}${more}.`, { faults });
 }
 
-const written = new WeakMap<object, string>();
+const jsonCache = new WeakMap<object, string>();
 
 /** A member's newest zxid would reveal to a user with partial access when others write. */
 function withoutZxid(key: string, value: unknown): unknown {
@@ -164,8 +164,8 @@ function seesZxids(): boolean {
 function textOf(schema: z.ZodType, reply: unknown, isShared: boolean): string {
   if (!isShared || typeof reply !== 'object' || reply === null)
     return JSON.stringify(schema.parse(reply), seesZxids() ? undefined : withoutZxid);
-  const text = written.get(reply) ?? JSON.stringify(schema.parse(reply));
-  written.set(reply, text);
+  const text = jsonCache.get(reply) ?? JSON.stringify(schema.parse(reply));
+  jsonCache.set(reply, text);
   return text;
 }
 

@@ -52,20 +52,20 @@ function withAcl(acl: readonly AclEntry[] | null, make: (text: string) => Comman
 }
 
 type Version = number | null | undefined;
-const checked = (version: Version): CommandWords =>
+const versionArgs = (version: Version): CommandWords =>
   typeof version === 'number' ? ['-v', String(version)] : [];
 
 export const setCommands = (path: string, data: Uint8Array | null, version: Version): CommandList =>
-  withText(data, (text) => commandListOf(wordsOf('set', checked(version), [path, text])));
+  withText(data, (text) => commandListOf(wordsOf('set', versionArgs(version), [path, text])));
 
 export const aclCommands = (path: string, acl: readonly AclEntry[], version: Version): CommandList =>
-  withAcl(acl, (text) => commandListOf(wordsOf('setAcl', checked(version), [path, text])));
+  withAcl(acl, (text) => commandListOf(wordsOf('setAcl', versionArgs(version), [path, text])));
 
 export const aclTreeCommands = (path: string, acl: readonly AclEntry[]): CommandList =>
   withAcl(acl, (text) => commandListOf(wordsOf('setAcl', ['-R'], [path, text])));
 
 export const deleteCommands = (path: string, version?: Version): CommandList =>
-  commandListOf(wordsOf('delete', checked(version), [path]));
+  commandListOf(wordsOf('delete', versionArgs(version), [path]));
 
 /** `parents` are created first, without data and with the same ACL. */
 export function createCommands(
@@ -91,10 +91,10 @@ export function createCommands(
       ? noCommandsBecause('noText')
       : commandListOf(create(), wordsOf('setAcl', [], [path, entries]));
   });
-  const above = parents.map((parent) =>
+  const ancestors = parents.map((parent) =>
     createCommands({ path: parent, data: null, acl, mode: 'persistent' }),
   );
-  return joinCommandLists([...above, own]);
+  return joinCommandLists([...ancestors, own]);
 }
 
 const quotaOptions = [

@@ -77,7 +77,7 @@ function readNameRules(draft: AuthDraft, key: string, value: string, faults: Con
   }
 }
 
-const unread: KeyReader<AuthDraft> = (_draft, key, _value, faults) =>
+const noEffect: KeyReader<AuthDraft> = (_draft, key, _value, faults) =>
   faults.warn(`${key} has no effect in any release of ZooKeeper; use sessionRequireClientSASLAuth=true.`);
 
 function readSuperPassword(draft: AuthDraft, key: string, value: string, faults: ConfigErrors): void {
@@ -97,7 +97,7 @@ export const authPropertyKeys: Record<string, KeyReader<AuthDraft>> = {
   'enforce.auth.enabled': flag('enforceEnabled'),
   'enforce.auth.schemes': readSchemes,
   sessionRequireClientSASLAuth: flag('requireSasl'),
-  requireClientAuthScheme: unread,
+  requireClientAuthScheme: noEffect,
   allowSaslFailedClients: flag('allowSaslFailedClients'),
   'sasl.serverconfig': text('saslSection'),
   'kerberos.removeHostFromPrincipal': flag('removesHost'),
@@ -121,12 +121,12 @@ function enforced(
     for (const scheme of schemes)
       if (!available.has(scheme))
         faults.add(
-          `${key}=${requireSasl ? 'true' : enforceSchemes}: the scheme ${scheme} is not available; ${missing(scheme)}.`,
+          `${key}=${requireSasl ? 'true' : enforceSchemes}: the scheme ${scheme} is not available; ${enableHint(scheme)}.`,
         );
   return new Set(schemes);
 }
 
-function missing(scheme: string): string {
+function enableHint(scheme: string): string {
   if (scheme === 'sasl') return `set authProvider.1=${classOf('SASL')}`;
   if (scheme === 'x509') return 'set secureClientPort';
   return scheme === 'digest' ? 'it was switched off' : 'use digest, ip, sasl or x509';

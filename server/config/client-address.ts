@@ -11,14 +11,14 @@ export interface GivenAddress {
   readonly port: number;
 }
 
-const isAnywhere = (host: string | null): boolean =>
+const isWildcard = (host: string | null): boolean =>
   host === null || /^(0\.0\.0\.0|::|0:0:0:0:0:0:0:0)$/.test(host);
 
 const comparable = (host: string): string => (isIPv6(host) ? longIPv6(host)! : host.toLowerCase());
 
 /** Names are not resolved here, so a name and an IP address never count as different. */
 function isOtherHost(given: string | null, fromLine: string): boolean {
-  if (given === null || isAnywhere(given) || comparable(given) === comparable(fromLine)) return false;
+  if (given === null || isWildcard(given) || comparable(given) === comparable(fromLine)) return false;
   return (isIP(given) === 0) === (isIP(fromLine) === 0);
 }
 
@@ -35,5 +35,5 @@ export function agreedAddress(
     faults.add(
       `${key} says ${given.host ?? '0.0.0.0'}:${given.port}, but the line of this server says ${host}:${port}; remove one of them.`,
     );
-  return { host: isAnywhere(host) ? null : host, port };
+  return { host: isWildcard(host) ? null : host, port };
 }

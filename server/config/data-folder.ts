@@ -24,13 +24,13 @@ export function findDataFolder(text: string, key: Key): DataFolder | null {
     return value === '' ? null : path.resolve(value);
   };
   const named = folderIn(text);
-  const ofJava = folderIn(Buffer.from(text, 'utf8').toString('latin1'));
-  if (named === null || ofJava === null) return null;
-  if (ofJava === named) return { path: named, rival: null };
-  const [own, others] = [contentOf(named), contentOf(ofJava)];
-  if (own === 'data' && others === 'data') return { path: named, rival: ofJava };
-  const isOfJava = others === 'data' || (others === 'id' && own === 'nothing');
-  return { path: isOfJava ? ofJava : named, rival: null };
+  const javaPath = folderIn(Buffer.from(text, 'utf8').toString('latin1'));
+  if (named === null || javaPath === null) return null;
+  if (javaPath === named) return { path: named, rival: null };
+  const [own, others] = [contentOf(named), contentOf(javaPath)];
+  if (own === 'data' && others === 'data') return { path: named, rival: javaPath };
+  const usesJavaPath = others === 'data' || (others === 'id' && own === 'nothing');
+  return { path: usesJavaPath ? javaPath : named, rival: null };
 }
 
 function contentOf(folder: string): 'data' | 'id' | 'nothing' {
@@ -66,10 +66,10 @@ export function resolveDataFolders(draft: Record<Key, string>, text: string, fau
 
 /** Returns the settings with the actual data folders, for a rewritten zoo.cfg that both servers read the same way. */
 export function withDataFolders(settings: ReadonlyMap<string, string>, text: string): Map<string, string> {
-  const placed = new Map(settings);
+  const resolved = new Map(settings);
   for (const key of keys) {
     const isPlain = /^[\x20-\x7e]*$/.test(settings.get(key) ?? '');
-    if (!isPlain) placed.set(key, findDataFolder(text, key)!.path);
+    if (!isPlain) resolved.set(key, findDataFolder(text, key)!.path);
   }
-  return placed;
+  return resolved;
 }

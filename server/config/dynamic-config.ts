@@ -14,7 +14,7 @@ import { readTextFile } from '@/lib/store/files/text-file';
  * Each file is replaced atomically and synced, the dynamic one first.
  */
 export class DynamicConfigStore {
-  private seen: QuorumConfig | null;
+  private proposed: QuorumConfig | null;
 
   /** With a null `file`, nothing is written. `next` is the content of `.dynamic.next`. */
   constructor(
@@ -22,27 +22,27 @@ export class DynamicConfigStore {
     private readonly serverId: ServerId,
     next: QuorumConfig | null,
   ) {
-    this.seen = next;
+    this.proposed = next;
   }
 
   get next(): QuorumConfig | null {
-    return this.seen;
+    return this.proposed;
   }
 
   /** Stores a config that is proposed but not committed. */
   setNext(config: QuorumConfig): void {
-    this.seen = config;
+    this.proposed = config;
     if (this.file !== null) replaceFile(`${this.file}.dynamic.next`, sortedLines(config, true));
   }
 
   commit(config: QuorumConfig): void {
     if (this.file !== null) this.write(this.file, config);
-    if (this.seen !== null && this.seen.version <= config.version) this.clearNext();
+    if (this.proposed !== null && this.proposed.version <= config.version) this.clearNext();
   }
 
   /** Removes the proposed config, after it was abandoned or committed. */
   clearNext(): void {
-    this.seen = null;
+    this.proposed = null;
     if (this.file !== null) fs.rmSync(`${this.file}.dynamic.next`, { force: true });
   }
 

@@ -96,11 +96,11 @@ export function makeQuorumTls(
     faults.add(`${which}=true needs ssl.quorum.keyStore.location, which is not set.`);
   if (tls.trustStore === null)
     faults.add(`${which}=true needs ssl.quorum.trustStore.location, which is not set.`);
-  const isNamed = checksNames(draft, tlsDraft, faults);
+  const verifiesHost = checksNames(draft, tlsDraft, faults);
   return {
     ...tls,
-    hostnameVerification: isNamed,
-    clientHostnameVerification: isNamed && tls.clientHostnameVerification,
+    hostnameVerification: verifiesHost,
+    clientHostnameVerification: verifiesHost && tls.clientHostnameVerification,
     sslQuorum,
     portUnification,
   };

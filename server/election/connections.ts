@@ -52,7 +52,7 @@ export class ElectionConnections {
   private own: QuorumServer | null = null;
   private listening: { close(): void } | null = null;
   /** The listen addresses as a comparable string, or '' before listening. */
-  private listensAt = '';
+  private listenKey = '';
   private failed: (error: Error) => void = () => {};
   private isClosed = false;
 
@@ -69,9 +69,9 @@ export class ElectionConnections {
 
   private listenAt(addresses: readonly Address[]): void {
     const key = JSON.stringify(addresses);
-    if (key === this.listensAt) return;
+    if (key === this.listenKey) return;
     this.listening?.close();
-    this.listensAt = key;
+    this.listenKey = key;
     this.bind(addresses, 1);
   }
 
@@ -112,7 +112,7 @@ export class ElectionConnections {
     this.servers = new Map([...(next?.servers ?? []), ...config.servers]);
     this.own = this.servers.get(this.settings.serverId) ?? null;
     const own = config.servers.get(this.settings.serverId);
-    if (own !== undefined && this.listensAt !== '') this.listenAt(electionAddresses(own));
+    if (own !== undefined && this.listenKey !== '') this.listenAt(electionAddresses(own));
   }
 
   private peer(serverId: ServerId): Peer {
@@ -174,7 +174,7 @@ export class ElectionConnections {
     this.transport.prove(socket, {
       passed: () => {
         peer.dialling = null;
-        this.introduced(serverId, peer, socket);
+        this.authenticated(serverId, peer, socket);
       },
       failed: (reason) => {
         peer.dialling = null;
@@ -187,7 +187,7 @@ export class ElectionConnections {
     });
   }
 
-  private introduced(serverId: ServerId, peer: Peer, socket: Socket): void {
+  private authenticated(serverId: ServerId, peer: Peer, socket: Socket): void {
     // The server with the higher id keeps its connection. The other connected only to ask for a connection back.
     if (serverId < this.settings.serverId) return this.adopt(serverId, peer, socket);
     socket.on('error', () => {});
@@ -230,7 +230,7 @@ export class ElectionConnections {
       socket.destroy();
       return;
     }
-    if (serverId < 0 && this.anonymous() >= anonymousMax) {
+    if (serverId < 0 && this.anonymousCount() >= anonymousMax) {
       this.warnClosed(socket, `${anonymousMax} servers without an id are connected`);
       return void socket.destroy();
     }
@@ -241,7 +241,7 @@ export class ElectionConnections {
     if (peer.socket === null) this.dial(serverId);
   }
 
-  private anonymous(): number {
+  private anonymousCount(): number {
     let count = 0;
     for (const serverId of this.peers.keys()) if (serverId < 0) count += 1;
     return count;
@@ -252,7 +252,7 @@ export class ElectionConnections {
     peer.socket?.destroy();
     peer.socket = socket;
     const messages = new MessageReader();
-    const gone = (): void => {
+    const onClose = (): void => {
       if (peer.socket !== socket) return;
       peer.socket = null;
       // Anonymous ids are never reused.
@@ -267,8 +267,8 @@ export class ElectionConnections {
     };
     socket.on('data', read);
     socket.on('drain', () => this.sendUnsent(peer));
-    socket.on('error', gone);
-    socket.on('close', gone);
+    socket.on('error', onClose);
+    socket.on('close', onClose);
     peer.unsent ??= peer.last;
     this.sendUnsent(peer);
     socket.resume();

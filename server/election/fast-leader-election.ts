@@ -96,7 +96,7 @@ export class FastLeaderElection {
     this.sendAll();
     this.scheduleResend();
     // This server may be a quorum by itself, and then no vote will arrive.
-    this.considerQuorum();
+    this.checkQuorum();
   }
 
   /** Ends the election without a result. */
@@ -108,7 +108,7 @@ export class FastLeaderElection {
   }
 
   /** Sets the state that notifications report. `peerEpoch` changes once the leader's epoch is known. */
-  settle(state: ServerState, peerEpoch: number): void {
+  setState(state: ServerState, peerEpoch: number): void {
     this.state = state;
     this.vote = { ...this.vote, peerEpoch: BigInt(peerEpoch) };
   }
@@ -181,11 +181,11 @@ export class FastLeaderElection {
     }
     if (notification.state === 'LOOKING' && notification.electionEpoch < this.electionEpoch)
       this.sendTo(from);
-    if (notification.state === 'LOOKING') this.heardLooking(from, notification, candidacy);
-    else if (notification.state !== 'OBSERVING') this.heardSettled(from, notification, nowMs);
+    if (notification.state === 'LOOKING') this.onLookingVote(from, notification, candidacy);
+    else if (notification.state !== 'OBSERVING') this.onSettledVote(from, notification, nowMs);
   }
 
-  private heardLooking(from: ServerId, theirs: Notification, candidacy: Candidacy): void {
+  private onLookingVote(from: ServerId, theirs: Notification, candidacy: Candidacy): void {
     // A server without data can neither lead nor vote.
     if (candidacy.lastLogged === zxidNone || theirs.zxid === zxidNone) return;
     if (theirs.electionEpoch < this.electionEpoch) return;
@@ -198,7 +198,7 @@ export class FastLeaderElection {
       this.adopt(theirs);
     }
     this.received.set(from, theirs);
-    this.considerQuorum();
+    this.checkQuorum();
   }
 
   /**
@@ -230,7 +230,7 @@ export class FastLeaderElection {
   }
 
   /** If a quorum agrees with this server's vote, decides after `finalizeWaitMs`, unless a better vote arrives. */
-  private considerQuorum(): void {
+  private checkQuorum(): void {
     const agreeing = new Set<ServerId>();
     for (const [serverId, vote] of this.received) if (this.isSame(vote, this.vote)) agreeing.add(serverId);
     if (!this.isQuorum(agreeing)) return;
@@ -251,15 +251,16 @@ export class FastLeaderElection {
    * leads. A proposed config is not checked: its quorum may need this server, or it may never be committed. The leader
    * knows which.
    */
-  private heardSettled(from: ServerId, theirs: Notification, nowMs: number): void {
+  private onSettledVote(from: ServerId, theirs: Notification, nowMs: number): void {
     const { config } = this.host;
     if (theirs.electionEpoch === this.electionEpoch) {
       this.received.set(from, theirs);
-      if (config.hasQuorum(this.supporters(this.received, theirs)) && this.leads(this.received, theirs))
+      if (config.hasQuorum(this.supporters(this.received, theirs)) && this.isLeading(this.received, theirs))
         return this.decide(theirs, nowMs);
     }
     this.settled.set(from, theirs);
-    if (!config.hasQuorum(this.supporters(this.settled, theirs)) || !this.leads(this.settled, theirs)) return;
+    if (!config.hasQuorum(this.supporters(this.settled, theirs)) || !this.isLeading(this.settled, theirs))
+      return;
     this.electionEpoch = theirs.electionEpoch;
     this.decide(theirs, nowMs);
   }
@@ -275,7 +276,7 @@ export class FastLeaderElection {
   }
 
   /** Whether that leader itself reported LEADING. If it is this server: whether it was elected in this round. */
-  private leads(votes: ReadonlyMap<ServerId, Received>, { leader, electionEpoch }: Vote): boolean {
+  private isLeading(votes: ReadonlyMap<ServerId, Received>, { leader, electionEpoch }: Vote): boolean {
     if (leader === this.settings.serverId) return electionEpoch === this.electionEpoch;
     return votes.get(leader)?.state === 'LEADING';
   }

@@ -148,13 +148,13 @@ export const percentileNames = [
 const keysMax = 1000;
 
 /** One metric per key, for keys that are known only at runtime. */
-class MetricSet<Of extends { reset(): void }> extends Map<string, Of> {
-  constructor(private readonly make: () => Of) {
+class MetricSet<T extends { reset(): void }> extends Map<string, T> {
+  constructor(private readonly make: () => T) {
     super();
   }
 
   /** Returns the metric of `key`, and creates it if necessary. Returns undefined if the set is full. */
-  of(key: string): Of | undefined {
+  of(key: string): T | undefined {
     let metric = this.get(key);
     if (metric === undefined && this.size < keysMax) this.set(key, (metric = this.make()));
     return metric;
@@ -165,7 +165,7 @@ class MetricSet<Of extends { reset(): void }> extends Map<string, Of> {
   }
 }
 
-export class SummarySet<Of extends Summary> extends MetricSet<Of> {}
+export class SummarySet<T extends Summary> extends MetricSet<T> {}
 class CounterSet extends MetricSet<Counter> {}
 
 /** Returns the top-level znode of a path, or '' for the root. */

@@ -12,47 +12,47 @@ export interface BacklogHolder {
 
 export class Backlogs {
   /** The last reported sizes. They may include bytes that have been sent since. */
-  private readonly noted = new Map<BacklogHolder, number>();
+  private readonly sizes = new Map<BacklogHolder, number>();
   private total = 0;
 
   constructor(private readonly bytesMax: number) {}
 
   /** Whether the total is so high that each connection should get a lower limit. */
-  get isCrowded(): boolean {
+  get isHigh(): boolean {
     return this.total > this.bytesMax / 2;
   }
 
   note(holder: BacklogHolder, bytes: number): void {
-    this.total += bytes - (this.noted.get(holder) ?? 0);
-    if (bytes === 0) this.noted.delete(holder);
-    else this.noted.set(holder, bytes);
-    if (this.total > this.bytesMax) this.relieve();
+    this.total += bytes - (this.sizes.get(holder) ?? 0);
+    if (bytes === 0) this.sizes.delete(holder);
+    else this.sizes.set(holder, bytes);
+    if (this.total > this.bytesMax) this.evict();
   }
 
-  private relieve(): void {
+  private evict(): void {
     this.recount();
     while (this.total > this.bytesMax) {
-      let most: BacklogHolder | null = null;
-      let mostBytes = 0;
-      for (const [holder, bytes] of this.noted) {
-        if (bytes > mostBytes) [most, mostBytes] = [holder, bytes];
+      let largest: BacklogHolder | null = null;
+      let maxBytes = 0;
+      for (const [holder, bytes] of this.sizes) {
+        if (bytes > maxBytes) [largest, maxBytes] = [holder, bytes];
       }
-      if (most === null) return;
-      this.noted.delete(most);
-      this.total -= mostBytes;
-      most.drop(
-        `it has ${mostBytes} bytes unread, the most of any client, and the total exceeds unreadLimitInKb=${this.bytesMax >> 10}`,
+      if (largest === null) return;
+      this.sizes.delete(largest);
+      this.total -= maxBytes;
+      largest.drop(
+        `it has ${maxBytes} bytes unread, the most of any client, and the total exceeds unreadLimitInKb=${this.bytesMax >> 10}`,
       );
     }
   }
 
   private recount(): void {
     this.total = 0;
-    for (const holder of this.noted.keys()) {
+    for (const holder of this.sizes.keys()) {
       const { unsent } = holder;
       this.total += unsent;
-      if (unsent === 0) this.noted.delete(holder);
-      else this.noted.set(holder, unsent);
+      if (unsent === 0) this.sizes.delete(holder);
+      else this.sizes.set(holder, unsent);
     }
   }
 }

@@ -27,7 +27,7 @@ const outputSendBytes = 128 * 1024;
 /** Unsent output above which no further request of the connection is handled. */
 const outputBytesMax = 1024 * 1024;
 /** The same limit while the total backlog is high. It is more than a socket buffers without emitting `drain`. */
-const outputBytesCrowdedMax = 256 * 1024;
+const outputBytesReducedMax = 256 * 1024;
 /** How long a closing connection may take to send its last bytes. */
 const lingerMs = 2_000;
 
@@ -64,7 +64,7 @@ export class ClientConnection implements ClientIo {
   private out: JuteWriter | null = null;
   private isDirty = false;
   private ended = false;
-  private gone = false;
+  private isClosed = false;
   private reading = true;
   /** Bytes of watch events written since the output was last empty. */
   private eventBytes = 0;
@@ -139,8 +139,8 @@ export class ClientConnection implements ClientIo {
         return this.stopReading();
       }
       this.spill();
-      const { isCrowded } = this.listener.backlogs;
-      if (this.unsent > (isCrowded ? outputBytesCrowdedMax : outputBytesMax)) return this.stopReading();
+      const { isHigh } = this.listener.backlogs;
+      if (this.unsent > (isHigh ? outputBytesReducedMax : outputBytesMax)) return this.stopReading();
       if (!this.reader.next()) {
         this.fullSinceMs = null;
         break;
@@ -148,9 +148,9 @@ export class ClientConnection implements ClientIo {
       const { bytes, start, end } = this.reader;
       const { nowMs } = this.listener;
       const waitedMs = this.fullSinceMs === null ? 0 : nowMs - this.fullSinceMs;
-      pipeline.receive(this.client, bytes, start, end, nowMs, waitedMs, !this.gone);
+      pipeline.receive(this.client, bytes, start, end, nowMs, waitedMs, !this.isClosed);
     }
-    if (this.gone) return this.leave();
+    if (this.isClosed) return this.cleanUp();
     if (this.reader.errorMessage !== null && !this.ended) return this.drop(this.reader.errorMessage);
     this.startReading();
   }
@@ -209,13 +209,13 @@ export class ClientConnection implements ClientIo {
     const { out, listener, socket } = this;
     if (out === null) return;
     this.out = null;
-    if (socket.destroyed || out.size === 0) return listener.pool.give(out);
+    if (socket.destroyed || out.size === 0) return listener.pool.release(out);
     this.io.write(out.target, out.size);
     if (this.isBehind) listener.backlogs.note(this, socket.writableLength);
     if (socket.writableLength > 0) return;
     // Nothing is pending: the kernel has copied the data, so the buffer can be reused.
     if (this.eventBytes > 0) this.resetEventBytes();
-    listener.pool.give(out);
+    listener.pool.release(out);
   }
 
   private resetEventBytes(): void {
@@ -245,7 +245,7 @@ export class ClientConnection implements ClientIo {
 
   /** Called after the last flush. Sends FIN, discards further input, and destroys the socket after `lingerMs`. */
   finish(): void {
-    if (this.gone) return;
+    if (this.isClosed) return;
     this.send();
     this.socket.end();
     this.socket.resume();
@@ -253,7 +253,7 @@ export class ClientConnection implements ClientIo {
   }
 
   drop(reason: string): void {
-    if (this.gone) return this.leave();
+    if (this.isClosed) return this.cleanUp();
     this.ended = true;
     this.client.phase = 'closed';
     this.listener.backlogs.note(this, 0);
@@ -265,14 +265,14 @@ export class ClientConnection implements ClientIo {
     const { pipeline } = this.listener;
     const isWaiting = this.fullSinceMs !== null && !this.ended;
     if (!this.ended && !this.answering) this.listener.left();
-    this.gone = true;
+    this.isClosed = true;
     // The connection stays in the throttled set, and is pumped until no frame is left.
     if (isWaiting && pipeline.admission.outlivesConnection) return;
     if (isWaiting && this.reader.next()) pipeline.admission.dropped();
-    this.leave();
+    this.cleanUp();
   }
 
-  private leave(): void {
+  private cleanUp(): void {
     this.ended = true;
     this.client.phase = 'closed';
     this.flush();
@@ -283,7 +283,7 @@ export class ClientConnection implements ClientIo {
 
   /** Closes the connection at once, for a server that is stopping. */
   destroy(): void {
-    if (this.gone) this.leave();
+    if (this.isClosed) this.cleanUp();
     else this.socket.destroy();
   }
 }

@@ -53,7 +53,7 @@ export class ClientListener implements ConnectionHost {
   nowMs = 0;
   readonly eventMeter: { eventSent(bytes: number): void };
   /** Flushes the output to other members (see `flushAll`). Null for a standalone server. */
-  beforeSettling: (() => void) | null = null;
+  flushPeers: (() => void) | null = null;
 
   /** `plain` is null if clients must use TLS. `secure` is null if there is no TLS-only port. */
   private readonly plain: ClientPort | null;
@@ -61,7 +61,7 @@ export class ClientListener implements ConnectionHost {
   private readonly connections = new Set<ClientConnection>();
   private readonly held = new Set<ClientConnection>();
   private depth = 0;
-  private isSettleDue = false;
+  private isFlushDue = false;
 
   constructor(private readonly parts: ListenerParts) {
     this.settings = parts.settings;
@@ -87,16 +87,16 @@ export class ClientListener implements ConnectionHost {
   }
 
   private makePort(kind: PortKind, listenAt: ListenAddress): ClientPort {
-    const { gates: doors, settings, metrics, log, descriptorsMax } = this.parts;
+    const { gates, settings, metrics, log, descriptorsMax } = this.parts;
     return new ClientPort({
       kind,
       listenAt,
-      gate: doors[kind],
+      gate: gates[kind],
       settings,
       metrics,
       log,
       descriptorsMax,
-      openInAll: () => (this.plain?.open ?? 0) + (this.secure?.open ?? 0),
+      totalOpen: () => (this.plain?.open ?? 0) + (this.secure?.open ?? 0),
       accepted: (socket, address) =>
         void this.connections.add(new ClientConnection(socket, this, address, kind)),
     });
@@ -182,7 +182,7 @@ export class ClientListener implements ConnectionHost {
     this.depth += 1;
     event();
     this.depth -= 1;
-    if (this.depth === 0) this.settle();
+    if (this.depth === 0) this.flushAll();
   }
 
   /** Runs the event for received requests. Replies to reads are sent at once. */
@@ -193,7 +193,7 @@ export class ClientListener implements ConnectionHost {
     connection.pump();
     this.depth -= 1;
     this.flushClients();
-    this.settle();
+    this.flushAll();
   }
 
   /**
@@ -201,19 +201,19 @@ export class ClientListener implements ConnectionHost {
    * turn, as the log does, so that the writes of all connections share one packet. A single outstanding request does
    * not wait.
    */
-  private settle(): void {
-    if (this.beforeSettling === null || this.dirty.length > 0 || this.pipeline.outstanding <= 1) {
-      this.beforeSettling?.();
-    } else if (!this.isSettleDue) {
-      this.isSettleDue = true;
-      setImmediate(this.settleTurn);
+  private flushAll(): void {
+    if (this.flushPeers === null || this.dirty.length > 0 || this.pipeline.outstanding <= 1) {
+      this.flushPeers?.();
+    } else if (!this.isFlushDue) {
+      this.isFlushDue = true;
+      setImmediate(this.flushDeferred);
     }
     this.flushClients();
   }
 
-  private readonly settleTurn = (): void => {
-    this.isSettleDue = false;
-    this.beforeSettling?.();
+  private readonly flushDeferred = (): void => {
+    this.isFlushDue = false;
+    this.flushPeers?.();
     this.flushClients();
   };
 

@@ -35,7 +35,7 @@ export interface PortParts {
   readonly log: Log;
   /** The number of connections on all ports for which file descriptors are available, and the current number. */
   readonly descriptorsMax: number;
-  openInAll(): number;
+  totalOpen(): number;
   accepted(socket: Socket, remoteAddress: string, port: ClientPort): void;
 }
 
@@ -100,19 +100,19 @@ export class ClientPort {
   }
 
   private accept(socket: Socket): void {
-    const { gate: door, accepted } = this.parts;
+    const { gate, accepted } = this.parts;
     const address = (socket.remoteAddress ?? '').replace(/^::ffff:/, '');
-    const ofAddress = this.countByAddress.get(address) ?? 0;
-    const limit = this.limitReached(ofAddress);
+    const count = this.countByAddress.get(address) ?? 0;
+    const limit = this.limitReached(count);
     if (limit !== null) return this.reject(socket, address, limit);
-    this.countByAddress.set(address, ofAddress + 1);
+    this.countByAddress.set(address, count + 1);
     this.open += 1;
-    socket.once('close', () => this.gone(address));
-    if (door === null) accepted(socket, address, this);
-    else door.admit(socket, (known) => accepted(known, address, this));
+    socket.once('close', () => this.release(address));
+    if (gate === null) accepted(socket, address, this);
+    else gate.admit(socket, (secured) => accepted(secured, address, this));
   }
 
-  private gone(address: string): void {
+  private release(address: string): void {
     this.open -= 1;
     const left = (this.countByAddress.get(address) ?? 1) - 1;
     if (left === 0) this.countByAddress.delete(address);
@@ -128,12 +128,12 @@ export class ClientPort {
   }
 
   /** Returns the limit that one more connection would exceed. `count` is the number from the same address. */
-  private limitReached(ofAddress: number): string | null {
-    const { settings, descriptorsMax, openInAll } = this.parts;
+  private limitReached(count: number): string | null {
+    const { settings, descriptorsMax, totalOpen } = this.parts;
     const { maxClientCnxns, maxCnxns } = settings;
-    if (maxClientCnxns > 0 && ofAddress >= maxClientCnxns) return 'maxClientCnxns';
+    if (maxClientCnxns > 0 && count >= maxClientCnxns) return 'maxClientCnxns';
     if (maxCnxns > 0 && this.open >= maxCnxns) return 'maxCnxns';
-    return openInAll() >= descriptorsMax ? 'open files (ulimit -n)' : null;
+    return totalOpen() >= descriptorsMax ? 'open files (ulimit -n)' : null;
   }
 
   /** Stops accepting connections. Resolves when the last one has closed. */

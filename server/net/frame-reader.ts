@@ -16,28 +16,28 @@ export class FrameReader {
   private chunk: Buffer = empty;
   private at = 0;
   /** Chunks that arrived before the earlier frames were consumed. */
-  private readonly more: Buffer[] = [];
+  private readonly queued: Buffer[] = [];
   private gathered: Buffer | null = null;
   private gatheredBytes = 0;
 
   constructor(private readonly frameBytesMax: number) {}
 
   push(chunk: Buffer): void {
-    if (this.at === this.chunk.length && this.more.length === 0) {
+    if (this.at === this.chunk.length && this.queued.length === 0) {
       this.chunk = chunk;
       this.at = 0;
     } else {
-      this.more.push(chunk);
+      this.queued.push(chunk);
     }
   }
 
   /** Returns the first four bytes as an int, or null if fewer have arrived. Use it only before the first `next`. */
   peekInt(): number | null {
     if (this.chunk.length - this.at >= 4) return this.chunk.readInt32BE(this.at);
-    if (this.more.length === 0) return null;
-    this.chunk = Buffer.concat([this.chunk.subarray(this.at), ...this.more]);
+    if (this.queued.length === 0) return null;
+    this.chunk = Buffer.concat([this.chunk.subarray(this.at), ...this.queued]);
     this.at = 0;
-    this.more.length = 0;
+    this.queued.length = 0;
     return this.chunk.length >= 4 ? this.chunk.readInt32BE(0) : null;
   }
 
@@ -77,7 +77,7 @@ export class FrameReader {
   }
 
   private nextChunk(): boolean {
-    const next = this.more.shift();
+    const next = this.queued.shift();
     // An idle connection must not keep alive the buffer pool that its last chunk is a slice of.
     this.bytes = this.chunk = next ?? empty;
     this.at = 0;
@@ -87,16 +87,16 @@ export class FrameReader {
   /** Appends bytes from the chunks to `gathered` until the frame is complete. */
   private gather(): boolean {
     for (;;) {
-      const wanted = this.gatherTo();
+      const wanted = this.frameSize();
       if (wanted < 0) return false;
-      if (this.gatheredBytes >= 4 && this.gatheredBytes === wanted) return this.giveGathered(wanted);
+      if (this.gatheredBytes >= 4 && this.gatheredBytes === wanted) return this.emitGathered(wanted);
       if (this.at === this.chunk.length && !this.nextChunk()) return false;
       this.collect(Math.min(wanted - this.gatheredBytes, this.chunk.length - this.at));
     }
   }
 
   /** Returns the frame's size with its length field, 4 while that field is incomplete, or −1 if it is invalid. */
-  private gatherTo(): number {
+  private frameSize(): number {
     if (this.gatheredBytes < 4) return 4;
     const length = this.gathered!.readInt32BE(0);
     return this.isLength(length) ? 4 + length : -1;
@@ -117,7 +117,7 @@ export class FrameReader {
     this.at += count;
   }
 
-  private giveGathered(size: number): boolean {
+  private emitGathered(size: number): boolean {
     this.bytes = this.gathered!;
     this.start = 4;
     this.end = size;

@@ -10,21 +10,21 @@ const keptBytesMax = 256 * 1024;
 const allBytesMax = 16 * 1024 * 1024;
 
 export class OutputPool {
-  private readonly kept: JuteWriter[] = [];
+  private readonly free: JuteWriter[] = [];
   private bytes = 0;
 
   take(): JuteWriter {
-    const writer = this.kept.pop();
+    const writer = this.free.pop();
     if (writer === undefined) return new JuteWriter(startBytes);
     this.bytes -= writer.target.length;
     return writer;
   }
 
-  give(writer: JuteWriter): void {
+  release(writer: JuteWriter): void {
     const { length } = writer.target;
     if (length > keptBytesMax || this.bytes + length > allBytesMax) return;
     this.bytes += length;
     writer.reset();
-    this.kept.push(writer);
+    this.free.push(writer);
   }
 }

@@ -13,10 +13,10 @@ export async function sendPieces(out: Writable, pieces: Iterable<string>): Promi
 function sendPiece(out: Writable, piece: string): Promise<void> {
   return new Promise((resolve) => {
     if (out.write(piece)) return void setImmediate(resolve);
-    const go = (): void => {
-      out.off('drain', go).off('close', go);
+    const done = (): void => {
+      out.off('drain', done).off('close', done);
       resolve();
     };
-    out.on('drain', go).on('close', go);
+    out.on('drain', done).on('close', done);
   });
 }

@@ -31,7 +31,7 @@ export class EnsembleNode extends ServerNode {
   ) {
     super(config, ensemble.serverId, options);
     this.sockets = this.makeTransport();
-    this.transport = options.faults?.over(this.sockets) ?? this.sockets;
+    this.transport = options.faults?.wrap(this.sockets) ?? this.sockets;
     this.connections = new ElectionConnections(
       {
         serverId: ensemble.serverId,
@@ -121,7 +121,7 @@ export class EnsembleNode extends ServerNode {
       meter: zabMeterOf(this.metrics),
     });
     this.peer = peer;
-    listener.beforeSettling = () => peer.flush();
+    listener.flushPeers = () => peer.flush();
     storage.log.onSynced = (count) => this.handle((nowMs) => peer.logSynced(count, nowMs));
     await listener.listen();
     this.listenForElections(peer);
@@ -181,7 +181,7 @@ export class EnsembleNode extends ServerNode {
   }
 
   private leaderView(leader: Leader, sinceMs: number): LeaderView {
-    return { ...leader.census(), ...this.masterView(leader), uptimeMs: this.clock.monotonicMs() - sinceMs };
+    return { ...leader.stats(), ...this.masterView(leader), uptimeMs: this.clock.monotonicMs() - sinceMs };
   }
 
   private masterView({ handlers, lastCommitted }: Leader | ObserverMaster): MasterView {

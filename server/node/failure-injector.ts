@@ -14,7 +14,7 @@ import type { PeerTransport } from '@/server/transport/transport';
  */
 export class FailureInjector {
   private transport: CuttableTransport | null = null;
-  private readonly ends = new Map<InjectedFailure, NodeJS.Timeout>();
+  private readonly timers = new Map<InjectedFailure, NodeJS.Timeout>();
 
   constructor(private readonly log: Log) {}
 
@@ -28,9 +28,9 @@ export class FailureInjector {
   }
 
   begin({ fault, forMs }: InjectedFailureMessage): void {
-    clearTimeout(this.ends.get(fault));
+    clearTimeout(this.timers.get(fault));
     if (forMs === 0) return this.end(fault);
-    this.ends.set(
+    this.timers.set(
       fault,
       setTimeout(() => this.end(fault), forMs),
     );
@@ -39,17 +39,17 @@ export class FailureInjector {
   }
 
   private end(fault: InjectedFailure): void {
-    if (!this.ends.delete(fault)) return;
+    if (!this.timers.delete(fault)) return;
     this.log.info('The disturbance ended.', { fault });
-    if (fault === 'cutOff') this.transport?.join();
+    if (fault === 'cutOff') this.transport?.heal();
   }
 
   /** Wraps the transport to other members, so that it can be cut. */
-  over(transport: PeerTransport): PeerTransport {
+  wrap(transport: PeerTransport): PeerTransport {
     this.transport = new CuttableTransport(transport);
     return this.transport;
   }
 
   /** Returns the current extra delay of a log write. */
-  readonly diskDelayMs = (): number => (this.ends.has('slowDisk') ? slowDiskMs : 0);
+  readonly diskDelayMs = (): number => (this.timers.has('slowDisk') ? slowDiskMs : 0);
 }

@@ -17,8 +17,8 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
     stale_sessions_expired: expired,
     stale_requests: stale,
     stale_requests_dropped: staleDropped,
-    connection_request_count: asked,
-    connection_revalidate_count: returned,
+    connection_request_count: requested,
+    connection_revalidate_count: reconnects,
     connection_rejected: rejected,
     request_throttle_wait_count: held,
     throttled_ops: refused,
@@ -31,7 +31,7 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
     metrics.percentiles;
   const { outstanding_changes_queued: changed, outstanding_changes_removed: released } = metrics.counters;
   const { request_commit_queued: commits } = metrics.counters;
-  const { ttl_node_created_count: ttlsMade, ttl_node_deleted_count: ttlsGone } = metrics.counters;
+  const { ttl_node_created_count: ttlsCreated, ttl_node_deleted_count: ttlsDeleted } = metrics.counters;
   const stages = new StageMeter(metrics, isMember);
   const ages = new TxnAges(metrics.percentiles.propagation_latency);
   const replied = (latencyMs: number, replyBytes: number): void => {
@@ -57,7 +57,7 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
       committed.add(latencyMs);
     },
     operationDone: operationMeter(metrics),
-    ttlNodesChanged: (change) => (change > 0 ? ttlsMade : ttlsGone).add(Math.abs(change)),
+    ttlNodesChanged: (change) => (change > 0 ? ttlsCreated : ttlsDeleted).add(Math.abs(change)),
     prepBegins: (isClose) => stages.prepBegins(isClose),
     prepDone(changes) {
       stages.prepDone();
@@ -65,8 +65,8 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
     },
     writeProposed: () => stages.proposed(),
     changesReleased: (changes) => released.add(changes),
-    applyBegins(madeMs) {
-      ages.add(madeMs);
+    applyBegins(createdMs) {
+      ages.add(createdMs);
       if (!isMember) return;
       commits.add();
       stages.applyBegins();
@@ -76,10 +76,10 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
       if (isMember) readWaited.add(waitedMs);
     },
     answerSent: () => stats.packetsSent.add(),
-    sessionRequested(tokenDeficit, isReturn) {
-      asked.add();
+    sessionRequested(tokenDeficit, isReconnect) {
+      requested.add();
       deficit.add(tokenDeficit);
-      if (isReturn) returned.add();
+      if (isReconnect) reconnects.add();
     },
     sessionRejected: () => rejected.add(),
     requestHeld: () => held.add(),
@@ -165,7 +165,7 @@ export function zabMeterOf(metrics: ServerMetrics): ZabMeter {
     new TxnAges(proposalAge),
     new TxnAges(commitAge),
   ];
-  const { learner_proposal_received_count: received, learner_commit_received_count: heard } = counters;
+  const { learner_proposal_received_count: received, learner_commit_received_count: commitsIn } = counters;
   return {
     proposed(payload) {
       proposals.add();
@@ -175,10 +175,10 @@ export function zabMeterOf(metrics: ServerMetrics): ZabMeter {
       commits.add();
       atQuorum.add(txnTimeMs(payload));
     },
-    synchronizing(mode, underWay) {
+    synchronizing(mode, active) {
       const isSnap = mode === 'SNAP';
       (isSnap ? counters.snap_count : counters.diff_count).add();
-      (isSnap ? summaries.inflight_snap_count : summaries.inflight_diff_count).add(underWay);
+      (isSnap ? summaries.inflight_snap_count : summaries.inflight_diff_count).add(active);
     },
     revalidated: () => counters.revalidate_count.add(),
     proposalReceived(payload) {
@@ -187,7 +187,7 @@ export function zabMeterOf(metrics: ServerMetrics): ZabMeter {
       ages.await(payload);
     },
     commitReceived(payload) {
-      heard.add();
+      commitsIn.add();
       atCommit.add(txnTimeMs(payload));
     },
     selfAcknowledged: (zxid) => ages.reached(zxid),

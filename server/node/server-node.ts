@@ -45,7 +45,7 @@ import type { FailureInjector } from './failure-injector';
 
 const sessionlessSweepMs = 1_000;
 /** File descriptors reserved for logs and snapshots. The server would have to stop if it could not open the next file. */
-const ownDescriptors = 64;
+const reservedFds = 64;
 
 /** A fatal server error, with Apache's exit code for it. */
 export class ServerFailure extends Error {
@@ -341,7 +341,7 @@ export abstract class ServerNode {
   protected async recover(state: Snapshotable & Replayable = this.database): Promise<bigint> {
     const { database, metrics, log } = this;
     const recovered = await this.storage.recover(state);
-    this.refuseUnservedTtls();
+    this.rejectDisabledTtls();
     database.recovered();
     if (recovered.snapshotZxid !== null) {
       metrics.summaries.startup_txns_loaded.add(recovered.txnCount);
@@ -370,8 +370,8 @@ export abstract class ServerNode {
   }
 
   /** Apache's server silently deletes these at startup, as ephemeral znodes of an expired session. */
-  private refuseUnservedTtls(): void {
-    const paths = [...this.database.unservedTtls()];
+  private rejectDisabledTtls(): void {
+    const paths = [...this.database.disabledTtls()];
     if (paths.length === 0) return;
     throw new ServerFailure(
       `The data folder holds ${paths.length} TTL znodes (${paths[0]} is one), and extendedTypesEnabled is not true: set extendedTypesEnabled=true here and on every other server.`,
@@ -382,7 +382,7 @@ export abstract class ServerNode {
   private makeListener(): ClientListener {
     return new ClientListener({
       settings: this.config,
-      descriptorsMax: Math.max((fileDescriptorLimit() ?? Infinity) - ownDescriptors, 1),
+      descriptorsMax: Math.max((fileDescriptorLimit() ?? Infinity) - reservedFds, 1),
       pipeline: this.pipeline,
       gates: this.tlsGates.clients,
       fourLetterWords: {

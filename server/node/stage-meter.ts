@@ -3,7 +3,7 @@ import type { PercentileSummary } from '@/server/metrics/summary';
 import { zxidEpoch } from '@/lib/protocol/zxid';
 
 /** The first write is timed, then one in this many, because two clock reads cost 1 % of a write. */
-const sampled = 16;
+const sampleEvery = 16;
 
 /** Times the stages within one server event: preparing a transaction, logging it, and applying it. */
 export class StageMeter {
@@ -37,7 +37,7 @@ export class StageMeter {
     this.prepLeft -= 1;
     if (this.prepLeft > 0 && !isClose) return;
     this.weight = this.prepLeft > 0 ? 0 : this.prepWeight;
-    if (this.prepLeft <= 0) this.prepLeft = this.prepWeight = sampled;
+    if (this.prepLeft <= 0) this.prepLeft = this.prepWeight = sampleEvery;
     this.beganMs = performance.now();
   }
 
@@ -60,7 +60,7 @@ export class StageMeter {
   applyBegins(): void {
     this.applyLeft -= 1;
     if (this.applyLeft > 0 || !this.isMember) return;
-    this.applyLeft = sampled;
+    this.applyLeft = sampleEvery;
     this.applyBeganMs = performance.now();
   }
 
@@ -68,7 +68,7 @@ export class StageMeter {
     if (this.applyBeganMs < 0) return;
     const ms = Math.round(performance.now() - this.applyBeganMs);
     this.percentiles.write_final_proc_time_ms.add(ms, this.applyWeight);
-    this.applyWeight = sampled;
+    this.applyWeight = sampleEvery;
     this.applyBeganMs = -1;
   }
 }
@@ -77,8 +77,8 @@ export class StageMeter {
 export class TxnAges {
   constructor(private readonly summary: PercentileSummary) {}
 
-  add(madeMs: number): void {
-    const ageMs = Date.now() - madeMs;
+  add(createdMs: number): void {
+    const ageMs = Date.now() - createdMs;
     if (ageMs >= 0) this.summary.add(ageMs);
   }
 }
@@ -86,7 +86,7 @@ export class TxnAges {
 /** Samples one transaction at a time, and records its age when a later event reaches its zxid. */
 export class AwaitedAge {
   private zxid: bigint | null = null;
-  private madeMs = 0;
+  private createdMs = 0;
   private readonly ages: TxnAges;
 
   constructor(summary: PercentileSummary) {
@@ -96,7 +96,7 @@ export class AwaitedAge {
   await(payload: Buffer): void {
     if (this.zxid !== null) return;
     this.zxid = payload.readBigInt64BE(txnZxidAt);
-    this.madeMs = txnTimeMs(payload);
+    this.createdMs = txnTimeMs(payload);
   }
 
   reached(zxid: bigint): void {
@@ -104,7 +104,7 @@ export class AwaitedAge {
     const isOfThisEpoch = zxidEpoch(zxid) === zxidEpoch(this.zxid);
     this.zxid = null;
     // A transaction of an earlier epoch may have been truncated.
-    if (isOfThisEpoch) this.ages.add(this.madeMs);
+    if (isOfThisEpoch) this.ages.add(this.createdMs);
   }
 }
 

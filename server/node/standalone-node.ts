@@ -62,7 +62,7 @@ export class StandaloneNode extends ServerNode {
     const { database, storage } = this;
     try {
       await readSnapshot(file, database.beginRestore());
-      const [ttl] = database.unservedTtls();
+      const [ttl] = database.disabledTtls();
       if (ttl !== undefined)
         throw new SnapshotRejectedError(
           `The snapshot holds TTL znodes, such as ${ttl}; set extendedTypesEnabled=true.`,

@@ -27,12 +27,12 @@ export function openTlsGates(config: ServerConfig, log: GateLog, refused: () => 
     opened.push(tls);
     return tls;
   };
-  const ofClients = clientTls === null ? null : openTls(clientTls.tls);
+  const shared = clientTls === null ? null : openTls(clientTls.tls);
   const clientGate = (plaintextError: string | null): TlsGate | null => {
-    if (clientTls === null || ofClients === null) return null;
+    if (clientTls === null || shared === null) return null;
     const { tls, handshakesMax: waitingMax } = clientTls;
     const options = { timeoutMs: tls.handshakeDetectionTimeoutMs, plaintextError, waitingMax };
-    return new TlsGate(ofClients.acceptor(), options, log, refused);
+    return new TlsGate(shared.acceptor(), options, log, refused);
   };
   const plain = clientTls?.portUnification ? clientGate(null) : null;
   const secure =

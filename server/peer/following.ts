@@ -20,7 +20,7 @@ export class Following implements LearnerHost {
   private path: LearnerPath | null = null;
   private dialling: { cancel(): void };
   private listener: { close(): void } | null = null;
-  private listensAt = '';
+  private listenKey = '';
   private isClosed = false;
 
   constructor(
@@ -41,7 +41,7 @@ export class Following implements LearnerHost {
 
   private dial(): { cancel(): void } {
     const { ports, settings } = this.options;
-    const { endpoints: doors } = this.target;
+    const { endpoints } = this.target;
     const connected = (link: PeerLink, nowMs: number, { serverId }: MasterEndpoint): Learner => {
       this.masterId = serverId;
       this.target.reached(serverId);
@@ -49,7 +49,7 @@ export class Following implements LearnerHost {
       this.learner = new Learner({ ...this.zab, nowMs, warn, host: this }, link);
       return this.learner;
     };
-    this.dialling = ports.quorum.dial(doors, settings.connectLimitMs, connected, (reason) =>
+    this.dialling = ports.quorum.dial(endpoints, settings.connectLimitMs, connected, (reason) =>
       this.events.ended(`${this.targetName} cannot be reached: ${reason}`),
     );
     return this.dialling;
@@ -102,9 +102,9 @@ export class Following implements LearnerHost {
     const port = settings.observerMasterPort;
     const addresses = (self?.addresses ?? []).map(({ host }) => ({ host, port }));
     const key = JSON.stringify(addresses);
-    if (key === this.listensAt) return;
+    if (key === this.listenKey) return;
     this.listener?.close();
-    this.listensAt = key;
+    this.listenKey = key;
     this.listener = ports.quorum.listen(addresses, (link, atMs) => master.connected(link, atMs));
   }
 

@@ -43,7 +43,7 @@ export class Leading implements LeaderHost {
       makeZxid(BigInt(epoch), 0n),
       this.leader,
       () => ports.clock.wallMs(),
-      (client, askedMs) => this.leader.sync(client, askedMs),
+      (client, atMs) => this.leader.sync(client, atMs),
       (request, version) => this.evaluate(request, version),
     );
     this.path = path;

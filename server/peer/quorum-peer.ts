@@ -57,7 +57,7 @@ export class QuorumPeer implements ElectionHost {
   start(nowMs: number): void {
     this.stateSinceMs = nowMs;
     this.membership.start();
-    this.look();
+    this.elect();
   }
 
   /** Releases everything. No further events are handled. */
@@ -122,11 +122,11 @@ export class QuorumPeer implements ElectionHost {
 
   // Election.
 
-  private look(): void {
+  private elect(): void {
     const { ports, history } = this.options;
     const startElection = (): void => {
       if (this.isStopped || this.state !== 'LOOKING' || this.election.isLooking) return;
-      this.serveReadsLater();
+      this.scheduleReadOnly();
       this.options.meter?.looking();
       this.lookingSinceMs ??= ports.clock.monotonicMs();
       this.election.lookForLeader({
@@ -140,7 +140,7 @@ export class QuorumPeer implements ElectionHost {
   }
 
   /** Starts read-only mode if the election takes long enough to suggest a partition. The state stays LOOKING. */
-  private serveReadsLater(): void {
+  private scheduleReadOnly(): void {
     const { settings, ports, pipeline, log } = this.options;
     if (!settings.readOnlyModeEnabled || pipeline.isServing) return;
     this.graceTimer?.cancel();
@@ -160,7 +160,7 @@ export class QuorumPeer implements ElectionHost {
     const config = this.membership.read(text, 'a notification');
     if (config === null || !this.membership.activate(config)) return false;
     this.election.stop();
-    this.look();
+    this.elect();
     return true;
   }
 
@@ -174,7 +174,7 @@ export class QuorumPeer implements ElectionHost {
     this.stopServing('a quorum has formed');
     if (vote.leader === this.serverId) this.lead(nowMs);
     else this.follow(vote);
-    this.tickLater();
+    this.scheduleTick();
   }
 
   // Roles.
@@ -194,7 +194,7 @@ export class QuorumPeer implements ElectionHost {
   private lead(nowMs: number): void {
     const { ports, limitedLog } = this.options;
     this.become('LEADING');
-    this.election.settle('LEADING', ports.storage.epochs.currentEpoch);
+    this.election.setState('LEADING', ports.storage.epochs.currentEpoch);
     const { config, lastSeen } = this;
     const info = (sentence: string): void => limitedLog.info(sentence);
     const warn = (sentence: string): void => limitedLog.warn(sentence);
@@ -203,8 +203,8 @@ export class QuorumPeer implements ElectionHost {
       { ...this.zabParts, config, lastSeen, warn, info, nowMs },
       {
         established: (epoch) => {
-          this.election.settle('LEADING', epoch);
-          this.available();
+          this.election.setState('LEADING', epoch);
+          this.recordAvailable();
         },
         configProposed: (proposed) => this.membership.see(proposed),
         configCommitted: (committed, designated) => this.committed(committed, designated),
@@ -219,12 +219,12 @@ export class QuorumPeer implements ElectionHost {
     const { isObserver } = this.membership;
     const state = isObserver ? 'OBSERVING' : 'FOLLOWING';
     this.become(state);
-    this.election.settle(state, Number(vote.peerEpoch));
+    this.election.setState(state, Number(vote.peerEpoch));
     const target = this.target(vote.leader, isObserver);
     const configVersion = this.config.version;
     this.role = new Following(this.options, { ...this.zabParts, isObserver, configVersion }, target, {
       config: () => this.config,
-      serving: (epoch) => this.following(state, epoch),
+      serving: (epoch) => this.startedFollowing(state, epoch),
       configProposed: (text) => this.configProposed(text),
       reconfigCommitted: (text, designated) => this.reconfigured(text, designated),
       ended: (reason) => this.ended(reason),
@@ -249,16 +249,16 @@ export class QuorumPeer implements ElectionHost {
     return belowMs === 0 ? 0 : Math.floor(this.options.ports.random() * belowMs);
   }
 
-  private available(): void {
+  private recordAvailable(): void {
     const { meter, ports } = this.options;
     const since = this.lookingSinceMs;
     this.lookingSinceMs = null;
     if (since !== null) meter?.available(this.state === 'LEADING', ports.clock.monotonicMs() - since);
   }
 
-  private following(state: ServerState, epoch: number): void {
-    this.election.settle(state, epoch);
-    this.available();
+  private startedFollowing(state: ServerState, epoch: number): void {
+    this.election.setState(state, epoch);
+    this.recordAvailable();
     const syncMode = this.role instanceof Following ? this.role.learner?.syncMode : null;
     const { masterId } = this;
     const via = masterId === null || masterId === this.leaderId ? '' : ` behind server ${masterId}`;
@@ -294,15 +294,15 @@ export class QuorumPeer implements ElectionHost {
     this.become('LOOKING');
     const { ports, settings } = this.options;
     const delayMs = wasObserver ? this.randomMs(settings.observerElectionDelayMs) : 0;
-    if (delayMs === 0) this.look();
-    else ports.timers.after(delayMs, () => this.look());
+    if (delayMs === 0) this.elect();
+    else ports.timers.after(delayMs, () => this.elect());
   }
 
-  private tickLater(): void {
+  private scheduleTick(): void {
     const { ports, settings } = this.options;
     this.timer?.cancel();
     this.timer = ports.timers.after(settings.zab.tickTimeMs / 2, (nowMs) => {
-      this.tickLater();
+      this.scheduleTick();
       this.leader?.tick(nowMs);
       this.learner?.tick(nowMs);
     });

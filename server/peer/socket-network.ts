@@ -32,7 +32,7 @@ export class SocketNetwork implements QuorumNetwork {
     const deadlineMs = performance.now() + timeoutMs;
     let stop = (): void => {};
     let order = addresses;
-    const again = (reason: string): void => {
+    const retry = (reason: string): void => {
       if (performance.now() + parts.retryDelayMs < deadlineMs) {
         const timer = setTimeout(attempt, parts.retryDelayMs);
         stop = () => clearTimeout(timer);
@@ -42,10 +42,10 @@ export class SocketNetwork implements QuorumNetwork {
     };
     const attempt = (): void => {
       const leftMs = Math.max(deadlineMs - performance.now(), 1);
-      const dialled = parts.transport.connect(order, leftMs, prove, again);
+      const dialled = parts.transport.connect(order, leftMs, authenticate, retry);
       stop = () => dialled.cancel();
     };
-    const prove = (socket: Socket, address: Address): void => {
+    const authenticate = (socket: Socket, address: Address): void => {
       let isStopped = false;
       stop = () => {
         isStopped = true;
@@ -57,7 +57,7 @@ export class SocketNetwork implements QuorumNetwork {
           socket.destroy();
           // A port forwarder accepts even if nobody listens behind it.
           order = startingAfter(order, address);
-          if (!isStopped) again(reason);
+          if (!isStopped) retry(reason);
         },
       });
     };
@@ -105,8 +105,8 @@ class SocketLink implements PeerLink {
   ) {
     this.io = new SocketIo(socket);
     this.remote = remoteOf(socket);
-    socket.on('error', (error) => this.gone(error.message));
-    socket.on('close', () => this.gone('it was closed'));
+    socket.on('error', (error) => this.onClose(error.message));
+    socket.on('close', () => this.onClose('it was closed'));
   }
 
   attach(handler: LinkHandler): void {
@@ -117,7 +117,7 @@ class SocketLink implements PeerLink {
     this.socket.resume();
   }
 
-  private gone(reason: string): void {
+  private onClose(reason: string): void {
     const { handler } = this;
     this.handler = null;
     if (handler !== null) this.parts.handle((nowMs) => handler.closed(reason, nowMs));

@@ -24,14 +24,14 @@ export class Access {
     subject: string | null,
   ): readonly Id[] | null {
     if (scheme === 'ip') return [{ scheme: 'ip', id: remoteAddress }];
-    if (scheme === 'x509') return subject === null || !this.serves(scheme) ? null : this.certified(subject);
-    if (scheme !== 'digest' || !this.serves(scheme) || auth === null) return null;
+    if (scheme === 'x509') return subject === null || !this.supports(scheme) ? null : this.x509Ids(subject);
+    if (scheme !== 'digest' || !this.supports(scheme) || auth === null) return null;
     const id = digestId(auth.toString('utf8'), this.settings.digestAlgorithm);
     const own: Id = { scheme: 'digest', id };
     return id === this.settings.superDigest ? [{ scheme: 'super', id: '' }, own] : [own];
   }
 
-  certified(subject: string): readonly Id[] {
+  x509Ids(subject: string): readonly Id[] {
     const own: Id = { scheme: 'x509', id: subject };
     return subject === this.settings.auth.x509SuperUser ? [{ scheme: 'super', id: subject }, own] : [own];
   }
@@ -42,24 +42,25 @@ export class Access {
     return isSuper ? [own, { scheme: 'super', id: '' }] : [own];
   }
 
-  private serves(scheme: string): boolean {
+  private supports(scheme: string): boolean {
     return this.settings.auth.schemes.has(scheme);
   }
 
   /** Whether a connection with these ids holds one of the permissions in `perms`. */
   allows(acl: readonly Acl[], perms: number, ids: readonly Id[]): boolean {
     if (acl === openAcl || this.settings.skipAcl || acl.length === 0) return true;
-    for (const who of ids) if (who.scheme === 'super') return true;
+    for (const authId of ids) if (authId.scheme === 'super') return true;
     for (const entry of acl) {
       if ((entry.perms & perms) === 0) continue;
       if (entry.scheme === 'world' && entry.id === 'anyone') return true;
-      for (const who of ids) if (who.scheme === entry.scheme && this.matches(who, entry.id)) return true;
+      for (const authId of ids)
+        if (authId.scheme === entry.scheme && this.matches(authId, entry.id)) return true;
     }
     return false;
   }
 
   private matches({ scheme, id }: Id, expression: string): boolean {
-    if (!this.serves(scheme)) return false;
+    if (!this.supports(scheme)) return false;
     const { x509SuperUser, saslAnyUser } = this.settings.auth;
     if (scheme === 'ip') return ipMatches(id, expression);
     if (id === expression) return true;
@@ -84,13 +85,13 @@ export class Access {
 
   private expand({ perms, scheme, id }: RequestedAcl, ids: readonly Id[]): Acl[] | null {
     if (scheme === 'auth') {
-      const own = ids.filter((who) => who.scheme !== 'ip' && this.serves(who.scheme));
-      return own.length === 0 ? null : own.map((who) => ({ perms, ...who }));
+      const own = ids.filter((authId) => authId.scheme !== 'ip' && this.supports(authId.scheme));
+      return own.length === 0 ? null : own.map((authId) => ({ perms, ...authId }));
     }
     if (scheme === null) return null;
     if (id === null) {
       // Apache's providers for these schemes throw on a null id. The others report it as invalid.
-      if (schemesThrowingOnNullId.has(scheme) && (scheme === 'world' || this.serves(scheme)))
+      if (schemesThrowingOnNullId.has(scheme) && (scheme === 'world' || this.supports(scheme)))
         throw new JuteError(`an ACL of the scheme ${scheme} has no id`, 0);
       return null;
     }
@@ -100,7 +101,7 @@ export class Access {
   }
 
   private isValid({ scheme, id }: Acl): boolean {
-    if (!this.serves(scheme)) return false;
+    if (!this.supports(scheme)) return false;
     if (scheme === 'ip') return isIpExpression(id);
     if (scheme === 'digest') return javaSplitLength(id, ':') === 2;
     return scheme === 'sasl' ? isPrincipal(id) : isDistinguishedName(id);
@@ -108,7 +109,7 @@ export class Access {
 
   /** The user part that whoAmI and the audit log show. */
   readonly userOf = ({ scheme, id }: Id): string => {
-    if (!this.serves(scheme)) return '';
+    if (!this.supports(scheme)) return '';
     return scheme === 'digest' ? (id.split(':')[0] ?? '') : id;
   };
 

@@ -51,7 +51,7 @@ export class Admission {
   }
 
   /** Classifies a request that waited. Ping and closeSession are never throttled, and closeSession is never stale. */
-  judge(client: Client, type: number, waitedMs: number, isConnected: boolean): Verdict {
+  classify(client: Client, type: number, waitedMs: number, isConnected: boolean): Verdict {
     const { opWaitMs, dropsStale, isStaleUnconnected, isStaleOverdue } = this.settings.throttle;
     const isOld = isStaleOverdue && waitedMs > client.sessionTimeoutMs;
     if (type !== ops.closeSession.code && (isOld || (isStaleUnconnected && !isConnected))) {

@@ -72,8 +72,8 @@ const escaped = (value: string): string =>
 type Pair = readonly [key: string, value: string | null];
 
 function eventText(pairs: readonly Pair[], result: AuditResult): string {
-  const given = pairs.flatMap(([key, value]) => (value === null ? [] : [`${key}=${escaped(value)}`]));
-  return [...given, `result=${result}`].join('\t');
+  const present = pairs.flatMap(([key, value]) => (value === null ? [] : [`${key}=${escaped(value)}`]));
+  return [...present, `result=${result}`].join('\t');
 }
 
 export function serverEvent(user: string, operation: string, result: AuditResult): string {
@@ -93,20 +93,20 @@ export class Audit {
   describeRequest(type: number, body: JuteReader, ids: readonly Id[]): AuditDetails | null {
     const operation = operations.get(type) ?? null;
     if (operation === null) return null;
-    const nothing = { operation, path: null, kind: null, acl: null, kinds: [], ids };
+    const defaults = { operation, path: null, kind: null, acl: null, kinds: [], ids };
     try {
-      return { ...nothing, ...detailOf(type as AuditedCode, body) };
+      return { ...defaults, ...detailOf(type as AuditedCode, body) };
     } catch (error) {
       if (!(error instanceof JuteError)) throw error;
-      return nothing;
+      return defaults;
     }
   }
 
   /** Logs an applied or failed write of the client at `ip`. A successful multi is logged per operation. */
-  done(asked: AuditDetails, txn: Txn, ip: string): void {
-    const { operation, path, kind, kinds } = asked;
-    const record = (what: string, where: string | null, made: string | null, result: AuditResult): void =>
-      this.record(asked, txn.clientId, ip, { operation: what, path: where, kind: made }, result);
+  done(details: AuditDetails, txn: Txn, ip: string): void {
+    const { operation, path, kind, kinds } = details;
+    const record = (what: string, where: string | null, nodeKind: string | null, result: AuditResult): void =>
+      this.record(details, txn.clientId, ip, { operation: what, path: where, kind: nodeKind }, result);
     if (txn.type === ops.error.code) return record(operation, path, kind, 'failure');
     if (txn.type !== ops.multi.code) return record(operation, txn.path, kind, 'success');
     if (txn.txns.some((part) => part.type === ops.error.code))

@@ -38,22 +38,22 @@ export class Authentication {
   }
 
   certify(client: Client): void {
-    if (client.subject !== null) addIds(client, this.access.certified(client.subject));
+    if (client.subject !== null) addIds(client, this.access.x509Ids(client.subject));
   }
 
   auth(client: Client, xid: number, bytes: Buffer, start: number, end: number): void {
     const packet = decoded(client, authPacket, bytes, start, end);
     if (packet === null) return;
     const { remoteAddress, subject } = client;
-    const gained = this.access.authenticate(packet.scheme, packet.auth, remoteAddress, subject);
-    if (gained === null) {
+    const granted = this.access.authenticate(packet.scheme, packet.auth, remoteAddress, subject);
+    if (granted === null) {
       this.meter.authFailed();
       return this.fail(client, xid, errorCodes.AUTHFAILED, false);
     }
     const writer = client.io.output();
     endReply(writer, beginReply(writer, xid, 0, 0, errorCodes.OK));
     countAnswer(client, this.meter);
-    addIds(client, gained);
+    addIds(client, granted);
   }
 
   /** If SASL is not configured, the reply is an empty token, and clients continue without SASL. */
@@ -63,10 +63,10 @@ export class Authentication {
     if (request.token === null) return client.io.drop('a SASL request has no token');
     if (this.mechanism === null) return this.answerToken(client, xid, null);
     client.saslExchange ??= this.mechanism.begin();
-    const move = client.saslExchange(request.token);
-    if ('answer' in move) {
-      if (move.user !== null) addIds(client, this.access.saslIds(move.user));
-      return this.answerToken(client, xid, move.answer);
+    const step = client.saslExchange(request.token);
+    if ('answer' in step) {
+      if (step.user !== null) addIds(client, this.access.saslIds(step.user));
+      return this.answerToken(client, xid, step.answer);
     }
     this.meter.authFailed();
     const isRequired = this.settings.enforcedSchemes?.has('sasl') ?? false;
@@ -94,9 +94,9 @@ export class Authentication {
   }
 }
 
-function addIds(client: Client, gained: readonly Id[]): void {
+function addIds(client: Client, granted: readonly Id[]): void {
   const known = client.authInfo;
-  const fresh = gained.filter((id) => !known.some((one) => one.scheme === id.scheme && one.id === id.id));
+  const fresh = granted.filter((id) => !known.some((one) => one.scheme === id.scheme && one.id === id.id));
   client.authInfo = [...known, ...fresh];
 }
 

@@ -90,7 +90,7 @@ export class Request {
     this.xid = getInt(bytes, start);
     this.type = getInt(bytes, start + 4);
     this.authInfo = client.authInfo;
-    this.afterWrites = client.writesTaken;
+    this.afterWrites = client.writesBegun;
   }
 
   /** Returns a separate reader, which leaves `body` unread. */
@@ -115,7 +115,7 @@ export class Client implements Watcher {
   saslExchange: ReturnType<SaslMechanism['begin']> | null = null;
   readonly stats = new ClientStats();
   /** The numbers of accepted and finished writes. They are equal when none is outstanding. */
-  writesTaken = 0;
+  writesBegun = 0;
   writesDone = 0;
   readonly waitingReads: Request[] = [];
   readonly syncs: Request[] = [];
@@ -136,7 +136,7 @@ export class Client implements Watcher {
   }
 
   get outstanding(): number {
-    return this.writesTaken - this.writesDone + this.waitingReads.length;
+    return this.writesBegun - this.writesDone + this.waitingReads.length;
   }
 
   /** Writes a watch event at once, so that it precedes any reply that shows the change. */

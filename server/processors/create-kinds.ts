@@ -12,7 +12,7 @@ export function isEphemeralKind(flags: number): boolean {
 }
 
 /** Whether each create operation can create an ephemeral znode. */
-const mayOwn: Readonly<Record<CreateCode, boolean>> = {
+const canBeEphemeral: Readonly<Record<CreateCode, boolean>> = {
   [ops.create.code]: true,
   [ops.create2.code]: true,
   [ops.createContainer.code]: false,
@@ -21,12 +21,12 @@ const mayOwn: Readonly<Record<CreateCode, boolean>> = {
 
 /** Whether a request creates an ephemeral znode (Apache's checkUpgradeSession). False if it cannot be decoded. */
 export function makesEphemeral(type: number, body: JuteReader): boolean {
-  if (type !== ops.multi.code && mayOwn[type as CreateCode] !== true) return false;
+  if (type !== ops.multi.code && canBeEphemeral[type as CreateCode] !== true) return false;
   try {
     if (type !== ops.multi.code) return isEphemeralKind(createRequest.read(body).flags);
     return readMultiRequest(body).some(
       (operation) =>
-        'flags' in operation && mayOwn[ops[operation.op].code] && isEphemeralKind(operation.flags),
+        'flags' in operation && canBeEphemeral[ops[operation.op].code] && isEphemeralKind(operation.flags),
     );
   } catch (error) {
     if (!(error instanceof JuteError)) throw error;

@@ -85,7 +85,7 @@ export class Database {
   }
 
   /** Yields TTL znodes found while TTLs are disabled. They count as ephemerals of a session that does not exist. */
-  *unservedTtls(): Iterable<string> {
+  *disabledTtls(): Iterable<string> {
     if (this.tree.extendedTypes !== 'off') return;
     for (const [owner, paths] of this.tree.ephemeralOwners()) {
       if (looksLikeTtl(highHalf(owner)) && this.sessions.get(owner) === undefined) yield* paths;

@@ -114,10 +114,10 @@ export class FinalProcessor {
 
   private writeResult(part: Txn, withStat: boolean): void {
     const writer = this.results;
-    const isWhole = isCreateType(part.type) && (withStat || part.type !== ops.create.code);
-    const shown = isWhole ? ops.create2.code : part.type;
-    writePartHeader(writer, shown, 0);
-    this.writeBody(writer, shown, part);
+    const hasStat = isCreateType(part.type) && (withStat || part.type !== ops.create.code);
+    const replyType = hasStat ? ops.create2.code : part.type;
+    writePartHeader(writer, replyType, 0);
+    this.writeBody(writer, replyType, part);
   }
 
   /** Writes the results collected while applying, or one error per operation if the multi failed. */

@@ -20,8 +20,8 @@ export function readHandshake(bytes: Buffer, start: number, end: number): Handsh
   return { ...request, hasReadOnly, readOnly: hasReadOnly && bytes[reader.offset] !== 0 };
 }
 
-export function negotiateTimeout(askedMs: number, settings: PipelineSettings): number {
-  return Math.min(Math.max(askedMs, settings.minSessionTimeoutMs), settings.maxSessionTimeoutMs);
+export function negotiateTimeout(requestedMs: number, settings: PipelineSettings): number {
+  return Math.min(Math.max(requestedMs, settings.minSessionTimeoutMs), settings.maxSessionTimeoutMs);
 }
 
 export function passwordMatches(sessionId: bigint, password: Buffer | null): boolean {

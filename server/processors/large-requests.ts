@@ -18,10 +18,10 @@ export class LargeRequests {
   }
 
   /** Counts an accepted request until all writes that its client has outstanding now are done. */
-  took(client: Client, length: number): void {
-    if (this.largeBytes <= 0 || length <= this.largeBytes || client.writesTaken === client.writesDone) return;
+  add(client: Client, length: number): void {
+    if (this.largeBytes <= 0 || length <= this.largeBytes || client.writesBegun === client.writesDone) return;
     this.bytes += length;
-    client.largeRequests.push({ length, afterWrites: client.writesTaken });
+    client.largeRequests.push({ length, afterWrites: client.writesBegun });
   }
 
   /** Called after each of the client's writes is done. */

@@ -18,14 +18,14 @@ export interface PipelineMeter extends PrepMeter {
   operationDone(type: number): void;
   ttlNodesChanged(change: number): void;
   /** A committed write is about to be applied. `createdMs` is by the wall clock of the server that created it. */
-  applyBegins(madeMs: number): void;
+  applyBegins(createdMs: number): void;
   applyDone(): void;
   /** A read was answered after waiting behind its session's writes. */
   readWaited(waitedMs: number): void;
   /** A reply bypassed the processors: for a handshake, an auth packet or an unknown operation. */
   answerSent(): void;
   /** A handshake passed the throttle, which now lacks `tokenDeficit` tokens. */
-  sessionRequested(tokenDeficit: number, isReturn: boolean): void;
+  sessionRequested(tokenDeficit: number, isReconnect: boolean): void;
   sessionRejected(): void;
   /** A connection was paused because of too many outstanding requests. */
   requestHeld(): void;

@@ -12,11 +12,11 @@ interface Multi {
   readonly use: number;
   /** Each record's state before the multi. Null means that the node did not exist. */
   readonly undo: { readonly record: ChangeRecord; readonly before: ChangeRecord | null }[];
-  readonly counts: { readonly record: ChangeRecord; readonly part: Txn; readonly crc: CrcOf }[];
+  readonly counts: { readonly record: ChangeRecord; readonly part: Txn; readonly crc: CrcField }[];
 }
 
 /** The transaction field that receives a precomputed CRC. */
-type CrcOf = 'nodeCrc' | 'parentCrc';
+type CrcField = 'nodeCrc' | 'parentCrc';
 
 /**
  * The change records of all outstanding writes, and the tree's digest after those writes. A "use" is the sequence
@@ -104,7 +104,7 @@ export class OutstandingChanges {
   }
 
   /** Returns a record for a node to create, or null if the node will already exist. The caller sets `exists`. */
-  vacant(path: string, use: number): ChangeRecord | null {
+  reserve(path: string, use: number): ChangeRecord | null {
     const { nodes } = this.tree;
     const hash = nodes.hash(path);
     let record = this.records.find(path, hash);
@@ -138,14 +138,14 @@ export class OutstandingChanges {
   }
 
   /** Updates the digest for a changed node, and stores its CRC in the transaction. A multi defers this to its end. */
-  count(record: ChangeRecord, txn: Txn, crc: CrcOf): void {
+  count(record: ChangeRecord, txn: Txn, crc: CrcField): void {
     if (!this.digestEnabled) return;
     if (this.multi !== null) return void this.multi.counts.push({ record, part: txn, crc });
-    this.recount(record);
+    this.recompute(record);
     txn[crc] = record.crc;
   }
 
-  private recount(record: ChangeRecord): void {
+  private recompute(record: ChangeRecord): void {
     const data = record.dataInTree ? this.tree.nodes.data(record.slot) : record.data;
     const crc = record.exists ? nodeCrc(record.path, data, record.stat, 0) : 0;
     this.digest.remove(record.crc);
@@ -167,11 +167,11 @@ export class OutstandingChanges {
   endMulti(): void {
     const { use, undo, counts } = this.multi!;
     for (const { record, part, crc } of counts) {
-      if (record.countedIn !== use) this.recount(record);
+      if (record.countedIn !== use) this.recompute(record);
       record.countedIn = use;
       part[crc] = record.crc;
     }
-    for (const { before } of undo) if (before !== null) this.keep(before);
+    for (const { before } of undo) if (before !== null) this.toPool(before);
     this.multi = null;
   }
 
@@ -204,10 +204,10 @@ export class OutstandingChanges {
     this.records.remove(record);
     if (record === this.lastParent) this.lastParent = null;
     record.lastUse = 0;
-    this.keep(record);
+    this.toPool(record);
   }
 
-  private keep(record: ChangeRecord): void {
+  private toPool(record: ChangeRecord): void {
     record.data = null;
     if (this.pool.length < poolMax) this.pool.push(record);
   }

@@ -110,7 +110,7 @@ export class Pipeline implements WriteFinisher {
     return (this.path?.outstanding ?? 0) + this.waitingReads;
   }
 
-  private oneDone(client: Client): void {
+  private writeDone(client: Client): void {
     client.writesDone += 1;
     if (client.largeRequests.length > 0) this.large.done(client);
   }
@@ -173,7 +173,7 @@ export class Pipeline implements WriteFinisher {
       return client.io.drop(`a request of ${end - start} bytes exceeds the limit for outstanding large requests (largeRequestMaxBytes)`); // prettier-ignore
     }
     if (waitedMs > 0 || !isConnected) {
-      const verdict = this.admission.judge(client, type, waitedMs, isConnected);
+      const verdict = this.admission.classify(client, type, waitedMs, isConnected);
       if (verdict === 'stale') return client.io.drop('a request waited too long for outstanding requests (request_stale_latency_check)'); // prettier-ignore
       if (verdict === 'overdue') {
         request.type = overdueOp;
@@ -184,7 +184,7 @@ export class Pipeline implements WriteFinisher {
     else if (kind === opKinds.read) this.handleRead(request);
     else if (kind === opKinds.write) this.handleWrite(request, session);
     else this.refuse(client, type, xid);
-    this.large.took(client, end - start);
+    this.large.add(client, end - start);
   }
 
   /** Replies to an unknown operation with UNIMPLEMENTED and zxid −1, then closes the connection. */
@@ -198,7 +198,7 @@ export class Pipeline implements WriteFinisher {
 
   private handleRead(request: Request): void {
     const { client } = request;
-    if (client.writesTaken === client.writesDone) return this.answerRead(request, request.receivedMs);
+    if (client.writesBegun === client.writesDone) return this.answerRead(request, request.receivedMs);
     client.waitingReads.push(request);
     this.waitingReads += 1;
   }
@@ -207,14 +207,14 @@ export class Pipeline implements WriteFinisher {
   private handleSync(request: Request): void {
     if (!this.path!.canLag) return this.handleRead(request);
     const { client, xid, receivedMs } = request;
-    client.writesTaken += 1;
+    client.writesBegun += 1;
     client.syncs.push(request);
     this.path!.sync(client, xid, receivedMs);
   }
 
   syncDone(client: Client, nowMs: number): void {
     const sync = client.syncs.shift();
-    this.oneDone(client);
+    this.writeDone(client);
     if (sync === undefined || client.phase !== 'open') return;
     this.answerRead(sync, nowMs);
     if (client.waitingReads.length > 0) this.runWaitingReads(client, nowMs);
@@ -240,7 +240,7 @@ export class Pipeline implements WriteFinisher {
       if (type === ops.closeSession.code) return this.handleRead(request);
       ephemeralFault = this.upgrade(client, session, type, request.peek(), nowMs);
     }
-    client.writesTaken += 1;
+    client.writesBegun += 1;
     this.submit(client, nowMs, {
       type,
       xid,
@@ -275,7 +275,7 @@ export class Pipeline implements WriteFinisher {
   refused(client: Client, type: number, xid: number, err: number): void {
     const { lastZxidHigh, lastZxidLow } = this.database.tree;
     if (type === ops.sync.code) client.syncs.shift();
-    this.oneDone(client);
+    this.writeDone(client);
     const writer = client.io.output();
     endReply(writer, beginReply(writer, xid, lastZxidHigh, lastZxidLow, err));
     countAnswer(client, this.meter);
@@ -296,18 +296,18 @@ export class Pipeline implements WriteFinisher {
 
   finish(write: PendingWrite, nowMs: number): void {
     this.meter.applyBegins(write.txn.timeMs);
-    this.settle(write, nowMs);
+    this.applyWrite(write, nowMs);
     this.meter.applyDone();
   }
 
-  private settle(write: PendingWrite, nowMs: number): void {
+  private applyWrite(write: PendingWrite, nowMs: number): void {
     const { client, txn, type } = write;
     const closed = txn.type === ops.closeSession.code ? this.database.sessions.get(txn.clientId) : undefined;
     if (txn.type === ops.createSession.code) this.adoptUpgraded(txn.clientId);
     const sent = this.final.finish(write);
     if (closed !== undefined) this.connections.forget(closed, client);
     if (client === null) return;
-    this.oneDone(client);
+    this.writeDone(client);
     if (txn.type !== ops.error.code) this.meter.operationDone(type);
     if (type === ops.createSession.code) return this.connections.created(client, txn.clientId, nowMs);
     if (client.phase !== 'open') return;
@@ -341,7 +341,7 @@ export class Pipeline implements WriteFinisher {
   /** Applies a transaction that no local client requested, before clients are served. */
   applyLearned(payload: Buffer, nowMs: number): void {
     const txn = readTxn(payload);
-    this.settle({ txn, type: txn.type, client: null, receivedMs: nowMs }, nowMs);
+    this.applyWrite({ txn, type: txn.type, client: null, receivedMs: nowMs }, nowMs);
   }
 
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */

@@ -95,7 +95,7 @@ export class PrepProcessor {
     );
     const code = this.tryPrepare(request, txn);
     if (code !== 0) this.fail(txn, code);
-    else this.seal(txn);
+    else this.addDigest(txn);
     return { txn, use: this.use };
   }
 
@@ -114,7 +114,7 @@ export class PrepProcessor {
     txn.prepared = true;
   }
 
-  private seal(txn: Txn): void {
+  private addDigest(txn: Txn): void {
     txn.prepared = true;
     if (!this.settings.digestEnabled) return;
     txn.hasDigest = true;
@@ -188,7 +188,7 @@ export class PrepProcessor {
     const { created } = parent;
     const path = isSequential(flags) ? requested + sequenceSuffix(created) : requested;
     if (pathError(path) !== null) return errorCodes.BADARGUMENTS;
-    const node = this.changes.vacant(path, this.use);
+    const node = this.changes.reserve(path, this.use);
     if (node === null) return errorCodes.NODEEXISTS;
     if (this.ownerKindOf(parent) === 'session') return errorCodes.NOCHILDRENFOREPHEMERALS;
     if (!this.quotas.allows(path, data?.length ?? 0, 1)) return errorCodes.QUOTAEXCEEDED;

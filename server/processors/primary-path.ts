@@ -34,7 +34,7 @@ interface PrimaryWrite extends PendingWrite {
 }
 
 /** The owner of sessions whose clients are connected to this server. */
-const here = {};
+const thisServer = {};
 
 export class PrimaryPath implements RequestPath {
   readonly isPrimary = true;
@@ -63,7 +63,7 @@ export class PrimaryPath implements RequestPath {
   }
 
   submit(request: WriteRequest, client: Client | null, receivedMs: number): void {
-    this.accept(request, client, here, receivedMs);
+    this.accept(request, client, thisServer, receivedMs);
   }
 
   private accept(request: WriteRequest, client: Client | null, owner: object, receivedMs: number): void {
@@ -158,7 +158,7 @@ export class PrimaryPath implements RequestPath {
 
   claim(session: Session | undefined): boolean {
     if (session === undefined || session.closing) return false;
-    session.owner = here;
+    session.owner = thisServer;
     return true;
   }
 
@@ -179,6 +179,6 @@ export class PrimaryPath implements RequestPath {
 
   /** Whether the session has moved to another server. */
   static isMoved(session: Session): boolean {
-    return session.owner !== null && session.owner !== here;
+    return session.owner !== null && session.owner !== thisServer;
   }
 }

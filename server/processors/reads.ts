@@ -204,9 +204,9 @@ export class ReadProcessor {
     if (slot === noSlot) return errorCodes.NONODE;
     if (!this.allowed(slot, permissions.READ | permissions.ADMIN, authInfo)) return errorCodes.NOAUTH;
     const acl = this.tree.acl(slot);
-    const whole = this.allowed(slot, permissions.ADMIN, authInfo);
+    const isAdmin = this.allowed(slot, permissions.ADMIN, authInfo);
     this.begin(writer, xid);
-    aclList.write(writer, whole ? [...acl] : Access.hideDigests(acl));
+    aclList.write(writer, isAdmin ? [...acl] : Access.hideDigests(acl));
     writeStat(writer, this.tree, slot);
     return 0;
   }

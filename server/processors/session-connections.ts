@@ -33,7 +33,7 @@ export class SessionConnections {
   /** The open connection of each session. */
   private readonly owners = new Map<Session, Client>();
   /** Connections whose sessions the leader is revalidating, oldest first. */
-  private readonly returning: {
+  private readonly reconnects: {
     readonly client: Client;
     readonly sessionId: bigint;
     readonly isReadOnly: boolean | null;
@@ -75,11 +75,11 @@ export class SessionConnections {
     client.stats.answered('SESS', -1, tree.lastZxid, nowMs, 0);
   }
 
-  private passesThrottle(client: Client, isReturn: boolean, nowMs: number): boolean {
+  private passesThrottle(client: Client, isReconnect: boolean, nowMs: number): boolean {
     const { throttle } = this;
-    const asked = isReturn ? 'renewed' : this.locals === null ? 'global' : 'local';
-    if (throttle.admits(asked, nowMs)) {
-      this.meter.sessionRequested(throttle.deficit, isReturn);
+    const pending = isReconnect ? 'renewed' : this.locals === null ? 'global' : 'local';
+    if (throttle.admits(pending, nowMs)) {
+      this.meter.sessionRequested(throttle.deficit, isReconnect);
       return true;
     }
     this.meter.sessionRejected();
@@ -100,7 +100,7 @@ export class SessionConnections {
   ): void {
     client.phase = 'connecting';
     this.connecting.set(client, { timeoutMs: client.sessionTimeoutMs, isReadOnly });
-    client.writesTaken += 1;
+    client.writesBegun += 1;
     path.submit(this.createSession(client, sessionId, client.sessionTimeoutMs), client, nowMs);
   }
 
@@ -120,11 +120,11 @@ export class SessionConnections {
 
   /** Completes the handshake after the createSession transaction is applied. */
   created(client: Client, sessionId: bigint, nowMs: number): void {
-    const asked = this.connecting.get(client);
+    const pending = this.connecting.get(client);
     const session = this.database.sessions.get(sessionId);
     this.connecting.delete(client);
-    if (asked === undefined || session === undefined || client.phase !== 'connecting') return;
-    this.open(client, session, asked.isReadOnly, nowMs);
+    if (pending === undefined || session === undefined || client.phase !== 'connecting') return;
+    this.open(client, session, pending.isReadOnly, nowMs);
     client.stats.answered('SESS', -1, this.database.tree.lastZxid, nowMs, 0);
   }
 
@@ -146,7 +146,7 @@ export class SessionConnections {
   private reattach(client: Client, handshake: Handshake, path: RequestPath, nowMs: number): void {
     const session = this.find(handshake.sessionId);
     const isPasswordValid = passwordMatches(handshake.sessionId, handshake.passwd);
-    if (path.isReadOnly && isPasswordValid && this.mayLiveElsewhere(session, handshake.sessionId)) {
+    if (path.isReadOnly && isPasswordValid && this.mayBeGlobal(session, handshake.sessionId)) {
       return client.io.drop('a global session cannot reconnect to a read-only server');
     }
     const before = session === undefined ? undefined : this.owners.get(session);
@@ -158,23 +158,23 @@ export class SessionConnections {
     const claimed = isPasswordValid ? isOwn || path.claim(session, sessionId, timeoutMs) : false;
     if (claimed === null) {
       client.phase = 'connecting';
-      this.returning.push({ client, sessionId, isReadOnly });
+      this.reconnects.push({ client, sessionId, isReadOnly });
     } else {
       this.admit(client, claimed ? session : undefined, isReadOnly, nowMs);
     }
   }
 
   /** Whether the quorum may know this session. A partitioned member must not report such a session as expired. */
-  private mayLiveElsewhere(session: Session | undefined, sessionId: bigint): boolean {
+  private mayBeGlobal(session: Session | undefined, sessionId: bigint): boolean {
     return session === undefined ? !this.sessionIds.isOwn(sessionId) : session.scope === 'global';
   }
 
   /** Handles the leader's answer to a revalidation. Answers arrive in request order. */
   revalidated(sessionId: bigint, valid: boolean, nowMs: number): void {
-    const at = this.returning.findIndex((asked) => asked.sessionId === sessionId);
-    const [asked] = at < 0 ? [] : this.returning.splice(at, 1);
-    if (asked === undefined || asked.client.phase !== 'connecting') return;
-    const { client, isReadOnly } = asked;
+    const at = this.reconnects.findIndex((pending) => pending.sessionId === sessionId);
+    const [pending] = at < 0 ? [] : this.reconnects.splice(at, 1);
+    if (pending === undefined || pending.client.phase !== 'connecting') return;
+    const { client, isReadOnly } = pending;
     const { sessions } = this.database;
     // The leader may know the session before its transaction has arrived here.
     const session = valid
@@ -198,8 +198,8 @@ export class SessionConnections {
   /** Yields the connected global sessions that were active since the last call. A learner sends them to its leader. */
   *takeTouched(): IterableIterator<readonly [sessionId: bigint, timeoutMs: number]> {
     for (const [session, client] of this.owners) {
-      if (!session.heard || session.scope !== 'global') continue;
-      session.heard = false;
+      if (!session.touched || session.scope !== 'global') continue;
+      session.touched = false;
       yield [session.sessionId, client.sessionTimeoutMs];
     }
   }
@@ -214,8 +214,8 @@ export class SessionConnections {
   /** Handles a closed socket. The session stays alive until it expires, so the client can reconnect. */
   disconnected(client: Client): void {
     this.connecting.delete(client);
-    const returning = this.returning.findIndex((asked) => asked.client === client);
-    if (returning >= 0) this.returning.splice(returning, 1);
+    const reconnects = this.reconnects.findIndex((pending) => pending.client === client);
+    if (reconnects >= 0) this.reconnects.splice(reconnects, 1);
     if (client.session !== null && this.owners.get(client.session) === client)
       this.owners.delete(client.session);
   }

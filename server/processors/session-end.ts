@@ -37,9 +37,9 @@ const pathBytesMax = 960 << 10;
 export function listedPaths(paths: Iterable<string>): readonly string[] {
   const all = [...paths];
   if (fitting(all).length === all.length) return all;
-  const ofParent = new Map<string, string>();
-  for (const path of all) ofParent.set(path.slice(0, path.lastIndexOf('/')), path);
-  return fitting([...new Set([...ofParent.values(), ...all])]);
+  const byParent = new Map<string, string>();
+  for (const path of all) byParent.set(path.slice(0, path.lastIndexOf('/')), path);
+  return fitting([...new Set([...byParent.values(), ...all])]);
 }
 
 /** Returns the longest prefix that fits into one transaction. */

@@ -94,7 +94,7 @@ export function removeWatches(tree: DataTree, watcher: Watcher, path: string, ty
   const kind = kinds.get(type);
   if (kind === undefined) return errorCodes.MARSHALLINGERROR;
   const { data, children, mode } = kind;
-  const ofData = data && tree.dataWatches.remove(path, watcher, mode);
-  const ofChildren = children && tree.childWatches.remove(path, watcher, mode);
-  return ofData || ofChildren ? errorCodes.OK : errorCodes.NOWATCHER;
+  const hadData = data && tree.dataWatches.remove(path, watcher, mode);
+  const hadChildren = children && tree.childWatches.remove(path, watcher, mode);
+  return hadData || hadChildren ? errorCodes.OK : errorCodes.NOWATCHER;
 }

@@ -31,8 +31,8 @@ export function addressesShared(config: QuorumConfig): string[] {
   const errors: string[] = [];
   const usedBy = new Map<string, QuorumServer>();
   for (const server of config.servers.values()) {
-    const ofClients = clientAddresses(server).filter(({ host }) => !localHost.test(host));
-    for (const address of new Set([...peerAddresses(server), ...ofClients].map(key))) {
+    const clients = clientAddresses(server).filter(({ host }) => !localHost.test(host));
+    for (const address of new Set([...peerAddresses(server), ...clients].map(key))) {
       const other = usedBy.get(address);
       usedBy.set(address, server);
       if (other !== undefined)

@@ -73,14 +73,14 @@ export class ChangeReporter {
   add({ kind, path, zxid, before, after }: ChangeDraft): void {
     if (this.nodes.size + this.subtrees.size === 0) return;
     if (kind === 'gap') return void this.miss();
-    if (this.nodes.has(path) || this.isBelowWanted(path))
+    if (this.nodes.has(path) || this.isInSubtree(path))
       this.put(path, kinds[kind], zxid, after ?? before ?? null);
     if (kind === 'set' || kind === 'acl' || path === '/') return;
     const parent = path.slice(0, path.lastIndexOf('/')) || '/';
     if (this.nodes.has(parent)) this.put(parent, 'childrenChanged', zxid, undefined);
   }
 
-  private isBelowWanted(path: string): boolean {
+  private isInSubtree(path: string): boolean {
     if (this.subtrees.size === 0) return false;
     for (let at = path; ; at = at.slice(0, at.lastIndexOf('/')) || '/') {
       if (this.subtrees.has(at)) return true;
@@ -117,12 +117,12 @@ export class ChangeReporter {
     this.timer = null;
     const changes = [...this.waiting.values()].map(({ path, kind, zxids, image }): RecorderChangeEvent => {
       const now = image === undefined ? this.imageAt(path) : image;
-      const isThere = kind !== 'deleted' && now !== null;
+      const exists = kind !== 'deleted' && now !== null;
       return {
         path,
         kind,
         zxids,
-        stat: isThere ? packStat(now.stat) : null,
+        stat: exists ? packStat(now.stat) : null,
         acl: now === null || isOpen(now) ? null : now.acl,
       };
     });

@@ -49,10 +49,10 @@ export interface FollowedEvents {
   offered(epoch: number): void;
   snapshotBegins(): void;
   /** Bytes arrived. Transactions of the last `unconfirmedMs` may still be in transit. */
-  heard(unconfirmedMs: number): void;
+  onData(unconfirmedMs: number): void;
   committed(payload: Buffer): void;
   /** The recorder has received everything that the leader had. */
-  level(syncBytes: number): void;
+  caughtUp(syncBytes: number): void;
   /** The leader's queue for this connection is too long. */
   tooSlow(reason: string): void;
   ended(reason: string): void;
@@ -101,14 +101,14 @@ export class FollowedLeader implements LearnerHost {
     [this.learner, this.lag, this.address] = [learner, lag, address];
     return {
       bytes: (chunk, atMs) => {
-        lag.heard(chunk.length, atMs);
+        lag.onData(chunk.length, atMs);
         learner.bytes(chunk, atMs);
         if (learner.syncMode === 'SNAP' && !this.hasSnapshotBegun) {
           this.hasSnapshotBegun = true;
           this.events.snapshotBegins();
         }
         if (learner.phase === 'ended') return;
-        this.events.heard(lag.unconfirmedMs(atMs));
+        this.events.onData(lag.unconfirmedMs(atMs));
         if (this.isOffered || learner.phase === 'DISCOVERY') return;
         this.isOffered = true;
         this.events.offered(learner.epoch);
@@ -139,7 +139,7 @@ export class FollowedLeader implements LearnerHost {
     this.lag!.answered();
     if (this.isInSync) return;
     this.isInSync = true;
-    this.events.level(this.lag!.syncBytes);
+    this.events.caughtUp(this.lag!.syncBytes);
   }
 
   commit(_zxid: bigint, payload: Buffer): void {
@@ -178,7 +178,7 @@ export class FollowedLeader implements LearnerHost {
       learner.close(reason);
       return this.ended(reason);
     }
-    const { excess } = lag;
+    const { dropReason: excess } = lag;
     if (excess !== null) return this.events.tooSlow(excess);
     this.probe(nowMs);
     learner.tick(nowMs);

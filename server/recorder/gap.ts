@@ -22,7 +22,7 @@ export class RecordingGap {
     private readonly fromMs: number,
     private toMs: number,
     /** The changes that caused a resync. They are kept if the old tree turns out to be correct. */
-    private readonly doubted: readonly ChangeDraft[] | null,
+    private readonly suspect: readonly ChangeDraft[] | null,
   ) {}
 
   /** Called when the new tree is complete. Until then, some of its znodes may have been newer than others. */
@@ -54,7 +54,7 @@ export class RecordingGap {
     writer: HistoryWriter,
   ): Promise<boolean | 'equal'> {
     writer.beginTentative();
-    for (const change of this.doubted ?? []) writer.add(change);
+    for (const change of this.suspect ?? []) writer.add(change);
     let count = 0;
     const difference = new TreeDifference({
       database,
@@ -76,12 +76,12 @@ export class RecordingGap {
       writer.rollBack();
       return false;
     }
-    if (difference.isOther) {
+    if (difference.isUnrelated) {
       writer.rollBack();
       return false;
     }
-    this.known = this.known && recalled(this.known, difference.recalled);
-    return count === 0 && this.doubted !== null ? 'equal' : true;
+    this.known = this.known && fillBefore(this.known, difference.oldImages);
+    return count === 0 && this.suspect !== null ? 'equal' : true;
   }
 
   private gapRecord(before: null | undefined): ChangeDraft {
@@ -98,14 +98,14 @@ function firstImages(changes: readonly ChangeDraft[]): Map<string, ZnodeImage | 
 }
 
 /** Fills in the unknown `before` of each path's first change from the old tree. */
-function recalled(
+function fillBefore(
   changes: readonly ChangeDraft[],
   images: ReadonlyMap<string, ZnodeImage | null>,
 ): ChangeDraft[] {
-  const met = new Set<string>();
+  const seen = new Set<string>();
   return changes.map((change) => {
-    const isFirst = !met.has(change.path);
-    met.add(change.path);
+    const isFirst = !seen.has(change.path);
+    seen.add(change.path);
     const before = images.get(change.path);
     return isFirst && before !== undefined ? { ...change, before } : change;
   });

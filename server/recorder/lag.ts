@@ -17,7 +17,7 @@ const lagMsMax = 10_000;
  * Each silence counts against the link for at most this long. A longer one is a stall of the recorder or the leader,
  * after which a fast link catches up at once.
  */
-const silenceCountsMs = 2_000;
+const silenceMsMax = 2_000;
 
 /** A sync at this speed is not slowed by the link. */
 const fastBytesPerMs = 10_000;
@@ -39,26 +39,26 @@ export interface WriteProgress {
 export class LeaderLag {
   /** The time during which the link was delivering data. */
   private busyMs = 0;
-  private heardMs: number;
+  private receivedMs: number;
   private answeredMs: number;
-  private isHeardSinceProbe = true;
+  private hasDataSinceProbe = true;
   private readonly probes = new Fifo<{ readonly sentMs: number; readonly busyMs: number }>();
   private isSyncing = true;
   private receivedBytes = 0;
   private backlog: { zxid: bigint; bytes: number; busyMs: number } | null = null;
 
   constructor(private readonly connectedMs: number) {
-    this.heardMs = this.answeredMs = connectedMs;
+    this.receivedMs = this.answeredMs = connectedMs;
   }
 
   get syncBytes(): number {
     return this.receivedBytes;
   }
 
-  heard(bytes: number, nowMs: number): void {
-    this.busyMs += Math.min(nowMs - this.heardMs, silenceCountsMs);
-    this.heardMs = nowMs;
-    this.isHeardSinceProbe = true;
+  onData(bytes: number, nowMs: number): void {
+    this.busyMs += Math.min(nowMs - this.receivedMs, silenceMsMax);
+    this.receivedMs = nowMs;
+    this.hasDataSinceProbe = true;
     if (this.isSyncing) this.receivedBytes += bytes;
   }
 
@@ -80,8 +80,8 @@ export class LeaderLag {
 
   /** Whether to send a probe now. A silent leader gets only one, because probes keep it from dropping the connection. */
   takeProbe(nowMs: number): boolean {
-    if (this.isSyncing || !this.isHeardSinceProbe) return false;
-    this.isHeardSinceProbe = false;
+    if (this.isSyncing || !this.hasDataSinceProbe) return false;
+    this.hasDataSinceProbe = false;
     this.probes.push({ sentMs: nowMs, busyMs: this.busyMs });
     return true;
   }
@@ -101,14 +101,14 @@ export class LeaderLag {
   }
 
   /** Why the recorder must disconnect, or null if it may stay. */
-  get excess(): string | null {
-    if (this.isSyncing) return this.syncExcess();
+  get dropReason(): string | null {
+    if (this.isSyncing) return this.syncDropReason();
     const lagMs = this.busyMs - (this.probes.at(0)?.busyMs ?? this.busyMs);
     if (lagMs <= lagMsMax) return null;
     return `the recorder was more than ${lagMsMax / 1000} s behind the leader`;
   }
 
-  private syncExcess(): string | null {
+  private syncDropReason(): string | null {
     const { busyMs, receivedBytes, backlog } = this;
     if (busyMs <= lagMsMax + receivedBytes / fastBytesPerMs) return null;
     const isUnobserved = busyMs - (backlog?.busyMs ?? 0) > unobservedMsMax;

@@ -64,7 +64,7 @@ function startStatusReports(recorder: Recorder): NodeJS.Timeout {
     const text = JSON.stringify(status);
     if (text !== lastSent) sendToConsole({ type: 'status', status });
     lastSent = text;
-    const began = recorder.notes.takeBegan();
+    const began = recorder.applier.takeBegan();
     if (began.length > 0) sendToConsole({ type: 'sessions', began });
   }, statusEveryMs);
 }

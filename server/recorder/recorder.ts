@@ -38,7 +38,7 @@ const tidyEveryMs = 10_000;
 const retryMsMin = 500;
 const retryMsMax = 30_000;
 /** The retries (15 s in all) after the recorder disconnects because the leader has not applied what it sent. */
-const lateAnswersMax = 5;
+const deferralsMax = 5;
 
 export interface RecorderParts {
   readonly settings: RecorderSettings;
@@ -54,7 +54,7 @@ export interface RecorderParts {
 }
 
 export class Recorder {
-  readonly notes: TxnApplier;
+  readonly applier: TxnApplier;
   private history!: History;
   private leader: readonly HostPort[] = [];
   /** The same addresses, in the order of the next attempt. */
@@ -62,7 +62,7 @@ export class Recorder {
   private readonly budget: RecorderBudget;
   private following: FollowedLeader | null = null;
   private phase: RecorderPhase = 'waiting';
-  private lateAnswersLeft = 0;
+  private deferralsLeft = 0;
   private reason: string | null = null;
   private retryMs = retryMsMin;
   private retry: NodeJS.Timeout | undefined;
@@ -75,8 +75,8 @@ export class Recorder {
     const { settings, database, writer, warn, failed, nowMs } = parts;
     this.budget = openBudget(settings.folder, nowMs, settings.firstPauseMs);
     const oldTree = new OldTree(path.join(settings.folder, 'before'));
-    const doubts = (reason: string): void => this.resync(reason);
-    this.notes = new TxnApplier({ database, writer, oldTree, doubts, failed, warn, nowMs });
+    const onMismatch = (reason: string): void => this.resync(reason);
+    this.applier = new TxnApplier({ database, writer, oldTree, onMismatch, failed, warn, nowMs });
     const common = { keepAlive: true, listensOnAllIps: false, patienceMs: null, authTimeoutMs: 10_000 };
     const { tls, sasl } = settings;
     const login = sasl !== null && 'naming' in sasl ? new KerberosClient(sasl.login, sasl.naming) : sasl;
@@ -96,15 +96,15 @@ export class Recorder {
   /** Recovers the tree from disk, and adds any changes that the history lacks. */
   async start(): Promise<void> {
     const { database, storage, failed } = this.parts;
-    const { notes } = this;
+    const { applier } = this;
     const recovered = await storage.recover({
-      beginSnapshot: () => notes.beginSnapshot(),
-      beginRestore: () => notes.beginRestore('disk'),
+      beginSnapshot: () => applier.beginSnapshot(),
+      beginRestore: () => applier.beginRestore('disk'),
       drift: () => database.drift(),
-      replay: (payload) => notes.replay(payload),
+      replay: (payload) => applier.replay(payload),
     });
-    notes.recovered();
-    this.history = new History(storage.log, notes.hasTree ? recovered.zxid : zxidNone, 0);
+    applier.recovered();
+    this.history = new History(storage.log, applier.hasTree ? recovered.zxid : zxidNone, 0);
     storage.log.onSynced = (count) =>
       this.handle((nowMs) => {
         this.history.synced(count);
@@ -113,7 +113,7 @@ export class Recorder {
     storage.log.onFailure = failed;
     this.timers.push(
       setInterval(() => this.handle((nowMs) => this.tick(nowMs)), tickMs / 2),
-      setInterval(() => this.attempt(() => notes.flush()), writeEveryMs),
+      setInterval(() => this.attempt(() => applier.flush()), writeEveryMs),
       setInterval(() => this.attempt(() => this.parts.writer.tidy()), tidyEveryMs),
     );
   }
@@ -149,7 +149,7 @@ export class Recorder {
     this.leader = this.order = leader;
     if (isSame && this.following !== null) return;
     this.retryMs = retryMsMin;
-    this.leave('another server leads');
+    this.disconnect('another server leads');
     this.connect();
   }
 
@@ -164,16 +164,16 @@ export class Recorder {
     if (!this.budget.mayDial()) return void (this.phase = 'paused');
     this.phase = 'connecting';
     // Apply everything first, because the leader chooses the sync by the recorder's last zxid.
-    this.notes.whenApplied(() => this.history.whenSettled(() => this.handle(() => this.dial())));
+    this.applier.whenApplied(() => this.history.whenSettled(() => this.handle(() => this.dial())));
   }
 
   private dial(): void {
     if (this.following !== null || this.phase !== 'connecting' || this.isStopping) return;
     const { settings, storage, warn, failed } = this.parts;
-    const { history, notes, network, budget } = this;
+    const { history, applier, network, budget } = this;
     const handle = (event: () => void): void => this.handle(event);
     const disk = new PeerStorage(storage, noEpochs(), handle, failed);
-    const tree = new ReplacedTree(disk, notes, history, handle, failed, () => this.askLater());
+    const tree = new ReplacedTree(disk, applier, history, handle, failed, () => this.deferSync());
     const { serverId, juteMaxBufferBytes } = settings;
     const packetBytesMax = Math.max(zabSettings.packetBytesMax, juteMaxBufferBytes * 2);
     const zab = { ...zabSettings, packetBytesMax };
@@ -185,15 +185,15 @@ export class Recorder {
         this.reason = null;
       },
       snapshotBegins: () => budget.snapshotBegins(),
-      heard: (unconfirmedMs) => notes.heard(unconfirmedMs),
+      onData: (unconfirmedMs) => applier.onData(unconfirmedMs),
       committed: (payload) => this.received(payload),
-      level: (syncBytes) =>
-        notes.level(() => {
+      caughtUp: (syncBytes) =>
+        applier.caughtUp(() => {
           if (this.following !== following) return false;
           budget.caughtUp(syncBytes);
           this.phase = 'level';
           this.retryMs = retryMsMin;
-          this.lateAnswersLeft = 0;
+          this.deferralsLeft = 0;
           return true;
         }),
       tooSlow: (reason) => {
@@ -204,7 +204,7 @@ export class Recorder {
       ended: (reason) => {
         if (this.following !== following) return;
         this.following = null;
-        notes.left();
+        applier.left();
         // Rotate the addresses, so that one that uses up a whole attempt is not always first.
         if (this.phase === 'connecting') this.order = startingAfter(this.order, this.order[0]!);
         this.retryLater(reason);
@@ -215,7 +215,7 @@ export class Recorder {
 
   /** Disconnects. Each tick checks whether the budget's pause is over. */
   private pause(): void {
-    this.leave('the recorder pauses');
+    this.disconnect('the recorder pauses');
     this.phase = 'paused';
     this.reason = null;
   }
@@ -228,31 +228,31 @@ export class Recorder {
   }
 
   /** Waiting costs the leader less than sending its whole tree, and leaves no gap in the history. */
-  private askLater(): boolean {
-    if (this.lateAnswersLeft === 0) return false;
-    this.lateAnswersLeft -= 1;
+  private deferSync(): boolean {
+    if (this.deferralsLeft === 0) return false;
+    this.deferralsLeft -= 1;
     const reason = 'the leader has not yet applied what it sent';
-    this.leave(reason);
+    this.disconnect(reason);
     this.retryLater(reason);
     return true;
   }
 
   private received(payload: Buffer): void {
-    this.notes.push(payload);
-    const most = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
-    if (this.notes.queuedBytes <= most || this.phase === 'behind') return;
+    this.applier.push(payload);
+    const limit = this.parts.settings.queuedBytesMax ?? queuedBytesMax;
+    if (this.applier.queuedBytes <= limit || this.phase === 'behind') return;
     this.parts.warn('The recorder is disconnecting from the leader until it has written what it received.');
-    this.leave('too many changes are waiting to be written');
+    this.disconnect('too many changes are waiting to be written');
     this.phase = 'behind';
-    this.lateAnswersLeft = lateAnswersMax;
-    this.notes.whenApplied(() => this.connect());
+    this.deferralsLeft = deferralsMax;
+    this.applier.whenApplied(() => this.connect());
   }
 
   /** Discards the local position, so that the leader sends its whole tree. */
   private resync(reason: string): void {
     // Without timers, recovery from disk is still running.
     if (this.timers.length === 0) return;
-    this.leave(reason);
+    this.disconnect(reason);
     this.reason = reason;
     const end = this.history.beginChange();
     this.parts.storage.log.whenSynced(() =>
@@ -264,13 +264,13 @@ export class Recorder {
     this.connect();
   }
 
-  private leave(reason: string): void {
+  private disconnect(reason: string): void {
     clearTimeout(this.retry);
     const { following } = this;
     this.following = null;
     if (following === null) return;
     following.close(reason);
-    this.notes.left();
+    this.applier.left();
   }
 
   private condition(): Pick<RecorderStatus, 'phase' | 'reason' | 'behindSeconds' | 'pause'> {
@@ -281,7 +281,7 @@ export class Recorder {
       return { phase, reason: pause.reason, pause: { cause: pause.cause, untilMs: pause.untilMs } };
     }
     if (following === null || phase === 'connecting') return { phase, reason };
-    const behindMs = following.behindMs(this.monotonicMs()) + this.notes.waitedMs;
+    const behindMs = following.behindMs(this.monotonicMs()) + this.applier.waitedMs;
     if (phase === 'level' && behindMs <= upToDateLagMsMax) return { phase, reason };
     const behindSeconds = Math.round(behindMs / 1000);
     return { phase: phase === 'level' ? 'lagging' : phase, reason, behindSeconds };
@@ -300,11 +300,11 @@ export class Recorder {
 
   async stop(): Promise<void> {
     this.isStopping = true;
-    this.leave('the recorder ends');
+    this.disconnect('the recorder ends');
     for (const timer of this.timers) clearInterval(timer);
     this.transport.close();
-    await new Promise<void>((done) => this.notes.whenApplied(done));
-    this.notes.flush();
+    await new Promise<void>((done) => this.applier.whenApplied(done));
+    this.applier.flush();
     await this.parts.storage.close();
     this.parts.writer.close();
   }

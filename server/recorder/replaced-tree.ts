@@ -11,12 +11,12 @@ import type { TxnApplier } from './txn-applier';
 export class ReplacedTree implements ZabStorage, ZabState {
   constructor(
     private readonly disk: PeerStorage,
-    private readonly notes: TxnApplier,
+    private readonly applier: TxnApplier,
     private readonly history: History,
     private readonly handle: (event: () => void) => void,
     private readonly failed: (error: Error) => void,
     /** Called if the leader may only be lagging. Returns true if the recorder has disconnected to retry later. */
-    private readonly asksLater: () => boolean,
+    private readonly deferSync: () => boolean,
   ) {}
 
   get log() {
@@ -32,7 +32,7 @@ export class ReplacedTree implements ZabStorage, ZabState {
   }
 
   get lastApplied(): bigint {
-    return this.notes.lastApplied;
+    return this.applier.lastApplied;
   }
 
   whenSynced(done: () => void): void {
@@ -41,7 +41,7 @@ export class ReplacedTree implements ZabStorage, ZabState {
 
   whenReplaceable(done: () => void): void {
     this.disk.whenReplaceable(() =>
-      this.notes.keepTree().then(
+      this.applier.saveTree().then(
         () => this.handle(done),
         (error: unknown) => this.failed(error as Error),
       ),
@@ -56,14 +56,14 @@ export class ReplacedTree implements ZabStorage, ZabState {
    */
   truncate(zxid: bigint, _reload: boolean, done: (reached: bigint) => void): void {
     const { lastLogged } = this.history;
-    const isLate = zxid < lastLogged && zxidEpoch(zxid) === zxidEpoch(lastLogged) && this.asksLater();
-    const isShared = (isLate || zxid === lastLogged) && this.notes.hasTree;
-    if (isShared) for (const { payload } of this.history.uncommitted) this.notes.push(payload);
+    const isLate = zxid < lastLogged && zxidEpoch(zxid) === zxidEpoch(lastLogged) && this.deferSync();
+    const isShared = (isLate || zxid === lastLogged) && this.applier.hasTree;
+    if (isShared) for (const { payload } of this.history.uncommitted) this.applier.push(payload);
     setImmediate(() => this.handle(() => done(isShared ? lastLogged : zxidNone)));
   }
 
   installSnapshot(done: () => void): void {
-    const installed = this.notes.install();
+    const installed = this.applier.install();
     this.disk.installSnapshot(() => {
       installed();
       done();
@@ -75,10 +75,10 @@ export class ReplacedTree implements ZabStorage, ZabState {
   }
 
   beginSnapshot() {
-    return this.notes.beginSnapshot();
+    return this.applier.beginSnapshot();
   }
 
   beginRestore() {
-    return this.notes.beginRestore('leader');
+    return this.applier.beginRestore('leader');
   }
 }

@@ -14,7 +14,7 @@ import { imageAt } from './images';
 export class TreeChanges {
   isFuzzy = false;
   /** The last transaction failed on an exact tree, so it belongs to a different tree. */
-  isMisfit = false;
+  isMismatch = false;
 
   constructor(private readonly database: Database) {}
 
@@ -24,22 +24,23 @@ export class TreeChanges {
     const touched = [...touchedBy(txn, tree.ephemerals(txn.clientId))];
     const before = touched.map(([path]) => imageAt(tree, path));
     const code = this.database.apply(txn);
-    this.isMisfit = !this.isFuzzy && code !== 0 && txn.type !== ops.error.code && txn.type !== ops.multi.code;
-    const made = { atMs, zxid: txn.zxid, session: txn.clientId };
+    this.isMismatch =
+      !this.isFuzzy && code !== 0 && txn.type !== ops.error.code && txn.type !== ops.multi.code;
+    const origin = { atMs, zxid: txn.zxid, session: txn.clientId };
     const parts = this.isFuzzy ? partsOf(txn) : null;
     return touched.flatMap(([path, kind], index) => {
       const was = before[index]!;
       const after = imageAt(tree, path);
-      if (parts === null) return exactChanges(made, path, kind, was, after);
-      return fuzzyChanges(made, path, kind, was, after, parts.get(path));
+      if (parts === null) return exactChanges(origin, path, kind, was, after);
+      return fuzzyChanges(origin, path, kind, was, after, parts.get(path));
     });
   }
 }
 
-type Made = Pick<ChangeDraft, 'atMs' | 'zxid' | 'session'>;
+type Origin = Pick<ChangeDraft, 'atMs' | 'zxid' | 'session'>;
 
 function change(
-  made: Made,
+  origin: Origin,
   path: string,
   kind: Touch,
   before: ZnodeImage | null | undefined,
@@ -48,9 +49,9 @@ function change(
   return {
     kind,
     path,
-    atMs: made.atMs,
-    zxid: made.zxid,
-    session: made.session,
+    atMs: origin.atMs,
+    zxid: origin.zxid,
+    session: origin.session,
     sinceMs: null,
     before,
     after,
@@ -58,7 +59,7 @@ function change(
 }
 
 function exactChanges(
-  made: Made,
+  origin: Origin,
   path: string,
   kind: Touch,
   before: ZnodeImage | null,
@@ -67,13 +68,13 @@ function exactChanges(
   // The znode was created and deleted in one transaction, so it was never visible.
   if (after === null && before === null) return [];
   const isReplaced = before !== null && after !== null && before.stat.czxid !== after.stat.czxid;
-  if (!isReplaced) return [change(made, path, kind, before, after)];
-  return [change(made, path, 'delete', before, null), change(made, path, 'create', null, after)];
+  if (!isReplaced) return [change(origin, path, kind, before, after)];
+  return [change(origin, path, 'delete', before, null), change(origin, path, 'create', null, after)];
 }
 
 /** Derives the changes on a fuzzy tree, which may already include this transaction or later ones. */
 function fuzzyChanges(
-  made: Made,
+  origin: Origin,
   path: string,
   kind: Touch,
   was: ZnodeImage | null,
@@ -81,33 +82,35 @@ function fuzzyChanges(
   part: Parts | undefined,
 ): ChangeDraft[] {
   const isGone = kind === 'delete' || kind === 'sessionEnd';
-  const isBefore = was !== null && was.stat.mzxid < made.zxid;
-  if (isGone && !isBefore && part?.isMade === true) return [];
+  const isBefore = was !== null && was.stat.mzxid < origin.zxid;
+  if (isGone && !isBefore && part?.isCreated === true) return [];
   const before = isBefore ? was : kind === 'create' ? null : undefined;
-  if (isGone) return [change(made, path, kind, before, null)];
-  const isAfter = after !== null && after.stat.mzxid <= made.zxid;
-  return [change(made, path, kind, before, isAfter || part === undefined ? after : leftBy(part.last, after))];
+  if (isGone) return [change(origin, path, kind, before, null)];
+  const isAfter = after !== null && after.stat.mzxid <= origin.zxid;
+  return [
+    change(origin, path, kind, before, isAfter || part === undefined ? after : imageAfter(part.last, after)),
+  ];
 }
 
 interface Parts {
   /** The last operation on the path, which determines its state. */
   readonly last: Txn;
-  readonly isMade: boolean;
+  readonly isCreated: boolean;
 }
 
 function partsOf(txn: Txn): ReadonlyMap<string, Parts> {
   const parts = new Map<string, Parts>();
   for (const part of txn.type === ops.multi.code ? txn.txns : [txn]) {
-    const isMade = isCreateType(part.type) || parts.get(part.path)?.isMade === true;
-    parts.set(part.path, { last: part, isMade });
+    const isCreated = isCreateType(part.type) || parts.get(part.path)?.isCreated === true;
+    parts.set(part.path, { last: part, isCreated });
   }
   return parts;
 }
 
 /** Reconstructs the state after a transaction, if the tree already shows a later one. */
-function leftBy(part: Txn, later: ZnodeImage | null): ZnodeImage {
-  const isMade = isCreateType(part.type);
-  const isSet = isMade || part.type === ops.setData.code || part.type === ops.reconfig.code;
+function imageAfter(part: Txn, later: ZnodeImage | null): ZnodeImage {
+  const isCreated = isCreateType(part.type);
+  const isSet = isCreated || part.type === ops.setData.code || part.type === ops.reconfig.code;
   const data = isSet ? part.data : (later?.data ?? null);
   const none = { czxid: 0n, mzxid: 0n, ctime: 0n, mtime: 0n, pzxid: 0n, ephemeralOwner: 0n };
   const empty = { version: 0, cversion: 0, aversion: 0, dataLength: 0, numChildren: 0 };
@@ -115,11 +118,11 @@ function leftBy(part: Txn, later: ZnodeImage | null): ZnodeImage {
   const timeMs = BigInt(part.timeMs);
   return {
     data: data && Buffer.from(data),
-    acl: isMade || part.type === ops.setACL.code ? part.acl : (later?.acl ?? part.acl),
+    acl: isCreated || part.type === ops.setACL.code ? part.acl : (later?.acl ?? part.acl),
     stat: {
       ...known,
-      ...(isMade && { czxid: part.zxid, ctime: timeMs, ephemeralOwner: ownerOf(part) }),
-      ...(isSet && { mzxid: part.zxid, mtime: timeMs, version: isMade ? 0 : part.version }),
+      ...(isCreated && { czxid: part.zxid, ctime: timeMs, ephemeralOwner: ownerOf(part) }),
+      ...(isSet && { mzxid: part.zxid, mtime: timeMs, version: isCreated ? 0 : part.version }),
       dataLength: data?.length ?? 0,
     },
   };

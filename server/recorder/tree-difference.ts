@@ -30,7 +30,7 @@ export interface DifferenceParts {
 const batchBytesMax = 8 << 20;
 const znodesPerYield = 5_000;
 /** If an old tree has more znodes than this, and none survives, the new tree is from another ensemble. */
-const znodesLeftOut = 100;
+const missingMax = 100;
 
 const isReserved = (path: string): boolean => path === '/zookeeper' || path.startsWith('/zookeeper/');
 
@@ -39,15 +39,15 @@ export class TreeDifference implements SnapshotSink {
   private readonly ints = new Int32Array(statInts);
   /** One byte per slot of the new tree: whether the old tree had that znode. */
   private seen = new Uint8Array(1 << 12);
-  private readonly met = new Set<string>();
+  private readonly seenPaths = new Set<string>();
   private batch: ChangeDraft[] = [];
   private batchBytes = 0;
   private total = 0;
   private same = 0;
-  private strange = 0;
+  private conflicts = 0;
   private isOlder = false;
   /** The old tree's znodes for known changes whose `before` is unknown. */
-  readonly recalled = new Map<string, ZnodeImage | null>();
+  readonly oldImages = new Map<string, ZnodeImage | null>();
 
   constructor(private readonly parts: DifferenceParts) {}
 
@@ -65,21 +65,21 @@ export class TreeDifference implements SnapshotSink {
     for (let index = 0; index < statInts; index += 1) this.ints[index] = reader.int();
     const path = name || '/';
     const slot = this.parts.database.tree.nodes.find(path);
-    if (slot !== noSlot) this.see(slot);
-    this.judge(path, slot);
+    if (slot !== noSlot) this.markSeen(slot);
+    this.countMatch(path, slot);
     const { known } = this.parts;
     if (!known.has(path)) {
       if (slot !== noSlot && this.isUnchanged(path, slot, data)) return;
       return this.compare(path, this.oldImage(data, aclId), slot === noSlot ? null : this.now(slot));
     }
-    this.met.add(path);
+    this.seenPaths.add(path);
     const found = known.get(path);
     const old = this.oldImage(data, aclId);
-    if (found === undefined) this.recalled.set(path, old);
+    if (found === undefined) this.oldImages.set(path, old);
     else this.compare(path, old, found);
   }
 
-  private see(slot: number): void {
+  private markSeen(slot: number): void {
     if (slot >= this.seen.length) {
       const larger = new Uint8Array(Math.max(slot + 1, this.seen.length * 2));
       larger.set(this.seen);
@@ -88,13 +88,13 @@ export class TreeDifference implements SnapshotSink {
     this.seen[slot] = 1;
   }
 
-  private isAs(slot: number, at: number): boolean {
+  private matches(slot: number, at: number): boolean {
     const { nodes } = this.parts.database.tree;
     return nodes.get(slot, at) === this.ints[at] && nodes.get(slot, at + 1) === this.ints[at + 1];
   }
 
   /** Collects evidence that both trees are from one ensemble: znodes with equal czxid must have equal ctime. */
-  private judge(path: string, slot: number): void {
+  private countMatch(path: string, slot: number): void {
     if (slot === rootSlot) {
       const { nodes } = this.parts.database.tree;
       this.isOlder = nodes.get(slot, column.cversion) < this.ints[column.cversion]!;
@@ -102,25 +102,25 @@ export class TreeDifference implements SnapshotSink {
     }
     if (isReserved(path)) return;
     this.total += 1;
-    if (slot === noSlot || !this.isAs(slot, column.czxid)) return;
-    if (this.isAs(slot, column.ctime)) this.same += 1;
-    else this.strange += 1;
+    if (slot === noSlot || !this.matches(slot, column.czxid)) return;
+    if (this.matches(slot, column.ctime)) this.same += 1;
+    else this.conflicts += 1;
   }
 
-  get isOther(): boolean {
-    if (this.same > this.strange) return false;
-    return this.strange > 0 || this.isOlder || this.total > znodesLeftOut;
+  get isUnrelated(): boolean {
+    if (this.same > this.conflicts) return false;
+    return this.conflicts > 0 || this.isOlder || this.total > missingMax;
   }
 
   /** Members change the data of some system znodes without a transaction. */
   private isUnchanged(path: string, slot: number, data: Buffer | null): boolean {
     const { nodes } = this.parts.database.tree;
-    const isMarked =
-      this.isAs(slot, column.czxid) &&
-      this.isAs(slot, column.mzxid) &&
+    const isSameStat =
+      this.matches(slot, column.czxid) &&
+      this.matches(slot, column.mzxid) &&
       nodes.get(slot, column.aversion) === this.ints[column.aversion];
-    if (isReserved(path)) return isMarked || path === '/zookeeper/config';
-    return isMarked && isEqual(nodes.data(slot), data);
+    if (isReserved(path)) return isSameStat || path === '/zookeeper/config';
+    return isSameStat && isEqual(nodes.data(slot), data);
   }
 
   private now(slot: number): ZnodeImage {
@@ -158,7 +158,8 @@ export class TreeDifference implements SnapshotSink {
       return this.changed(path, old, now);
     // A replaced znode was deleted no later than its successor was created.
     const goneBy = now?.stat.ctime ?? null;
-    if (old !== null) this.add(path, this.isEnded(old) ? 'sessionEnd' : 'delete', old, null, 0n, goneBy);
+    if (old !== null)
+      this.add(path, this.hasOwnerEnded(old) ? 'sessionEnd' : 'delete', old, null, 0n, goneBy);
     if (now !== null) this.add(path, 'create', null, now, now.stat.czxid, now.stat.ctime);
   }
 
@@ -171,7 +172,7 @@ export class TreeDifference implements SnapshotSink {
     if (hasAcl) this.add(path, 'acl', isSet ? between : old, now, 0n, null);
   }
 
-  private isEnded({ stat }: ZnodeImage): boolean {
+  private hasOwnerEnded({ stat }: ZnodeImage): boolean {
     const { sessions, tree } = this.parts.database;
     const owner = stat.ephemeralOwner;
     return tree.kindOf(highHalf(owner), lowHalf(owner)) === 'session' && sessions.get(owner) === undefined;
@@ -212,7 +213,8 @@ export class TreeDifference implements SnapshotSink {
       walked += 1;
       if (walked % znodesPerYield === 0) await turn();
     }
-    for (const [path, found] of known) if (found && !this.met.has(path)) this.compare(path, null, found);
+    for (const [path, found] of known)
+      if (found && !this.seenPaths.has(path)) this.compare(path, null, found);
     this.flush();
   }
 }

@@ -40,7 +40,7 @@ export interface TxnApplierParts {
   readonly writer: HistoryWriter;
   readonly oldTree: OldTree;
   /** Called when the tree differs from the leader's, and needs a full resync. */
-  readonly doubts: (reason: string) => void;
+  readonly onMismatch: (reason: string) => void;
   readonly failed: (error: Error) => void;
   readonly warn: (sentence: string) => void;
   /** The console's clock. */
@@ -60,14 +60,14 @@ export class TxnApplier {
   /** The tree in memory is incomplete or missing. */
   private isPartial = false;
   /** The changes that did not match the tree. No later transaction is applied. */
-  private doubted: ChangeDraft[] | null = null;
-  private doubtedMs = -Infinity;
+  private suspect: ChangeDraft[] | null = null;
+  private resyncedMs = -Infinity;
   private mismatch = false;
   private readonly sessions: SessionLifetimes;
   private isInSync = false;
   /** The leader has sent everything that was missing. Some of it may still be queued here. */
   private isLive = false;
-  private heardMs = 0;
+  private lastDataMs = 0;
   private confirmedMs = 0;
   private steadySinceMs = 0;
 
@@ -87,7 +87,7 @@ export class TxnApplier {
 
   /** Whether the tree is complete, and has no known mismatch. */
   get hasTree(): boolean {
-    return !this.isPartial && this.doubted === null;
+    return !this.isPartial && this.suspect === null;
   }
 
   /** How long the oldest unapplied transaction has waited. */
@@ -97,10 +97,10 @@ export class TxnApplier {
   }
 
   /** Called for any data from the leader. Transactions of the last `unconfirmedMs` may still be in transit. */
-  heard(unconfirmedMs: number): void {
+  onData(unconfirmedMs: number): void {
     const nowMs = this.parts.nowMs();
-    if (nowMs - this.heardMs > silenceMs) this.steadySinceMs = nowMs;
-    this.heardMs = nowMs;
+    if (nowMs - this.lastDataMs > silenceMs) this.steadySinceMs = nowMs;
+    this.lastDataMs = nowMs;
     this.confirmedMs = nowMs - Math.max(Math.ceil(unconfirmedMs), toleranceMs);
   }
 
@@ -154,7 +154,7 @@ export class TxnApplier {
 
   /** Applies a transaction, and records its changes unless the history already has them. */
   private apply({ payload, receivedMs, isLive }: Received): void {
-    if (this.doubted !== null) return;
+    if (this.suspect !== null) return;
     const { database, writer } = this.parts;
     const txn = readTxn(payload);
     const { position } = writer;
@@ -164,7 +164,8 @@ export class TxnApplier {
     const beforeMs = writer.clock.lastMs;
     const atMs = writer.clock.date({ leaderMs: txn.timeMs, receivedMs, isLive });
     const changes = this.changes.apply(txn, atMs);
-    if ((this.mismatch || this.changes.isMisfit) && this.doubt(txn, changes, lastApplied, beforeMs)) return;
+    if ((this.mismatch || this.changes.isMismatch) && this.requestResync(txn, changes, lastApplied, beforeMs))
+      return;
     if (txn.type === ops.createSession.code) this.began.push({ id: formatZxid(txn.clientId), atMs });
     this.sessions.add(txn, atMs, changes.length > 0);
     if (this.gap !== null) return this.gap.add(changes);
@@ -172,16 +173,16 @@ export class TxnApplier {
     if (writer.isLarge) this.flush();
   }
 
-  private doubt({ zxid }: Txn, changes: ChangeDraft[], before: bigint, beforeMs: number): boolean {
+  private requestResync({ zxid }: Txn, changes: ChangeDraft[], before: bigint, beforeMs: number): boolean {
     const what = this.mismatch ? 'the digest of' : 'the state before';
     const reason = `${what} ${formatZxid(zxid)} does not match the recorded tree`;
     const nowMs = performance.now();
-    if (nowMs - this.doubtedMs < resyncEveryMs) return false;
-    this.doubtedMs = nowMs;
+    if (nowMs - this.resyncedMs < resyncEveryMs) return false;
+    this.resyncedMs = nowMs;
     if (this.gap === null) this.parts.writer.flush(before, beforeMs);
-    this.doubted = changes;
+    this.suspect = changes;
     this.parts.warn(`The recorder syncs the whole tree again: ${reason}.`);
-    this.parts.doubts(reason);
+    this.parts.onMismatch(reason);
     return true;
   }
 
@@ -200,7 +201,7 @@ export class TxnApplier {
     const { database } = this.parts;
     // There is no position before the first tree has arrived. A new ensemble is in sync at zxid 0.
     const hasNone = database.lastApplied <= 0n && !this.isInSync;
-    if (hasNone || this.isPartial || this.gap !== null || this.doubted !== null) return;
+    if (hasNone || this.isPartial || this.gap !== null || this.suspect !== null) return;
     this.write();
   }
 
@@ -235,7 +236,7 @@ export class TxnApplier {
   }
 
   /** Saves the current tree before the leader's snapshot arrives, so that the two can be compared. */
-  async keepTree(): Promise<void> {
+  async saveTree(): Promise<void> {
     const { database, writer, oldTree } = this.parts;
     if (this.isPartial || this.gap !== null || writer.position === null || database.lastApplied < 0n) return;
     this.flush();
@@ -260,7 +261,7 @@ export class TxnApplier {
       finish: (zxid: bigint) => {
         sink.finish(zxid);
         this.isPartial = zxid < 0n;
-        this.doubted = null;
+        this.suspect = null;
         this.gap?.extend(this.parts.nowMs());
         if (from === 'disk') this.findGap(zxid);
       },
@@ -272,7 +273,7 @@ export class TxnApplier {
     this.sessions.forget();
     if (knownMs === null) return;
     clock.lastMs = Math.max(clock.lastMs, knownMs);
-    this.gap ??= new RecordingGap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.doubted);
+    this.gap ??= new RecordingGap(knownMs, Math.max(knownMs, this.parts.nowMs()), this.suspect);
   }
 
   /** Detects a gap left by an earlier process that ended while it was replacing the tree. */
@@ -286,22 +287,22 @@ export class TxnApplier {
 
   /** Called when everything on disk is applied. */
   recovered(): void {
-    if (this.gap === null) this.isExact();
+    if (this.gap === null) this.markExact();
   }
 
-  private isExact(): void {
+  private markExact(): void {
     this.changes.isFuzzy = false;
     this.parts.database.markExact();
   }
 
   /** Called when the leader has sent everything. Once that is applied, the tree is exact and can be compared. */
-  level(isStill: () => boolean): void {
+  caughtUp(isFollowing: () => boolean): void {
     this.isLive = true;
     this.waiting.push(async () => {
-      if (this.doubted !== null) return;
-      this.isExact();
+      if (this.suspect !== null) return;
+      this.markExact();
       await this.closeGap();
-      this.isInSync = isStill();
+      this.isInSync = isFollowing();
     });
     this.schedule();
   }

@@ -17,12 +17,12 @@ function growthPercent(heapBytes: number): number {
 /** Use this only in a process that runs a single server. It does nothing if the operator has set the V8 flag. */
 export function tuneHeapGrowth(): void {
   if (process.execArgv.some((flag) => /^--heap.growing.percent/.test(flag))) return;
-  let present = 0;
+  let current = 0;
   const adjust = (): void => {
     const old = getHeapSpaceStatistics().filter(({ space_name: name }) => !name.startsWith('new_'));
     const percent = growthPercent(old.reduce((sum, space) => sum + space.space_used_size, 0));
-    if (percent !== present) setFlagsFromString(`--heap-growing-percent=${percent}`);
-    present = percent;
+    if (percent !== current) setFlagsFromString(`--heap-growing-percent=${percent}`);
+    current = percent;
   };
   setInterval(adjust, checkEveryMs).unref();
 }

@@ -7,11 +7,11 @@ export interface Log {
 export type LogFields = Readonly<Record<string, string | number | bigint | boolean>>;
 
 function line(level: string, message: string, fields: LogFields): string {
-  const rest = Object.entries(fields).map(([key, value]) => ` ${key}=${shown(String(value))}`);
+  const rest = Object.entries(fields).map(([key, value]) => ` ${key}=${quote(String(value))}`);
   return `${new Date().toISOString()} ${level} ${oneLine(message)}${rest.join('')}\n`;
 }
 
-const shown = (value: string): string => (/[\s"=]/.test(value) ? JSON.stringify(value) : value);
+const quote = (value: string): string => (/[\s"=]/.test(value) ? JSON.stringify(value) : value);
 
 /** A message may contain client input, which must not be able to forge a log line. */
 const oneLine = (text: string): string => text.replace(/\p{Cc}/gu, ' ');

@@ -3,13 +3,13 @@ import fs from 'node:fs';
 
 /** `ps` reports whole seconds, and some file systems store times with a resolution of two seconds. */
 const toleranceSeconds = 3;
-const answerMsMax = 10_000;
+const timeoutMs = 10_000;
 
 /** Returns a command's output, or null if the command is missing, fails or times out. */
 type RunCommand = (command: string, ...args: string[]) => string | null;
 
 const runCommand: RunCommand = (command, ...args) => {
-  const options = { encoding: 'utf8', timeout: answerMsMax, windowsHide: true } as const;
+  const options = { encoding: 'utf8', timeout: timeoutMs, windowsHide: true } as const;
   const { status, stdout } = spawnSync(command, args, options);
   return status === 0 ? stdout : null;
 };

@@ -49,7 +49,7 @@ export class RotatingFile {
   write(line: string): void {
     const bytes = Buffer.from(line, 'utf8');
     if (this.isClosed) return;
-    if (this.bytes + bytes.length > this.options.waitingBytesMax) return this.lose();
+    if (this.bytes + bytes.length > this.options.waitingBytesMax) return this.dropLine();
     this.push(bytes);
     this.begin();
   }
@@ -59,7 +59,7 @@ export class RotatingFile {
     this.bytes += line.length;
   }
 
-  private lose(): void {
+  private dropLine(): void {
     this.lost += 1;
     this.reportFailure(new Error(`${this.options.waitingBytesMax} bytes are waiting to be written`));
   }
@@ -68,10 +68,10 @@ export class RotatingFile {
     if (this.isBusy || this.retry !== null) return;
     this.isBusy = true;
     // Wait for the end of the event loop turn, so that all its lines go into one write.
-    setImmediate(() => void this.work());
+    setImmediate(() => void this.drain());
   }
 
-  private async work(): Promise<void> {
+  private async drain(): Promise<void> {
     try {
       while (this.waiting.length > 0) await this.writeSome();
     } catch (error) {

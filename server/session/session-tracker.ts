@@ -13,7 +13,7 @@ export class Session {
   /** See `local-sessions.ts`. `upgrading` is the transition from local to global. */
   scope: 'global' | 'local' | 'upgrading' = 'global';
   /** Whether its client was active since the last report to the leader. */
-  heard = false;
+  touched = false;
   /** The time of its bucket, at or before `expiresAtMs`. */
   bucketMs = 0;
 
@@ -91,7 +91,7 @@ export class SessionTracker {
 
   touch(session: Session, timeoutMs: number, nowMs: number): void {
     session.expiresAtMs = this.tickAfter(nowMs + timeoutMs);
-    session.heard = true;
+    session.touched = true;
     // A later expiry is noticed when the bucket is due. An earlier one (a shorter or first timeout) needs a move now.
     if (session.bucketMs === 0 || session.expiresAtMs < session.bucketMs) this.enterBucket(session);
   }
@@ -145,9 +145,9 @@ export class SessionTracker {
   byExpiry(): [expiresAtMs: number, sessions: Session[]][] {
     const byTime = new Map<number, Session[]>();
     for (const session of this.sessions.values()) {
-      const there = byTime.get(session.expiresAtMs);
-      if (there === undefined) byTime.set(session.expiresAtMs, [session]);
-      else there.push(session);
+      const group = byTime.get(session.expiresAtMs);
+      if (group === undefined) byTime.set(session.expiresAtMs, [session]);
+      else group.push(session);
     }
     return [...byTime].sort(([a], [b]) => a - b);
   }

@@ -46,8 +46,8 @@ function addBlocks(view: DataView, from: number, to: number, seed: number): numb
       odds = (odds + (odd = (odd + ((second >>> 8) & 0xff00ff)) | 0)) | 0;
     }
     const words = (evens & 0xffff) + (evens >>> 16) + (odds & 0xffff) + (odds >>> 16);
-    const places = (odd & 0xffff) + 2 * (even >>> 16) + 3 * (odd >>> 16);
-    b = ((b + 64 * a + 4 * words - places) >>> 0) % 65521;
+    const offsets = (odd & 0xffff) + 2 * (even >>> 16) + 3 * (odd >>> 16);
+    b = ((b + 64 * a + 4 * words - offsets) >>> 0) % 65521;
     a = ((a + (even & 0xffff) + (even >>> 16) + (odd & 0xffff) + (odd >>> 16)) >>> 0) % 65521;
   }
   return (b << 16) | a;

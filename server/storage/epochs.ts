@@ -31,13 +31,13 @@ export class EpochFiles {
    * writing its epoch. Those transactions are part of that leader's history, so this member adopts their epoch.
    */
   static open(disk: Disk, folder: string, last: bigint, onFailure: (error: Error) => void): EpochFiles {
-    const ofLast = epochOf(last);
+    const lastEpoch = epochOf(last);
     const current = readEpoch(disk, path.join(folder, 'currentEpoch'));
     const accepted = readEpoch(disk, path.join(folder, 'acceptedEpoch'));
     const files = new EpochFiles(disk, folder, accepted ?? -1, current ?? -1, onFailure);
-    if (files.current < ofLast) files.setCurrentEpoch(ofLast);
+    if (files.current < lastEpoch) files.setCurrentEpoch(lastEpoch);
     if (accepted === null) files.setAcceptedEpoch(files.current);
-    if (files.accepted < ofLast) files.setAcceptedEpoch(ofLast);
+    if (files.accepted < lastEpoch) files.setAcceptedEpoch(lastEpoch);
     if (files.accepted < files.current) {
       throw new StorageError(
         `${folder} holds acceptedEpoch ${files.accepted}, which is below currentEpoch ${files.current}: one of the two files is not this member's. Restore the folder from a copy, or empty it to let the member start without data.`,

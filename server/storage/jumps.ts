@@ -48,11 +48,11 @@ export class Jumps {
   ) {}
 
   /** Call this before replaying the transaction after the jump. */
-  met(jump: Jump): void {
+  add(jump: Jump): void {
     const driftBefore = this.state.drift?.() ?? null;
-    const met: TrackedJump = { ...jump, driftBefore, driftAfter: null, isAccounted: false };
-    this.all.push(met);
-    this.open.push(met);
+    const tracked: TrackedJump = { ...jump, driftBefore, driftAfter: null, isAccounted: false };
+    this.all.push(tracked);
+    this.open.push(tracked);
   }
 
   /** Call this after every transaction. */

@@ -27,7 +27,7 @@ const sectorBytes = 512;
 /** Larger than one batch (see log-writer). It limits how far back an entry can be considered torn. */
 const tornBytesMax = 8 << 20;
 /** A checksum is never zero, so an entry that begins with this many zeros was not written. */
-const zerosOfNoEntry = 8;
+const unwrittenZeros = 8;
 
 export interface LogEnd {
   readonly entries: number;
@@ -69,9 +69,9 @@ function readHeader(window: FileWindow, isNewest: boolean): 'whole' | 'missing' 
   const expected = logHeader();
   const at = window.ensure(0, fileHeaderBytes);
   if (at === 0 && window.bytes.compare(expected, 0, 4, 0, 4) === 0) return 'whole';
-  const begun = window.lastNonZeroFrom(0) + 1;
-  if (begun <= fileHeaderBytes && window.seek(0, begun) === 0) {
-    if (window.bytes.compare(expected, 0, begun, 0, begun) === 0) return 'missing';
+  const written = window.lastNonZeroFrom(0) + 1;
+  if (written <= fileHeaderBytes && window.seek(0, written) === 0) {
+    if (window.bytes.compare(expected, 0, written, 0, written) === 0) return 'missing';
   }
   if (isNewest && isTornBatch(window, 0, fileHeaderBytes)) return 'torn';
   throw new StorageError(`${window.file} is not a transaction log: it does not begin with "ZKLG".`);
@@ -138,7 +138,7 @@ function endOfLog(window: FileWindow, position: Position, markerOffset: number):
     return unreadable(window, position, markerOffset, what);
   }
   const isTorn = window.nonZeroFrom(offset) >= 0;
-  if (isTorn && isWholeButForLength(window, offset)) {
+  if (isTorn && hasCorruptLength(window, offset)) {
     throw damage(window.file, offset, 'its length is wrong, but the rest of it is intact');
   }
   return { entries, repeats, offset, isTorn, isGuess: false };
@@ -164,7 +164,7 @@ function isTornBatch(window: FileWindow, offset: number, markerOffset: number): 
     const to = from + sectorBytes - ((offset + from) % sectorBytes);
     const end = Math.min(to, length);
     const isUnwritten = zeros.compare(window.bytes, from, end, 0, end - from) === 0;
-    if (isUnwritten && to - from >= (from === 0 ? zerosOfNoEntry : sectorBytes)) return true;
+    if (isUnwritten && to - from >= (from === 0 ? unwrittenZeros : sectorBytes)) return true;
     from = to;
   }
   return false;
@@ -173,7 +173,7 @@ function isTornBatch(window: FileWindow, offset: number, markerOffset: number): 
 /** Whether the checksum at `offset` crosses a sector boundary, and only its first part is still zero. */
 function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summed: bigint): boolean {
   const before = sectorBytes - (offset % sectorBytes);
-  if (before >= zerosOfNoEntry || stored !== BigInt.asUintN(8 * (zerosOfNoEntry - before), summed))
+  if (before >= unwrittenZeros || stored !== BigInt.asUintN(8 * (unwrittenZeros - before), summed))
     return false;
   return window.lastNonZeroFrom(offset) - offset < tornBytesMax;
 }
@@ -182,16 +182,16 @@ function isTornChecksum(window: FileWindow, offset: number, stored: bigint, summ
  * Whether the bytes after the entry's head form a complete entry of another length, with a marker and a matching
  * checksum. If so, the entry was written in full and the disk corrupted its length.
  */
-function isWholeButForLength(window: FileWindow, offset: number): boolean {
+function hasCorruptLength(window: FileWindow, offset: number): boolean {
   const end = window.lastNonZeroFrom(offset) + 1;
-  const bytesThere = end - offset;
-  if (bytesThere <= entryHeadBytes || window.seek(offset, bytesThere) < 0) return false;
+  const available = end - offset;
+  if (available <= entryHeadBytes || window.seek(offset, available) < 0) return false;
   const { bytes } = window;
   const crc = bytes.readBigInt64BE(0);
   let summed = 1;
   for (let from = entryHeadBytes; ;) {
     const marker = bytes.indexOf(entryMarker, from);
-    if (marker < 0 || marker >= bytesThere) return false;
+    if (marker < 0 || marker >= available) return false;
     summed = adler32(bytes, from, marker, summed);
     if (BigInt(summed) === crc) return true;
     summed = adler32(bytes, marker, marker + 1, summed);

@@ -216,7 +216,7 @@ export class LogWriter implements TxnLog {
   }
 
   /** Closes the file, so that the next entry starts a new one. Nothing may be pending. */
-  async leaveFile(): Promise<void> {
+  async closeFile(): Promise<void> {
     assert(this.pending === 0, 'the log file was closed while entries were pending');
     this.rollNext = true;
     const { file } = this;

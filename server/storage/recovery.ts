@@ -47,7 +47,7 @@ export async function recover(
   const startedMs = options.disk.nowMs();
   const snapshotZxid = await restoreNewest(state, options);
   const logs = listLogs(options.logDir, options.disk);
-  syncFound(logs.at(-1), options);
+  syncExisting(logs.at(-1), options);
   const isDeclaredNew = takeInitializeFile(options);
   let from = snapshotZxid ?? 0n;
   if (snapshotZxid === null) {
@@ -76,7 +76,7 @@ export async function recover(
 }
 
 /** A killed server may leave bytes and names that are only in the page cache. Sync them before relying on them. */
-function syncFound(newest: DataFile | undefined, { disk, snapDir, logDir }: RecoveryOptions): void {
+function syncExisting(newest: DataFile | undefined, { disk, snapDir, logDir }: RecoveryOptions): void {
   try {
     if (newest !== undefined) disk.syncFileNow(newest.path);
     disk.syncFolderNow(logDir);
@@ -190,7 +190,7 @@ function replayLogs(
         before = zxid;
         if (zxid <= from) return;
         if (zxid !== last + 1n)
-          jumps.met({ file: log.path, offset: entryStart(payload, endOffset), last, next: zxid });
+          jumps.add({ file: log.path, offset: entryStart(payload, endOffset), last, next: zxid });
         state.replay(payload);
         jumps.replayed();
         last = zxid;
@@ -220,7 +220,7 @@ function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): 
 
 /** Warns of a torn tail. In the newest file it is truncated, before a later file would make it look like data loss. */
 function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk }: RecoveryOptions): void {
-  const copy = isNewest && end.isGuess ? setAside(log, end.offset, disk) : null;
+  const copy = isNewest && end.isGuess ? saveTornTail(log, end.offset, disk) : null;
   if (isNewest && end.entries > 0) truncateFile(log.path, end.offset, 'Cutting off the torn end of', disk);
   warn(
     `${log.path} ends in a transaction that was cut off at offset ${end.offset} and never acknowledged; it and everything after it are dropped${copy === null ? '' : ` (saved as ${copy})`}.`,
@@ -228,7 +228,7 @@ function dropTornEnd(log: DataFile, end: LogEnd, isNewest: boolean, { warn, disk
 }
 
 /** Copies a torn tail to a file that no server reads, and returns its path. */
-function setAside(log: DataFile, offset: number, disk: Disk): string {
+function saveTornTail(log: DataFile, offset: number, disk: Disk): string {
   const copy = path.join(path.dirname(log.path), `torn.${path.basename(log.path)}.${offset}`);
   try {
     const bytes = readFrom(disk, log.path, offset);

@@ -53,8 +53,8 @@ class SnapshotSource {
       this.sum();
       const kept = this.filled - this.at;
       // Grow with the bytes actually read, so that a damaged length cannot cause a huge allocation.
-      const there = kept + chunk.length;
-      const target = there > this.bytes.length ? Buffer.allocUnsafe(2 * there) : this.bytes;
+      const needed = kept + chunk.length;
+      const target = needed > this.bytes.length ? Buffer.allocUnsafe(2 * needed) : this.bytes;
       this.bytes.copy(target, 0, this.at, this.filled);
       this.bytes = target;
       this.filled = kept;
@@ -165,12 +165,12 @@ export async function loadSnapshot(
   disk: Disk,
   helper?: CrcHelper,
 ): Promise<void> {
-  const help = disk.exists(file.path) ? (helper?.(file, disk.stat(file.path).size) ?? null) : null;
-  const end = sink.inBulk?.(help?.rows ?? (() => null));
+  const crcs = disk.exists(file.path) ? (helper?.(file, disk.stat(file.path).size) ?? null) : null;
+  const end = sink.inBulk?.(crcs?.rows ?? (() => null));
   try {
     await readSnapshot(file, sink, { disk, beforeFinish: async () => end?.() });
   } finally {
-    help?.stop();
+    crcs?.stop();
   }
 }
 
@@ -271,10 +271,10 @@ async function wantedBytes(source: SnapshotSource): Promise<number> {
 async function checkSeal(source: SnapshotSource, what: string): Promise<void> {
   const expected = source.sum();
   await required(source, sealBytes, what);
-  const isRight =
+  const isValid =
     source.bytes.readBigInt64BE(source.at) === BigInt(expected) &&
     source.bytes.compare(endMark, 0, endMark.length, source.at + 8, source.at + sealBytes) === 0;
-  if (!isRight) throw new JuteError(`${what} does not match its bytes`, source.at);
+  if (!isValid) throw new JuteError(`${what} does not match its bytes`, source.at);
   source.at += sealBytes;
 }
 

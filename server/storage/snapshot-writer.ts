@@ -36,7 +36,7 @@ const pauseAfterSyncMs = 5;
 
 class SnapshotSinkFile {
   /** The duration of the last write, including everything that the server did meanwhile. */
-  awayMs = 0;
+  lastWriteMs = 0;
   private adler = 1;
   private position = 0;
   private sinceSync = 0;
@@ -72,7 +72,7 @@ class SnapshotSinkFile {
   private async writeAll(bytes: Buffer): Promise<void> {
     const beganMs = this.disk.nowMs();
     await whenDone((done) => writeWhole(this.file, bytes, this.position, done));
-    this.awayMs = this.disk.nowMs() - beganMs;
+    this.lastWriteMs = this.disk.nowMs() - beganMs;
     this.position += bytes.length;
     this.sinceSync += bytes.length;
     if (this.sinceSync < syncEveryBytes) return;
@@ -146,7 +146,9 @@ async function writeContents(
   await file.flush(writer);
   for (let more = true; more;) {
     if (options.isCancelled?.()) throw new SnapshotCancelled();
-    const sliceMs = options.isUrgent ? sliceMsMax : Math.min(Math.max(file.awayMs, sliceMsMin), sliceMsMax);
+    const sliceMs = options.isUrgent
+      ? sliceMsMax
+      : Math.min(Math.max(file.lastWriteMs, sliceMsMin), sliceMsMax);
     const stopMs = file.disk.nowMs() + sliceMs;
     do more = cursor.writeNodes(writer, nodesPerCall);
     while (more && writer.size < sliceBytesMax && file.disk.nowMs() < stopMs);

@@ -64,7 +64,7 @@ export class Storage {
   private snapshotting: Promise<void> | null = null;
   private isCancelled = false;
   /** The last zxid that was on disk before the log writer wrote anything. */
-  private lastBefore = 0n;
+  private baseZxid = 0n;
   /** The logs have every transaction from this zxid on. Before it, a snapshot from a leader may hide a gap. */
   private logFrom = 0n;
   private isClosing = false;
@@ -114,7 +114,7 @@ export class Storage {
       ...this.recovery(),
     });
     this.state = state;
-    this.lastBefore = recovered.zxid;
+    this.baseZxid = recovered.zxid;
     this.logFrom = recovered.snapshotZxid ?? 0n;
     this.trigger.add(recovered.txnCount, 0);
     if (recovered.snapshotZxid === null && recovered.zxid !== zxidNone) await this.write(state);
@@ -166,7 +166,7 @@ export class Storage {
 
   /** Opens an ensemble member's epoch files. Call this after `recover`. */
   epochs(): EpochFiles {
-    return EpochFiles.open(this.disk, this.folders.snapDir, this.lastBefore, (error) =>
+    return EpochFiles.open(this.disk, this.folders.snapDir, this.baseZxid, (error) =>
       this.log.onFailure(error),
     );
   }
@@ -184,7 +184,7 @@ export class Storage {
    */
   async truncate(zxid: bigint, reload: boolean): Promise<bigint> {
     await this.stopSnapshot();
-    await this.log.leaveFile();
+    await this.log.closeFile();
     const reached = truncateAfter(this.folders, zxid, this.disk);
     this.restartAt(reached);
     const { state } = this;
@@ -201,7 +201,7 @@ export class Storage {
    */
   async installSnapshot(): Promise<void> {
     await this.stopSnapshot();
-    await this.log.leaveFile();
+    await this.log.closeFile();
     const { state, settings, folders } = this;
     const cursor = state!.beginSnapshot();
     const startedMs = this.disk.nowMs();
@@ -220,14 +220,14 @@ export class Storage {
   }
 
   private restartAt(zxid: bigint): void {
-    this.lastBefore = zxid;
+    this.baseZxid = zxid;
     this.log.lastSynced = -1n;
   }
 
   readAfter(after: bigint, bytesMax: number): LoggedEntry[] | null {
     if (after < this.logFrom) return null;
     const { lastSynced } = this.log;
-    const synced = lastSynced < 0n ? this.lastBefore : lastSynced;
+    const synced = lastSynced < 0n ? this.baseZxid : lastSynced;
     return readLoggedAfter(this.folders.logDir, after, synced, bytesMax, this.disk);
   }
 

@@ -39,12 +39,12 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   const plain = ownClientAddress(settings, dataDir) ?? clientAddress(settings, 'clientPort');
   const isSecure = Number.isNaN(plain.port) && settings.has('secureClientPort');
   const { host, port } = isSecure ? clientAddress(settings, 'secureClientPort') : plain;
-  const isAnywhere = host === '' || host === '0.0.0.0' || host === '::';
+  const isWildcard = host === '' || host === '0.0.0.0' || host === '::';
   return {
     configFile,
     dataDir,
     clientPort: port,
-    host: isAnywhere ? 'localhost' : host,
+    host: isWildcard ? 'localhost' : host,
     keyStore: isSecure ? keyStoreOf(settings) : null,
     pidFile: env.ZOOPIDFILE ?? path.join(dataDir, 'zookeeper_server.pid'),
     outFile: path.join(env.ZOO_LOG_DIR ?? dataDir, 'zkServer.out'),

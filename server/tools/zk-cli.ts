@@ -120,7 +120,7 @@ async function main(argv: readonly string[]): Promise<number> {
     try {
       return await runOne(client, options);
     } finally {
-      await closed(client);
+      await closeSession(client);
     }
   }
   const { server, output } = options;
@@ -128,12 +128,12 @@ async function main(argv: readonly string[]): Promise<number> {
   try {
     return await shell.run(process.stdin, process.stdout, process.stdin.isTTY === true);
   } finally {
-    await closed(shell.session);
+    await closeSession(shell.session);
   }
 }
 
 /** Closes the session, so that its ephemeral znodes are deleted now. Does not wait for an unreachable server. */
-async function closed(client: ZooKeeperClient): Promise<void> {
+async function closeSession(client: ZooKeeperClient): Promise<void> {
   const closeWaitMs = 1_000;
   if (client.status.state !== 'connected') return client.close();
   await new Promise<void>((resolve) => {

@@ -27,8 +27,8 @@ import { toolkits } from './toolkits/toolkits';
  * success, 1 for a problem or a difference, and 2 for invalid arguments or an inaccessible file.
  */
 
-const exitWrong = 1;
-const exitTrouble = 2;
+const exitFailed = 1;
+const exitError = 2;
 /** A side of a comparison could be read only partially. */
 const exitPartial = 3;
 const retainCountMin = 3;
@@ -87,7 +87,7 @@ function program(): Command {
     .action((files: string[], options: { json?: boolean; from?: bigint; to?: bigint }) => {
       const shape = { isJson: options.json === true, from: options.from ?? 0n, to: options.to ?? zxidMax };
       for (const file of files.flatMap(logFiles))
-        if (!printLog(file, shape, out, complain)) process.exitCode = exitWrong;
+        if (!printLog(file, shape, out, complain)) process.exitCode = exitFailed;
     });
   zkData
     .command('history')
@@ -128,9 +128,9 @@ function program(): Command {
     .requiredOption('-n <count>', `snapshots to keep, ${retainCountMin} or more`, countOf)
     .option(...logDirOption)
     .option('--dry-run', 'only print what would be removed')
-    .action(async (place: string, options: LogDirOption & { n: number; dryRun?: boolean }) => {
+    .action(async (location: string, options: LogDirOption & { n: number; dryRun?: boolean }) => {
       await runPurge(
-        dataLocationOf(place, options.logDir),
+        dataLocationOf(location, options.logDir),
         options.n,
         options.dryRun === true,
         out,
@@ -138,7 +138,7 @@ function program(): Command {
       );
     });
   addLogCopies(zkData);
-  addBackupCommands(zkData, authOf, { out, complain, wrong: () => (process.exitCode = exitWrong) });
+  addBackupCommands(zkData, authOf, { out, complain, markFailed: () => (process.exitCode = exitFailed) });
   return zkData;
 }
 
@@ -153,7 +153,7 @@ interface CompareGiven {
   readonly new?: boolean;
 }
 
-const oneMore = (text: string, before: readonly string[]): string[] => [...before, text];
+const collect = (text: string, before: readonly string[]): string[] => [...before, text];
 
 function addCompare(zkData: Command): void {
   const sideHelp =
@@ -168,13 +168,13 @@ function addCompare(zkData: Command): void {
     .option(
       '--ignore <pattern>',
       '/app/*/host, /app/**, or a field in a value: /app/x#$.server.host',
-      oneMore,
+      collect,
       [],
     )
     .option(
       '--substitute <left=right>',
       "text to replace in all values (dev-db=prod-db) or in one field ('/db#$.pool: 5=20')",
-      oneMore,
+      collect,
       [],
     )
     .option('--all', 'ephemerals, sequential names and /zookeeper too')
@@ -194,7 +194,7 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
   const common = { isJson: json, upTo: at, credentials: auth, complain };
   const { plan: file, new: isNewOnly = false } = given;
   if (![a, b].some(isPart) && !all && file === undefined && ignore.length + substitute.length === 0) {
-    if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitWrong;
+    if ((await runCompare([a, b], common, out)) > 0) process.exitCode = exitFailed;
     return;
   }
   const rules = compareRules(ignore, substitute);
@@ -208,7 +208,7 @@ async function runCompareCommand(a: string, b: string, given: CompareGiven): Pro
   const { differences, isPartial } = await compareContents([a, b], options, out);
   plan?.write(out);
   if (isPartial) process.exitCode = exitPartial;
-  else if (differences > 0) process.exitCode = exitWrong;
+  else if (differences > 0) process.exitCode = exitFailed;
 }
 
 interface CopyGiven {
@@ -223,7 +223,7 @@ const copyOptions = ({ out: file, inPlace }: CopyGiven): CopyOptions => {
 
 function addLogCopies(zkData: Command): void {
   const outOption = ['--out <file>', 'the new file, which must not exist yet'] as const;
-  const placeOption = [
+  const inPlaceOption = [
     '--in-place',
     'replace the log with the copy, and keep the original under another name',
   ] as const;
@@ -232,7 +232,7 @@ function addLogCopies(zkData: Command): void {
     .description("copy a log with checksums that match, as Apache's TxnLogToolkit -r does")
     .argument('<file>', 'a log file; the copy is <file>.repaired by default')
     .option(...outOption)
-    .option(...placeOption)
+    .option(...inPlaceOption)
     .action((file: string, given: CopyGiven) => repairLog(file, copyOptions(given), out, complain));
   zkData
     .command('chop')
@@ -240,16 +240,16 @@ function addLogCopies(zkData: Command): void {
     .argument('<file>', 'a log file; the copy is <file>.chopped by default')
     .argument('<zxid>', 'the last transaction to keep', zxidOf)
     .option(...outOption)
-    .option(...placeOption)
+    .option(...inPlaceOption)
     .action((file: string, last: bigint, given: CopyGiven) => {
-      if (!chopLog(file, last, copyOptions(given), out, complain)) process.exitCode = exitWrong;
+      if (!chopLog(file, last, copyOptions(given), out, complain)) process.exitCode = exitFailed;
     });
 }
 
 /** Returns the folder with a recorder's history, or null if there is none. */
-function recordedIn(place: string): string | null {
-  if (fs.statSync(place, { throwIfNoEntry: false })?.isDirectory() !== true) return null;
-  return [place, path.join(place, 'changes')].find((folder) => listSegments(folder).length > 0) ?? null;
+function recordedIn(location: string): string | null {
+  if (fs.statSync(location, { throwIfNoEntry: false })?.isDirectory() !== true) return null;
+  return [location, path.join(location, 'changes')].find((folder) => listSegments(folder).length > 0) ?? null;
 }
 
 /** Loaded from a separate bundle, because only this command needs SQLite. */
@@ -259,7 +259,7 @@ const recordedHistory = (): Promise<{ readonly printRecorded: PrintRecorded }> =
   }>;
 
 async function runHistory(
-  place: string,
+  location: string,
   znode: string,
   options: LogDirOption & { readonly from?: bigint; readonly to?: bigint; readonly json?: boolean },
 ): Promise<void> {
@@ -267,14 +267,14 @@ async function runHistory(
   if (fault !== null) throw new StorageError(`${znode} is not a valid znode path: ${fault}.`);
   const { from = 0n, to = zxidMax, json = false } = options;
   const wanted = { path: znode, from, to, isJson: json };
-  const recorded = recordedIn(place);
+  const recorded = recordedIn(location);
   if (recorded !== null) return (await recordedHistory()).printRecorded(recorded, wanted, out, complain);
-  if (!(await printHistory(dataLocationOf(place, options.logDir), wanted, out, complain)))
-    process.exitCode = exitWrong;
+  if (!(await printHistory(dataLocationOf(location, options.logDir), wanted, out, complain)))
+    process.exitCode = exitFailed;
 }
 
 async function runVerify(
-  place: string,
+  location: string,
   options: LogDirOption & { readonly checksumsOnly?: boolean; readonly json?: boolean },
 ): Promise<void> {
   const counts = { error: 0, warning: 0, note: 0 };
@@ -283,15 +283,19 @@ async function runVerify(
     out.line(options.json ? JSON.stringify({ level, message }) : `${level}: ${message}`);
     out.flush();
   };
-  const whole = await verify(dataLocationOf(place, options.logDir), options.checksumsOnly === true, found);
-  if (counts.error > 0) process.exitCode = exitWrong;
-  const digest = whole.digest === null ? null : formatZxid(whole.digest);
+  const result = await verify(
+    dataLocationOf(location, options.logDir),
+    options.checksumsOnly === true,
+    found,
+  );
+  if (counts.error > 0) process.exitCode = exitFailed;
+  const digest = result.digest === null ? null : formatZxid(result.digest);
   if (options.json) {
-    out.line(JSON.stringify({ level: 'end', ...whole, zxid: formatZxid(whole.zxid), digest, ...counts }));
+    out.line(JSON.stringify({ level: 'end', ...result, zxid: formatZxid(result.zxid), digest, ...counts }));
     return;
   }
   out.line(
-    `snapshots ${whole.snapshots}, logs ${whole.logs}, transactions ${whole.transactions} up to ${formatZxid(whole.zxid)}${digest === null ? '' : `, digest ${digest}`}: errors ${counts.error}, warnings ${counts.warning}`,
+    `snapshots ${result.snapshots}, logs ${result.logs}, transactions ${result.transactions} up to ${formatZxid(result.zxid)}${digest === null ? '' : `, digest ${digest}`}: errors ${counts.error}, warnings ${counts.warning}`,
   );
 }
 
@@ -309,11 +313,11 @@ async function main(): Promise<void> {
   } catch (error) {
     if (error instanceof OutputClosedError) return;
     if (error instanceof CommanderError) {
-      process.exitCode = error.exitCode === 0 ? 0 : exitTrouble;
+      process.exitCode = error.exitCode === 0 ? 0 : exitError;
       return;
     }
     complain(error instanceof StorageError || error instanceof Error ? error.message : String(error));
-    process.exitCode = exitTrouble;
+    process.exitCode = exitError;
   }
 }
 

@@ -62,27 +62,27 @@ export class ClientSasl {
   begin(): Exchange {
     const exchange = this.newExchange();
     return (token) => {
-      const move = exchange(token);
-      if ('fault' in move) this.warn(`A client is not authenticated by SASL: ${move.fault}.`);
-      return move;
+      const step = exchange(token);
+      if ('fault' in step) this.warn(`A client is not authenticated by SASL: ${step.fault}.`);
+      return step;
     };
   }
 }
 
 /** The client's first token should be empty. Its content is ignored, as in Java. */
 function passwordExchange(
-  written: ReadonlyMap<string, string>,
+  configured: ReadonlyMap<string, string>,
   { superPassword }: ClientSaslOptions,
 ): () => Exchange {
-  const isOverridden = superPassword !== null && written.has(superUser);
-  const users = isOverridden ? new Map([...written, [superUser, superPassword]]) : written;
+  const isOverridden = superPassword !== null && configured.has(superUser);
+  const users = isOverridden ? new Map([...configured, [superUser, superPassword]]) : configured;
   return () => {
     const server = new DigestServer(users, clientService);
-    const moves: Exchange[] = [
+    const steps: Exchange[] = [
       () => ({ answer: server.challenge(), user: null }),
-      (token) => server.judge(token),
+      (token) => server.verify(token),
     ];
-    return (token) => moves.shift()?.(token) ?? { fault: 'its exchange is over already' };
+    return (token) => steps.shift()?.(token) ?? { fault: 'its exchange is over already' };
   };
 }
 
@@ -92,11 +92,11 @@ function ticketExchange(service: KerberosService, { names }: ClientSaslOptions):
   return () => {
     const server = service.begin(false);
     return (token) => {
-      const move = server.step(token);
-      if ('fault' in move) return move;
-      if (move.client === null) return { answer: move.answer, user: null };
-      const identity = identityOf(move.client, settings);
-      return 'fault' in identity ? identity : { answer: move.answer, user: identity.id };
+      const step = server.step(token);
+      if ('fault' in step) return step;
+      if (step.client === null) return { answer: step.answer, user: null };
+      const identity = identityOf(step.client, settings);
+      return 'fault' in identity ? identity : { answer: step.answer, user: identity.id };
     };
   };
 }

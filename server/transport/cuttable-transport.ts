@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { Address, Attempt, PeerTransport, Verdict } from './transport';
+import type { Address, Attempt, PeerTransport, AuthCallbacks } from './transport';
 
 /** A transport that can simulate a partition: `cut` closes all connections and blocks new ones until `heal`. */
 export class CuttableTransport implements PeerTransport {
@@ -13,11 +13,11 @@ export class CuttableTransport implements PeerTransport {
     for (const socket of this.sockets) socket.destroy();
   }
 
-  join(): void {
+  heal(): void {
     this.isCut = false;
   }
 
-  private keep(socket: Socket): void {
+  private track(socket: Socket): void {
     this.sockets.add(socket);
     socket.once('close', () => this.sockets.delete(socket));
   }
@@ -30,7 +30,7 @@ export class CuttableTransport implements PeerTransport {
   ): Attempt {
     const take = (socket: Socket, address: To): void => {
       if (!this.isCut) {
-        this.keep(socket);
+        this.track(socket);
         return connected(socket, address);
       }
       socket.destroy();
@@ -46,17 +46,17 @@ export class CuttableTransport implements PeerTransport {
   ): { close(): void } {
     const take = (socket: Socket): void => {
       if (this.isCut) return void socket.destroy();
-      this.keep(socket);
+      this.track(socket);
       accepted(socket);
     };
     return this.inner.listen(addresses, take, failed);
   }
 
-  prove(socket: Socket, verdict: Verdict): void {
+  prove(socket: Socket, verdict: AuthCallbacks): void {
     this.inner.prove(socket, verdict);
   }
 
-  verify(socket: Socket, verdict: Verdict): void {
+  verify(socket: Socket, verdict: AuthCallbacks): void {
     this.inner.verify(socket, verdict);
   }
 }

@@ -31,7 +31,7 @@ export class KerberosService {
       const principal = servesAll ? null : keytabSecret(secret.path, named, defaultRealm).principal;
       const keytab = new WatchedKeytab(secret.path);
       const acceptor = new Acceptor({
-        entries: (isStale) => keytab.present(isStale),
+        entries: (isStale) => keytab.current(isStale),
         principal,
         name: secret.path,
         clockSkewSeconds: config?.clockSkewSeconds ?? defaultSkewSeconds,

@@ -5,7 +5,7 @@ import type { Log, LogFields } from '@/server/runtime/log';
  * message and its fields without ports and long numbers, so it differs per machine or server but not per connection.
  * The next line reports how many were suppressed.
  */
-const quietMs = 60_000;
+const intervalMs = 60_000;
 /** The maximum number of tracked kinds. Further kinds share one entry. */
 const kindsMax = 200;
 
@@ -36,7 +36,7 @@ export class LimitedLog {
     if (!this.kinds.has(name) && this.kinds.size >= kindsMax) this.forgetOld(now);
     const key = this.kinds.has(name) || this.kinds.size < kindsMax ? name : '';
     const kind = this.kinds.get(key);
-    if (kind !== undefined && now - kind.sinceMs < quietMs) {
+    if (kind !== undefined && now - kind.sinceMs < intervalMs) {
       kind.held += 1;
       return;
     }
@@ -47,6 +47,6 @@ export class LimitedLog {
   }
 
   private forgetOld(now: number): void {
-    for (const [key, { sinceMs }] of this.kinds) if (now - sinceMs >= quietMs) this.kinds.delete(key);
+    for (const [key, { sinceMs }] of this.kinds) if (now - sinceMs >= intervalMs) this.kinds.delete(key);
   }
 }

@@ -18,7 +18,7 @@ import {
 import { CredentialsError } from './credentials-error';
 import { acceptedLogins, loginOf, fipsPasswordMessage } from './jaas';
 import { KerberosService } from './kerberos-service';
-import type { Verdict } from './transport';
+import type { AuthCallbacks } from './transport';
 
 /**
  * SASL between members (Apache's SaslQuorumAuthLearner and SaslQuorumAuthServer), with a password or Kerberos. With
@@ -32,7 +32,7 @@ export type IsMemberHost = (host: string) => boolean;
 export class PeerAuth {
   private readonly login: Login | KerberosClient;
   private readonly accepted: ReadonlyMap<string, string> | KerberosService;
-  private readonly provesItself: boolean;
+  private readonly authenticates: boolean;
   private readonly isRequired: boolean;
   private readonly canonicalizesHosts: boolean;
 
@@ -43,7 +43,7 @@ export class PeerAuth {
     private readonly isMemberHost: IsMemberHost,
   ) {
     const isLogin = settings instanceof KerberosClient || 'username' in settings;
-    this.provesItself = isLogin || settings.learnerRequireSasl;
+    this.authenticates = isLogin || settings.learnerRequireSasl;
     this.isRequired = isLogin || settings.serverRequireSasl;
     this.canonicalizesHosts = !isLogin && settings.canonicalizesHosts;
     this.accepted = isLogin ? new Map() : acceptedOf(settings);
@@ -51,7 +51,7 @@ export class PeerAuth {
   }
 
   get needsTicket(): boolean {
-    return this.provesItself && this.login instanceof KerberosClient;
+    return this.authenticates && this.login instanceof KerberosClient;
   }
 
   /** Fetches a ticket for one connection to `host`, as written in the configuration. Never rejects. */
@@ -66,13 +66,13 @@ export class PeerAuth {
   }
 
   /** Authenticates on an outgoing connection. `ticket` is present if `needsTicket` is true. */
-  prove(socket: Socket, ticket: GssapiClient | undefined, verdict: Verdict): void {
-    if (!this.provesItself) verdict.passed();
-    else if (this.login instanceof KerberosClient) this.proveByTicket(this.login, socket, ticket!, verdict);
-    else this.proveByPassword(this.login, socket, verdict);
+  prove(socket: Socket, ticket: GssapiClient | undefined, verdict: AuthCallbacks): void {
+    if (!this.authenticates) verdict.passed();
+    else if (this.login instanceof KerberosClient) this.ticketLogin(this.login, socket, ticket!, verdict);
+    else this.passwordLogin(this.login, socket, verdict);
   }
 
-  private proveByPassword(login: Login, socket: Socket, verdict: Verdict): void {
+  private passwordLogin(login: Login, socket: Socket, verdict: AuthCallbacks): void {
     const client = new DigestClient(login, quorumService);
     let hasResponded = false;
     runExchange(socket, this.timeoutMs, verdict, {
@@ -89,11 +89,11 @@ export class PeerAuth {
     });
   }
 
-  private proveByTicket(
+  private ticketLogin(
     client: KerberosClient,
     socket: Socket,
     exchange: GssapiClient,
-    verdict: Verdict,
+    verdict: AuthCallbacks,
   ): void {
     runExchange(socket, this.timeoutMs, verdict, {
       start: authPacket(authStatus.inProgress, exchange.start()),
@@ -113,17 +113,17 @@ export class PeerAuth {
     });
   }
 
-  verify(socket: Socket, verdict: Verdict): void {
+  verify(socket: Socket, verdict: AuthCallbacks): void {
     const { accepted } = this;
     const step = accepted instanceof KerberosService ? this.ticketStep(accepted) : passwordStep(accepted);
     runExchange(socket, this.timeoutMs, verdict, {
       onNoAuth: () =>
         this.isRequired ? { fault: 'it does not authenticate, which serverRequireSasl requires' } : 'passed',
       onPacket({ token }) {
-        const move = step(token);
-        if ('fault' in move)
-          return { fault: move.fault, send: authPacket(authStatus.error, Buffer.alloc(0)) };
-        const { answer, isLast } = move;
+        const action = step(token);
+        if ('fault' in action)
+          return { fault: action.fault, send: authPacket(authStatus.error, Buffer.alloc(0)) };
+        const { answer, isLast } = action;
         if (!isLast) return { send: authPacket(authStatus.inProgress, answer) };
         socket.write(authPacket(authStatus.success, answer));
         return 'passed';
@@ -135,14 +135,14 @@ export class PeerAuth {
   private ticketStep(service: KerberosService): Step {
     const server = service.begin(true);
     return (token) => {
-      const move = server.step(token);
-      if ('fault' in move) return move;
-      const answer = move.answer ?? Buffer.alloc(0);
-      if (move.client === null) return { answer, isLast: false };
-      const host = move.client.names.length === 2 ? move.client.names[1]! : null;
+      const action = server.step(token);
+      if ('fault' in action) return action;
+      const answer = action.answer ?? Buffer.alloc(0);
+      if (action.client === null) return { answer, isLast: false };
+      const host = action.client.names.length === 2 ? action.client.names[1]! : null;
       if (host !== null && this.isMemberHost(host)) return { answer, isLast: true };
       const where = host === null ? 'its name has no host' : `no server line names the host ${host}`;
-      return { fault: `${formatPrincipal(move.client)} is not a member: ${where}` };
+      return { fault: `${formatPrincipal(action.client)} is not a member: ${where}` };
     };
   }
 }
@@ -156,8 +156,8 @@ function passwordStep(users: ReadonlyMap<string, string>): Step {
   let isChallenged = false;
   return (token) => {
     if (isChallenged) {
-      const judged = server.judge(token);
-      return 'fault' in judged ? judged : { answer: judged.answer, isLast: true };
+      const result = server.verify(token);
+      return 'fault' in result ? result : { answer: result.answer, isLast: true };
     }
     isChallenged = true;
     return { answer: server.challenge(), isLast: false };
@@ -188,17 +188,17 @@ function ownLoginOf({
   return new KerberosClient(login, { ...defaultNaming, principal: servicePrincipal });
 }
 
-type Move = 'passed' | { readonly send: Buffer } | { readonly fault: string; readonly send?: Buffer };
+type Action = 'passed' | { readonly send: Buffer } | { readonly fault: string; readonly send?: Buffer };
 
 interface Party {
   readonly start?: Buffer;
   /** Called if the peer does not begin with an auth packet. If absent, that is an error. */
-  readonly onNoAuth?: () => Move;
-  onPacket(packet: AuthPacket): Move;
+  readonly onNoAuth?: () => Action;
+  onPacket(packet: AuthPacket): Action;
 }
 
 /** Runs one exchange within the timeout: passes each packet to `party`, and carries out its result. */
-function runExchange(socket: Socket, timeoutMs: number, verdict: Verdict, party: Party): void {
+function runExchange(socket: Socket, timeoutMs: number, verdict: AuthCallbacks, party: Party): void {
   let bytes: Buffer = Buffer.alloc(0);
   let isFirst = true;
   const cleanUp = (): void => {
@@ -217,7 +217,7 @@ function runExchange(socket: Socket, timeoutMs: number, verdict: Verdict, party:
     if (bytes.length > 0) socket.unshift(bytes);
     verdict.passed();
   };
-  const nextMove = (): Move | null => {
+  const nextAction = (): Action | null => {
     if (isFirst && party.onNoAuth !== undefined) {
       if (bytes.length < magicBytes) return null;
       if (!isAuthPacket(bytes)) return party.onNoAuth();
@@ -231,10 +231,10 @@ function runExchange(socket: Socket, timeoutMs: number, verdict: Verdict, party:
   };
   const read = (chunk: Buffer): void => {
     bytes = Buffer.concat([bytes, chunk]);
-    for (let move = nextMove(); move !== null; move = nextMove()) {
-      if (move === 'passed') return pass();
-      if (move.send !== undefined) socket.write(move.send);
-      if ('fault' in move) return fail(move.fault);
+    for (let action = nextAction(); action !== null; action = nextAction()) {
+      if (action === 'passed') return pass();
+      if (action.send !== undefined) socket.write(action.send);
+      if ('fault' in action) return fail(action.fault);
     }
   };
   socket.on('data', read);

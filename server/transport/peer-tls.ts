@@ -63,22 +63,22 @@ export class PeerTls {
       rejectUnauthorized: false,
       checkServerIdentity: () => undefined,
     });
-    let isOver = false;
-    const over = (reason: string): void => {
-      if (isOver) return;
-      isOver = true;
+    let isDone = false;
+    const abort = (reason: string): void => {
+      if (isDone) return;
+      isDone = true;
       secure.destroy();
       refused(reason);
     };
-    const failed = (error: Error): void => over(`the TLS handshake failed: ${reasonOf(error)}`);
-    const hungUp = (): void => over('it closed the connection during the TLS handshake');
+    const failed = (error: Error): void => abort(`the TLS handshake failed: ${reasonOf(error)}`);
+    const hungUp = (): void => abort('it closed the connection during the TLS handshake');
     secure.on('error', failed);
     secure.on('close', hungUp);
     secure.once('secureConnect', () => {
       void this.certificateError(secure, this.settings.hostnameVerification, host).then((problem) => {
-        if (isOver) return;
-        if (problem !== null) return over(problem);
-        isOver = true;
+        if (isDone) return;
+        if (problem !== null) return abort(problem);
+        isDone = true;
         // Keep the listeners: an error on a socket without an error listener would end the process.
         secured(secure);
       });

@@ -6,7 +6,7 @@ import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble
 import { PeerAuth, type IsMemberHost } from './peer-auth';
 import { PeerTls } from './peer-tls';
 import { TlsGate } from './tls-gate';
-import type { Address, Attempt, PeerTransport, Verdict } from './transport';
+import type { Address, Attempt, PeerTransport, AuthCallbacks } from './transport';
 
 /** The TCP transport: plain, TLS, or both on one port (port unification). */
 
@@ -37,7 +37,7 @@ export interface TransportSettings {
 const ignore = (): void => {};
 
 /** Node throws for an invalid host or port, which may come from a peer's message. */
-const directly =
+const tcpOpener =
   (keepAlive: boolean): OpenSocket =>
   (address, opened) => {
     try {
@@ -120,13 +120,13 @@ export class SocketTransport implements PeerTransport {
   ): Attempt {
     let socket: Socket | null = null;
     let left = addresses;
-    let isOver = false;
+    let isDone = false;
     let addressTimer: NodeJS.Timeout | undefined;
     const deadlineMs = performance.now() + timeoutMs;
     const end = (): boolean => {
       clearTimeout(deadline);
       clearTimeout(addressTimer);
-      return !isOver && (isOver = true);
+      return !isDone && (isDone = true);
     };
     const deadline = setTimeout(() => stop(`no answer within ${timeoutMs} ms`), timeoutMs);
     const stop = (reason: string): void => {
@@ -138,7 +138,7 @@ export class SocketTransport implements PeerTransport {
       clearTimeout(addressTimer);
       const [address, ...others] = left;
       left = others;
-      if (isOver) return;
+      if (isDone) return;
       if (address === undefined) return stop(reason);
       const ready = (open: Socket): void => {
         if (end()) connected(open, address);
@@ -168,7 +168,7 @@ export class SocketTransport implements PeerTransport {
     ready: (socket: Socket) => void,
     failed: (reason: string) => void,
   ): Socket {
-    const { keepAlive, open = directly(keepAlive) } = this.options;
+    const { keepAlive, open = tcpOpener(keepAlive) } = this.options;
     const refused = (error: Error): void => failed(error.message);
     const socket: Socket = open({ host, port }, () => {
       socket.off('error', refused);
@@ -219,12 +219,12 @@ export class SocketTransport implements PeerTransport {
     return [...new Set(addresses.map(({ port }) => port))].map((port) => ({ port }));
   }
 
-  prove(socket: Socket, verdict: Verdict): void {
+  prove(socket: Socket, verdict: AuthCallbacks): void {
     if (this.auth === null) verdict.passed();
     else this.auth.prove(socket, this.tickets.get(socket), verdict);
   }
 
-  verify(socket: Socket, verdict: Verdict): void {
+  verify(socket: Socket, verdict: AuthCallbacks): void {
     if (this.auth === null) verdict.passed();
     else this.auth.verify(socket, verdict);
   }

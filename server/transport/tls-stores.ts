@@ -93,11 +93,11 @@ export function keyOptions(
   name: 'keyStore' | 'client.keyStore' = 'keyStore',
 ): { readonly key: string[]; readonly cert: string[] } {
   const key = `${prefix}${name}.location`;
-  const whole = readStore(key, store).identities.filter(({ chain }) => chain.length > 0);
-  if (whole.length === 0)
+  const complete = readStore(key, store).identities.filter(({ chain }) => chain.length > 0);
+  if (complete.length === 0)
     throw new CredentialsError(`${key}=${store.location} holds no private key with its certificate.`);
   try {
-    const identities = usedIdentities(whole);
+    const identities = usedIdentities(complete);
     const options = {
       key: identities.map((one) => one.key),
       cert: identities.map(({ chain }) => chain.join('\n')),

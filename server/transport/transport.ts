@@ -13,7 +13,7 @@ export interface Attempt {
   cancel(): void;
 }
 
-export interface Verdict {
+export interface AuthCallbacks {
   /** The socket is paused, and any data after the authentication is still unread. */
   passed(): void;
   failed(reason: string): void;
@@ -34,9 +34,9 @@ export interface PeerTransport {
     failed: (error: Error) => void,
   ): { close(): void };
   /** Authenticates to the dialled server. Passes at once if no authentication is configured. */
-  prove(socket: Socket, verdict: Verdict): void;
+  prove(socket: Socket, verdict: AuthCallbacks): void;
   /** Authenticates the member that connected. */
-  verify(socket: Socket, verdict: Verdict): void;
+  verify(socket: Socket, verdict: AuthCallbacks): void;
 }
 
 /** Rotates the addresses so that `last` is at the end. */

@@ -28,12 +28,12 @@ export class WaitingRoom {
 
   /** Holds a connection until `leave` or until it closes. `task` names what it must do, for the timeout message. */
   enter(socket: Socket, timeoutMs: number, task: string): void {
-    if (this.waiting.size >= this.waitingMax) this.makeRoom();
+    if (this.waiting.size >= this.waitingMax) this.evict();
     const timer = setTimeout(() => this.drop(socket, `it did not ${task} within ${timeoutMs} ms`), timeoutMs);
     this.waiting.set(socket, { socket, host: socket.remoteAddress ?? '', timer });
-    const gone = (): void => this.leave(socket);
-    socket.on('error', gone);
-    socket.on('close', gone);
+    const onClose = (): void => this.leave(socket);
+    socket.on('error', onClose);
+    socket.on('close', onClose);
   }
 
   leave(socket: Socket): void {
@@ -49,7 +49,7 @@ export class WaitingRoom {
     socket.destroy();
   }
 
-  private makeRoom(): void {
+  private evict(): void {
     const counts = new Map<string, number>();
     for (const { host } of this.waiting.values()) counts.set(host, (counts.get(host) ?? 0) + 1);
     const most = Math.max(...counts.values());

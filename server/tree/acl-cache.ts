@@ -15,7 +15,7 @@ const unknownKey = 'unknown';
 interface Entry {
   readonly acl: readonly Acl[];
   readonly key: string;
-  users: number;
+  refs: number;
 }
 
 function keyOf(acl: readonly Acl[]): string {
@@ -45,11 +45,11 @@ export class AclCache {
     const key = keyOf(acl);
     const known = this.idOf.get(key);
     if (known !== undefined) {
-      this.byId.get(known)!.users += 1;
+      this.byId.get(known)!.refs += 1;
       return known;
     }
     this.last += 1;
-    this.byId.set(this.last, { acl, key, users: 1 });
+    this.byId.set(this.last, { acl, key, refs: 1 });
     this.idOf.set(key, this.last);
     return this.last;
   }
@@ -59,8 +59,8 @@ export class AclCache {
     if (aclId === openAclId) return;
     const entry = this.byId.get(aclId);
     if (entry === undefined) return;
-    entry.users -= 1;
-    if (entry.users > 0) return;
+    entry.refs -= 1;
+    if (entry.refs > 0) return;
     this.byId.delete(aclId);
     // In another server's file, two ids may refer to one ACL. Remove the key only if it maps to this id.
     if (this.idOf.get(entry.key) === aclId) this.idOf.delete(entry.key);
@@ -74,7 +74,7 @@ export class AclCache {
     if (aclId === openAclId) return aclId;
     const entry = this.byId.get(aclId);
     if (entry === undefined) return this.retainUnknown();
-    entry.users += 1;
+    entry.refs += 1;
     return aclId;
   }
 
@@ -82,16 +82,16 @@ export class AclCache {
     const entry = this.byId.get(this.unknownId);
     if (entry === undefined) {
       this.unknownId = this.last += 1;
-      this.byId.set(this.unknownId, { acl: closedAcl, key: unknownKey, users: 1 });
+      this.byId.set(this.unknownId, { acl: closedAcl, key: unknownKey, refs: 1 });
     } else {
-      entry.users += 1;
+      entry.refs += 1;
     }
     return this.unknownId;
   }
 
   /** The number of nodes whose ACL is still unknown. */
   get unknownCount(): number {
-    return this.byId.get(this.unknownId)?.users ?? 0;
+    return this.byId.get(this.unknownId)?.refs ?? 0;
   }
 
   get(aclId: number): readonly Acl[] {
@@ -102,7 +102,7 @@ export class AclCache {
   /** Adds an entry of a snapshot's table. Its references are counted as the nodes are read. */
   restore(aclId: number, acl: readonly Acl[]): void {
     const key = keyOf(acl);
-    this.byId.set(aclId, { acl, key, users: 0 });
+    this.byId.set(aclId, { acl, key, refs: 0 });
     if (!this.idOf.has(key)) this.idOf.set(key, aclId);
     if (aclId > this.last) this.last = aclId;
   }
@@ -110,7 +110,7 @@ export class AclCache {
   /** Removes the ACLs without references after a restore. */
   dropUnused(): void {
     for (const [aclId, entry] of this.byId) {
-      if (entry.users > 0) continue;
+      if (entry.refs > 0) continue;
       this.byId.delete(aclId);
       if (this.idOf.get(entry.key) === aclId) this.idOf.delete(entry.key);
     }

@@ -17,7 +17,7 @@ export class ChildLists {
 
   constructor(private readonly bytesMax = cacheBytesMax) {}
 
-  static keeps(childrenCount: number): boolean {
+  static caches(childrenCount: number): boolean {
     return childrenCount >= cachedChildrenMin;
   }
 

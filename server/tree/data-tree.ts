@@ -182,10 +182,10 @@ export class DataTree {
     const parent = known === noSlot ? this.nodes.findParent(path) : known;
     if (parent === noSlot) return errorCodes.NONODE;
     this.countChildCreate(parent, txn);
-    const there = txn.prepared ? noSlot : this.nodes.find(path);
-    if (there !== noSlot) {
+    const existing = txn.prepared ? noSlot : this.nodes.find(path);
+    if (existing !== noSlot) {
       // On replay, the snapshot may have the node without its ACL.
-      this.replaceAcl(there, txn.acl);
+      this.replaceAcl(existing, txn.acl);
       return errorCodes.NODEEXISTS;
     }
     const slot = this.nodes.add(path, parent);
@@ -366,9 +366,11 @@ export class DataTree {
 
   /** Deletes the ephemerals of sessions that are not `alive`. This runs after a restore, without a transaction. */
   dropOrphans(alive: (sessionId: bigint) => boolean, asOf: Txn): number {
-    const gone = [...this.ephemeralsOf].filter(([owner]) => !alive(owner)).flatMap(([, paths]) => [...paths]);
-    for (const path of gone) this.deleteEphemeral(path, asOf);
-    return gone.length;
+    const orphans = [...this.ephemeralsOf]
+      .filter(([owner]) => !alive(owner))
+      .flatMap(([, paths]) => [...paths]);
+    for (const path of orphans) this.deleteEphemeral(path, asOf);
+    return orphans.length;
   }
 
   /** Adds a node from a snapshot to the owner indexes and the quotas. */

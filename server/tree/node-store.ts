@@ -142,11 +142,12 @@ export class NodeStore {
    */
   *walk(): Generator<number> {
     const visited = new Uint8Array(this.paths.length);
-    const line: number[] = [];
+    const stack: number[] = [];
     for (let slot = 0; slot < visited.length; slot += 1) {
       if (this.paths[slot] === undefined) continue;
-      for (let at = slot; at !== noSlot && visited[at] === 0; at = this.get(at, column.parent)) line.push(at);
-      for (let at = line.pop(); at !== undefined; at = line.pop()) {
+      for (let at = slot; at !== noSlot && visited[at] === 0; at = this.get(at, column.parent))
+        stack.push(at);
+      for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
         if (!this.canVisit(at, visited)) continue;
         visited[at] = 1;
         yield at;
@@ -239,13 +240,13 @@ export class NodeStore {
 
   /** Call this before adding or removing a child, which happens only in `add`, `remove` and `clear`. */
   private childrenChange(parent: number): void {
-    if (ChildLists.keeps(this.get(parent, column.numChildren))) this.childLists.drop(parent);
+    if (ChildLists.caches(this.get(parent, column.numChildren))) this.childLists.drop(parent);
   }
 
   /** Writes the names of a node's children as a jute vector, newest first. */
   writeChildren(writer: JuteWriter, slot: number): void {
     const count = this.get(slot, column.numChildren);
-    if (!ChildLists.keeps(count)) return this.writeNames(writer, slot, count);
+    if (!ChildLists.caches(count)) return this.writeNames(writer, slot, count);
     if (this.childLists.write(writer, slot)) return;
     const start = writer.size;
     this.writeNames(writer, slot, count);

@@ -82,17 +82,17 @@ export class PathIndex {
   /** Like `find` for the first `length` characters of `path`, without creating a substring. */
   findPrefix(path: string, length: number): number {
     const hash = this.hash(path, length);
-    const place = hash & (prefixesKept - 1);
-    const kept = this.prefixes[place]!;
-    const known = this.paths[kept];
-    if (known !== undefined && isPrefix(known, path, length)) return kept;
+    const bucket = hash & (prefixesKept - 1);
+    const cached = this.prefixes[bucket]!;
+    const known = this.paths[cached];
+    if (known !== undefined && isPrefix(known, path, length)) return cached;
     const table = this.tables[hash >>> (32 - tableBits)]!;
     const end = table.length - 1;
     for (let at = (hash << 1) & end; ; at = (at + entryInts) & end) {
       const slot = table[at + 1]! - 1;
       if (slot < 0) return slot;
       if (table[at] === hash && isPrefix(this.paths[slot]!, path, length))
-        return (this.prefixes[place] = slot);
+        return (this.prefixes[bucket] = slot);
     }
   }
 

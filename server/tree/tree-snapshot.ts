@@ -144,8 +144,8 @@ export class TreeRestore {
 
   private index(offset: number): void {
     const { nodes } = this.tree;
-    const twice = nodes.indexWaiting();
-    if (twice !== noSlot) throw new JuteError(`${nodes.path(twice)} appears twice`, offset);
+    const duplicate = nodes.indexWaiting();
+    if (duplicate !== noSlot) throw new JuteError(`${nodes.path(duplicate)} appears twice`, offset);
   }
 }
 

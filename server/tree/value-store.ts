@@ -66,7 +66,7 @@ class SizeClass {
     return index;
   }
 
-  give(index: number): void {
+  free(index: number): void {
     this.slabOf(index).writeInt32LE(this.firstFree, this.offsetOf(index));
     this.firstFree = index;
   }
@@ -138,7 +138,7 @@ export class ValueStore {
   /** `length` is the value's length. Below 1, there is nothing to free. */
   free(index: number, length: number): void {
     if (length <= 0) return;
-    if (length <= cellBytesMax) return this.classOf(length).give(index);
+    if (length <= cellBytesMax) return this.classOf(length).free(index);
     this.large[index] = null;
     this.freeLarge.push(index);
   }

@@ -24,7 +24,7 @@ const { standard, persistentRecursive } = watchModes;
 type Watchers = Watcher | Set<Watcher>;
 
 /** One watcher's watches in one table. `modes` lists only the paths with a mode other than standard. */
-interface Held {
+interface Watches {
   readonly paths: Set<string>;
   modes: Map<string, number> | null;
 }
@@ -35,7 +35,7 @@ interface Held {
  */
 export class WatchTable {
   private readonly byPath = new Map<string, Watchers>();
-  private readonly byWatcher = new Map<Watcher, Held>();
+  private readonly byWatcher = new Map<Watcher, Watches>();
   private recursiveCount = 0;
   /** The number of (watcher, path) pairs with a mode other than standard. */
   private persistentCount = 0;
@@ -54,81 +54,86 @@ export class WatchTable {
   }
 
   add(path: string, watcher: Watcher, mode: WatchMode = 'standard'): void {
-    let held = this.byWatcher.get(watcher);
-    if (held === undefined) this.byWatcher.set(watcher, (held = { paths: new Set(), modes: null }));
-    if (!held.paths.has(path)) {
-      held.paths.add(path);
+    let watches = this.byWatcher.get(watcher);
+    if (watches === undefined) this.byWatcher.set(watcher, (watches = { paths: new Set(), modes: null }));
+    if (!watches.paths.has(path)) {
+      watches.paths.add(path);
       this.watchCount += 1;
       this.link(path, watcher);
-      this.setModes(held, path, standard, watchModes[mode]);
+      this.setModes(watches, path, standard, watchModes[mode]);
     } else {
-      const modes = this.modesAt(held, path);
-      this.setModes(held, path, modes, modes | watchModes[mode]);
+      const modes = this.modesAt(watches, path);
+      this.setModes(watches, path, modes, modes | watchModes[mode]);
     }
   }
 
-  private modesAt(held: Held, path: string): number {
-    return held.modes?.get(path) ?? standard;
+  private modesAt(watches: Watches, path: string): number {
+    return watches.modes?.get(path) ?? standard;
   }
 
   private link(path: string, watcher: Watcher): void {
-    const there = this.byPath.get(path);
-    if (there === undefined) this.byPath.set(path, watcher);
-    else if (there instanceof Set) there.add(watcher);
-    else this.byPath.set(path, new Set([there, watcher]));
+    const entry = this.byPath.get(path);
+    if (entry === undefined) this.byPath.set(path, watcher);
+    else if (entry instanceof Set) entry.add(watcher);
+    else this.byPath.set(path, new Set([entry, watcher]));
   }
 
   /** Called with the number of watches that an event fires. */
   onFired: ((eventType: number, watches: number) => void) | null = null;
 
-  private setModes(held: Held, path: string, before: number, after: number): void {
+  private setModes(watches: Watches, path: string, before: number, after: number): void {
     if (before === after) return;
     if (before !== standard) this.persistentCount -= 1;
     if (after !== standard) this.persistentCount += 1;
     if ((before & persistentRecursive) !== 0) this.recursiveCount -= 1;
     if ((after & persistentRecursive) !== 0) this.recursiveCount += 1;
-    if (after !== standard) (held.modes ??= new Map()).set(path, after);
-    else held.modes?.delete(path);
+    if (after !== standard) (watches.modes ??= new Map()).set(path, after);
+    else watches.modes?.delete(path);
   }
 
   /** Whether the watcher has a watch on the path, of `mode` if given. */
   has(path: string, watcher: Watcher, mode?: WatchMode): boolean {
-    const held = this.byWatcher.get(watcher);
-    if (held === undefined || !held.paths.has(path)) return false;
-    return mode === undefined || (this.modesAt(held, path) & watchModes[mode]) !== 0;
+    const watches = this.byWatcher.get(watcher);
+    if (watches === undefined || !watches.paths.has(path)) return false;
+    return mode === undefined || (this.modesAt(watches, path) & watchModes[mode]) !== 0;
   }
 
   /** Removes the watch of one mode, or of all modes. Returns false if there was none. */
   remove(path: string, watcher: Watcher, mode?: WatchMode): boolean {
     if (!this.has(path, watcher, mode)) return false;
-    const held = this.byWatcher.get(watcher)!;
-    this.keep(held, path, watcher, mode === undefined ? 0 : this.modesAt(held, path) & ~watchModes[mode]);
+    const watches = this.byWatcher.get(watcher)!;
+    this.retain(
+      watches,
+      path,
+      watcher,
+      mode === undefined ? 0 : this.modesAt(watches, path) & ~watchModes[mode],
+    );
     return true;
   }
 
   /** Sets the watcher's remaining modes on a path, and removes the watch if there are none. */
-  private keep(held: Held, path: string, watcher: Watcher, modes: number): void {
-    if (modes === 0) this.drop(held, path, watcher);
-    else this.setModes(held, path, this.modesAt(held, path), modes);
+  private retain(watches: Watches, path: string, watcher: Watcher, modes: number): void {
+    if (modes === 0) this.drop(watches, path, watcher);
+    else this.setModes(watches, path, this.modesAt(watches, path), modes);
   }
 
-  private drop(held: Held, path: string, watcher: Watcher): void {
-    this.setModes(held, path, this.modesAt(held, path), standard);
-    held.paths.delete(path);
+  private drop(watches: Watches, path: string, watcher: Watcher): void {
+    this.setModes(watches, path, this.modesAt(watches, path), standard);
+    watches.paths.delete(path);
     this.watchCount -= 1;
-    if (held.paths.size === 0) this.byWatcher.delete(watcher);
-    const there = this.byPath.get(path);
-    if (there === watcher) this.byPath.delete(path);
-    else if (there instanceof Set) {
-      there.delete(watcher);
-      if (there.size === 0) this.byPath.delete(path);
+    if (watches.paths.size === 0) this.byWatcher.delete(watcher);
+    const entry = this.byPath.get(path);
+    if (entry === watcher) this.byPath.delete(path);
+    else if (entry instanceof Set) {
+      entry.delete(watcher);
+      if (entry.size === 0) this.byPath.delete(path);
     }
   }
 
   removeWatcher(watcher: Watcher): void {
-    const held = this.byWatcher.get(watcher);
-    if (held === undefined) return;
-    for (const path of [...held.paths]) this.drop(held, path, watcher);
+    const watches = this.byWatcher.get(watcher);
+    if (watches === undefined) return;
+    for (const path of [...watches.paths]) this.drop(watches, path, watcher);
   }
 
   /**
@@ -154,21 +159,21 @@ export class WatchTable {
 
   /** Returns the watchers of exactly this path, and removes their one-shot watches. */
   private takeAt(path: string): Set<Watcher> | null {
-    const there = this.byPath.get(path);
-    if (there === undefined) return null;
-    if (this.persistentCount === 0) return this.takeStandard(path, there);
-    const found = there instanceof Set ? new Set(there) : new Set([there]);
+    const entry = this.byPath.get(path);
+    if (entry === undefined) return null;
+    if (this.persistentCount === 0) return this.takeStandard(path, entry);
+    const found = entry instanceof Set ? new Set(entry) : new Set([entry]);
     for (const watcher of found) {
-      const held = this.byWatcher.get(watcher)!;
-      this.keep(held, path, watcher, this.modesAt(held, path) & ~standard);
+      const watches = this.byWatcher.get(watcher)!;
+      this.retain(watches, path, watcher, this.modesAt(watches, path) & ~standard);
     }
     return found;
   }
 
   /** Like `takeAt`, if all watches are one-shot. */
-  private takeStandard(path: string, there: Watchers): Set<Watcher> {
+  private takeStandard(path: string, entry: Watchers): Set<Watcher> {
     this.byPath.delete(path);
-    const found = there instanceof Set ? there : new Set([there]);
+    const found = entry instanceof Set ? entry : new Set([entry]);
     for (const watcher of found) {
       const { paths } = this.byWatcher.get(watcher)!;
       paths.delete(path);
@@ -184,9 +189,9 @@ export class WatchTable {
     while (above.length > 1) {
       const slash = above.lastIndexOf('/');
       above = slash <= 0 ? '/' : above.slice(0, slash);
-      const there = this.byPath.get(above);
-      if (there === undefined) continue;
-      for (const watcher of there instanceof Set ? there : [there]) {
+      const entry = this.byPath.get(above);
+      if (entry === undefined) continue;
+      for (const watcher of entry instanceof Set ? entry : [entry]) {
         const modes = this.byWatcher.get(watcher)!.modes?.get(above) ?? 0;
         if ((modes & persistentRecursive) !== 0) (found ??= new Set()).add(watcher);
       }
@@ -195,10 +200,10 @@ export class WatchTable {
   }
 
   *watchers(): Generator<readonly [Watcher, ReadonlySet<string>]> {
-    for (const [watcher, held] of this.byWatcher) yield [watcher, held.paths];
+    for (const [watcher, watches] of this.byWatcher) yield [watcher, watches.paths];
   }
 
   *paths(): Generator<readonly [string, Iterable<Watcher>]> {
-    for (const [path, there] of this.byPath) yield [path, there instanceof Set ? there : [there]];
+    for (const [path, entry] of this.byPath) yield [path, entry instanceof Set ? entry : [entry]];
   }
 }

@@ -105,11 +105,11 @@ export class Broadcast {
     const pieces = this.toFollowers.take();
     const { packets } = this;
     this.packets = 0;
-    const owes = this.history.uncommitted.size > 0;
+    const needsAck = this.history.uncommitted.size > 0;
     for (const handler of this.handlers) {
       if (!handler.isForwarding || handler.isObserver) continue;
       handler.sendAll(pieces, nowMs, packets);
-      if (owes && handler.awaited === null && handler.acked < this.lastProposed)
+      if (needsAck && handler.awaited === null && handler.acked < this.lastProposed)
         handler.awaited = { zxid: this.lastProposed, sinceMs: nowMs };
     }
   }

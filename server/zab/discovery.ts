@@ -20,7 +20,7 @@ export class Discovery {
   }
 
   /** The servers that have reported their acceptedEpoch. */
-  get present(): ReadonlySet<ServerId> {
+  get registered(): ReadonlySet<ServerId> {
     return new Set(this.acceptedEpochs.keys());
   }
 
@@ -39,7 +39,7 @@ export class Discovery {
   }
 
   /** Chooses the new epoch, and counts this server's own acknowledgement. */
-  decide(): number {
+  chooseEpoch(): number {
     this.epoch = Math.max(...this.acceptedEpochs.values()) + 1;
     this.epochAcks.add(this.serverId);
     return this.epoch;

@@ -68,7 +68,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   /** Proceeds at once if this server is a quorum by itself. */
   start(): void {
-    this.considerEpoch();
+    this.tryChooseEpoch();
   }
 
   /** The epoch that this leader proposes, or null until a quorum has registered. */
@@ -91,12 +91,12 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   }
 
   /** Returns learner and proposal statistics for mntr. */
-  census() {
-    const { lastProposed, requestHandler: voice, stream } = this;
+  stats() {
+    const { lastProposed, requestHandler, stream } = this;
     return {
       ...countLearners(this.handlers, this.config),
       lastProposed,
-      pendingSyncs: voice.pendingSyncs,
+      pendingSyncs: requestHandler.pendingSyncs,
       proposalBytes: stream.proposalBytes,
     };
   }
@@ -135,17 +135,17 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   protected override registered(handler: LearnerHandler, acceptedEpoch: number): void {
     if (this.epoch !== null) return this.offerEpoch(handler);
     if (!handler.isObserver) this.discovery.accepted(handler.serverId, acceptedEpoch);
-    this.considerEpoch();
+    this.tryChooseEpoch();
   }
 
-  private considerEpoch(): void {
-    if (this.epoch !== null || !this.isQuorum(this.discovery.present)) return;
-    const epoch = this.discovery.decide();
+  private tryChooseEpoch(): void {
+    if (this.epoch !== null || !this.isQuorum(this.discovery.registered)) return;
+    const epoch = this.discovery.chooseEpoch();
     this.options.storage.epochs.setAcceptedEpoch(epoch);
     this.stream.lastProposed = makeZxid(BigInt(epoch), 0n);
     this.versionFirstConfig();
     for (const handler of this.handlers) if (handler.phase === 'registered') this.offerEpoch(handler);
-    this.considerElected();
+    this.tryBeginSync();
   }
 
   /** Assigns a version to a config that has none, so that it takes precedence over a new member's file. */
@@ -159,7 +159,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     return this.commits.hasQuorum(serverIds) && (this.lastSeen?.hasQuorum(serverIds) ?? true);
   }
 
-  protected override following(handler: LearnerHandler, currentEpoch: number): void {
+  protected override onAckEpoch(handler: LearnerHandler, currentEpoch: number): void {
     if (!handler.isObserver && currentEpoch !== -1 && this.phase === 'DISCOVERY') {
       if (this.isAhead(currentEpoch, handler.peerZxid)) {
         return this.refuse(
@@ -169,7 +169,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
       }
       this.discovery.epochAcknowledged(handler.serverId);
     }
-    if (this.phase === 'DISCOVERY') this.considerElected();
+    if (this.phase === 'DISCOVERY') this.tryBeginSync();
     else this.synchronize(handler);
   }
 
@@ -180,13 +180,13 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   // Synchronization.
 
-  private considerElected(): void {
+  private tryBeginSync(): void {
     if (this.phase !== 'DISCOVERY' || !this.isQuorum(this.discovery.following)) return;
     this.options.storage.epochs.setCurrentEpoch(this.epoch!);
     this.phase = 'SYNCHRONIZATION';
     this.discovery.newLeaderAcknowledged(this.options.serverId);
     for (const handler of this.handlers) if (handler.phase === 'elected') this.synchronize(handler);
-    this.considerEstablished();
+    this.tryEstablish();
   }
 
   protected override syncOffer(): SyncOffer {
@@ -211,7 +211,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
     while (history.uncommitted.size > 0) host.inherited(history.commit(), this.nowMs);
   }
 
-  private considerEstablished(): void {
+  private tryEstablish(): void {
     if (this.phase !== 'SYNCHRONIZATION' || !this.isQuorum(this.discovery.syncedServers)) return;
     this.phase = 'BROADCAST';
     const { history, host, serverId } = this.options;
@@ -228,7 +228,7 @@ export class Leader extends LearnerMaster<LeaderOptions> {
   protected override learnerSynced(handler: LearnerHandler): void {
     if (handler.isObserver) return;
     this.discovery.newLeaderAcknowledged(handler.serverId);
-    this.considerEstablished();
+    this.tryEstablish();
   }
 
   // Broadcast: from learners.
@@ -310,13 +310,15 @@ export class Leader extends LearnerMaster<LeaderOptions> {
 
   private checkQuorum(): void {
     const { serverId, settings } = this.options;
-    const here = new Set([serverId]);
+    const alive = new Set([serverId]);
     for (const handler of this.handlers) {
-      if (handler.phase === 'synced' && this.nowMs - handler.heardMs <= settings.syncLimitMs)
-        here.add(handler.serverId);
+      if (handler.phase === 'synced' && this.nowMs - handler.lastSeenMs <= settings.syncLimitMs)
+        alive.add(handler.serverId);
     }
-    if (this.isQuorum(here)) return;
-    this.finish(`only servers ${[...here].sort((a, b) => a - b).join(', ')} are left, which is not a quorum`);
+    if (this.isQuorum(alive)) return;
+    this.finish(
+      `only servers ${[...alive].sort((a, b) => a - b).join(', ')} are left, which is not a quorum`,
+    );
   }
 
   private finish(reason: string): void {

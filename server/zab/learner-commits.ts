@@ -36,7 +36,7 @@ export class LearnerCommits {
   }
 
   /** Applies the recorded commits. */
-  applyNoted(nowMs: number): void {
+  applyRecorded(nowMs: number): void {
     const { history, committedTo } = this;
     while ((history.uncommitted.at(0)?.zxid ?? committedTo + 1n) <= committedTo) this.applyNext(nowMs);
   }

@@ -35,7 +35,7 @@ export interface HandlerEvents {
   chunkDone(nowMs: number): void;
   /** The learner sent an invalid or forbidden packet. `handler` is still open. */
   malformed(handler: LearnerHandler, reason: string, nowMs: number): void;
-  gone(handler: LearnerHandler, nowMs: number): void;
+  disconnected(handler: LearnerHandler, nowMs: number): void;
 }
 
 export class LearnerHandler implements LinkHandler, LearnerRef {
@@ -50,7 +50,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   acked = -1n;
   /** Whether it receives the broadcast stream. */
   isForwarding = false;
-  heardMs: number;
+  lastSeenMs: number;
   /** The proposal whose ACK is awaited, and since when. Null if no ACK is due. */
   awaited: { readonly zxid: bigint; readonly sinceMs: number } | null = null;
   syncMode: SyncPlan['mode'] | null = null;
@@ -74,13 +74,13 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
     },
     readonly connectedMs: number,
   ) {
-    this.heardMs = connectedMs;
+    this.lastSeenMs = connectedMs;
     this.packets = new PacketReader(earlyDataBytesMax);
   }
 
   bytes(chunk: Buffer, nowMs: number): void {
     if (this.phase === 'closed') return;
-    this.heardMs = nowMs;
+    this.lastSeenMs = nowMs;
     this.observeQueue(nowMs);
     this.packets.push(chunk);
     try {
@@ -101,7 +101,7 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   closed(_reason: string, nowMs: number): void {
     if (this.phase === 'closed') return;
     this.phase = 'closed';
-    this.events.gone(this, nowMs);
+    this.events.disconnected(this, nowMs);
   }
 
   close(reason: string, nowMs: number): void {
@@ -191,16 +191,16 @@ export class LearnerHandler implements LinkHandler, LearnerRef {
   overdue(limits: Pick<ZabSettings, 'initLimitMs' | 'syncLimitMs'>, nowMs: number): string | null {
     if (this.isSendingSnapshot) {
       // A learner sends nothing until it has received the whole snapshot.
-      this.heardMs = nowMs;
+      this.lastSeenMs = nowMs;
       return null;
     }
     const isSynced = this.phase === 'synced';
-    const silentMs = nowMs - this.heardMs;
+    const silentMs = nowMs - this.lastSeenMs;
     if (silentMs > (isSynced ? limits.syncLimitMs : limits.initLimitMs))
       return `it was silent for ${Math.round(silentMs)} ms`;
-    const owedMs = this.awaited === null ? 0 : nowMs - this.awaited.sinceMs;
-    if (isSynced && owedMs > limits.syncLimitMs)
-      return `it has not acknowledged a proposal for ${Math.round(owedMs)} ms`;
+    const unackedMs = this.awaited === null ? 0 : nowMs - this.awaited.sinceMs;
+    if (isSynced && unackedMs > limits.syncLimitMs)
+      return `it has not acknowledged a proposal for ${Math.round(unackedMs)} ms`;
     return null;
   }
 

@@ -31,7 +31,7 @@ export interface LearnerRequestHandler {
 export abstract class LearnerMaster<Options extends MasterOptions> implements HandlerEvents {
   readonly handlers = new Set<LearnerHandler>();
   protected nowMs: number;
-  private anonymous = -1;
+  private nextAnonId = -1;
 
   protected constructor(protected readonly options: Options) {
     this.nowMs = options.nowMs;
@@ -57,7 +57,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
   /** A learner has identified itself. It must be offered the epoch once that is chosen. */
   protected abstract registered(handler: LearnerHandler, acceptedEpoch: number): void;
   /** A learner has sent ACKEPOCH. `currentEpoch` is −1 if it had already accepted this epoch. */
-  protected abstract following(handler: LearnerHandler, currentEpoch: number): void;
+  protected abstract onAckEpoch(handler: LearnerHandler, currentEpoch: number): void;
   protected abstract syncOffer(): SyncOffer;
   /** A learner has acknowledged NEWLEADER before this server is serving. */
   protected abstract learnerSynced(handler: LearnerHandler): void;
@@ -80,7 +80,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     return handler;
   }
 
-  gone(handler: LearnerHandler, nowMs: number): void {
+  disconnected(handler: LearnerHandler, nowMs: number): void {
     this.nowMs = nowMs;
     this.handlers.delete(handler);
     this.stream.leave(handler);
@@ -124,7 +124,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     if (typeof registration === 'string') return this.refuse(handler, registration);
     const refusal = this.refusal(registration);
     if (refusal !== null) return this.refuse(handler, refusal);
-    handler.serverId = registration.serverId ?? this.anonymous--;
+    handler.serverId = registration.serverId ?? this.nextAnonId--;
     handler.isObserver = registration.isObserver;
     handler.protocolVersion = registration.protocolVersion;
     if (!this.replaceOlder(handler)) return;
@@ -140,7 +140,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     const { tickTimeMs } = this.options.settings;
     for (const other of this.handlers) {
       if (other === handler || other.serverId !== handler.serverId) continue;
-      if (other.phase === 'synced' && this.nowMs - other.heardMs <= tickTimeMs) {
+      if (other.phase === 'synced' && this.nowMs - other.lastSeenMs <= tickTimeMs) {
         this.refuse(handler, `that server is connected from ${other.link.remote}`);
         return false;
       }
@@ -164,7 +164,7 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
       return this.refuse(handler, `${describePacket(packet)} came instead of ACKEPOCH`);
     handler.peerZxid = packet.zxid;
     handler.phase = 'elected';
-    this.following(handler, packet.data.readInt32BE(0));
+    this.onAckEpoch(handler, packet.data.readInt32BE(0));
   }
 
   // Synchronization.
@@ -174,12 +174,12 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
     this.flush();
     const source = this.syncOffer();
     const plan = planLearnerSync(handler, source, this.options);
-    const underWay = this.underWay(plan.mode);
-    const refusal = this.syncLimitRefusal(handler, plan.mode, underWay);
+    const active = this.active(plan.mode);
+    const refusal = this.syncLimitRefusal(handler, plan.mode, active);
     if (refusal !== null) return this.refuse(handler, refusal);
     handler.phase = 'synchronization';
     handler.syncMode = plan.mode;
-    this.options.meter?.synchronizing(plan.mode, underWay + 1);
+    this.options.meter?.synchronizing(plan.mode, active + 1);
     this.stream.join(handler);
     sendLearnerSync(handler, plan, source, this.options, this.nowMs);
     this.options.info?.(`${handler.describe()} is synchronized by ${plan.mode}.`);
@@ -189,22 +189,22 @@ export abstract class LearnerMaster<Options extends MasterOptions> implements Ha
    * As in Apache, only observers are rejected and must retry, because the ensemble needs its followers. All learners
    * that are being synchronized count towards the limit.
    */
-  private syncLimitRefusal(handler: LearnerHandler, mode: SyncPlan['mode'], underWay: number): string | null {
+  private syncLimitRefusal(handler: LearnerHandler, mode: SyncPlan['mode'], active: number): string | null {
     if (!handler.isObserver) return null;
     const isSnap = mode === 'SNAP';
     const { maxConcurrentSnapSyncs, maxConcurrentDiffSyncs } = this.options.settings;
     const [key, max] = isSnap
       ? ['leader.maxConcurrentSnapSyncs', maxConcurrentSnapSyncs]
       : ['leader.maxConcurrentDiffSyncs', maxConcurrentDiffSyncs];
-    return underWay < max ? null : `${underWay} learners are being synchronized, as many as ${key} allows`;
+    return active < max ? null : `${active} learners are being synchronized, as many as ${key} allows`;
   }
 
   /** Counts the learners that are being synchronized in the same way: by snapshot, or by transactions. */
-  private underWay(mode: SyncPlan['mode']): number {
-    let underWay = 0;
+  private active(mode: SyncPlan['mode']): number {
+    let active = 0;
     for (const { phase, syncMode } of this.handlers)
-      if (phase === 'synchronization' && (syncMode === 'SNAP') === (mode === 'SNAP')) underWay += 1;
-    return underWay;
+      if (phase === 'synchronization' && (syncMode === 'SNAP') === (mode === 'SNAP')) active += 1;
+    return active;
   }
 
   private sendUpToDate(handler: LearnerHandler): void {

@@ -78,14 +78,14 @@ export class Learner implements LinkHandler {
   private isSynced = false;
   private readonly out = new Outbox();
   private syncBeganMs = 0;
-  private heardMs: number;
+  private lastSeenMs: number;
   private nowMs: number;
 
   constructor(
     private readonly options: LearnerOptions,
     private readonly link: PeerLink,
   ) {
-    this.nowMs = this.heardMs = options.nowMs;
+    this.nowMs = this.lastSeenMs = options.nowMs;
     const { packetBytesMax } = options.settings;
     this.rewriter = new HistoryRewriter({ ...options, packetBytesMax });
     this.intake = new LearnerIntake(link, packetBytesMax, this.rewriter, {
@@ -109,7 +109,7 @@ export class Learner implements LinkHandler {
 
   bytes(chunk: Buffer, nowMs: number): void {
     if (this.phase === 'ended') return;
-    this.nowMs = this.heardMs = nowMs;
+    this.nowMs = this.lastSeenMs = nowMs;
     this.intake.push(chunk);
   }
 
@@ -253,7 +253,7 @@ export class Learner implements LinkHandler {
     if (!this.isSynced) return this.unexpected(packet);
     const { host, isObserver, meter } = this.options;
     meter?.synchronized(isObserver, this.nowMs - this.syncBeganMs);
-    this.commits.applyNoted(this.nowMs);
+    this.commits.applyRecorded(this.nowMs);
     this.phase = 'BROADCAST';
     writePacket(this.out.next(), packetTypes.ACK, makeZxid(BigInt(this.epoch), 0n));
     host.serving(this.epoch, this.nowMs);
@@ -364,11 +364,11 @@ export class Learner implements LinkHandler {
     if (this.phase === 'ended') return;
     this.observerMaster?.tick(nowMs);
     // Time spent waiting for the local disk does not count as the leader's silence.
-    if (this.intake.isWaiting) this.heardMs = nowMs;
+    if (this.intake.isWaiting) this.lastSeenMs = nowMs;
     const { initLimitMs, syncLimitMs } = this.options.settings;
     const limitMs = this.isSynced ? syncLimitMs : initLimitMs;
-    if (nowMs - this.heardMs > limitMs)
-      this.end(`the leader was silent for ${Math.round(nowMs - this.heardMs)} ms, more than ${limitMs}`);
+    if (nowMs - this.lastSeenMs > limitMs)
+      this.end(`the leader was silent for ${Math.round(nowMs - this.lastSeenMs)} ms, more than ${limitMs}`);
   }
 
   private end(reason: string): void {

@@ -63,7 +63,7 @@ export class ObserverMaster extends LearnerMaster<ObserverMasterOptions> {
    * and may even go back before the observer's only snapshot. The rejected observer retries, or finds a follower that
    * is further ahead.
    */
-  protected override following(handler: LearnerHandler): void {
+  protected override onAckEpoch(handler: LearnerHandler): void {
     const { peerZxid } = handler;
     if (epochOf(peerZxid) === this.epoch && peerZxid > this.lastCommitted)
       return this.refuse(

@@ -32,7 +32,7 @@ export interface ZabMeter extends LearnerMeter {
   proposed(payload: Buffer): void;
   committed(payload: Buffer): void;
   /** A learner's sync starts. `active` counts the syncs of this kind, including this one. */
-  synchronizing(mode: 'DIFF' | 'TRUNC' | 'SNAP', underWay: number): void;
+  synchronizing(mode: 'DIFF' | 'TRUNC' | 'SNAP', active: number): void;
   /** A learner requested a session revalidation. */
   revalidated(): void;
   /** On a serving learner: a proposal or commit arrived. */

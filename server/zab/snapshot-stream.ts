@@ -147,10 +147,10 @@ export class SnapshotReceiver {
 
   /** Returns the bytes needed for the next item, as far as its lengths are known. */
   private wantedBytes(bytes: Buffer, at: number): number {
-    const there = bytes.length - at;
-    if (this.part !== 'nodes' || there < endMarkBytes) return there + 1;
+    const available = bytes.length - at;
+    if (this.part !== 'nodes' || available < endMarkBytes) return available + 1;
     const pathLength = bytes.readInt32BE(at);
-    if (there < 8 + pathLength) return 8 + pathLength;
+    if (available < 8 + pathLength) return 8 + pathLength;
     return 8 + pathLength + Math.max(bytes.readInt32BE(at + 4 + pathLength), 0) + nodeTailBytes;
   }
 }

@@ -58,8 +58,8 @@ function fromMemory(peerZxid: bigint, recent: readonly LoggedTxn[], max: bigint)
 function fromDisk(peerZxid: bigint, source: SyncSource, min: bigint, max: bigint): SyncPlan {
   const logged = [...(source.readAfter(peerZxid) ?? none)];
   // The local disk may lag behind what a quorum has committed, and then does not reach the cached transactions.
-  const meeting = logged.findIndex(({ zxid }) => zxid === min);
-  if (meeting < 0) return { mode: 'SNAP' };
-  const txns = source.recent.length === 0 ? logged.slice(0, meeting + 1) : logged.slice(0, meeting);
+  const overlap = logged.findIndex(({ zxid }) => zxid === min);
+  if (overlap < 0) return { mode: 'SNAP' };
+  const txns = source.recent.length === 0 ? logged.slice(0, overlap + 1) : logged.slice(0, overlap);
   return { mode: 'DIFF', zxid: max, txns: [...txns, ...source.recent] };
 }

@@ -11,14 +11,14 @@ import { packetTypes, writeAuthInfo, writePacket } from './quorum-packet';
  * revalidations in request order, so their callbacks are queued until then.
  */
 
-interface Returning {
+interface Revalidation {
   readonly sessionId: bigint;
   readonly answered: (valid: boolean, nowMs: number) => void;
 }
 
 export class Upstream {
   private readonly syncs = new Fifo<(nowMs: number) => void>();
-  private readonly returning: Returning[] = [];
+  private readonly revalidations: Revalidation[] = [];
   /** The sessions that observers reported as active since the last PING, with their timeouts. */
   private readonly observerSessions = new Map<bigint, number>();
 
@@ -43,8 +43,8 @@ export class Upstream {
     this.request({ ...request, type: ops.sync.code });
   }
 
-  revalidate(sessionId: bigint, timeoutMs: number, answered: Returning['answered']): void {
-    this.returning.push({ sessionId, answered });
+  revalidate(sessionId: bigint, timeoutMs: number, answered: Revalidation['answered']): void {
+    this.revalidations.push({ sessionId, answered });
     const data = new JuteWriter(12);
     data.long(sessionId);
     data.int(timeoutMs);
@@ -75,7 +75,7 @@ export class Upstream {
     const reader = new JuteReader(data ?? Buffer.alloc(0));
     const sessionId = reader.long();
     const valid = reader.boolean();
-    const at = this.returning.findIndex((asked) => asked.sessionId === sessionId);
-    if (at >= 0) this.returning.splice(at, 1)[0]!.answered(valid, nowMs);
+    const at = this.revalidations.findIndex((entry) => entry.sessionId === sessionId);
+    if (at >= 0) this.revalidations.splice(at, 1)[0]!.answered(valid, nowMs);
   }
 }

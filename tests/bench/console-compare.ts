@@ -24,7 +24,7 @@ async function* treeOf(nodes: number, side: string): AsyncGenerator<WalkedZnode[
   const walked = (name: string, value: string): WalkedZnode => {
     const data = Buffer.from(value.padEnd(100, '.'));
     const stat = createdStat(1n, data.length);
-    return { path: name, place: { path: name, above: null }, data, acl: openAcl, stat, readable: true };
+    return { path: name, place: { path: name, parent: null }, data, acl: openAcl, stat, readable: true };
   };
   yield [walked('/m', '')];
   for (let from = 0; from < nodes; from += together)

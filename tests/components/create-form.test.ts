@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import {
   parseStoredList,
-  moreText,
+  moreMarker,
   parseWatchTargets,
   formatWatchTarget,
-  wholeList,
+  fullList,
 } from '@/components/changes/watch-address';
 import { truncateForUrl } from '@/lib/base/url-limit';
 import {
@@ -67,12 +67,12 @@ describe('watches in the address', () => {
     expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
     expect(texts.slice(0, first.length)).toEqual(first);
     expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
-    const inAddress = [...first, moreText];
-    expect(wholeList(inAddress, parseStoredList(JSON.stringify(texts)))).toEqual(texts);
+    const inAddress = [...first, moreMarker];
+    expect(fullList(inAddress, parseStoredList(JSON.stringify(texts)))).toEqual(texts);
     // In another browser, or after other watches were chosen.
     for (const kept of [null, 'nonsense', '["/other"]'])
-      expect(wholeList(inAddress, parseStoredList(kept))).toEqual(first);
-    expect(wholeList(['/a'], texts)).toEqual(['/a']);
-    expect(wholeList(inAddress, null)).toBeNull();
+      expect(fullList(inAddress, parseStoredList(kept))).toEqual(first);
+    expect(fullList(['/a'], texts)).toEqual(['/a']);
+    expect(fullList(inAddress, null)).toBeNull();
   });
 });

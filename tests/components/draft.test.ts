@@ -1,11 +1,11 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { afterFailure, savedAfterAll } from '@/components/node/save/use-save';
+import { afterFailure, verifiedSave } from '@/components/node/save/use-save';
 import { encodeText, sameBytes } from '@/lib/data/values/bytes';
 import {
   readOnlyCauseOf,
-  inShape,
+  withShape,
   isDirty,
   isDraftError,
   newDraft,
@@ -32,7 +32,7 @@ describe('an edited value', () => {
         fc.constantFrom(...shapes),
         async (bytes, shape) => {
           const draft = await draftOf(bytes);
-          const shown = inShape(draft, shape);
+          const shown = withShape(draft, shape);
           if (shown === null) return;
           expect(isDirty(shown)).toBe(false);
           const stored = await storedOf(shown);
@@ -62,9 +62,9 @@ describe('an edited value', () => {
     expect(draft).toMatchObject({ text: '<a>1</a>\r\n', open: { bom: true } });
     const typed = { ...draft, text: `<!-- new -->\r\n${draft.text}` };
     expect(await storedOf(typed)).toEqual(marked('<!-- new -->\r\n<a>1</a>\r\n'));
-    const hex = inShape(typed, 'hex')!;
+    const hex = withShape(typed, 'hex')!;
     expect(hex.text.startsWith(mark.map((byte) => byte.toString(16)).join(' '))).toBe(true);
-    expect(inShape(hex, 'text')).toMatchObject({ text: typed.text, marked: true });
+    expect(withShape(hex, 'text')).toMatchObject({ text: typed.text, marked: true });
     // A file brings its own mark, or none.
     const bare = await openValue(draft.stored!, { raw: true });
     expect(await storedOf(withBytes(draft, bare, encodeText('plain')))).toEqual(encodeText('plain'));
@@ -83,15 +83,15 @@ describe('an edited value', () => {
 
   test('keeps its edits when shown in another shape, and refuses a shape that would lose bytes', async () => {
     const draft = { ...(await draftOf(encodeText('abc'))), text: 'abd' };
-    const hex = inShape(draft, 'hex');
+    const hex = withShape(draft, 'hex');
     expect(hex?.text).toBe('61 62 64');
     expect(hex !== null && isDirty(hex)).toBe(true);
-    const binary = hex === null ? null : inShape({ ...hex, text: 'ff' }, 'text');
+    const binary = hex === null ? null : withShape({ ...hex, text: 'ff' }, 'text');
     expect(binary).toBeNull();
   });
 
   test('with hex that does not parse is dirty and stores nothing', async () => {
-    const hex = inShape(await draftOf(encodeText('abc')), 'hex') as Draft;
+    const hex = withShape(await draftOf(encodeText('abc')), 'hex') as Draft;
     const broken = { ...hex, text: '61 6' };
     expect(isDirty(broken)).toBe(true);
     expect(await storedOf(broken)).toMatchObject({ kind: 'hex' });
@@ -108,7 +108,7 @@ describe('an edited value', () => {
 
   test('is only read where writing would not return its own bytes, but can be replaced by others', async () => {
     const message = await draftOf(Uint8Array.of(8, 1, 18, 6, ...encodeText('orders')));
-    expect([readOnlyCauseOf(message), readOnlyCauseOf(inShape(message, 'hex')!)]).toEqual(['form', null]);
+    expect([readOnlyCauseOf(message), readOnlyCauseOf(withShape(message, 'hex')!)]).toEqual(['form', null]);
     const bare = await openValue(message.stored!, { raw: true });
     for (const bytes of [encodeText('{"a":1}'), Uint8Array.of(0xff, 0), new Uint8Array(0)]) {
       const replaced = withBytes(message, bare, bytes);
@@ -136,7 +136,7 @@ describe('after a lost answer', () => {
 
   test('the reply tells whether the write was made', () => {
     const mine = encodeText('mine');
-    expect(savedAfterAll(lost({ found: 'applied', stat }), '/a')).toEqual({ path: '/a', stat });
+    expect(verifiedSave(lost({ found: 'applied', stat }), '/a')).toEqual({ path: '/a', stat });
     for (const [error, kind] of [
       [lost({ found: 'notApplied', stat }), 'review'],
       [lost({ found: 'unclear', stat }), 'unknown'],
@@ -144,7 +144,7 @@ describe('after a lost answer', () => {
       // The console itself did not answer.
       [lost(), 'unknown'],
     ] as const) {
-      expect(savedAfterAll(error, '/a')).toBeNull();
+      expect(verifiedSave(error, '/a')).toBeNull();
       expect(afterFailure(error, mine)).toEqual({ kind, stored: mine, error });
     }
   });

@@ -2,17 +2,17 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stepFor } from '@/components/node/value/hex/hex-keys';
 import {
-  allSelected,
+  selectAll,
   bytesPerRow,
   hexBytesMax,
   hexState,
   moveCursor,
   writeBytesAtCursor,
-  redone,
+  redo,
   removed,
   selectionOf,
-  typedDigit,
-  undone,
+  typeDigit,
+  undo,
   type HexState,
 } from '@/components/node/value/hex/hex-model';
 import type { KeyPress } from '@/components/ui/shortcuts';
@@ -47,7 +47,7 @@ describe('editing bytes', () => {
     expect(bytesOf(keys(of(1, 2, 3), 'Backspace'))).toEqual([1, 2, 3]);
     const right = { key: 'ArrowRight', shiftKey: true };
     expect(bytesOf(keys(of(1, 2, 3, 4), 'ArrowRight', right, 'Delete'))).toEqual([1, 4]);
-    expect(bytesOf(removed(allSelected(of(1, 2, 3)), false))).toEqual([]);
+    expect(bytesOf(removed(selectAll(of(1, 2, 3)), false))).toEqual([]);
   });
 
   test('a selection has both its ends, whichever way it was made', () => {
@@ -68,7 +68,7 @@ describe('editing bytes', () => {
 
   test('more bytes than can be edited are refused', () => {
     const full = moveCursor(hexState(new Uint8Array(hexBytesMax)), hexBytesMax, false);
-    expect(typedDigit(full, 1)).toBeNull();
+    expect(typeDigit(full, 1)).toBeNull();
     expect(writeBytesAtCursor({ ...full, insert: true }, Uint8Array.of(1))).toBeNull();
     expect(stepFor({ key: '1' }, full, layout, false)).toEqual({ tooMany: true });
   });
@@ -102,10 +102,10 @@ describe('editing bytes', () => {
       fc.property(fc.uint8Array({ maxLength: 40 }), fc.array(press, { maxLength: 60 }), (bytes, presses) => {
         const end = keys(hexState(bytes), ...presses);
         let back = end;
-        while (back.done.length > 0) back = undone(back);
+        while (back.done.length > 0) back = undo(back);
         expect(bytesOf(back)).toEqual([...bytes]);
         let again = back;
-        while (again.undone.length > 0) again = redone(again);
+        while (again.undone.length > 0) again = redo(again);
         expect(bytesOf(again)).toEqual(bytesOf(end));
         expect(end.cursor).toBeLessThanOrEqual(end.bytes.length);
       }),

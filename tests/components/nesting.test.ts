@@ -1,6 +1,6 @@
 import { EditorState } from '@codemirror/state';
 import { describe, expect, test } from 'vitest';
-import { foldOf, pairAt, stepsAfter, unclosedAt } from '@/components/node/value/nesting';
+import { foldOf, pairAt, indentDelta, unclosedAt } from '@/components/node/value/nesting';
 import type { Shape } from '@/components/node/value/open-value';
 
 /** The text with what would be folded at its first line in place of it. */
@@ -71,7 +71,7 @@ test.each([
   ['<a/>', '', 'xml', 0],
   ['  x', '</a>', 'xml', -1],
 ] as const)('after %j and before %j a line of %s is indented by %d', (before, after, shape, steps) => {
-  expect(stepsAfter(before, after, shape)).toBe(steps);
+  expect(indentDelta(before, after, shape)).toBe(steps);
 });
 
 test.each([

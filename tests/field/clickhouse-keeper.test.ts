@@ -178,7 +178,7 @@ describe.skipIf(!hasKeeper)('ClickHouse Keeper', () => {
       onGap: () => undefined,
       onStates: () => undefined,
     });
-    expect(await upstream.want({ path: '/clickhouse/task_queue', mode: 'node' }).state).toMatchObject({
+    expect(await upstream.subscribe({ path: '/clickhouse/task_queue', mode: 'node' }).state).toMatchObject({
       active: true,
     });
     for (let version = 0; version < 3; version += 1) {

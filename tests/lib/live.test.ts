@@ -2,8 +2,14 @@ import { describe, expect, test, vi } from 'vitest';
 import type { SessionView } from '@/lib/api/clusters';
 import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { Coalescer } from '@/lib/queries/coalescer';
-import { LiveClient, liveStart, stepLive, unionOf, type LiveMessage } from '@/lib/queries/live-client';
-import { coveredBy, emptyFeed, shownRows, stepFeed, type FeedState } from '@/lib/queries/live-feed';
+import {
+  LiveClient,
+  initialLiveState,
+  reduceLive,
+  unionOf,
+  type LiveMessage,
+} from '@/lib/queries/live-client';
+import { coveredBy, emptyFeed, shownRows, reduceFeed, type FeedState } from '@/lib/queries/live-feed';
 
 const session: SessionView = {
   state: 'connected',
@@ -22,17 +28,17 @@ function event(path: string, at = 0): ZnodeEvent {
 
 describe('the state of the stream', () => {
   test('losing the stream forgets which watches stand; the session is kept until told otherwise', () => {
-    const hello = stepLive(liveStart, {
+    const hello = reduceLive(initialLiveState, {
       kind: 'hello',
       hello: { stream: 's1', resumed: false, session, brief: false },
     });
-    const watched = stepLive(hello, {
+    const watched = reduceLive(hello, {
       kind: 'watches',
       answer: { watches: [{ path: '/a', mode: 'node', active: true, reason: null }] },
       refused: 0,
     });
     expect(watched.watches.get('node:/a')?.active).toBe(true);
-    const lost = stepLive(watched, { kind: 'lost' });
+    const lost = reduceLive(watched, { kind: 'lost' });
     expect(lost).toMatchObject({ connection: 'lost', stream: null, session });
     expect(lost.watches.size).toBe(0);
   });
@@ -181,7 +187,7 @@ describe('the feed', () => {
   const fill = (count: number, rowsMax: number): FeedState => {
     let feed = emptyFeed;
     for (let index = 0; index < count; index += 1) {
-      feed = stepFeed(feed, { kind: 'event', event: event(`/n${index}`, index) }, rowsMax);
+      feed = reduceFeed(feed, { kind: 'event', event: event(`/n${index}`, index) }, rowsMax);
     }
     return feed;
   };
@@ -189,35 +195,35 @@ describe('the feed', () => {
   test('is bounded, newest first, and says how many rows gave way', () => {
     const feed = fill(25, 10);
     expect(feed.rows).toHaveLength(10);
-    expect(feed.displaced).toBe(15);
+    expect(feed.evicted).toBe(15);
     expect(feed.rows[0]).toMatchObject({ event: { path: '/n24' } });
   });
 
   test('pausing holds the picture still while events go on being kept', () => {
-    let feed = stepFeed(fill(3, 10), { kind: 'pause' });
-    feed = stepFeed(feed, { kind: 'event', event: event('/late') }, 10);
+    let feed = reduceFeed(fill(3, 10), { kind: 'pause' });
+    feed = reduceFeed(feed, { kind: 'event', event: event('/late') }, 10);
     expect(shownRows(feed, '').rows.map((row) => row.kind === 'event' && row.event.path)).toEqual([
       '/n2',
       '/n1',
       '/n0',
     ]);
     expect(shownRows(feed, '').waiting).toBe(1);
-    expect(shownRows(stepFeed(feed, { kind: 'resume' }), '').rows).toHaveLength(4);
+    expect(shownRows(reduceFeed(feed, { kind: 'resume' }), '').rows).toHaveLength(4);
   });
 
   test('a pinned row outlives the bound and clearing', () => {
     let feed = fill(3, 3);
-    feed = stepFeed(feed, { kind: 'pin', key: 1 }, 3);
+    feed = reduceFeed(feed, { kind: 'pin', key: 1 }, 3);
     for (let index = 0; index < 5; index += 1)
-      feed = stepFeed(feed, { kind: 'event', event: event('/x') }, 3);
-    feed = stepFeed(feed, { kind: 'clear' }, 3);
+      feed = reduceFeed(feed, { kind: 'event', event: event('/x') }, 3);
+    feed = reduceFeed(feed, { kind: 'clear' }, 3);
     expect(feed.rows).toHaveLength(0);
     expect(feed.pinned).toMatchObject([{ event: { path: '/n0' } }]);
   });
 
   test('the filter hides events, never the mark of a gap', () => {
-    let feed = stepFeed(emptyFeed, { kind: 'event', event: event('/a') });
-    feed = stepFeed(feed, { kind: 'gap', gap: { count: 2, reason: 'resume' }, at: 1 });
+    let feed = reduceFeed(emptyFeed, { kind: 'event', event: event('/a') });
+    feed = reduceFeed(feed, { kind: 'gap', gap: { count: 2, reason: 'resume' }, at: 1 });
     expect(shownRows(feed, 'nothing').rows.map((row) => row.kind)).toEqual(['gap']);
   });
 
@@ -238,7 +244,7 @@ test('demands during a run become one run after it, and the rest grows with the 
     runs += 1;
     await new Promise((done) => setTimeout(done, 100));
   };
-  for (let index = 0; index < 50; index += 1) coalescer.demand('k', work);
+  for (let index = 0; index < 50; index += 1) coalescer.request('k', work);
   expect(runs).toBe(1);
   await vi.advanceTimersByTimeAsync(250);
   expect(runs).toBe(1);

@@ -74,7 +74,7 @@ test('a member that is stopped comes back after its time', async () => {
 test('all that is stopped or disturbed is back at once when it is asked for', async () => {
   const [one, two] = members.map(nameOf);
   expect(running.control.stop(one!, 30_000)).toBe(true);
-  expect(running.control.disturb(two!, 'cutOff', 30_000)).toBe(true);
+  expect(running.control.inject(two!, 'cutOff', 30_000)).toBe(true);
   await untilRoles('nobody serves', (now) => !now.includes('leader'));
   const startedMs = performance.now();
   running.control.restore();
@@ -84,7 +84,7 @@ test('all that is stopped or disturbed is back at once when it is asked for', as
 
 test('a leader that is cut off serves nobody, another leads, and it follows when its time is over', async () => {
   const member = await leader();
-  expect(running.control.disturb(nameOf(member), 'cutOff', 4_000)).toBe(true);
+  expect(running.control.inject(nameOf(member), 'cutOff', 4_000)).toBe(true);
   await untilRoles(
     'another leads',
     (now) => now.includes('leader') && now[members.indexOf(member)] === 'looking',
@@ -98,9 +98,9 @@ test('one slow disk delays no write, and two delay each, until their time is ove
   const now = await roles();
   const [first, second] = members.filter((_, index) => now[index] === 'follower');
   const { clientPort } = await leader();
-  expect(running.control.disturb(nameOf(first!), 'slowDisk', 30_000)).toBe(true);
+  expect(running.control.inject(nameOf(first!), 'slowDisk', 30_000)).toBe(true);
   expect(await writeMs(clientPort, '/one-slow')).toBeLessThan(400);
-  expect(running.control.disturb(nameOf(second!), 'slowDisk', 2_000)).toBe(true);
+  expect(running.control.inject(nameOf(second!), 'slowDisk', 2_000)).toBe(true);
   expect(await writeMs(clientPort, '/two-slow')).toBeGreaterThan(400);
   await until('writes are fast again', async () =>
     (await writeMs(clientPort, `/after-${performance.now()}`)) < 400 ? true : undefined,
@@ -110,5 +110,5 @@ test('one slow disk delays no write, and two delay each, until their time is ove
 
 test('no other member can be reached by it', () => {
   expect(running.control.stop('127.0.0.1:1', 1_000)).toBe(false);
-  expect(running.control.disturb('10.0.0.1:2181', 'cutOff', 1_000)).toBe(false);
+  expect(running.control.inject('10.0.0.1:2181', 'cutOff', 1_000)).toBe(false);
 });

@@ -7,7 +7,7 @@ const reads = new RegExp(
   [
     /\.getData\(|\breadParts\(|\bpreviewItem\(|\bdata: true\b/, // From members
     /\.images\(\)|\bkeptOf\(/, // From a recorder
-    /journal\(\)\s*\.(get|ofItem|jobItems)\(|\bitems\.(whole|get|next)\(/, // From the journal and from plans
+    /journal\(\)\s*\.(get|findItem|jobItems)\(|\bitems\.(all|get|next)\(/, // From the journal and from plans
     /\bcreateReadStream\(|\bopenFileSide\(/, // From files
   ]
     .map(({ source }) => source)

@@ -120,7 +120,7 @@ export class TreeLook implements LensReader {
   async stats(paths: readonly string[]): Promise<(Stat | null)[]> {
     return paths.map((path) => {
       const stat = this.find(path)?.stat ?? null;
-      if (stat !== null) this.moments.see(stat);
+      if (stat !== null) this.moments.record(stat);
       return stat;
     });
   }

@@ -22,9 +22,9 @@ type Bundler = { context(folder: string, isDeep: boolean, names: RegExp): Module
 async function allRoutes(): Promise<DescribedRoute[]> {
   const modules = (require as unknown as Bundler).context('..', true, /route\.ts$/);
   const routes: DescribedRoute[] = [];
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for (const file of modules.keys()) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     const path = file.replace(/^\.\//, '').replace(/\/route\.ts$/, '');
     for (const method of methods) {
       const handler = modules(file)[method];

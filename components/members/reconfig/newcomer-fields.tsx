@@ -18,10 +18,10 @@ const ports = ['quorumPort', 'electionPort', 'clientPort'] as const;
 export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps) {
   const t = useTranslations('reconfig');
   const newcomer = edits.newcomer ?? emptyNewcomer;
-  const fault = newcomerError(newcomer, members);
+  const error = newcomerError(newcomer, members);
   const set = (change: Partial<Newcomer>) => onChange({ ...edits, newcomer: { ...newcomer, ...change } });
   // Show no validation error until the ID and the host have been entered.
-  const isBegun = newcomer.id !== '' && newcomer.host !== '';
+  const isFilled = newcomer.id !== '' && newcomer.host !== '';
   return (
     <fieldset className="rounded-base border border-line p-3">
       <legend className="px-1 text-xs font-medium text-ink-2">{t('newcomer')}</legend>
@@ -58,7 +58,7 @@ export function NewcomerFields({ members, edits, onChange }: NewcomerFieldsProps
       </div>
       <div className="mt-2 flex flex-wrap items-center gap-3">
         <p role="status" className="grow text-xs text-danger-text">
-          {isBegun && fault !== null && t(`faults.${fault}`)}
+          {isFilled && error !== null && t(`faults.${error}`)}
         </p>
         <Button onClick={() => onChange({ ...edits, newcomer: null })}>{t('addNot')}</Button>
       </div>

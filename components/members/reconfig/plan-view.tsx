@@ -15,7 +15,7 @@ export function PlanView(props: { readonly config: ReconfigResponse; readonly re
   const plan = reconfigPlanOf(config, request);
   const votes = ({ quorum, voters }: Votes) => t('votes', { quorum: String(quorum), voters: String(voters) });
   const names = (ids: readonly string[]) => ids.map((id) => `server.${id}`).join(', ');
-  const lost = ({ voters, quorum }: Votes) => voters - quorum;
+  const tolerated = ({ voters, quorum }: Votes) => voters - quorum;
   return (
     <section className="flex flex-col gap-2 rounded-base bg-sunken px-3 py-2 text-sm">
       <h3 className="text-xs font-medium text-ink-2">{t('plan')}</h3>
@@ -37,8 +37,8 @@ export function PlanView(props: { readonly config: ReconfigResponse; readonly re
         {plan.unseen.length > 0 && plan.holds === true && (
           <Check tone="unknown">{t('unseen', { members: names(plan.unseen) })}</Check>
         )}
-        <Check tone={lost(plan.after) < lost(plan.before) ? 'warn' : 'good'}>
-          {t('losable', { before: String(lost(plan.before)), after: String(lost(plan.after)) })}
+        <Check tone={tolerated(plan.after) < tolerated(plan.before) ? 'warn' : 'good'}>
+          {t('losable', { before: String(tolerated(plan.before)), after: String(tolerated(plan.after)) })}
         </Check>
         {plan.evenVoters && <Check tone="unknown">{t('even')}</Check>}
         {plan.leaderGoes && <Check tone="warn">{t('leaderGoes')}</Check>}

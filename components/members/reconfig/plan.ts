@@ -59,7 +59,7 @@ export function newcomerError(newcomer: Newcomer, members: readonly ConfigMember
   return isTaken ? 'addressTaken' : null;
 }
 
-function joinerOf({ id, role, host, quorumPort, electionPort, clientPort }: Newcomer) {
+function memberOf({ id, role, host, quorumPort, electionPort, clientPort }: Newcomer) {
   const at = shownHost(host);
   const peers = `${at}:${Number(quorumPort)}:${Number(electionPort)}`;
   return { id: String(Number(id)), role, peers, client: `${at}:${Number(clientPort)}` };
@@ -78,7 +78,7 @@ export function reconfigRequestOf(
     if (role === member.role || leaving.includes(member.id) || member.client === null) return [];
     return [{ id: member.id, role, peers: member.peers, client: member.client }];
   });
-  const joining = newcomer === null ? changed : [...changed, joinerOf(newcomer)];
+  const joining = newcomer === null ? changed : [...changed, memberOf(newcomer)];
   return version === null || joining.length + leaving.length === 0 ? null : { joining, leaving, version };
 }
 

@@ -29,7 +29,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
   const common = useTranslations('common');
   const [stopped] = useState(props.stopped);
   const { data: preview, error } = useRestartPreview(cluster.id, useDisplay().locale);
-  const act = useRestartAction(cluster.id);
+  const action = useRestartAction(cluster.id);
   // Cancel gets the initial focus, so that pressing Enter twice does not restart anything.
   const cancel = useRef<HTMLButtonElement>(null);
   const [version, setVersion] = useState(stopped?.options.version ?? '');
@@ -42,7 +42,8 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const options = { version: version.trim() || null, newSettings, returnSeconds: Number(seconds) };
-    if (ready) act.mutate({ act: 'run', id: stopped?.id ?? null, options, reason }, { onSuccess: onClose });
+    if (ready)
+      action.mutate({ act: 'run', id: stopped?.id ?? null, options, reason }, { onSuccess: onClose });
   };
   return (
     <Dialog
@@ -61,7 +62,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
             form="rolling-restart"
             tone={cluster.production ? 'danger' : 'primary'}
             disabled={!ready}
-            busy={act.isPending}
+            busy={action.isPending}
           >
             {t(stopped === null ? 'start' : 'continue', { cluster: cluster.label })}
           </Button>
@@ -70,7 +71,7 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
     >
       <form id="rolling-restart" onSubmit={submit} className="flex flex-col gap-3">
         <ChangeTargetNote cluster={cluster} path="" />
-        {(act.error ?? error) !== null && <ErrorNote error={act.error ?? error} />}
+        {(action.error ?? error) !== null && <ErrorNote error={action.error ?? error} />}
         {refusal && (
           <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 wrap-anywhere">
             {refusal}

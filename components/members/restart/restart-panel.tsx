@@ -22,26 +22,26 @@ const RestartDialog = dynamic(() => import('./restart-dialog').then((module) => 
 
 interface RestartPanelProps {
   readonly cluster: string;
-  readonly address: ReturnType<typeof useMembersUrlState>;
+  readonly url: ReturnType<typeof useMembersUrlState>;
 }
 
 /** Shows the current rolling restart, or else the recommended order. On a read-only cluster it tracks manual restarts. */
-export function RestartPanel({ cluster, address }: RestartPanelProps) {
+export function RestartPanel({ cluster, url }: RestartPanelProps) {
   const t = useTranslations('members.restart');
   const view = useCluster(cluster);
-  const { data: advice, error: adviceError } = useRestartOrder(cluster, address.since);
+  const { data: advice, error: adviceError } = useRestartOrder(cluster, url.since);
   const { data: newest, error: planError } = useNewestRestart(cluster, useDisplay().locale);
-  const act = useRestartAction(cluster);
+  const action = useRestartAction(cluster);
   const [isDialogOpen, setDialogOpen] = useState(false);
   const plan = newest && newest.state !== 'done' && !newest.isClosed ? newest : null;
-  const error = act.error ?? planError ?? adviceError;
-  const begun = plan?.startedAt ?? address.since;
+  const error = action.error ?? planError ?? adviceError;
+  const since = plan?.startedAt ?? url.since;
   const isRunning = plan?.state === 'running';
   const isReadOnly = Boolean(view?.refusesChanges);
   const hasOrder = advice !== undefined && advice.steps.length > 0;
   const press = (): void => {
-    act.reset();
-    if (isRunning) act.mutate({ act: 'stop', id: plan.id });
+    action.reset();
+    if (isRunning) action.mutate({ act: 'stop', id: plan.id });
     else setDialogOpen(true);
   };
   return (
@@ -49,9 +49,9 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
       flush
       title={t('title')}
       note={
-        begun === null ? undefined : (
+        since === null ? undefined : (
           <>
-            {t('begun')} <RelativeTime at={begun} />
+            {t('begun')} <RelativeTime at={since} />
             {plan?.by && ` · ${plan.by}`}
           </>
         )
@@ -59,17 +59,17 @@ export function RestartPanel({ cluster, address }: RestartPanelProps) {
       actions={
         <>
           {plan?.state === 'stopped' && (
-            <Button busy={act.isPending} onClick={() => act.mutate({ act: 'close', id: plan.id })}>
+            <Button busy={action.isPending} onClick={() => action.mutate({ act: 'close', id: plan.id })}>
               {t('close')}
             </Button>
           )}
-          {plan === null && hasOrder && (isReadOnly || begun !== null) && (
+          {plan === null && hasOrder && (isReadOnly || since !== null) && (
             <Button
               icon={ListChecks}
               title={t('trackHint')}
-              onClick={() => address.setSince(begun === null ? advice.at : null)}
+              onClick={() => url.setSince(since === null ? advice.at : null)}
             >
-              {t(begun === null ? 'track' : 'end')}
+              {t(since === null ? 'track' : 'end')}
             </Button>
           )}
           {/* One button starts, stops and continues, so that it keeps the focus. */}

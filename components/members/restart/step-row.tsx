@@ -8,7 +8,7 @@ import { RoleBadge } from '@/components/ui/role-badge';
 import { RelativeTime } from '@/components/ui/values';
 import type { RestartStep } from '@/lib/api/members';
 
-const marks = {
+const styles = {
   done: { icon: Check, color: 'text-good-text' },
   restarting: { icon: LoaderCircle, color: 'text-warn-text' },
   checking: { icon: LoaderCircle, color: 'text-accent-text' },
@@ -19,13 +19,13 @@ const marks = {
 
 interface StepRowProps {
   readonly step: Omit<RestartStep, 'state'>;
-  readonly state: keyof typeof marks;
+  readonly state: keyof typeof styles;
   readonly children?: ReactNode;
 }
 
 export function StepRow({ step, state, children }: StepRowProps) {
   const t = useTranslations('members.restart.states');
-  const { icon: Icon, color } = marks[state];
+  const { icon: Icon, color } = styles[state];
   return (
     <li className="px-3">
       <div className="flex min-h-7 flex-wrap items-center gap-x-2.5">

@@ -17,13 +17,13 @@ import { useTimelineEntryText } from './use-entry-text';
 export interface EntryRowProps {
   readonly cluster: string;
   readonly entry: TimelineEntry;
-  readonly isHeld: boolean;
+  readonly isPinned: boolean;
   readonly onCharts: (at: number) => void;
   readonly onEdit: (note: Note) => void;
   readonly onRemove: (note: Note) => void;
 }
 
-export function EntryRow({ cluster, entry, isHeld, onCharts, onEdit, onRemove }: EntryRowProps) {
+export function EntryRow({ cluster, entry, isPinned, onCharts, onEdit, onRemove }: EntryRowProps) {
   const t = useTranslations('timeline');
   const { locale, zone } = useDisplay();
   const { what, detail, who } = useTimelineEntryText()(entry);
@@ -34,7 +34,7 @@ export function EntryRow({ cluster, entry, isHeld, onCharts, onEdit, onRemove }:
       data-at={at}
       className={cx(
         'flex flex-wrap items-start gap-x-3 border-b border-line px-3 py-1.5 last:border-0 hover:bg-hover',
-        isHeld && 'bg-accent-soft',
+        isPinned && 'bg-accent-soft',
       )}
     >
       <span className="flex h-5 w-56 shrink-0 items-center gap-2 max-sm:w-full">

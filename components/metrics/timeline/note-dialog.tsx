@@ -23,8 +23,8 @@ export interface NoteDialogProps {
 export function NoteDialog({ cluster, note, onClose }: NoteDialogProps) {
   const t = useTranslations('timeline.note');
   const { locale, zone } = useDisplay();
-  const known = 'id' in note ? note : null;
-  const [text, setText] = useState(known?.text ?? '');
+  const existing = 'id' in note ? note : null;
+  const [text, setText] = useState(existing?.text ?? '');
   const [when, setWhen] = useState(() => fieldText(note.at, zone));
   const field = useRef<HTMLTextAreaElement>(null);
   const change = useNoteChange(cluster);
@@ -34,7 +34,7 @@ export function NoteDialog({ cluster, note, onClose }: NoteDialogProps) {
     if (!isReady || change.isPending) return;
     // The field has no milliseconds, so keep the original time if the user did not edit it.
     const input = { at: when === fieldText(note.at, zone) ? Math.round(note.at) : at, text: text.trim() };
-    change.mutate(known === null ? { does: 'add', input } : { does: 'change', id: known.id, input }, {
+    change.mutate(existing === null ? { does: 'add', input } : { does: 'change', id: existing.id, input }, {
       onSuccess: onClose,
     });
   };
@@ -43,7 +43,7 @@ export function NoteDialog({ cluster, note, onClose }: NoteDialogProps) {
     <Dialog
       open
       onOpenChange={(open) => !open && onClose()}
-      title={known === null ? t('addTitle') : t('change')}
+      title={existing === null ? t('addTitle') : t('change')}
       description={t('hint')}
       size="small"
       initialFocus={field}

@@ -89,7 +89,7 @@ function Body({ cluster, state, timeline }: BodyProps) {
                 key={`${entry.at} ${entry.kind} ${index}`}
                 cluster={cluster}
                 entry={entry}
-                isHeld={state.at !== null && Math.round(entry.at) === state.at}
+                isPinned={state.at !== null && Math.round(entry.at) === state.at}
                 onCharts={state.showCharts}
                 onEdit={setEdited}
                 onRemove={remove}

@@ -23,8 +23,8 @@ export function useCopyTimeline(
     const rows = [...entries].reverse().map((entry) => {
       const { what, detail, who } = describeEntry(entry);
       const { at, until, lasts } = entry;
-      const lasted = lasts ? t('lasts') : until === null ? '' : formatDuration(until - at, locale);
-      return [clock(at), lasted, detail === null ? what : `${what} (${detail})`, who ?? ''];
+      const duration = lasts ? t('lasts') : until === null ? '' : formatDuration(until - at, locale);
+      return [clock(at), duration, detail === null ? what : `${what} (${detail})`, who ?? ''];
     });
     const heads = [t('from'), t('lasted'), t('what'), t('who')];
     // Pin the end of the range, even if the page follows the current time.

@@ -23,7 +23,7 @@ export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryT
   const memberText = useMemberText();
   const departureText = useDepartureText();
   const changeText = useChangeText();
-  const only = (what: string, detail: string | null = null): TimelineEntryText => ({
+  const textOf = (what: string, detail: string | null = null): TimelineEntryText => ({
     what,
     detail,
     who: null,
@@ -32,18 +32,18 @@ export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryT
     switch (entry.kind) {
       case 'leader': {
         const { term, before } = entry;
-        return only(t('is.elected', { leader: term.leader }), departureText(term, before));
+        return textOf(t('is.elected', { leader: term.leader }), departureText(term, before));
       }
       case 'member':
-        return only(memberText(entry));
+        return textOf(memberText(entry));
       case 'problem':
-        return only(is(entry.problem));
+        return textOf(is(entry.problem));
       case 'change':
         return changeText(entry.change);
       case 'backup':
-        return only(t('is.backup', { name: entry.name }), entry.fault);
+        return textOf(t('is.backup', { name: entry.name }), entry.fault);
       case 'console':
-        return only(t('is.console'), entry.fault);
+        return textOf(t('is.console'), entry.fault);
       case 'note': {
         const { text, name, address } = entry.note;
         return { what: text, detail: null, who: name ?? address };
@@ -79,7 +79,7 @@ function useChangeText(): (change: Change) => TimelineEntryText {
   const t = useTranslations('timeline.change');
   const history = useTranslations('journal');
   return ({ kind, path, outcome, items, undoes, reason, name, address }) => {
-    const known = history.has(`kinds.${kind}`) ? history(`kinds.${kind}`) : kind;
+    const label = history.has(`kinds.${kind}`) ? history(`kinds.${kind}`) : kind;
     const notes = [
       items !== null && history('items', { count: items }),
       outcome !== 'done' && t(outcome),
@@ -87,6 +87,6 @@ function useChangeText(): (change: Change) => TimelineEntryText {
       reason,
     ];
     const detail = notes.filter((note) => typeof note === 'string' && note !== '').join('; ');
-    return { what: `${known}: ${path}`, detail: detail === '' ? null : detail, who: name ?? address };
+    return { what: `${label}: ${path}`, detail: detail === '' ? null : detail, who: name ?? address };
   };
 }

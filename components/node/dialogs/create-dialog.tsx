@@ -65,7 +65,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
   const [withParents, setWithParents] = useState(false);
   const nearest = missingParents[0] === undefined ? parent : parentPath(missingParents[0]);
   const blocked = reasonMissing(cluster.requireReason, reason) || (missingParents.length > 0 && !withParents);
-  const set = (change: Partial<CreateForm>): void => setForm((now) => ({ ...now, ...change }));
+  const set = (change: Partial<CreateForm>): void => setForm((prev) => ({ ...prev, ...change }));
   const commands = () =>
     isValid(faults)
       ? createCommands(requestOf(parent, form, false), withParents ? missingParents : [])
@@ -74,7 +74,7 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
     event.preventDefault();
     setTried(true);
     if (!isValid(faults)) return nameInput.current?.focus();
-    const end = (path: string): void => {
+    const finish = (path: string): void => {
       onClose();
       toast({ tone: 'good', title: t('created', { path }) });
       onCreated(path);
@@ -82,11 +82,11 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
     create.mutate(
       { ...requestOf(parent, form, withParents && missingParents.length > 0), reason },
       {
-        onSuccess: ({ path }) => end(path),
+        onSuccess: ({ path }) => finish(path),
         onError: (error) => {
           // The response was lost, but the console may have found the znode afterwards.
           const check = outcomeCheckOf(error);
-          if (check?.found === 'applied' && check.path !== null) end(check.path);
+          if (check?.found === 'applied' && check.path !== null) finish(check.path);
         },
       },
     );

@@ -8,7 +8,7 @@ import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
 import { openValue, type OpenValueOptions, type OpenValue, type Shape } from '../value/open-value';
 
-const guessed: OpenValueOptions = {};
+const autoDetect: OpenValueOptions = {};
 const spanShownBytes = 128;
 
 export interface ChangeViewProps {
@@ -29,7 +29,7 @@ export function ChangeView({
   beforeLabel,
   afterLabel,
   shape: asked,
-  how = guessed,
+  how = autoDetect,
 }: ChangeViewProps) {
   const t = useTranslations('node.save');
   const { locale } = useDisplay();

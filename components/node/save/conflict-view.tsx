@@ -99,7 +99,7 @@ function Side({ label, text, base, isNull, shape }: SideProps) {
 export interface ConflictChoicesProps {
   readonly details: ConflictDetails;
   readonly primary: RefObject<HTMLButtonElement | null>;
-  readonly unexplained: boolean;
+  readonly needsReason: boolean;
   readonly onKeep: () => void;
   readonly onOverwrite: () => void;
   readonly onDiscard: () => void;
@@ -107,7 +107,7 @@ export interface ConflictChoicesProps {
 
 /** Offers to discard, overwrite or keep editing. If the znode was deleted, only discarding is left. */
 export function ConflictChoices(props: ConflictChoicesProps) {
-  const { details, primary, unexplained, onKeep, onOverwrite, onDiscard } = props;
+  const { details, primary, needsReason, onKeep, onOverwrite, onDiscard } = props;
   const t = useTranslations('node.conflict');
   const { stat } = details;
   return (
@@ -116,7 +116,7 @@ export function ConflictChoices(props: ConflictChoicesProps) {
       {stat !== null && (
         <>
           <Tooltip content={t('overwriteHint', { version: String(stat.version) })}>
-            <Button className="!text-danger-text" disabled={unexplained} onClick={onOverwrite}>
+            <Button className="!text-danger-text" disabled={needsReason} onClick={onOverwrite}>
               {t('overwrite')}
             </Button>
           </Tooltip>

@@ -148,14 +148,14 @@ function Footer({ draft, save, onKeep, onDiscard, onRecreate, primary }: FooterP
   const t = useTranslations('node');
   const common = useTranslations('common');
   const { step } = save;
-  const unexplained = reasonMissing(save.reason.required, save.reason.text);
+  const needsReason = reasonMissing(save.reason.required, save.reason.text);
   if (step.kind === 'conflict') {
     const { stat, data } = step.details;
     return (
       <ConflictChoices
         details={step.details}
         primary={primary}
-        unexplained={unexplained}
+        needsReason={needsReason}
         onDiscard={onDiscard}
         onKeep={() => onKeep(data === null ? null : fromBase64(data), stat?.version ?? draft.version)}
         onOverwrite={() => void save.send(stat?.version ?? draft.version)}
@@ -176,7 +176,7 @@ function Footer({ draft, save, onKeep, onDiscard, onRecreate, primary }: FooterP
         {common('cancel')}
       </Button>
       {gone ? (
-        <Button ref={primary} tone="primary" disabled={unexplained} onClick={() => onRecreate(step.stored)}>
+        <Button ref={primary} tone="primary" disabled={needsReason} onClick={() => onRecreate(step.stored)}>
           {t('save.recreate')}
         </Button>
       ) : (
@@ -184,7 +184,7 @@ function Footer({ draft, save, onKeep, onDiscard, onRecreate, primary }: FooterP
           ref={primary}
           tone="primary"
           busy={step.kind === 'saving'}
-          disabled={unexplained}
+          disabled={needsReason}
           onClick={() => void save.send(draft.version)}
         >
           {t('save.confirm')}

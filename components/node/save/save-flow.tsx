@@ -22,25 +22,25 @@ export interface SaveFlowProps {
   readonly value: ValueDraft;
   /** Whether a review was requested, possibly before this component was loaded. */
   readonly asked: boolean;
-  readonly onTaken: () => void;
+  readonly onHandled: () => void;
 }
 
 /** Opens the review of a draft on request, and updates the draft with the outcome of the save. */
-export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFlowProps) {
+export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: SaveFlowProps) {
   const t = useTranslations('node.save');
   const toast = useToast();
   const create = useCreateNode(cluster.id);
   const save = useSave(cluster.id, draft, (answer, stored) => {
     toast({ tone: 'good', title: t('saved', { version: String(answer.stat.version) }), detail: answer.path });
-    value.settle(stored, answer.stat);
+    value.markSaved(stored, answer.stat);
   });
   useEffect(() => {
     if (!asked) return;
-    onTaken();
+    onHandled();
     if (!value.dirty) return;
     // A save based on an outdated version would fail, so show the conflict immediately.
-    void (value.behind === null ? save.review() : save.compare(node));
-  }, [asked, onTaken, save, value.dirty, value.behind, node]);
+    void (value.newerVersion === null ? save.review() : save.compare(node));
+  }, [asked, onHandled, save, value.dirty, value.newerVersion, node]);
   const discard = (): void => {
     save.close();
     value.discard();
@@ -70,8 +70,8 @@ export function SaveFlow({ cluster, node, draft, value, asked, onTaken }: SaveFl
           {
             onSuccess: value.discard,
             onError: (error) => {
-              const isMade = outcomeCheckOf(error)?.found === 'applied';
-              if (isMade) value.discard();
+              const applied = outcomeCheckOf(error)?.found === 'applied';
+              if (applied) value.discard();
               else toast({ tone: 'danger', title: draft.path, detail: error.message });
             },
           },

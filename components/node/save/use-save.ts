@@ -58,18 +58,18 @@ export function useSave(
     if (step.kind === 'idle') return;
     const { stored } = step;
     setStep({ kind: 'saving', stored });
-    const end = (answer: Saved): void => {
+    const finish = (answer: Saved): void => {
       setStep({ kind: 'idle' });
       setReason('');
       onSaved(answer, stored);
     };
     try {
       const data = stored === null ? null : toBase64(stored);
-      end(await setData.mutateAsync({ path: draft.path, data, version, reason }));
+      finish(await setData.mutateAsync({ path: draft.path, data, version, reason }));
     } catch (error) {
-      const saved = savedAfterAll(error, draft.path);
+      const saved = verifiedSave(error, draft.path);
       if (saved === null) setStep(afterFailure(error, stored));
-      else end(saved);
+      else finish(saved);
     }
   };
   const close = (): void => setStep({ kind: 'idle' });
@@ -77,7 +77,7 @@ export function useSave(
 }
 
 /** Returns the result if the response was lost but the console verified that the save was applied. */
-export function savedAfterAll(error: unknown, path: string): Saved | null {
+export function verifiedSave(error: unknown, path: string): Saved | null {
   const check = outcomeCheckOf(error);
   return check?.found === 'applied' && check.stat !== null ? { path, stat: check.stat } : null;
 }

@@ -34,12 +34,12 @@ export function CodeEditor(props: CodeEditorProps) {
     handlers.current = { onChange: props.onChange, onSave: props.onSave };
   });
   const first = useRef(props.spot);
-  const outside = useRef(text);
+  const latestText = useRef(text);
   useEffect(() => {
-    outside.current = text;
+    latestText.current = text;
   }, [text]);
   useEffect(() => {
-    const doc = outside.current;
+    const doc = latestText.current;
     const spot = first.current;
     first.current = null;
     const created = new EditorView({
@@ -94,16 +94,16 @@ function startingAt(spot: CaretPosition | null, config: EditorStateConfig): Edit
 
 function replaceText(view: EditorView | null, text: string): void {
   if (view === null) return;
-  const now = view.state.sliceDoc();
-  if (now === text) return;
+  const current = view.state.sliceDoc();
+  if (current === text) return;
   let start = 0;
-  while (start < now.length && start < text.length && now[start] === text[start]) start += 1;
+  while (start < current.length && start < text.length && current[start] === text[start]) start += 1;
   let end = 0;
-  const most = Math.min(now.length, text.length) - start;
-  while (end < most && now[now.length - 1 - end] === text[text.length - 1 - end]) end += 1;
+  const limit = Math.min(current.length, text.length) - start;
+  while (end < limit && current[current.length - 1 - end] === text[text.length - 1 - end]) end += 1;
   // String offsets count CRLF as two characters, but CodeMirror counts it as one.
   const from = positionOf(view.state, start);
-  const to = positionOf(view.state, now.length - end);
+  const to = positionOf(view.state, current.length - end);
   if (view.state.lineBreak.length > 1 || from > to) {
     view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: view.state.toText(text) } });
     return;

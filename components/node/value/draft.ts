@@ -153,7 +153,7 @@ export function isDraftError(value: Uint8Array | null | DraftError): value is Dr
 }
 
 /** Converts the draft to another notation. Returns null if its text is invalid or cannot be converted. */
-export function inShape(draft: Draft, shape: Shape): Draft | null {
+export function withShape(draft: Draft, shape: Shape): Draft | null {
   const inner = innerOf(draft);
   if ('fault' in inner) return null;
   const next = { ...draft, shape, baseText: notation(draft.open, shape) };

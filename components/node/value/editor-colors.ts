@@ -26,7 +26,7 @@ const marks = Object.fromEntries(
 class Colors {
   decorations: DecorationSet;
   /** Offsets at which tokenizing can start, in ascending order. */
-  private starts: number[] = [0];
+  private checkpoints: number[] = [0];
 
   constructor(
     view: EditorView,
@@ -41,7 +41,7 @@ class Colors {
     update.changes.iterChangedRanges((from) => {
       changed = Math.min(changed, from);
     });
-    this.starts = this.starts.filter((at) => at === 0 || at < changed);
+    this.checkpoints = this.checkpoints.filter((at) => at === 0 || at < changed);
     this.decorations = this.draw(update.view);
   }
 
@@ -67,17 +67,17 @@ class Colors {
   /** YAML is tokenized line by line. Other shapes start at the last checkpoint. */
   private startBefore(lineStart: number, from: number): number {
     if (this.shape === 'yaml') return lineStart;
-    return this.starts.findLast((at) => at <= from) ?? 0;
+    return this.checkpoints.findLast((at) => at <= from) ?? 0;
   }
 
   private addCheckpoint(text: string, { kind, to }: Token, at: number): void {
-    if (to >= text.length || at < this.starts.at(-1)! + checkpointSpacingChars) return;
-    const ends = {
+    if (to >= text.length || at < this.checkpoints.at(-1)! + checkpointSpacingChars) return;
+    const isBoundary = {
       json: true,
       xml: text[to - 1] === '>' && kind !== 'string',
       properties: text[to] === '\n' && text[to - 1] !== '\\',
     }[this.shape as string];
-    if (ends === true) this.starts.push(at);
+    if (isBoundary === true) this.checkpoints.push(at);
   }
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@codemirror/view';
 import { colorsOf } from './editor-colors';
 import { longLineCharacters } from './long-line';
-import { foldOf, pairAt, stepsAfter, unclosedAt, edgesOf, type Edge } from './nesting';
+import { foldOf, pairAt, indentDelta, unclosedAt, edgesOf, type Edge } from './nesting';
 import type { Shape } from './open-value';
 import { hasFolds } from './reader/caret-position';
 
@@ -31,7 +31,7 @@ export function languageOf(shape: Shape): Extension {
     pairs(shape),
     indentService.of((context, at) => {
       const { text } = context.lineAt(at, -1);
-      const steps = stepsAfter(text, context.textAfterPos(at), shape);
+      const steps = indentDelta(text, context.textAfterPos(at), shape);
       return Math.max(0, context.lineIndent(at, -1) + steps * context.unit);
     }),
     shape === 'xml' ? closingTags : [],
@@ -69,9 +69,9 @@ function pairs(shape: Shape): Extension {
 function pairMarks(state: EditorState, shape: Shape): DecorationSet {
   const { head, empty } = state.selection.main;
   if (!empty) return Decoration.none;
-  const reach = state.doc.lineAt(head).length > longLineCharacters ? longLineCharacters : scanCharsMax / 2;
-  const start = Math.max(0, head - reach);
-  const end = Math.min(state.doc.length, head + reach);
+  const radius = state.doc.lineAt(head).length > longLineCharacters ? longLineCharacters : scanCharsMax / 2;
+  const start = Math.max(0, head - radius);
+  const end = Math.min(state.doc.length, head + radius);
   const pair = pairAt(state.sliceDoc(start, end), head - start, shape);
   if (pair === null) return Decoration.none;
   const whole = start === 0 && end === state.doc.length;

@@ -46,7 +46,7 @@ export function FileInput({ onFile }: { readonly onFile: (bytes: Uint8Array) => 
   const { locale } = useDisplay();
   const toast = useToast();
   const input = useRef<HTMLInputElement>(null);
-  const take = async (file: File | undefined): Promise<void> => {
+  const load = async (file: File | undefined): Promise<void> => {
     if (file === undefined) return;
     if (file.size <= valueBytesMax) return onFile(new Uint8Array(await file.arrayBuffer()));
     toast({ tone: 'danger', title: t('tooLarge', { max: formatBytes(valueBytesMax, locale) }) });
@@ -60,7 +60,7 @@ export function FileInput({ onFile }: { readonly onFile: (bytes: Uint8Array) => 
         aria-label={t('field')}
         className="hidden"
         onChange={(event) => {
-          void take(event.target.files?.[0]);
+          void load(event.target.files?.[0]);
           event.target.value = '';
         }}
       />

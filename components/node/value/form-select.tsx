@@ -24,7 +24,7 @@ export function FormSelect({ cluster, draft, chosenForm: chosen, dirty, onForm }
   const { open, path } = draft;
   const t = useTranslations('node.value');
   const protobuf = useTranslations('protobuf');
-  const [asking, setAsking] = useState(false);
+  const [dialogOpen, setDialogOpen] = useState(false);
   // Shows the message name without its package.
   const message = open.protobuf?.hint.message.split('.').at(-1);
   const nameOf = (form: ValueForm): string =>
@@ -37,7 +37,7 @@ export function FormSelect({ cluster, draft, chosenForm: chosen, dirty, onForm }
         label={t('form')}
         value={chosen ?? 'guess'}
         disabled={dirty}
-        onChange={(form) => (form === 'ask' ? setAsking(true) : onForm(form === 'guess' ? null : form))}
+        onChange={(form) => (form === 'ask' ? setDialogOpen(true) : onForm(form === 'guess' ? null : form))}
         options={[
           { value: 'guess', label: guess ?? t('guess'), detail: guess === null ? undefined : t('detected') },
           { value: 'ask', label: protobuf('open') },
@@ -45,12 +45,12 @@ export function FormSelect({ cluster, draft, chosenForm: chosen, dirty, onForm }
         ]}
         className="w-32"
       />
-      {asking && (
+      {dialogOpen && (
         <ProtobufDialog
           cluster={cluster}
           path={path}
           bytes={open.inner}
-          onClose={() => setAsking(false)}
+          onClose={() => setDialogOpen(false)}
           onSaved={() => onForm(null)}
         />
       )}

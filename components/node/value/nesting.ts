@@ -69,7 +69,7 @@ export function pairAt(
 }
 
 /** Returns the change in indentation level for a new line. `before` and `after` are the texts around the line break. */
-export function stepsAfter(before: string, after: string, shape: Shape): number {
+export function indentDelta(before: string, after: string, shape: Shape): number {
   let open = 0;
   for (const { opens } of edgesOf(before, shape)) open = opens ? open + 1 : Math.max(0, open - 1);
   const closes = shape === 'json' ? /^\s*[}\]]/.test(after) : /^\s*<\//.test(after);

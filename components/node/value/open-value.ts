@@ -31,17 +31,17 @@ export interface OpenValueOptions {
   readonly protobuf?: { readonly cluster: string; readonly hint: ProtobufHint } | null;
 }
 
-export async function openValue(stored: Uint8Array, how: OpenValueOptions = {}): Promise<OpenValue> {
-  const { raw = false, form = null, path = '', protobuf = null } = how;
+export async function openValue(stored: Uint8Array, options: OpenValueOptions = {}): Promise<OpenValue> {
+  const { raw = false, form = null, path = '', protobuf = null } = options;
   const text = decodeText(stored);
   const isPlainText = text !== null && isReadable(text) && !/^[\w+/]{14,}={0,2}$/.test(text);
   const isMessage = protobuf !== null && form === null && stored.length > 0;
   if (raw || ((form === null || form === 'utf-8') && isPlainText && !isMessage))
     return plainValue(stored, text);
   // Most values are plain text and do not need the decoders, so these are loaded on demand.
-  const { decodeForEditing: openReading } = await import('./decode-for-editing');
+  const { decodeForEditing: decode } = await import('./decode-for-editing');
   const schema = protobuf === null ? null : await schemaFor(protobuf.cluster, protobuf.hint);
-  const opened = await openReading(stored, { form, path, schema, zstd: unpackOnServer });
+  const opened = await decode(stored, { form, path, schema, zstd: unpackOnServer });
   return {
     ...opened,
     protobuf,

@@ -33,8 +33,8 @@ function layOut(shape: Shape, text: string): string | null {
 function* xmlParts(text: string): Generator<XmlPart> {
   let at = 0;
   const between = (to: number): XmlPart[] => {
-    const words = text.slice(at, to).trim();
-    return words === '' ? [] : [{ text: words, kind: 'text' }];
+    const content = text.slice(at, to).trim();
+    return content === '' ? [] : [{ text: content, kind: 'text' }];
   };
   for (const { from, to } of xmlTags(text)) {
     yield* between(from);

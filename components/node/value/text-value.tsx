@@ -24,13 +24,13 @@ export interface TextValueProps extends Omit<CodeEditorProps, 'spot'> {
 export function TextValue({ begun, reading, onBegin, ...editor }: TextValueProps) {
   const { shape, readOnly } = editor;
   const text = reading ?? editor.text;
-  const [near, setNear] = useState(false);
+  const [preload, setPreload] = useState(false);
   const [spot, setSpot] = useState<CaretPosition | null>(null);
   // A text that the reader cannot show stays in the editor, even if it later becomes plain.
   const [plain, setPlain] = useState(true);
   if (plain && !begun && !isPlain(text)) setPlain(false);
   const inEditor = begun || !plain;
-  const loaded = useOnDemand(codeEditor, near || inEditor);
+  const loaded = useOnDemand(codeEditor, preload || inEditor);
   if (inEditor && loaded !== null) {
     if (reading === null) return <loaded.CodeEditor key="stored" {...editor} spot={spot} />;
     return <loaded.CodeEditor key="reading" {...editor} text={reading} readOnly spot={null} />;
@@ -43,7 +43,7 @@ export function TextValue({ begun, reading, onBegin, ...editor }: TextValueProps
       wrapLines={editor.wrapLines}
       label={editor.label}
       busy={begun}
-      onNear={readOnly ? null : () => setNear(true)}
+      onPreload={readOnly ? null : () => setPreload(true)}
       onEdit={
         readOnly
           ? null

@@ -6,7 +6,7 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
 import { useValueViewPreference, type ValueViewPreference } from './view-preferences';
-import { inShape, isDirty, newDraft, storedOf, isDraftError, withBytes, type Draft } from './draft';
+import { withShape, isDirty, newDraft, storedOf, isDraftError, withBytes, type Draft } from './draft';
 import { openValue, type OpenValueOptions, type Shape } from './open-value';
 
 export interface ValueDraft {
@@ -15,7 +15,7 @@ export interface ValueDraft {
   readonly draft: Draft | null;
   readonly dirty: boolean;
   /** The znode's current version, if it differs from the version that the edit is based on. */
-  readonly behind: number | null;
+  readonly newerVersion: number | null;
   readonly setText: (text: string) => void;
   /** Returns false if the text cannot be shown in that shape. */
   readonly setShape: (shape: Shape) => boolean;
@@ -32,7 +32,7 @@ export interface ValueDraft {
   /** Keeps the text but bases it on another stored value, whose version the next save expects. */
   readonly rebase: (stored: Uint8Array | null, version: number) => Promise<void>;
   /** Makes the saved bytes the new base, so that the draft is clean. */
-  readonly settle: (stored: Uint8Array | null, stat: StatView) => void;
+  readonly markSaved: (stored: Uint8Array | null, stat: StatView) => void;
 }
 
 /** Holds the draft of the current znode. It follows the znode's value until the user edits it. */
@@ -52,7 +52,7 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
       if (stale) return;
       const shape = chosenShape;
       const fresh = newDraft({ path, version, czxid }, stored, open, { raw, shape });
-      setDraft((held) => (held !== null && held.path === path && isDirty(held) ? held : fresh));
+      setDraft((prev) => (prev !== null && prev.path === path && isDirty(prev) ? prev : fresh));
     });
     return () => {
       stale = true;
@@ -61,12 +61,12 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
 
   const dirty = draft !== null && isDirty(draft);
   const setText = useCallback(
-    (text: string) => setDraft((held) => held && { ...held, text, toNull: false }),
+    (text: string) => setDraft((prev) => prev && { ...prev, text, toNull: false }),
     [],
   );
   /** Opens the stored value again with other preferences. This discards the edits. */
   const reopen = (change: ValueViewPreference): void => {
-    setDraft((held) => held && { ...held, text: held.baseText, toNull: false, started: false });
+    setDraft((prev) => prev && { ...prev, text: prev.baseText, toNull: false, started: false });
     choose({ raw: undefined, form: undefined, shape: undefined, ...change });
   };
   return {
@@ -74,10 +74,11 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     // If the value can no longer be read, only a draft with unsaved edits is shown.
     draft: draft?.path === path && (dataOmitted === null || dirty) ? draft : null,
     dirty,
-    behind: draft !== null && dirty && path === draft.path && version !== draft.version ? version : null,
+    newerVersion:
+      draft !== null && dirty && path === draft.path && version !== draft.version ? version : null,
     setText,
     setShape: (shape) => {
-      const next = draft === null ? null : inShape(draft, shape);
+      const next = draft === null ? null : withShape(draft, shape);
       if (next === null) return false;
       setDraft(next);
       choose({ shape: shape === next.open.shape ? undefined : shape });
@@ -90,10 +91,10 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     setBytes: async (bytes) => {
       if (draft === null) return;
       const bare = await openValue(draft.stored ?? new Uint8Array(0), { raw: true });
-      setDraft((held) => held && withBytes(held, bare, bytes));
+      setDraft((prev) => prev && withBytes(prev, bare, bytes));
     },
-    setToNull: () => setDraft((held) => held && { ...held, toNull: true, started: false }),
-    startFromNull: () => setDraft((held) => held && { ...held, toNull: false, started: true, shape: 'text' }),
+    setToNull: () => setDraft((prev) => prev && { ...prev, toNull: true, started: false }),
+    startFromNull: () => setDraft((prev) => prev && { ...prev, toNull: false, started: true, shape: 'text' }),
     discard: () => {
       setDraft(null);
       setResets((count) => count + 1);
@@ -101,14 +102,14 @@ export function useValueDraft(cluster: string, node: NodeResponse | undefined): 
     rebase: async (stored, to) => {
       if (draft !== null) setDraft(await rebased(draft, stored, to, { raw, form, path, protobuf }));
     },
-    settle: (stored, stat) => {
+    markSaved: (stored, stat) => {
       void openValue(stored ?? new Uint8Array(0), { raw, form, path, protobuf }).then((open) =>
-        setDraft((held) =>
-          held === null
-            ? held
-            : newDraft({ path: held.path, version: stat.version, czxid: stat.czxid }, stored, open, {
+        setDraft((prev) =>
+          prev === null
+            ? prev
+            : newDraft({ path: prev.path, version: stat.version, czxid: stat.czxid }, stored, open, {
                 raw,
-                shape: stored === null ? null : held.shape,
+                shape: stored === null ? null : prev.shape,
               }),
         ),
       );
@@ -142,6 +143,6 @@ async function rebased(
   }
   const based = newDraft({ ...draft, version }, stored, open, { raw: how.raw === true, shape: draft.shape });
   // If their value is not text, convert the draft to the same byte notation.
-  const { text, marked } = (based.shape === draft.shape ? null : inShape(draft, based.shape)) ?? draft;
+  const { text, marked } = (based.shape === draft.shape ? null : withShape(draft, based.shape)) ?? draft;
   return { ...based, text, marked, toNull: draft.toNull, started: true };
 }

@@ -52,8 +52,8 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   // A change to any of these means a different text, which needs a new editor.
   const textKey = `${draft.path}@${draft.czxid}${lineSeparatorOf(draft.baseText)}${String(draft.raw)}`;
   const begun = begunIn === textKey || editing || draft.started;
-  const fixed = readOnlyCauseOf(draft);
-  const isFixed = readOnly !== null || fixed !== null;
+  const lockedBy = readOnlyCauseOf(draft);
+  const isLocked = readOnly !== null || lockedBy !== null;
   const { reading, layout } = useLayout(value, draft, begun);
   const begin = (): void => {
     setBegunIn(textKey);
@@ -61,7 +61,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
   };
   const shared = {
     text: draft.text,
-    readOnly: isFixed,
+    readOnly: isLocked,
     label: t('editor', { path: draft.path }),
     onSave,
     takeFocus: editing || focusing,
@@ -88,11 +88,11 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
         edit={
           readOnly === null
             ? {
-                isFixed,
+                isLocked,
                 format: () => void format(),
                 setToNull: value.setToNull,
-                begin: begun || isFixed || draft.shape === 'hex' ? null : begin,
-                near: () => codeEditor.request(),
+                begin: begun || isLocked || draft.shape === 'hex' ? null : begin,
+                preload: () => codeEditor.request(),
               }
             : null
         }
@@ -101,7 +101,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
         <MismatchNote hint={draft.open.protobuf?.hint ?? null} />
       )}
       {draft.open.stuck !== null && <UnpackFailedNote packing={draft.open.stuck} />}
-      {readOnly === null && <PackingNote draft={draft} fixed={fixed} />}
+      {readOnly === null && <PackingNote draft={draft} lockedBy={lockedBy} />}
       {draft.toNull && (
         <p role="status" className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">
           {t('toNull')}
@@ -158,16 +158,22 @@ function useFormat(value: ValueDraft, { shape, text }: Draft): () => Promise<voi
 }
 
 /** Explains that saving packs the value again, or why the decoded value is read-only. */
-function PackingNote({ draft, fixed }: { readonly draft: Draft; readonly fixed: 'packing' | 'form' | null }) {
+function PackingNote({
+  draft,
+  lockedBy,
+}: {
+  readonly draft: Draft;
+  readonly lockedBy: 'packing' | 'form' | null;
+}) {
   const t = useTranslations('node.value');
   const { layers, form } = draft.open;
   const packings = layers.map((packing) => t(`packings.${packing}`)).join(' + ');
-  if (fixed === null && layers.length === 0) return null;
+  if (lockedBy === null && layers.length === 0) return null;
   return (
     <p className="border-b border-line bg-accent-soft px-3 py-1 text-xs text-accent-text">
-      {fixed === 'packing'
+      {lockedBy === 'packing'
         ? t('fixedPacking', { packings })
-        : fixed === 'form'
+        : lockedBy === 'form'
           ? t('fixedForm', { form: form === null ? '' : t(`forms.${form}`) })
           : t('packedNote', { packings })}
     </p>
@@ -188,9 +194,9 @@ function MismatchNote({ hint }: { readonly hint: ProtobufHint | null }) {
 function UnpackFailedNote({ packing }: { readonly packing: Packing }) {
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
-  const words = { packing: t(`packings.${packing}`), max: formatBytes(unpackedBytesMax, locale) };
+  const values = { packing: t(`packings.${packing}`), max: formatBytes(unpackedBytesMax, locale) };
   return (
-    <p className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">{t('stuck', words)}</p>
+    <p className="border-b border-line bg-warn-soft px-3 py-1 text-xs text-warn-text">{t('stuck', values)}</p>
   );
 }
 

@@ -35,13 +35,13 @@ export interface ValueToolbarProps {
   /** Null if the value cannot be edited. */
   readonly edit: {
     /** The value can be replaced, but not edited in its decoded form. */
-    readonly isFixed: boolean;
+    readonly isLocked: boolean;
     readonly format: () => void;
     readonly setToNull: () => void;
     /** Null if editing has already begun or needs no explicit start. */
     readonly begin: (() => void) | null;
     /** Called on hover or focus of the Edit button, to preload the editor. */
-    readonly near: () => void;
+    readonly preload: () => void;
   } | null;
 }
 
@@ -66,20 +66,20 @@ export function ValueToolbar(props: ValueToolbarProps) {
       {!draft.raw && stored !== null && stored.length > 0 && <FormSelect {...props} />}
       <ValueBadges draft={draft} />
       <div className="ml-auto flex items-center gap-1">
-        {edit !== null && !edit.isFixed && shape !== 'hex' && (
+        {edit !== null && !edit.isLocked && shape !== 'hex' && (
           // The button keeps its space while editing, so that the text below does not move.
           <Button
             tone="quiet"
             icon={PencilLine}
             className={edit.begin === null ? 'invisible' : undefined}
             onClick={edit.begin ?? undefined}
-            onPointerEnter={edit.near}
-            onFocus={edit.near}
+            onPointerEnter={edit.preload}
+            onFocus={edit.preload}
           >
             {t('edit')}
           </Button>
         )}
-        {edit !== null && !edit.isFixed && canFormat(shape) && (
+        {edit !== null && !edit.isLocked && canFormat(shape) && (
           <Tooltip content={t('formatHint')}>
             <Button tone="quiet" icon={WandSparkles} onClick={edit.format}>
               {t('format')}

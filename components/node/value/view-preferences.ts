@@ -26,7 +26,7 @@ function parse(text: string | null): Map<string, ValueViewPreference> {
   }
 }
 
-function keep(cluster: string, path: string, change: ValueViewPreference): void {
+function save(cluster: string, path: string, change: ValueViewPreference): void {
   const choices = new Map(read(cluster));
   const next = Object.entries({ ...choices.get(path), ...change }).filter(([, value]) => Boolean(value));
   choices.delete(path);
@@ -43,5 +43,5 @@ export function useValueViewPreference(
     useCallback(() => read(cluster).get(path) ?? none, [cluster, path]),
     () => none,
   );
-  return [choice, useCallback((change) => keep(cluster, path, change), [cluster, path])];
+  return [choice, useCallback((change) => save(cluster, path, change), [cluster, path])];
 }

@@ -14,8 +14,8 @@ export function describeSampleActivity(
       .filter((actor) => actor.doing === activity)
       .map(({ name }) => name)
       .join(and);
-  const say = (text: string, names: string, instead = ''): string =>
-    names === '' ? instead : fill(text, { names });
+  const say = (text: string, names: string, fallback = ''): string =>
+    names === '' ? fallback : fill(text, { names });
   const sentences: Record<SampleRole, () => readonly string[]> = {
     worker: () => [say(now.holds, doing('holds'), now.free), say(now.waits, doing('waits'))],
     candidate: () => [say(now.leads, doing('leads'), now.noLeader), say(now.standsBy, doing('standsBy'))],

@@ -56,13 +56,13 @@ export async function complete(send: Send, members: readonly string[], text: str
   const { word, from } = lastWord(text);
   const before = text.slice(0, from);
   const command = before.slice(before.lastIndexOf('\n') + 1).trim();
-  const among = (all: readonly string[]): Completion => {
+  const completeFrom = (all: readonly string[]): Completion => {
     const choices = [...new Set(all)].filter((name) => name.startsWith(word)).sort();
     if (choices.length === 1) return { text: `${before}${choices[0]} `, choices: [] };
     return { text: choices.length === 0 ? text : before + commonPrefix(choices), choices };
   };
-  if (command === '' || command === 'help') return among([...usages.keys(), ...offeredWords]);
-  if (command !== 'stat' && offeredWords.some((one) => one === command)) return among(members);
+  if (command === '' || command === 'help') return completeFrom([...usages.keys(), ...offeredWords]);
+  if (command !== 'stat' && offeredWords.some((one) => one === command)) return completeFrom(members);
   const isPath = word.startsWith('/') || (word === '' && !command.includes('/'));
   const found = isPath ? await pathsFor(send, word || '/').catch(() => null) : null;
   if (found === null) return { text, choices: [] };

@@ -41,31 +41,31 @@ export async function runPlan(
   check?: (plan: JobView) => Promise<void>,
 ): Promise<void> {
   const { cluster, send, print } = context;
-  const begun = await send<JobView>('jobs', { method: 'POST', body: request });
-  const resource = `jobs/${begun.id}`;
-  const href = pagePaths.jobs(cluster.id, begun.id);
+  const created = await send<JobView>('jobs', { method: 'POST', body: request });
+  const resource = `jobs/${created.id}`;
+  const href = pagePaths.jobs(cluster.id, created.id);
   // Discards the plan. Returns false if somebody has started it from its page in the meantime.
-  const drop = async (): Promise<boolean> => {
+  const discard = async (): Promise<boolean> => {
     const { state, done } = await send<JobView>(resource);
     if (state === 'planned') await send(resource, { method: 'DELETE' });
     return done === 0 && state !== 'running' && state !== 'waiting';
   };
   let started: JobView;
   try {
-    const plan = await pollUntilDone(context, 'jobs', begun);
+    const plan = await pollUntilDone(context, 'jobs', created);
     throwIfFailed(plan.error);
     await check?.(plan);
     if (plan.items === 0) {
       print({ job: plan });
       if (plan.leftCount > 0) throw new TerminalRefusal({ note: 'declined' });
-      await drop();
+      await discard();
       return;
     }
     const reason = await consentToPlan(context, plan);
     const body = { confirm: nodeName(plan.path), allowLockout: plan.lockout.length > 0, without: 'ask' };
     started = await send<JobView>(resource, { method: 'POST', body, reason });
   } catch (error) {
-    throw (await drop().catch(() => true)) ? error : new TerminalRefusal({ note: 'begun', href });
+    throw (await discard().catch(() => true)) ? error : new TerminalRefusal({ note: 'begun', href });
   }
   if (started.state === 'waiting') throw new TerminalRefusal({ note: 'waits', href });
   const { state, leftCount, faultCount } = await pollUntilDone(context, 'jobs', started, (job) =>

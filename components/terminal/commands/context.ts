@@ -54,7 +54,7 @@ export interface TerminalContext {
   reason(): Promise<string>;
 }
 
-export type Run = (context: TerminalContext, given: Arguments) => Promise<void>;
+export type Run = (context: TerminalContext, args: Arguments) => Promise<void>;
 
 const pauseMaxMs = 400;
 

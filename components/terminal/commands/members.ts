@@ -26,14 +26,14 @@ function joiningOf(line: string): ReconfigRequest['joining'][number] {
   return { id, peers: peers!, role: role as ConfigRole, client: client! };
 }
 
-export const config: Run = async (context, given) => {
+export const config: Run = async (context, args) => {
   const { cluster, send, print, watches, signal } = context;
-  const { flags } = given;
+  const { flags } = args;
   if (cluster.chroot === '' && !flags.has('c'))
-    return reads.get(context, { ...given, operands: [configPath] });
-  const now = await send<ReconfigResponse>('reconfig');
-  const clients = now.members.flatMap(({ client }) => client ?? []).join(',');
-  print({ text: [flags.has('c') ? `${now.version ?? ''} ${clients}` : configText(now)] });
+    return reads.get(context, { ...args, operands: [configPath] });
+  const current = await send<ReconfigResponse>('reconfig');
+  const clients = current.members.flatMap(({ client }) => client ?? []).join(',');
+  print({ text: [flags.has('c') ? `${current.version ?? ''} ${clients}` : configText(current)] });
   if (!flags.has('s') && !flags.has('w')) return;
   const { stat } = await nodeAt(context, configPath);
   if (flags.has('s')) printStat(context, stat);
@@ -47,11 +47,11 @@ export const reconfig: Run = async (context, { values, flags }) => {
   const listed = (option: string): string[] => values.get(option)?.toLowerCase().split(',') ?? [];
   const [joining, leaving] = [listed('add').map(joiningOf), listed('remove')];
   if (joining.length + leaving.length === 0) throw new CommandError(usageOf('reconfig'));
-  const now = await send<ReconfigResponse>('reconfig');
-  if (now.version === null) throw new TerminalRefusal({ note: 'standalone' });
-  print({ text: [configText(now)] });
+  const current = await send<ReconfigResponse>('reconfig');
+  if (current.version === null) throw new TerminalRefusal({ note: 'standalone' });
+  print({ text: [configText(current)] });
   print({ note: 'membersNow', href });
-  const body = { joining, leaving, version: listed('v')[0] ?? now.version };
+  const body = { joining, leaving, version: listed('v')[0] ?? current.version };
   const reason = await consent(context, true);
   const done = await send<ReconfigDone>('reconfig', { method: 'POST', body, reason, timeoutMs: 60_000 });
   print({ text: [`Committed new configuration:\n${configText(done)}`] });

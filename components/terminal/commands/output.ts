@@ -17,7 +17,7 @@ export function linkTo(cluster: string, path: string, text = path): Span {
   return { text: visibleName(text), href: pagePaths.tree(cluster, path) };
 }
 
-export const between = (spans: readonly Span[], gap: string): Span[] =>
+export const joinSpans = (spans: readonly Span[], gap: string): Span[] =>
   spans.flatMap((span) => [gap, span]).slice(1);
 
 /** Prints a text and truncates it if it is too long. `href` links to the full text. */

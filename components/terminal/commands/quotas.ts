@@ -9,8 +9,8 @@ import { printChanged } from './writes';
 
 const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
 
-const quotaOf = ({ send }: TerminalContext, given: Arguments): Promise<QuotaResponse> =>
-  send('quota', { query: { path: pathOf(given) } });
+const quotaOf = ({ send }: TerminalContext, args: Arguments): Promise<QuotaResponse> =>
+  send('quota', { query: { path: pathOf(args) } });
 
 async function save(
   context: TerminalContext,
@@ -29,30 +29,30 @@ async function save(
 }
 
 function textOf(limits: QuotaLimits): string {
-  const given = Object.entries(limits).filter(([, limit]) => limit !== null);
-  return limitsText({ ...noLimits, ...Object.fromEntries(given) });
+  const args = Object.entries(limits).filter(([, limit]) => limit !== null);
+  return limitsText({ ...noLimits, ...Object.fromEntries(args) });
 }
 
 export const quotas = {
-  async listquota(context, given) {
-    const { path, limits, used } = await quotaOf(context, given);
+  async listquota(context, args) {
+    const { path, limits, used } = await quotaOf(context, args);
     const text =
       limits === null
         ? `quota for ${path} does not exist.`
         : `Output quota for ${path} ${textOf(limits)}\nOutput stat for ${path} count=${used?.count ?? 0},bytes=${used?.bytes ?? 0}`;
     context.print({ text: [`absolute path is ${limitsPath(path)}\n${text}`] });
   },
-  async setquota(context, given) {
-    if (given.values.size === 0) throw new CommandError(usageOf('setquota'));
-    const change = [...given.values].map(
+  async setquota(context, args) {
+    if (args.values.size === 0) throw new CommandError(usageOf('setquota'));
+    const change = [...args.values].map(
       ([letter, text]) => [fieldOf[letter]!, limitOf(letter, text)] as const,
     );
-    await save(context, await quotaOf(context, given), Object.fromEntries(change));
+    await save(context, await quotaOf(context, args), Object.fromEntries(change));
   },
-  async delquota(context, given) {
-    const quota = await quotaOf(context, given);
+  async delquota(context, args) {
+    const quota = await quotaOf(context, args);
     if (quota.limits === null) return context.print({ text: [`Quota does not exist for ${quota.path}`] });
-    const lifted = Object.fromEntries([...given.flags].map((letter) => [fieldOf[letter]!, null]));
-    await save(context, quota, given.flags.size === 0 ? none : lifted);
+    const cleared = Object.fromEntries([...args.flags].map((letter) => [fieldOf[letter]!, null]));
+    await save(context, quota, args.flags.size === 0 ? none : cleared);
   },
 } satisfies Record<string, Run>;

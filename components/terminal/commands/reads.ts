@@ -10,7 +10,15 @@ import { aclText } from '@/lib/shell/text';
 import type { Arguments } from '@/lib/shell/words';
 import { decodeText, fromBase64 } from '@/lib/data/values/bytes';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type Run } from './context';
-import { between, keeperFailure, linkTo, namesShownMax, printLong, printStat, throwIfFailed } from './output';
+import {
+  joinSpans,
+  keeperFailure,
+  linkTo,
+  namesShownMax,
+  printLong,
+  printStat,
+  throwIfFailed,
+} from './output';
 
 export async function nodeAt({ send }: TerminalContext, path: string, sync = 0): Promise<NodeResponse> {
   const node = await send<NodeResponse | AncestorOnlyResponse>('node', { query: { path, sync } });
@@ -19,16 +27,16 @@ export async function nodeAt({ send }: TerminalContext, path: string, sync = 0):
 }
 
 /** Sets the watch before the read, so that no change is missed in between. */
-async function watched<Read>(
+async function withWatch<Read>(
   { watches, signal }: TerminalContext,
-  given: Arguments,
+  args: Arguments,
   kind: 'data' | 'children',
   read: () => Promise<Read>,
 ): Promise<Read> {
-  if (!given.flags.has('w') && given.operands.length < 2) return read();
-  const end = await watches.add(pathOf(given), kind, signal);
+  if (!args.flags.has('w') && args.operands.length < 2) return read();
+  const unwatch = await watches.add(pathOf(args), kind, signal);
   return read().catch((error: unknown) => {
-    end();
+    unwatch();
     throw error;
   });
 }
@@ -45,7 +53,7 @@ async function listBelow(context: TerminalContext, path: string): Promise<void> 
   throwIfFailed(error);
   const paths = results.map((found) => found.path).sort();
   print({
-    text: between(
+    text: joinSpans(
       paths.map((one) => linkTo(cluster.id, one)),
       '\n',
     ),
@@ -54,78 +62,78 @@ async function listBelow(context: TerminalContext, path: string): Promise<void> 
   if (unreadable > 0) print({ note: 'unreadable', values: { count: unreadable } });
 }
 
-const ls: Run = async (context, given) => {
+const ls: Run = async (context, args) => {
   const { cluster, send, print } = context;
-  const path = pathOf(given);
-  if (given.flags.has('R') && given.flags.has('w'))
+  const path = pathOf(args);
+  if (args.flags.has('R') && args.flags.has('w'))
     throw new TerminalRefusal({ note: 'together', values: { options: '-R -w' } });
-  if (given.flags.has('R')) return listBelow(context, path);
-  const { names, total, stat } = await watched(context, given, 'children', () =>
+  if (args.flags.has('R')) return listBelow(context, path);
+  const { names, total, stat } = await withWatch(context, args, 'children', () =>
     send<ChildrenResponse>('children', { query: { path, limit: namesShownMax } }),
   );
   const links = names.map((name) => linkTo(cluster.id, joinPath(path, name), name));
-  print({ text: ['[', ...between(links, ', '), ']'] });
+  print({ text: ['[', ...joinSpans(links, ', '), ']'] });
   if (total > names.length)
     print({ note: 'some', values: { shown: names.length, total }, href: pagePaths.tree(cluster.id, path) });
-  if (given.flags.has('s') && stat !== null) printStat(context, stat);
+  if (args.flags.has('s') && stat !== null) printStat(context, stat);
 };
 
-const get: Run = async (context, given) => {
-  const path = pathOf(given);
-  const { data, dataOmitted, stat } = await watched(context, given, 'data', () => nodeAt(context, path));
+const get: Run = async (context, args) => {
+  const path = pathOf(args);
+  const { data, dataOmitted, stat } = await withWatch(context, args, 'data', () => nodeAt(context, path));
   if (dataOmitted === 'noAuth') throw keeperFailure('NOAUTH', path);
   const href = pagePaths.tree(context.cluster.id, path);
   const text = data === null ? 'null' : decodeText(fromBase64(data));
   if (dataOmitted === null && text !== null) printLong(context, text, href);
   else context.print({ note: dataOmitted ?? 'binary', values: { bytes: stat.dataLength }, href });
-  if (given.flags.has('s')) printStat(context, stat);
+  if (args.flags.has('s')) printStat(context, stat);
 };
 
 export const reads = {
   ls,
   get,
-  async stat(context, given) {
-    const path = pathOf(given);
+  async stat(context, args) {
+    const path = pathOf(args);
     // As in zkCli, this watch also fires when a missing znode is created.
-    if (given.flags.has('w') || given.operands.length > 1)
+    if (args.flags.has('w') || args.operands.length > 1)
       await context.watches.add(path, 'data', context.signal);
     printStat(context, (await nodeAt(context, path)).stat);
   },
-  async getAcl(context, given) {
-    const { path, acl, stat } = await nodeAt(context, pathOf(given));
+  async getAcl(context, args) {
+    const { path, acl, stat } = await nodeAt(context, pathOf(args));
     if (acl === null) throw keeperFailure('NOAUTH', path);
     context.print({ text: [aclText(aclOf(acl))] });
-    if (given.flags.has('s')) printStat(context, stat);
+    if (args.flags.has('s')) printStat(context, stat);
   },
-  async sync(context, given) {
-    await nodeAt(context, pathOf(given), 1);
+  async sync(context, args) {
+    await nodeAt(context, pathOf(args), 1);
     context.print({ text: ['Sync is OK'] });
   },
-  async getAllChildrenNumber(context, given) {
-    const { path } = await nodeAt(context, pathOf(given));
-    const begun = await context.send<SizesView>('sizes', { method: 'POST', body: { path } });
-    const { total, unreadable, error } = await pollUntilDone(context, 'sizes', begun);
+  async getAllChildrenNumber(context, args) {
+    const { path } = await nodeAt(context, pathOf(args));
+    const started = await context.send<SizesView>('sizes', { method: 'POST', body: { path } });
+    const { total, unreadable, error } = await pollUntilDone(context, 'sizes', started);
     throwIfFailed(error);
     context.print({ text: [String(Math.max(0, total.znodes - 1))] });
     if (unreadable > 0) context.print({ note: 'unreadable', values: { count: unreadable } });
   },
-  async getEphemerals({ cluster, send, print }, given) {
-    const prefix = given.operands.length === 0 ? '/' : pathOf(given);
+  async getEphemerals({ cluster, send, print }, args) {
+    const prefix = args.operands.length === 0 ? '/' : pathOf(args);
     const { paths } = await send<OwnEphemerals>('own-session/ephemerals');
     const links = paths.filter((path) => path.startsWith(prefix)).map((path) => linkTo(cluster.id, path));
-    print({ text: ['[', ...between(links, ', '), ']'] });
+    print({ text: ['[', ...joinSpans(links, ', '), ']'] });
   },
   async whoami({ send, print }) {
     const { identities } = await send<OwnIdentities>('own-session/identities');
     print({ text: ['Auth scheme: User', ...identities.map(({ scheme, id }) => `\n${scheme}: ${id}`)] });
   },
-  async addWatch({ watches, signal, print }, given) {
-    await watches.add(pathOf(given), watchModeOf(given), signal);
+  async addWatch({ watches, signal, print }, args) {
+    await watches.add(pathOf(args), watchModeOf(args), signal);
     print({ note: 'watching' });
   },
-  async removewatches({ watches, print }, given) {
-    const path = pathOf(given);
-    if (!watches.remove(path, watchKindOf(given))) throw keeperFailure('NOWATCHER', path);
+  async removewatches({ watches, print }, args) {
+    const path = pathOf(args);
+    if (!watches.remove(path, watchKindOf(args))) throw keeperFailure('NOWATCHER', path);
     print({ note: 'unwatched' });
   },
 } satisfies Record<string, Run>;

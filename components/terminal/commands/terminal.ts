@@ -51,7 +51,7 @@ const entriesMax = 100;
 const eventsMax = 100;
 export const inputLengthMax = 1_000_000;
 
-const runs: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, Run>> = {
+const handlers: Readonly<Record<Exclude<CommandName, 'addauth' | 'version'>, Run>> = {
   ...reads,
   ...writes,
   ...quotas,
@@ -88,7 +88,7 @@ export class Terminal {
     this.update({ isBusy: true });
     const lines = linesOf(text);
     for (const [index, line] of lines.entries()) {
-      const id = this.open(shownLine(line));
+      const id = this.addEntry(shownLine(line));
       try {
         this.running.signal.throwIfAborted();
         await this.runLine(this.contextOf(cluster, id), id, line);
@@ -143,7 +143,7 @@ export class Terminal {
     this.change(id, () => ({ copy: zkCliLines(cluster, apacheWords(command)) }));
     if (command.notice !== undefined) context.print({ text: [command.notice] });
     if (command.name === 'version') context.print({ text: [`Zoodeck ${this.options.version}`] });
-    else if (command.name !== 'addauth') await runs[command.name](context, command.given);
+    else if (command.name !== 'addauth') await handlers[command.name](context, command.given);
   }
 
   /** Runs a command that concerns the terminal itself. Returns false for any other command. */
@@ -185,7 +185,7 @@ export class Terminal {
     return { cluster, send: this.options.send, watches: this.watches, signal, print, ask, reason };
   }
 
-  private open(line: string | null): number {
+  private addEntry(line: string | null): number {
     const id = (this.lastId += 1);
     this.update({
       entries: [...this.state.entries, { id, line, copy: null, outputs: [] }].slice(-entriesMax),
@@ -203,7 +203,7 @@ export class Terminal {
   /** Consecutive events share one entry, so that they do not evict commands. */
   private printEvent(output: Output): void {
     const last = this.state.entries.at(-1);
-    this.print(last?.line === null ? last.id : this.open(null), output);
+    this.print(last?.line === null ? last.id : this.addEntry(null), output);
   }
 
   private change(id: number, changed: (entry: TerminalEntry) => Partial<TerminalEntry>): void {

@@ -20,8 +20,8 @@ export function printChanged({ cluster, print }: TerminalContext, path?: string)
   print({ note: 'changed', href: pagePaths.changes(cluster.id, path) });
 }
 
-function printSaved(context: TerminalContext, given: Arguments, { path, stat }: Saved): void {
-  if (given.flags.has('s')) printStat(context, stat);
+function printSaved(context: TerminalContext, args: Arguments, { path, stat }: Saved): void {
+  if (args.flags.has('s')) printStat(context, stat);
   printChanged(context, path);
 }
 
@@ -39,38 +39,38 @@ async function writeOrPlan(
   }
 }
 
-const create: Run = async (context, given) => {
-  const { path, mode, ttlMs, ...typed } = creationOf(given);
+const create: Run = async (context, args) => {
+  const { path, mode, ttlMs, ...typed } = creationOf(args);
   const data = typed.data === null ? null : toBase64(encodeText(typed.data));
   const acl = typed.acl && aclView(typed.acl);
   const reason = await consent(context);
   await writeOrPlan(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
     const body = { path, data, acl, mode, ttlMs };
-    const made = await context.send<CreateNodeResponse>('node', { method: 'POST', body, reason });
-    context.print({ text: ['Created ', linkTo(context.cluster.id, made.path)] });
+    const created = await context.send<CreateNodeResponse>('node', { method: 'POST', body, reason });
+    context.print({ text: ['Created ', linkTo(context.cluster.id, created.path)] });
     if (mode.startsWith('ephemeral')) context.print({ note: 'ephemeral' });
   });
 };
 
-const set: Run = async (context, given) => {
-  const [path, wanted] = [pathOf(given), versionOf(given, 2)];
+const set: Run = async (context, args) => {
+  const [path, wanted] = [pathOf(args), versionOf(args, 2)];
   const version = wanted === -1 ? (await nodeAt(context, path)).stat.version : wanted;
-  const body = { path, data: toBase64(encodeText(given.operands[1]!)), version };
+  const body = { path, data: toBase64(encodeText(args.operands[1]!)), version };
   const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
   for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
   const reason = await consent(context, warnings.length > 0);
   await writeOrPlan(context, { op: 'set', ...body }, async () =>
-    printSaved(context, given, await context.send<Saved>('data', { method: 'PUT', body, reason })),
+    printSaved(context, args, await context.send<Saved>('data', { method: 'PUT', body, reason })),
   );
 };
 
-const setAcl: Run = async (context, given) => {
-  const [path, acl] = [pathOf(given), aclView(parseAcl(given.operands[1]!))];
-  if (given.flags.has('R')) {
-    if (given.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
+const setAcl: Run = async (context, args) => {
+  const [path, acl] = [pathOf(args), aclView(parseAcl(args.operands[1]!))];
+  if (args.flags.has('R')) {
+    if (args.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
     return runPlan(context, { kind: 'aclTree', paths: [path], acl });
   }
-  const aversion = given.version === -1 ? (await nodeAt(context, path)).stat.aversion : given.version;
+  const aversion = args.version === -1 ? (await nodeAt(context, path)).stat.aversion : args.version;
   const reason = await consent(context);
   const save = (allowLockout: boolean) =>
     context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, allowLockout }, reason });
@@ -80,22 +80,22 @@ const setAcl: Run = async (context, given) => {
       await confirm(context, 'askLockout');
       return save(true);
     });
-    printSaved(context, given, saved);
+    printSaved(context, args, saved);
   });
 };
 
-const remove: Run = async (context, given) => {
-  const [path, version] = [pathOf(given), versionOf(given, 1)];
-  const requireAsTyped = async (planned: number): Promise<void> => {
+const remove: Run = async (context, args) => {
+  const [path, version] = [pathOf(args), versionOf(args, 1)];
+  const checkDeletable = async (planned: number): Promise<void> => {
     const { stat } = await nodeAt(context, path);
     if (version !== -1 && stat.version !== version) throw keeperFailure('BADVERSION', path);
     if (stat.numChildren > 0 || planned > 1) throw keeperFailure('NOTEMPTY', path);
   };
-  await requireAsTyped(0);
+  await checkDeletable(0);
   // The plan covers whatever exists when it is created, which may be more or newer, so check again.
-  await runPlan(context, { kind: 'deleteTree', paths: [path] }, ({ read }) => requireAsTyped(read));
+  await runPlan(context, { kind: 'deleteTree', paths: [path] }, ({ read }) => checkDeletable(read));
 };
 
-const deleteall: Run = (context, given) => runPlan(context, { kind: 'deleteTree', paths: [pathOf(given)] });
+const deleteall: Run = (context, args) => runPlan(context, { kind: 'deleteTree', paths: [pathOf(args)] });
 
 export const writes = { create, set, setAcl, delete: remove, deleteall };

@@ -61,7 +61,7 @@ interface Row extends Omit<AuditEntry, 'from' | 'details'> {
 }
 
 /** The line that the next line is chained to. */
-interface Last {
+interface ChainLink {
   readonly seq: number;
   readonly hash: string;
 }
@@ -169,13 +169,13 @@ export class Audit {
     return lineOf(row);
   }
 
-  private last(): Last {
+  private last(): ChainLink {
     const last = this.db.prepare('SELECT seq, hash FROM audit ORDER BY seq DESC LIMIT 1').get();
-    return (last ?? this.dropped()) as Last;
+    return (last ?? this.dropped()) as ChainLink;
   }
 
-  private dropped(): Last {
-    return this.db.prepare('SELECT seq, hash FROM auditDropped').get() as Last;
+  private dropped(): ChainLink {
+    return this.db.prepare('SELECT seq, hash FROM auditDropped').get() as ChainLink;
   }
 
   /** Removes only a prefix of the log, even if the clock has jumped. */
@@ -186,13 +186,14 @@ export class Audit {
       .transaction(() => {
         const dropped = this.dropped();
         // `+at` avoids the time index, which would sort all recent lines. A scan by `seq` finds the first one at once.
-        const young = this.db
+        const oldestKept = this.db
           .prepare('SELECT seq FROM audit WHERE +at >= ? ORDER BY seq LIMIT 1')
-          .get(now - ageMs) as Pick<Last, 'seq'> | undefined;
+          .get(now - ageMs) as Pick<ChainLink, 'seq'> | undefined;
         const last = this.last().seq;
-        const end = Math.max((young?.seq ?? last + 1) - 1, last - lines);
+        const end = Math.max((oldestKept?.seq ?? last + 1) - 1, last - lines);
         const seq = Math.min(end, dropped.seq + pruneAtOnce);
-        const row = this.db.prepare('SELECT seq, hash FROM audit WHERE seq = ?').get(seq) as Last | undefined;
+        const row = this.db.prepare('SELECT seq, hash FROM audit WHERE seq = ?').get(seq) as
+          ChainLink | undefined;
         if (row === undefined) return;
         this.db.prepare('UPDATE auditDropped SET seq = ?, hash = ?').run(row.seq, row.hash);
         this.db.prepare('DELETE FROM audit WHERE seq <= ?').run(row.seq);
@@ -226,7 +227,7 @@ export class Audit {
   /** Returns the last sequence number forwarded to a target. A new target starts with the next line. */
   sent(target: string): number {
     const row = this.db.prepare('SELECT seq FROM auditSent WHERE target = ?').get(target) as
-      Pick<Last, 'seq'> | undefined;
+      Pick<ChainLink, 'seq'> | undefined;
     return row?.seq ?? this.markSent(target, this.last().seq);
   }
 

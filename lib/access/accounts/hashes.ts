@@ -59,10 +59,10 @@ const sealKey = (secret: string) => Buffer.from(hkdfSync('sha256', secret, '', '
 
 /** Encrypts `text` with a key derived from a random secret. The secret's stored hash cannot decrypt it. */
 export function encryptWithSecret(text: string, secret: string): Buffer {
-  const start = randomBytes(12);
-  const cipher = createCipheriv('aes-256-gcm', sealKey(secret), start);
+  const iv = randomBytes(12);
+  const cipher = createCipheriv('aes-256-gcm', sealKey(secret), iv);
   const bytes = Buffer.concat([cipher.update(text, 'utf8'), cipher.final()]);
-  return Buffer.concat([start, cipher.getAuthTag(), bytes]);
+  return Buffer.concat([iv, cipher.getAuthTag(), bytes]);
 }
 
 export function decryptWithSecret(bytes: Buffer, secret: string): string {

@@ -97,8 +97,8 @@ function keyText(tickets: Tickets): Finding {
   const { principal } = keytabSecret(secret.path, named, tickets.config().defaultRealm);
   const entries = loadKeytab(secret.path);
   const others = principalsOf(entries).filter((name) => name !== formatPrincipal(principal));
-  const beside = others.length === 0 ? '' : `; also keys of ${others.join(', ')}`;
-  return `${secret.path} has the key of ${formatPrincipal(principal)} in ${describeKeys(newestKeys(entries, principal))}${beside}`;
+  const extra = others.length === 0 ? '' : `; also keys of ${others.join(', ')}`;
+  return `${secret.path} has the key of ${formatPrincipal(principal)} in ${describeKeys(newestKeys(entries, principal))}${extra}`;
 }
 
 async function kdcText(tickets: Tickets): Promise<Finding> {
@@ -128,9 +128,9 @@ async function* checkMember(
         const { client: own } = await tickets.granting();
         services = serviceNames(naming, names, tickets.config(), own.realm);
         if (names.address === null) return { fault: `${member.host} has no address` };
-        const back = names.reverse === null ? 'no name' : names.reverse;
-        const asked = services.map(formatPrincipal).join(', then ');
-        return `${member.host} has the address ${names.address}, whose reverse lookup gives ${back}; asked for: ${asked}`;
+        const reverse = names.reverse === null ? 'no name' : names.reverse;
+        const requested = services.map(formatPrincipal).join(', then ');
+        return `${member.host} has the address ${names.address}, whose reverse lookup gives ${reverse}; asked for: ${requested}`;
       },
     ],
     [

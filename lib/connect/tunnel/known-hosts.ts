@@ -22,8 +22,8 @@ function listsHost(names: string, name: string): boolean {
     return createHmac('sha1', Buffer.from(salt, 'base64')).update(name).digest('base64') === hash;
   }
   const patterns = names.toLowerCase().split(',');
-  const fitting = patterns.filter((pattern) => matchesWildcard(pattern.replace(/^!/, ''), name));
-  return fitting.length > 0 && !fitting.some((pattern) => pattern.startsWith('!'));
+  const matching = patterns.filter((pattern) => matchesWildcard(pattern.replace(/^!/, ''), name));
+  return matching.length > 0 && !matching.some((pattern) => pattern.startsWith('!'));
 }
 
 export function knownKeys(file: string, text: string, name: string): KnownKey[] {

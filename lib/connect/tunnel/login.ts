@@ -57,7 +57,7 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
   return offers;
 }
 
-function refusal(hop: Hop, { names, faults }: Offers): HopError {
+function authError(hop: Hop, { names, faults }: Offers): HopError {
   if (names.length > 0)
     return hopError(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
   return hopError(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
@@ -96,7 +96,7 @@ export async function sshLogIn(
     client.on('error', ({ level, message }) => {
       if (level === 'agent') return void offers.faults.push(message);
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
-      reject(isRefused ? refusal(hop, offers) : hopError(hop, 'closed', { why: message.slice(0, 200) }));
+      reject(isRefused ? authError(hop, offers) : hopError(hop, 'closed', { why: message.slice(0, 200) }));
       stream.destroy();
     });
     client.connect({

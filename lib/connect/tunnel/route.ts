@@ -22,7 +22,7 @@ export interface Hop extends TrustedHost {
 type Options = (keyword: string) => readonly string[];
 
 const hopsMax = 10;
-const usualKeys = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
+const defaultKeys = ['~/.ssh/id_ed25519', '~/.ssh/id_ecdsa', '~/.ssh/id_rsa'];
 
 function optionsOf({ config }: SshSettings, { host, user }: SshTarget): Options {
   if (config === null) return () => [];
@@ -61,10 +61,10 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
     throw new Error(`Port of ${target.host} must be 1 to 65535, not ${options('port')[0]}`);
   const user = target.user ?? options('user')[0] ?? localUser();
   const tokens = { '%': '%', d: os.homedir(), h: host, n: target.host, p: port, r: user, u: localUser() };
-  const filled = (file: string): string =>
+  const expand = (file: string): string =>
     expandHome(file.replace(/%([%dhnpru])/g, (_, token: keyof typeof tokens) => String(tokens[token])));
-  const files = (keyword: string, usual: readonly string[]): string[] =>
-    (options(keyword).length > 0 ? options(keyword) : usual).map(filled);
+  const files = (keyword: string, defaults: readonly string[]): string[] =>
+    (options(keyword).length > 0 ? options(keyword) : defaults).map(expand);
   const { keyFile, knownHosts } = settings;
   const agent = agentOf(settings, options);
   const address = `${user}@${memberName({ host, port })}`;
@@ -74,10 +74,10 @@ function hopOf(settings: SshSettings, target: SshTarget, kind: Hop['kind']): Hop
     port,
     user,
     label: host === target.host ? address : `${target.host} (${address})`,
-    agent: agent && filled(agent),
+    agent: agent && expand(agent),
     keyFiles:
       keyFile === null
-        ? files('identityfile', usualKeys)
+        ? files('identityfile', defaultKeys)
         : [expandHome(keyFile), ...files('identityfile', [])],
     knownAs: options('hostkeyalias')[0]?.toLowerCase() ?? knownName(host, port),
     knownHosts:
@@ -103,7 +103,7 @@ function proxyJumpOf(settings: SshSettings, target: SshTarget): SshTarget[] {
   });
 }
 
-function configured<T>({ host }: SshTarget, read: () => T): T {
+function withHopError<T>({ host }: SshTarget, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -115,7 +115,7 @@ function configured<T>({ host }: SshTarget, read: () => T): T {
 /** Returns the jump hosts before a host, if any. As in OpenSSH, only the first one may have jump hosts itself. */
 export function jumpsTo(settings: SshSettings, host: string): Hop[] {
   const target = { user: null, host, port: null };
-  return configured(settings.jump[0] ?? target, () => {
+  return withHopError(settings.jump[0] ?? target, () => {
     const jumps: SshTarget[] = [];
     let before = settings.jump.length > 0 ? settings.jump : proxyJumpOf(settings, target);
     for (; before[0] !== undefined; before = proxyJumpOf(settings, before[0])) {
@@ -129,4 +129,4 @@ export function jumpsTo(settings: SshSettings, host: string): Hop[] {
 
 /** A host on which the console runs a command. */
 export const lastHop = (settings: SshSettings, target: SshTarget): Hop =>
-  configured(target, () => hopOf(settings, target, 'host'));
+  withHopError(target, () => hopOf(settings, target, 'host'));

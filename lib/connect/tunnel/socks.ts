@@ -25,14 +25,14 @@ export function throughSocks({ proxy, login }: SocksSettings): Way {
       });
       return (await abortable(connecting, signal)).socket;
     } catch (error) {
-      const hasGreeted = socket.bytesRead > 0;
+      const hasReplied = socket.bytesRead > 0;
       socket.destroy();
-      if (signal.aborted) throw hasGreeted ? signal.reason : hopError(hop, 'silent');
+      if (signal.aborted) throw hasReplied ? signal.reason : hopError(hop, 'silent');
       // Only the message is used: the library's error also holds the password.
       const { message } = error as Error;
       if (/authentication/i.test(message)) throw hopError(hop, 'proxyLogin');
       if (/NotAllowed/.test(message)) throw hopError(hop, 'proxyRule', { target: memberName(target) });
-      if (!hasGreeted || /invalid/i.test(message)) throw hopError(hop, 'closed', { why: message });
+      if (!hasReplied || /invalid/i.test(message)) throw hopError(hop, 'closed', { why: message });
       throw targetError(hop, message);
     }
   };

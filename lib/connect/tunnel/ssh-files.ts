@@ -19,7 +19,7 @@ export function readIfExists(file: string): string | null {
   }
 }
 
-function filesLike(pattern: string): string[] {
+function globFiles(pattern: string): string[] {
   const [folder, name] = [path.dirname(pattern), path.basename(pattern)];
   if (!existsSync(folder)) return [];
   return readdirSync(folder, { withFileTypes: true })
@@ -46,7 +46,7 @@ export function configLines(file: string, applies: (section: string) => boolean,
     if (!applies(section)) return [];
     return [...names.matchAll(/"([^"]*)"|(\S+)/g)]
       .map(([, quoted, bare]) => expandHome(quoted ?? bare ?? ''))
-      .flatMap((name) => filesLike(path.isAbsolute(name) ? name : expandHome(`~/.ssh/${name}`)))
+      .flatMap((name) => globFiles(path.isAbsolute(name) ? name : expandHome(`~/.ssh/${name}`)))
       .flatMap((included) => [...configLines(included, applies, depth + 1), section]);
   });
 }

@@ -33,17 +33,17 @@ const abandonedMs = 3_600_000;
 export const unfinishedExtension = '.part';
 
 /** Keeps letters, digits and dots, and replaces other characters with hyphens. */
-function fileWord(text: string, otherwise: string): string {
+function slugOf(text: string, fallback: string): string {
   const word = text.replace(/[^A-Za-z0-9.]+/g, '-').replace(/^[-.]+|[-.]+$/g, '');
-  return word.slice(0, wordMax) || otherwise;
+  return word.slice(0, wordMax) || fallback;
 }
 
 export function backupFileName(owner: BackupOwner, at: number, complete: boolean): string {
   const time = new Date(at).toISOString().slice(0, 19).replaceAll(':', '');
   const [first = '/', ...more] = owner.paths;
   const subtree =
-    fileWord(first, first === '/' ? 'all' : 'znode') + (more.length > 0 ? `-and-${more.length}-more` : '');
-  const words = [`${time}Z`, fileWord(owner.cluster, 'cluster'), subtree, owner.mark];
+    slugOf(first, first === '/' ? 'all' : 'znode') + (more.length > 0 ? `-and-${more.length}-more` : '');
+  const words = [`${time}Z`, slugOf(owner.cluster, 'cluster'), subtree, owner.mark];
   return `${words.join('_')}${complete ? '' : incomplete}${backupExtension}`;
 }
 

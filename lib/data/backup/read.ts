@@ -136,7 +136,7 @@ export async function openBackup(file: Chunks): Promise<Backup> {
   async function* batches(): AsyncGenerator<BackupBatch> {
     try {
       yield first;
-      for await (const some of lines) yield parser.add(some);
+      for await (const batch of lines) yield parser.add(batch);
       if (!parser.hasEnded) throw new BackupError('its end is missing: it was cut off');
     } finally {
       await lines.return(undefined);
@@ -149,8 +149,8 @@ export async function openBackup(file: Chunks): Promise<Backup> {
 async function firstObjectOf(file: Chunks): Promise<object | null> {
   const lines = linesOf(file);
   try {
-    for await (const some of lines) {
-      const first = some.find((line) => line.trim() !== '');
+    for await (const batch of lines) {
+      const first = batch.find((line) => line.trim() !== '');
       if (first !== undefined) return jsonOf(first, 1);
     }
   } catch {

@@ -44,18 +44,18 @@ async function* withHead(chunks: Chunks): AsyncGenerator<Uint8Array> {
 
 async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   const gunzip = createGunzip();
-  const room = () =>
+  const drained = () =>
     new Promise<void>((resolve) => {
-      const go = () => {
-        gunzip.off('drain', go).off('close', go);
+      const done = () => {
+        gunzip.off('drain', done).off('close', done);
         resolve();
       };
-      gunzip.on('drain', go).on('close', go);
+      gunzip.on('drain', done).on('close', done);
     });
   const feed = async () => {
     for await (const chunk of packed) {
       if (gunzip.destroyed) return;
-      if (!gunzip.write(chunk)) await room();
+      if (!gunzip.write(chunk)) await drained();
     }
     gunzip.end();
   };
@@ -104,12 +104,12 @@ export async function* linesOf(file: Chunks): AsyncGenerator<string[]> {
   /** The parts of the unfinished line. */
   let open: string[] = [];
   let chars = 0;
-  let hasReturn = false;
+  let endsInCr = false;
   for await (let text of texts(bytes)) {
     if (text === '') continue;
     // A CRLF can be split across two chunks.
-    if (hasReturn && text.startsWith('\n')) text = text.slice(1);
-    hasReturn = text.endsWith('\r');
+    if (endsInCr && text.startsWith('\n')) text = text.slice(1);
+    endsInCr = text.endsWith('\r');
     const parts = text.split(/\r\n|\r|\n/);
     const rest = parts.pop()!;
     if (parts.length > 0) {

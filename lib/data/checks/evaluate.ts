@@ -32,7 +32,7 @@ export interface CheckContext {
 
 const findingsMax = 20;
 const matchesMax = 5_000;
-const together = { concurrency: 20 };
+const mapOptions = { concurrency: 20 };
 
 const missing = (path: string): LocalizedText => localize('checks.missing', { path });
 
@@ -64,19 +64,19 @@ async function expand(
     const list = async (parent: string): Promise<LocalizedText | null> => {
       const stat = await tree.stat(parent);
       if (stat === null) return expect.exists === false ? null : missing(parent);
-      const requireRoom = (count: number): void => {
+      const checkLimit = (count: number): void => {
         if (paths.length + count <= matchesMax) return;
         throw new UnreadableError(parent, localize('checks.why.matchLimit', { max: matchesMax }));
       };
-      requireRoom(1);
+      checkLimit(1);
       const children = (await tree.children(parent, stat)).map((child) => joinPath(parent, child));
-      requireRoom(children.length);
+      checkLimit(children.length);
       paths.push(...children.filter((child) => parent !== '/' || !isSystem(child)));
       const isEmpty = children.length === 0 && expect.exists === true && depth === names.length - 1;
       return isEmpty ? localize('checks.noChildren', { path: parent }) : null;
     };
     findings.push(
-      ...(await pMap(parents, (parent) => findingAt(parent, () => list(parent)), together)).flat(),
+      ...(await pMap(parents, (parent) => findingAt(parent, () => list(parent)), mapOptions)).flat(),
     );
     paths.sort();
   }
@@ -120,8 +120,8 @@ async function mismatchAt(
     if (wrong !== null) return wrong;
   }
   if (expect.sameAs === undefined) return null;
-  const { cluster, path: place } = parseSameAs(expect.sameAs, check.path)!;
-  const other = { tree: treeOf(cluster), path: counterpart(path, check.path, place) };
+  const { cluster, path: root } = parseSameAs(expect.sameAs, check.path)!;
+  const other = { tree: treeOf(cluster), path: counterpart(path, check.path, root) };
   const found = await other.tree.stat(other.path);
   if (found === null) return missingAt(cluster, other.path);
   return firstDifference({ tree, path, stat }, { ...other, stat: found }, cluster);
@@ -129,12 +129,12 @@ async function mismatchAt(
 
 export async function evaluateCheck(check: Check, context: CheckContext): Promise<CheckVerdict> {
   const { paths, findings: parentFindings } = await expand(check, context.tree);
-  const judged = await pMap(
+  const results = await pMap(
     paths,
     (path) => findingAt(path, () => mismatchAt(check, path, context)),
-    together,
+    mapOptions,
   );
-  const findings = [...parentFindings, ...judged.flat()].sort(
+  const findings = [...parentFindings, ...results.flat()].sort(
     (left, right) => Number(left.isUnread) - Number(right.isUnread),
   );
   const unread = findings.filter(({ isUnread }) => isUnread).length;

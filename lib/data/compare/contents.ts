@@ -43,9 +43,9 @@ export function isSameValue(left: Buffer | null, right: Buffer | null, rules: Va
   if (left.equals(right)) return true;
   const [one, other] = [valueText(left), valueText(right)];
   if (one === null || other === null || one.mark !== other.mark) return false;
-  const meant = substituted(one.text, rules)?.text;
-  if (meant === undefined || meant === other.text) return meant !== undefined;
-  const first = selectedIn(meant, rules.ignored);
+  const expected = substituted(one.text, rules)?.text;
+  if (expected === undefined || expected === other.text) return expected !== undefined;
+  const first = selectedIn(expected, rules.ignored);
   const second = first && selectedIn(other.text, rules.ignored);
   return first !== null && second !== null && isSameApartFromIgnored(first, second);
 }

@@ -7,11 +7,11 @@ export interface Edit {
   readonly text: string;
 }
 
-export const inOrder = <Some extends Edit>(edits: readonly Some[]): Some[] =>
+export const sortEdits = <Some extends Edit>(edits: readonly Some[]): Some[] =>
   [...edits].sort(({ span: one }, { span: other }) => one[0] - other[0] || one[1] - other[1]);
 
 /** Applies edits, which must be sorted and must not overlap. */
-export function edited(source: string, edits: readonly Edit[]): string {
+export function applyEdits(source: string, edits: readonly Edit[]): string {
   let [result, done] = ['', 0];
   for (const { span, text } of edits) {
     result += source.slice(done, span[0]) + text;

@@ -1,5 +1,5 @@
 import type { FieldDifferenceRow } from '@/lib/api/comparisons';
-import { edited } from './edits';
+import { applyEdits } from './edits';
 import { canonical, isAttribute, type Field } from './field';
 import { fieldPatternText } from './field-pattern';
 import { selectedIn, type SelectedText } from './keep-ignored';
@@ -30,7 +30,7 @@ function simplified(field: Field): Field {
 
 function differingFields(left: SelectedText, right: SelectedText): FieldDifference[] {
   const found: FieldDifference[] = [];
-  const look = (
+  const visit = (
     one: Field | undefined,
     other: Field | undefined,
     names: readonly string[],
@@ -58,12 +58,12 @@ function differingFields(left: SelectedText, right: SelectedText): FieldDifferen
     const before = found.length;
     for (const [id, { name, position, isMerge }] of new Map([...ourIds!, ...theirIds!])) {
       const own = isMerge === true ? [] : repeated.has(name) ? [name, String(position)] : [name];
-      look(ourIds!.get(id), theirIds!.get(id), [...names, ...own], family);
+      visit(ourIds!.get(id), theirIds!.get(id), [...names, ...own], family);
     }
     // Only the order of the elements can still differ.
     if (one.kind === 'element' && found.length === before && isDifferent()) report();
   };
-  look(left.root, right.root, [], []);
+  visit(left.root, right.root, [], []);
   return found;
 }
 
@@ -84,7 +84,7 @@ function wordsFor({ left, right }: FieldDifference): readonly [string, string] |
   if (words === null || words.some((word) => word.length > shownChars || /["'\\<&\r\n]|^\s|\s$/.test(word)))
     return null;
   const [from, to] = words;
-  return edited(left.text, replacementsIn(left.text, [{ from, to }])) === right.text ? words : null;
+  return applyEdits(left.text, replacementsIn(left.text, [{ from, to }])) === right.text ? words : null;
 }
 
 /** Numbers and words such as `true` appear in many unrelated fields. */

@@ -47,10 +47,10 @@ export function fieldPatternText(names: readonly string[], isExact: boolean): st
 export function isMentioned({ names }: FieldPattern, text: string, after = '(?![a-z0-9])'): boolean {
   const name = names.findLast((one) => one !== null && !/^(\d+|#text)$/.test(one))?.replace(/^@/, '');
   if (name === undefined) return true;
-  return new RegExp(`(?<![a-z0-9])${literally(name)}${after}`, 'i').test(text);
+  return new RegExp(`(?<![a-z0-9])${escapeRegExp(name)}${after}`, 'i').test(text);
 }
 
-export const literally = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+export const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** A node of the prefix tree of all patterns, so that a value is walked once for any number of rules. */
 interface State<Pattern> {

@@ -4,7 +4,7 @@ import type { BackupNode } from '@/lib/data/backup/format';
 import { isBackup, openBackup } from '@/lib/data/backup/read';
 import { isApiError } from '@/lib/api/errors';
 import { wholeOf } from '@/lib/data/imports/file-parts';
-import { storeAsItIs, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
+import { storeHint, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
 import { parseImport } from '@/lib/data/imports/parse';
 import { aclOf } from '@/lib/protocol/acl';
 import { parentPath } from '@/lib/protocol/path';
@@ -71,15 +71,15 @@ function* partsOf({ nodes, unread }: ParsedImport): Generator<FilePart> {
   const implied = new Set<string>(known.has('/') ? [] : ['/']);
   for (const path of known)
     for (let at = path; at !== '/' && !known.has((at = parentPath(at))) && !implied.has(at);) implied.add(at);
-  const above = [...implied].map((path): Content => ({
+  const ancestors = [...implied].map((path): Content => ({
     path,
     data: null,
     acl: null,
     kind: null,
     isImplied: true,
   }));
-  for (let at = 0; at < above.length; at += nodesPerPart)
-    yield { contents: above.slice(at, at + nodesPerPart), unread: [] };
+  for (let at = 0; at < ancestors.length; at += nodesPerPart)
+    yield { contents: ancestors.slice(at, at + nodesPerPart), unread: [] };
   yield { contents: [], unread: (unread ?? ['/']).map((path) => path || '/') };
   for (let at = 0; at < nodes.length; at += nodesPerPart)
     yield { contents: nodes.slice(at, at + nodesPerPart).map(contentOf), unread: [] };
@@ -91,7 +91,7 @@ async function parsed(file: string, name: string): Promise<ParsedImport> {
   } catch (error) {
     if (!isApiError(error)) throw error;
     const { reason, line } = error.details;
-    const words = typeof reason === 'string' ? reason.replace(`. ${storeAsItIs}`, '') : error.message;
+    const words = typeof reason === 'string' ? reason.replace(`. ${storeHint}`, '') : error.message;
     throw new BackupError(words, typeof line === 'number' ? line : undefined);
   }
 }

@@ -1,4 +1,4 @@
-import { edited, inOrder, type Edit } from './edits';
+import { applyEdits, sortEdits, type Edit } from './edits';
 import { canonical, isAttribute, type Field, type Span } from './field';
 import { select, type FieldPattern, type Selection } from './field-pattern';
 import { structureOf } from './structure';
@@ -160,8 +160,8 @@ export function editsKeepingIgnored(
 ): Edit[] | null {
   const merger = new Merger(left, right);
   if (!merger.merge(left.root, right.root)) return null;
-  const edits = inOrder(merger.edits);
-  const result = selectedIn(edited(left.text, edits), patterns);
+  const edits = sortEdits(merger.edits);
+  const result = selectedIn(applyEdits(left.text, edits), patterns);
   return result !== null && isSameApartFromIgnored(result, left) && ignoredOf(result) === ignoredOf(right)
     ? edits
     : null;

@@ -121,9 +121,9 @@ export async function* planLines(file: Chunks): AsyncGenerator<readonly PlanLine
   let line = 0;
   let hasHead = false;
   let hasEnded = false;
-  for await (const some of linesOf(file)) {
+  for await (const batch of linesOf(file)) {
     const found: PlanLine[] = [];
-    for (const text of some) {
+    for (const text of batch) {
       line += 1;
       if (text.trim() === '') continue;
       if (hasEnded) throw new BackupError('there is unexpected text after the end', line);

@@ -28,7 +28,10 @@ export interface ZnodeSyncPlan {
 
 const stays = (why: NotSyncedReason): ZnodeSyncPlan => ({ lines: [], stays: why });
 
-function created({ path, data, acl, kind, ttlMs, isUnknown }: Content, rules: CompareRules): ZnodeSyncPlan {
+function planCreate(
+  { path, data, acl, kind, ttlMs, isUnknown }: Content,
+  rules: CompareRules,
+): ZnodeSyncPlan {
   if (isUnknown === true) return stays('unreadable');
   if (kind === 'ephemeral') return stays('ephemeral');
   const value = syncedValue(data, null, rules.forValue(path));
@@ -51,7 +54,7 @@ export function planZnodeSync(
   parts: readonly DifferencePart[],
   rules: CompareRules,
 ): ZnodeSyncPlan {
-  if (right === null) return left === null ? stays('unreadable') : created(left, rules);
+  if (right === null) return left === null ? stays('unreadable') : planCreate(left, rules);
   const { path } = right;
   const { czxid, version, aversion } = right.versions;
   if (left === null) return { lines: [{ op: 'delete', path, version, aversion, czxid }], stays: null };

@@ -1,7 +1,7 @@
 import type { Substitution } from '@/lib/api/comparisons';
-import { edited, inOrder, type Edit } from './edits';
+import { applyEdits, sortEdits, type Edit } from './edits';
 import type { Field, Span } from './field';
-import { isMentioned, literally, select } from './field-pattern';
+import { isMentioned, escapeRegExp, select } from './field-pattern';
 import type { FieldReplacement, Replacement, ValueRules } from './rules';
 import { structureOf } from './structure';
 
@@ -18,7 +18,7 @@ const growthMax = 1_048_576;
 /** A rule never matches a part of a longer number: `5` is not in `15` or `2.5.1`, and `db1` is not in `db10`. */
 function expressionOf(from: string): string {
   if (/^\d+$/.test(from)) return String.raw`(?<!\d\.?)${from}(?!\.?\d)`;
-  return `${/^\d/.test(from) ? '(?<!\\d)' : ''}${literally(from)}${/\d$/.test(from) ? '(?!\\d)' : ''}`;
+  return `${/^\d/.test(from) ? '(?<!\\d)' : ''}${escapeRegExp(from)}${/\d$/.test(from) ? '(?!\\d)' : ''}`;
 }
 
 /** Finds all words at once, the longest first, so that no replacement is replaced again. */
@@ -60,7 +60,7 @@ function editsInFields(source: string, rules: readonly FieldReplacement[]): Edit
     // The counts differ if an escape or a line break is inside a word.
     return found.length === wanted;
   };
-  return visit(root, [], false) ? inOrder(edits) : null;
+  return visit(root, [], false) ? sortEdits(edits) : null;
 }
 
 /** A rule for a field wins over a rule for all values. */
@@ -70,7 +70,7 @@ function merged(inFields: readonly Edit[], everywhere: readonly Edit[]): Edit[] 
     while (next < inFields.length && inFields[next]!.span[1] <= start) next += 1;
     return next === inFields.length || inFields[next]!.span[0] >= end;
   });
-  return inOrder([...inFields, ...free]);
+  return sortEdits([...inFields, ...free]);
 }
 
 /** Null if the rules cannot be applied exactly. */
@@ -84,5 +84,5 @@ export function substituted(source: string, rules: ValueRules): Substituted | nu
     growth += to.length - (span[1] - span[0]);
     return { at, from: source.slice(...span), to };
   });
-  return growth > growthMax ? null : { text: edited(source, edits), substitutions };
+  return growth > growthMax ? null : { text: applyEdits(source, edits), substitutions };
 }

@@ -1,5 +1,5 @@
 import type { Substitution } from '@/lib/api/comparisons';
-import { edited, type Edit } from './edits';
+import { applyEdits, type Edit } from './edits';
 import { isMentioned } from './field-pattern';
 import { editsKeepingIgnored, selectedIn, type SelectedText } from './keep-ignored';
 import type { FieldRule, ValueRules } from './rules';
@@ -64,15 +64,19 @@ export function syncedValue(
 ): SyncedValue | SyncRefusal {
   const { ignored } = rules;
   const source = valueText(left);
-  const meant = source === null ? undefined : substitutedSafely(source.text, rules);
-  if (meant === null) return 'substitution';
+  const replaced = source === null ? undefined : substitutedSafely(source.text, rules);
+  if (replaced === null) return 'substitution';
   const read = (text: string | undefined): SelectedText | null =>
     text === undefined || ignored.length === 0 ? null : selectedIn(text, ignored);
-  const own = read(meant?.text);
+  const own = read(replaced?.text);
   const written = (edits: readonly Edit[], copiesIgnored = false): SyncedValue => {
-    if (source === null || meant === undefined) return { data: left, substitutions: [], copiesIgnored };
-    const substitutions = afterEdits(meant.substitutions, edits, source.mark.length);
-    return { data: Buffer.from(source.mark + edited(meant.text, edits)), substitutions, copiesIgnored };
+    if (source === null || replaced === undefined) return { data: left, substitutions: [], copiesIgnored };
+    const substitutions = afterEdits(replaced.substitutions, edits, source.mark.length);
+    return {
+      data: Buffer.from(source.mark + applyEdits(replaced.text, edits)),
+      substitutions,
+      copiesIgnored,
+    };
   };
   const isLeftUnclear = own === null && mayHide(left, ignored);
   if (right === null || right.byteLength === 0) return written([], isLeftUnclear || hasIgnored(own));

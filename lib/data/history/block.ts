@@ -86,11 +86,11 @@ function writeImage(
   writer: JuteWriter,
   path: string,
   image: ZnodeImage | null | undefined,
-  held: Contents,
+  contents: Contents,
 ): void {
   if (!image) return writer.int(image === null ? none : unknown);
-  writer.int(held.valueOf(path, image));
-  writer.int(held.aclOf(image.acl));
+  writer.int(contents.valueOf(path, image));
+  writer.int(contents.aclOf(image.acl));
   stat.write(writer, image.stat);
 }
 
@@ -100,7 +100,7 @@ function readImage(reader: JuteReader): StoredImage | null | undefined {
   return { value, acl: reader.int(), stat: stat.read(reader) };
 }
 
-function writeChange(writer: JuteWriter, change: DraftWithId, held: Contents): void {
+function writeChange(writer: JuteWriter, change: DraftWithId, contents: Contents): void {
   const start = writer.size;
   writer.int(0);
   writer.ustring(change.path);
@@ -111,8 +111,8 @@ function writeChange(writer: JuteWriter, change: DraftWithId, held: Contents): v
   writer.long(change.session);
   writer.byte(recordedKinds.indexOf(change.kind));
   writer.int(change.thinned);
-  writeImage(writer, change.path, change.before, held);
-  writeImage(writer, change.path, change.after, held);
+  writeImage(writer, change.path, change.before, contents);
+  writeImage(writer, change.path, change.after, contents);
   writer.patchInt(start, writer.size - start - 4);
 }
 
@@ -131,12 +131,12 @@ function readChange(reader: JuteReader, path: string): StoredChange {
 
 /** Serializes changes. `packed` compresses them, which is not worthwhile for a block that is soon rewritten. */
 export function writeBlock(changes: readonly DraftWithId[], packed: boolean): HistoryBlock {
-  const held = new Contents();
+  const contents = new Contents();
   const head = new JuteWriter(changes.length * 256);
   head.int(changes.length);
-  for (const change of changes) writeChange(head, change, held);
+  for (const change of changes) writeChange(head, change, contents);
   const body = new JuteWriter(4096);
-  held.write(body);
+  contents.write(body);
   if (!packed) return { head: head.copy(), body: body.copy() };
   return { head: deflateRawSync(head.view(), { level: 1 }), body: deflateRawSync(body.view(), { level: 1 }) };
 }
@@ -168,10 +168,10 @@ export function readHead(
 /** Throws DamagedBlockError. */
 export function readBody(bytes: Buffer, packed: boolean): BlockBody {
   return readWhole(bytes, packed, (reader) => {
-    const several = <Item>(read: () => Item): Item[] =>
+    const readList = <Item>(read: () => Item): Item[] =>
       Array.from({ length: Math.max(reader.vectorLength(4), 0) }, read);
-    const values = several(() => reader.buffer());
-    return { values, acls: several(() => readAcl(reader)) };
+    const values = readList(() => reader.buffer());
+    return { values, acls: readList(() => readAcl(reader)) };
   });
 }
 

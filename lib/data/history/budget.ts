@@ -19,7 +19,7 @@ export const noDebt: RecorderDebt = { points: 0, atMs: 0, cause: 'snapshots', re
 /** The first pause starts at this debt, and each further point doubles it. */
 const pausingPoints = 2;
 const pointsMax = 7;
-const usualFirstPauseMs = 60_000;
+const defaultPauseMs = 60_000;
 const pauseMsMax = 30 * 60_000;
 /** The debt is halved each time the recorder stays up to date for this long. */
 const steadyMs = 5 * 60_000;
@@ -40,7 +40,7 @@ export class RecorderBudget {
     private debt: RecorderDebt,
     private readonly save: (debt: RecorderDebt) => void,
     private readonly nowMs: () => number,
-    private readonly firstPauseMs = usualFirstPauseMs,
+    private readonly firstPauseMs = defaultPauseMs,
   ) {
     this.before = debt;
   }

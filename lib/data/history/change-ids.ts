@@ -22,8 +22,8 @@ export function firstIdAt(atMs: number): number {
 }
 
 /** Far above every sequential id, and far below every time-based id. */
-const countedMax = 2 ** 48;
+const sequentialMax = 2 ** 48;
 
 export function makerOf(id: number): IdMaker {
-  return id % 2 === 1 || id < countedMax ? 'console' : 'recorder';
+  return id % 2 === 1 || id < sequentialMax ? 'console' : 'recorder';
 }

@@ -21,7 +21,7 @@ const partOf = (lookupKey: number): number => lookupKey % parts;
 export class ChapterWriter {
   private blocks = 0;
   private first = 0;
-  private places: number[][] = [];
+  private keys: number[][] = [];
 
   constructor(private readonly db: Db) {}
 
@@ -30,17 +30,17 @@ export class ChapterWriter {
     this.blocks = 0;
   }
 
-  add(first: number, last: number, places: readonly number[]): void {
+  add(first: number, last: number, keys: readonly number[]): void {
     if (this.blocks === 0) {
       this.first = first;
-      this.places = Array.from({ length: parts }, () => []);
+      this.keys = Array.from({ length: parts }, () => []);
     }
-    for (const lookupKey of places) this.places[partOf(lookupKey)]!.push(lookupKey);
+    for (const lookupKey of keys) this.keys[partOf(lookupKey)]!.push(lookupKey);
     this.blocks += 1;
     if (this.blocks < blocksOfChapter) return;
     this.blocks = 0;
     const insert = this.db.prepare('INSERT INTO chapters VALUES (?, ?, ?, ?)');
-    for (const [part, some] of this.places.entries()) insert.run(part, this.first, last, bloomFilterOf(some));
+    for (const [part, list] of this.keys.entries()) insert.run(part, this.first, last, bloomFilterOf(list));
   }
 }
 
@@ -57,23 +57,23 @@ export interface ChangeIdRange {
 }
 
 /** Returns the id ranges below `before`, newest first, that may have a key of each list. Omits chapters that cannot. */
-export function spansToRead(db: Db, places: readonly (readonly number[])[], before: number): ChangeIdRange[] {
-  const asked = places.filter((some) => some.length <= queryKeysMax);
+export function spansToRead(db: Db, keys: readonly (readonly number[])[], before: number): ChangeIdRange[] {
+  const queried = keys.filter((list) => list.length <= queryKeysMax);
   const rows = db.prepare('SELECT first, last, places FROM chapters WHERE part = ? AND first < ?');
-  const passed = new Map<number, number>();
-  for (const some of asked) {
+  const skipped = new Map<number, number>();
+  for (const list of queried) {
     const possible = new Set<number>();
     const known = new Map<number, number>();
-    for (const lookupKey of some)
+    for (const lookupKey of list)
       for (const row of rows.all(partOf(lookupKey), before) as ChapterRow[]) {
         known.set(row.first, row.last);
         if (bloomFilterMayHave(Buffer.from(row.places), lookupKey)) possible.add(row.first);
       }
-    for (const [first, last] of known) if (!possible.has(first)) passed.set(first, last);
+    for (const [first, last] of known) if (!possible.has(first)) skipped.set(first, last);
   }
   const spans: ChangeIdRange[] = [];
   let to = before;
-  for (const [first, last] of [...passed].sort((one, other) => other[0] - one[0])) {
+  for (const [first, last] of [...skipped].sort((one, other) => other[0] - one[0])) {
     if (last + 1 < to) spans.push({ from: last + 1, to });
     to = first;
   }

@@ -66,7 +66,7 @@ export class LeaderClock {
   date(arrival: Arrival): number {
     const dated = this.convert(arrival);
     if (dated < this.lastMs - toleranceMs)
-      this.doubt(`order ${this.lastMs}`, dated, this.lastMs - dated + toleranceMs);
+      this.noteMargin(`order ${this.lastMs}`, dated, this.lastMs - dated + toleranceMs);
     return (this.lastMs = Math.max(this.lastMs, dated));
   }
 
@@ -80,7 +80,7 @@ export class LeaderClock {
     const isConfirmed = isLive && this.late === null && isProven;
     if (!isConfirmed || this.unconfirmed !== null) this.review(atMs, isConfirmed);
     this.differsSince = Math.abs(this.offsetMs) > toleranceMs ? (this.differsSince ?? atMs) : null;
-    if (this.differsSince !== null) this.doubt(`offset ${this.differsSince}`, atMs, toleranceMs, atMs);
+    if (this.differsSince !== null) this.noteMargin(`offset ${this.differsSince}`, atMs, toleranceMs, atMs);
     return atMs;
   }
 
@@ -122,13 +122,13 @@ export class LeaderClock {
     open.isNoted ||= errorMs > toleranceMs;
     const marginMs = errorMs > toleranceMs ? errorMs + toleranceMs : 0;
     if (open.isNoted)
-      this.doubt(`error ${open.sinceMs}`, open.sinceMs, marginMs, Math.max(atMs, this.lastMs));
+      this.noteMargin(`error ${open.sinceMs}`, open.sinceMs, marginMs, Math.max(atMs, this.lastMs));
     open.lowest = Math.min(open.lowest, offsetMs);
     open.highest = Math.max(open.highest, offsetMs);
     this.unconfirmed = isConfirmed ? null : open;
   }
 
-  private doubt(key: string, fromMs: number, marginMs: number, toMs = this.lastMs): void {
+  private noteMargin(key: string, fromMs: number, marginMs: number, toMs = this.lastMs): void {
     this.note({ kind: 'clock', key, fromMs, toMs, detail: String(marginMs) });
   }
 }

@@ -38,17 +38,17 @@ export function lookupKeysOf(changes: readonly Pick<StoredChange, 'path' | 'kind
     sessions.add(session);
     if (kind !== 'set' && kind !== 'acl' && path !== '/') parents.add(parentOf(path));
   }
-  const above = new Set<string>();
+  const ancestors = new Set<string>();
   for (const path of own)
     for (let up = path; up !== '/';) {
       up = parentOf(up);
       // The higher ancestors were already added.
-      if (above.has(up)) break;
-      above.add(up);
+      if (ancestors.has(up)) break;
+      ancestors.add(up);
     }
   return [
     ...[...own].map(ownLookupKey),
-    ...[...above].map(descendantLookupKey),
+    ...[...ancestors].map(descendantLookupKey),
     ...[...parents].map(childrenLookupKey),
     ...[...sessions].map(sessionLookupKey),
   ];

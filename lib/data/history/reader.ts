@@ -41,22 +41,22 @@ export type FoundChanges = ReadChange[] & { readonly from: number; readonly isDa
 
 const cachedBlocksMax = 8;
 /** Later than every id and time. */
-const never = Number.MAX_SAFE_INTEGER;
+const farFuture = Number.MAX_SAFE_INTEGER;
 
 const isBelow = (path: string, top: string): boolean => top === '/' || path.startsWith(`${top}/`);
 const parentOf = (path: string): string | null =>
   path === '/' ? null : path.slice(0, path.lastIndexOf('/')) || '/';
 
 function lookupKeysFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): number[][] {
-  const places: number[][] = [];
+  const keys: number[][] = [];
   if (znodes !== undefined)
-    places.push([...znodes].flatMap((one) => [ownLookupKey(one), childrenLookupKey(one)]));
-  if (path !== undefined && scope === 'own') places.push([ownLookupKey(path)]);
-  if (path !== undefined && scope === 'children') places.push([childrenLookupKey(path)]);
+    keys.push([...znodes].flatMap((one) => [ownLookupKey(one), childrenLookupKey(one)]));
+  if (path !== undefined && scope === 'own') keys.push([ownLookupKey(path)]);
+  if (path !== undefined && scope === 'children') keys.push([childrenLookupKey(path)]);
   if (path !== undefined && scope === 'below' && path !== '/')
-    places.push([ownLookupKey(path), descendantLookupKey(path)]);
-  if (sessions !== undefined) places.push(sessions.map(sessionLookupKey));
-  return places;
+    keys.push([ownLookupKey(path), descendantLookupKey(path)]);
+  if (sessions !== undefined) keys.push(sessions.map(sessionLookupKey));
+  return keys;
 }
 
 const structural: ReadonlySet<RecordedKind> = new Set(['create', 'delete', 'sessionEnd']);
@@ -71,7 +71,7 @@ export function matches(query: HistoryQuery, change: StoredChange): boolean {
   return scope !== 'children' || path === undefined || structural.has(change.kind);
 }
 
-function concerns({ path, scope = 'own', znodes }: HistoryQuery, changed: string): boolean {
+function matchesPath({ path, scope = 'own', znodes }: HistoryQuery, changed: string): boolean {
   if (znodes !== undefined) return znodes.has(changed) || znodes.has(parentOf(changed) ?? '');
   if (path === undefined) return true;
   if (scope === 'children') return parentOf(changed) === path;
@@ -111,8 +111,8 @@ export class HistoryReader {
 
   /** Yields the matches of each candidate block, newest first. Also yields empty lists, so that the caller can pause. */
   *find(query: HistoryQuery): Generator<FoundChanges> {
-    const { before = never, kinds = recordedKinds, fromMs = 0, untilMs = never } = query;
-    const isWanted = (path: string): boolean => concerns(query, path);
+    const { before = farFuture, kinds = recordedKinds, fromMs = 0, untilMs = farFuture } = query;
+    const isWanted = (path: string): boolean => matchesPath(query, path);
     const blocks = {
       before,
       fromMs,
@@ -124,8 +124,8 @@ export class HistoryReader {
     for (const { segment, first } of this.current()) {
       if (first >= before) continue;
       for (const { from, changes, isDamaged } of segment.find(blocks)) {
-        const fitting = changes.filter((change) => matches(query, change)).reverse();
-        const read = fitting.map((change) => ({ ...change, images: () => this.images(change.id) }));
+        const matching = changes.filter((change) => matches(query, change)).reverse();
+        const read = matching.map((change) => ({ ...change, images: () => this.images(change.id) }));
         yield Object.assign(read, { from, isDamaged });
       }
     }
@@ -151,8 +151,8 @@ export class HistoryReader {
 
   /** Caches the most recently read blocks, because changes that are viewed together are usually in a few blocks. */
   private blockWith(id: number): WholeBlock | null {
-    const held = this.blocks.find(({ changes }) => changes.some((change) => change.id === id));
-    if (held !== undefined) return held;
+    const cached = this.blocks.find(({ changes }) => changes.some((change) => change.id === id));
+    if (cached !== undefined) return cached;
     const holder = this.current().find(({ first }) => first <= id);
     const block = holder?.segment.blockWith(id) ?? null;
     if (block !== null) this.blocks = [block, ...this.blocks].slice(0, cachedBlocksMax);

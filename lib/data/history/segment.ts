@@ -56,7 +56,7 @@ export interface WholeBlock {
   readonly body: BlockBody;
 }
 
-interface PlacesRow {
+interface FilterRow {
   readonly first: number;
   readonly open: number;
   readonly places: ArrayBuffer;
@@ -193,20 +193,18 @@ export class Segment {
          ORDER BY first DESC LIMIT ${blocksPerQuery}`,
     );
     const head = this.db.prepare('SELECT open, head FROM blocks WHERE first = ?');
-    const fits = (row: PlacesRow): boolean => {
+    const fits = (row: FilterRow): boolean => {
       const filter = Buffer.from(row.places);
-      return (
-        row.open === 1 || places.every((some) => some.some((place) => bloomFilterMayHave(filter, place)))
-      );
+      return row.open === 1 || places.every((some) => some.some((key) => bloomFilterMayHave(filter, key)));
     };
     // The writer may merge blocks while the reader is suspended.
     for (let below = to; !this.isClosed;) {
-      const some = rows.all(below, from, fromMs, untilMs, kinds) as PlacesRow[];
-      let isAsListed = true;
+      const some = rows.all(below, from, fromMs, untilMs, kinds) as FilterRow[];
+      let isCurrent = true;
       for (const one of some) {
         if (this.isClosed) return;
         const row = fits(one) ? (head.get(one.first) as HeadRow | undefined) : null;
-        isAsListed = row !== undefined;
+        isCurrent = row !== undefined;
         if (row === undefined) break;
         const unread = below;
         below = one.first;
@@ -215,7 +213,7 @@ export class Segment {
         const changes = (read ?? []).filter(({ id }) => id < unread);
         yield { from: one.first, changes, isDamaged: read === null };
       }
-      if (isAsListed && some.length < blocksPerQuery) return;
+      if (isCurrent && some.length < blocksPerQuery) return;
     }
   }
 

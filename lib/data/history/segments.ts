@@ -25,10 +25,10 @@ export function listSegments(folder: string): { readonly file: string; readonly 
     .sort((a, b) => a.first - b.first);
 }
 
-const ends = ['', '-wal', '-shm'];
+const suffixes = ['', '-wal', '-shm'];
 
 export function removeSegment(file: string): void {
-  for (const end of ends) rmSync(`${file}${end}`, { force: true });
+  for (const suffix of suffixes) rmSync(`${file}${suffix}`, { force: true });
 }
 
 /** A file has this temporary name until its initial state is written. */

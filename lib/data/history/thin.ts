@@ -56,7 +56,7 @@ function keptOf(run: readonly DraftWithId[]): Set<DraftWithId> {
 /** Calls `onDrop` for each dropped write. The next kept write of the same path counts it in `thinned`. */
 export function thinned(
   changes: readonly DraftWithId[],
-  leftOut: (write: DraftWithId) => void = () => undefined,
+  onDrop: (write: DraftWithId) => void = () => undefined,
 ): readonly DraftWithId[] {
   if (!hasBusyPath(changes)) return changes;
   const runs = busyRuns(changes);
@@ -69,8 +69,8 @@ export function thinned(
     let dropped: DraftWithId[] = [];
     for (const write of run) {
       const isKept = kept.has(write) || whole.has(write.zxid);
-      outcomes.set(write, isKept ? counting(write, dropped) : null);
-      if (!isKept) leftOut(write);
+      outcomes.set(write, isKept ? withCount(write, dropped) : null);
+      if (!isKept) onDrop(write);
       if (isKept) dropped = [];
       else dropped.push(write);
     }
@@ -78,7 +78,7 @@ export function thinned(
   return changes.flatMap((change) => (busy.has(change) ? (outcomes.get(change) ?? []) : change));
 }
 
-function counting(write: DraftWithId, dropped: readonly DraftWithId[]): DraftWithId {
+function withCount(write: DraftWithId, dropped: readonly DraftWithId[]): DraftWithId {
   if (dropped.length === 0) return write;
   const count = dropped.reduce((sum, one) => sum + one.thinned + 1, write.thinned);
   // The dropped writes cover the time back to the previous change.

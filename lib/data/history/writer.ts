@@ -66,7 +66,7 @@ export class HistoryWriter {
   /** Changes that are written but not packed, oldest first. */
   private open: DraftWithId[] = [];
   private openBytes = 0;
-  private madeMs: number;
+  private createdMs: number;
   private written: { position: bigint; knownMs: number } | null;
   private isTentative = false;
   /** The cached size and end time of earlier files, which no longer change. */
@@ -83,14 +83,14 @@ export class HistoryWriter {
     const newest = newestReadable(folder);
     this.segment = newest?.segment ?? Segment.create(segmentFile(folder, 0), this.firstState());
     this.lastId = Math.max(this.segment.span()?.last ?? 0, newest?.first ?? 0);
-    this.madeMs = Number(this.segment.state(state.made) ?? nowMs());
+    this.createdMs = Number(this.segment.state(state.made) ?? nowMs());
     const [position, known] = [state.position, state.known].map((name) => this.segment.state(name));
     this.written = position ? { position: BigInt(position), knownMs: Number(known ?? nowMs()) } : null;
     const offsetMs = Number(this.segment.state(state.offset) ?? 0);
     this.clock = new LeaderClock(offsetMs, Math.min(this.knownMs ?? 0, nowMs()), (one) => this.note(one));
     this.watch = this.segment.periods('watch').find(({ toMs }) => toMs === null) ?? null;
     if (this.segment.state(state.tentative) !== null) this.rollBack();
-    this.setOpen(this.segment.openBlocks().flatMap((first) => readAgain(this.segment, first)));
+    this.setOpen(this.segment.openBlocks().flatMap((first) => readUnpacked(this.segment, first)));
   }
 
   private firstState(): Map<string, string> {
@@ -191,7 +191,7 @@ export class HistoryWriter {
   }
 
   private write(): void {
-    const added = this.pending.map((change) => this.identified(change));
+    const added = this.pending.map((change) => this.assignId(change));
     const bytes = this.pendingBytes;
     this.pending = [];
     this.pendingBytes = 0;
@@ -199,12 +199,12 @@ export class HistoryWriter {
     this.open.push(...added);
     this.openBytes += bytes;
     const isFull = this.open.length > openChangesMax || this.openBytes > openBytesMax;
-    if (isFull || added.length >= burst) this.makeRoom();
+    if (isFull || added.length >= burst) this.compact();
     else this.segment.add(added, true);
   }
 
   /** If only a few paths are busy, thinning is enough. Otherwise the changes are packed. */
-  private makeRoom(): void {
+  private compact(): void {
     this.setOpen(this.thinned(this.open));
     if (this.open.length > worthPacking || this.openBytes > openBytesMax / 2) return this.pack(Infinity);
     this.segment.dropOpen();
@@ -229,7 +229,7 @@ export class HistoryWriter {
     this.openBytes = changes.reduce((sum, change) => sum + bytesOf(change), 0);
   }
 
-  private identified(change: ChangeDraft): DraftWithId {
+  private assignId(change: ChangeDraft): DraftWithId {
     const nowMs = this.nowMs();
     // A clock that was set back must not put later changes into the future.
     this.lastId = nextChangeId(this.lastId, Math.min(change.atMs, nowMs), 'recorder');
@@ -245,17 +245,18 @@ export class HistoryWriter {
     const minute = Math.floor(nowMs / minuteMs) * minuteMs;
     const isDue = this.open.length >= worthPacking ? oldest < minute : oldest < nowMs - openAgeMaxMs;
     if (isDue) this.segment.inTransaction(() => this.pack(minute));
-    if (nowMs - this.madeMs > dayMs || this.segment.bytes > this.bounds.bytes * segmentShare) this.rotate();
+    if (nowMs - this.createdMs > dayMs || this.segment.bytes > this.bounds.bytes * segmentShare)
+      this.rotate();
     this.deleteOldFiles(nowMs);
   }
 
   /** Replaces the open blocks with packed ones for the changes before `untilMs`. */
   private pack(untilMs: number): void {
     const later = this.open.findIndex(({ atMs }) => atMs >= untilMs);
-    const ripe = later < 0 ? this.open : this.open.slice(0, later);
+    const due = later < 0 ? this.open : this.open.slice(0, later);
     this.setOpen(later < 0 ? [] : this.open.slice(later));
     this.segment.dropOpen();
-    for (const block of inBlocks(this.thinned(ripe))) this.segment.add(block, false);
+    for (const block of inBlocks(this.thinned(due))) this.segment.add(block, false);
     if (this.open.length > 0) this.segment.add(this.open, true);
   }
 
@@ -265,10 +266,10 @@ export class HistoryWriter {
     this.segment.inTransaction(() => this.pack(Infinity));
     const lastMs = this.segment.span()?.toMs ?? 0;
     this.segment.finish();
-    this.madeMs = this.nowMs();
+    this.createdMs = this.nowMs();
     this.lastId = nextChangeId(this.lastId, 0, 'recorder');
     const first = this.firstState()
-      .set(state.began, String(Math.max(this.madeMs, lastMs + 1)))
+      .set(state.began, String(Math.max(this.createdMs, lastMs + 1)))
       .set(state.offset, String(this.clock.offsetMs))
       .set(state.position, String(written.position))
       .set(state.known, String(written.knownMs));
@@ -340,7 +341,7 @@ function* inBlocks(changes: readonly DraftWithId[]): Generator<DraftWithId[]> {
 }
 
 /** Returns the changes that an earlier process wrote but did not pack, or none if they are damaged. */
-function readAgain(segment: Segment, first: number): DraftWithId[] {
+function readUnpacked(segment: Segment, first: number): DraftWithId[] {
   const found = segment.blockWith(first);
   if (found === null) return [];
   try {

@@ -27,7 +27,7 @@ export function cellsOf(data: Buffer | null): ValueCell[] {
   if (data === null) return [{ value: '', bytes: null }];
   const text = isUtf8(data) ? data.toString('utf8') : null;
   if (text === null || controlCharacter.test(text) || text.toLowerCase().startsWith(prefix))
-    return packed(data);
+    return base64Cells(data);
   const cells: ValueCell[] = [];
   for (let at = 0; at < text.length || cells.length === 0;) {
     let end = Math.min(at + partChars, text.length);
@@ -40,7 +40,7 @@ export function cellsOf(data: Buffer | null): ValueCell[] {
   return cells;
 }
 
-function packed(data: Buffer): ValueCell[] {
+function base64Cells(data: Buffer): ValueCell[] {
   const cells: ValueCell[] = [];
   for (let at = 0; at < data.byteLength; at += partBytes) {
     const part = data.subarray(at, at + partBytes);

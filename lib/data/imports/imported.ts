@@ -52,7 +52,7 @@ interface ErrorContext {
 }
 
 /** Appended to an error if the file can be stored as one znode. */
-export const storeAsItIs = 'To keep the whole file in one znode, choose “Store the file as it is”';
+export const storeHint = 'To keep the whole file in one znode, choose “Store the file as it is”';
 
 /** `message` is a clause about the file without a full stop, such as `it is empty`. */
 export function importError(message: string, line?: number): ApiError {
@@ -61,7 +61,7 @@ export function importError(message: string, line?: number): ApiError {
 
 /** Creates the error for a file that cannot be converted to znodes, but can be stored as one. */
 export function storeInsteadError(message: string, line?: number): ApiError {
-  return errorOf(`${message}. ${storeAsItIs}`, { line, storable: true });
+  return errorOf(`${message}. ${storeHint}`, { line, storable: true });
 }
 
 function errorOf(message: string, { line, file = 'The file', storable = false }: ErrorContext): ApiError {
@@ -93,10 +93,10 @@ export async function withFileNameInErrors<Read>(
 
 /** Validates a path relative to the target. An empty path is the target itself. */
 export function checkedPath(path: string, line?: number): string {
-  const wrong = path === '' ? null : pathError(path);
-  if (wrong !== null || path === '/') {
+  const error = path === '' ? null : pathError(path);
+  if (error !== null || path === '/') {
     throw importError(
-      `${JSON.stringify(path.slice(0, 200))} is not a valid path${wrong === null ? '' : `: ${wrong}`}`,
+      `${JSON.stringify(path.slice(0, 200))} is not a valid path${error === null ? '' : `: ${error}`}`,
       line,
     );
   }

@@ -7,7 +7,7 @@ import { importError } from './imported';
  */
 const levelsMax = 1_000;
 
-export function requireFewLevels(text: string): void {
+export function checkDepth(text: string): void {
   let open = 0;
   for (let at = 0; at < text.length; at += 1) {
     // This bit turns [ into { and ] into }.
@@ -18,7 +18,7 @@ export function requireFewLevels(text: string): void {
   }
 }
 
-export function requireLittleIndentation(text: string): void {
+export function checkIndentation(text: string): void {
   const deep = linesOf(text).findIndex((line) => /^[\s?-]*/.exec(line)![0].length > levelsMax);
   if (deep >= 0) throw importError(`it is indented by more than ${levelsMax} characters`, deep + 1);
 }

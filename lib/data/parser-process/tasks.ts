@@ -50,10 +50,10 @@ export const tasks = {
   },
 
   async sync({ ignore, substitute }: ComparisonRules) {
-    const { planZnodeSync: broughtOver } = await import('@/lib/data/compare/plan');
+    const { planZnodeSync: planSync } = await import('@/lib/data/compare/plan');
     const rules = compareRules(ignore, substitute);
     return (input: { left: Sync[0]; right: Sync[1]; parts: Sync[2] }) =>
-      broughtOver(input.left, input.right, input.parts, rules);
+      planSync(input.left, input.right, input.parts, rules);
   },
 
   async decode(set: Uint8Array | null) {
@@ -72,9 +72,9 @@ export const tasks = {
   },
 
   async checkValue(_: null) {
-    const { valueMismatch: valueFault } = await import('@/lib/data/checks/value');
+    const { valueMismatch: mismatchOf } = await import('@/lib/data/checks/value');
     return ({ path, text, expected }: { path: string; text: string; expected: ExpectedValue }) =>
-      valueFault(path, text, expected);
+      mismatchOf(path, text, expected);
   },
 
   /** Returns base64, or null if the bytes are not Zstandard or unpack to too much. */

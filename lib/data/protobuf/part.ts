@@ -6,10 +6,10 @@ import { joinPath } from '@/lib/protocol/path';
 /** Filters the protobuf settings for a user who sees only part of the tree. Pure. */
 
 /** Whether a path pattern, in which `*` matches one name, matches a readable znode or an ancestor of one. */
-export function matchesReadablePath(reach: ClusterPermissions, path: string): boolean {
+export function matchesReadablePath(access: ClusterPermissions, path: string): boolean {
   const step = (at: string, [name, ...rest]: readonly string[]): boolean => {
-    if (name === undefined) return reach.at('read', at) || reach.leads('read', at);
-    const shown = reach.children('read', at);
+    if (name === undefined) return access.at('read', at) || access.leads('read', at);
+    const shown = access.children('read', at);
     if (shown !== null && name === '*') return [...shown].some((child) => step(joinPath(at, child), rest));
     return (shown === null || shown.has(name)) && step(joinPath(at, name), rest);
   };

@@ -93,8 +93,8 @@ function unitsOf(files: readonly ProtoFile[], faults: ProtoFileError[]): ProtoUn
           throw new Error(`${taken.slice(1)} is defined in ${owner.from} too`);
         }
         for (const type of unit.types.keys()) owners.set(type, unit);
-        const isNamed = [...builtIn, ...units].some(({ name }) => name === unit.name);
-        units.push(isNamed ? { ...unit, name: `${unit.from}/${unit.name}` } : unit);
+        const isTaken = [...builtIn, ...units].some(({ name }) => name === unit.name);
+        units.push(isTaken ? { ...unit, name: `${unit.from}/${unit.name}` } : unit);
         if (units.length > descriptorsMax)
           throw new Error(`more than ${descriptorsMax} .proto files in total`);
       }
@@ -154,9 +154,9 @@ function missing({ text, imports }: Source, name: string, field: string): Source
   return new SourceError(line, `${name} is not defined${next}`);
 }
 
-function requireTypes(proto: FileDescriptorProto, isThere: (name: string) => boolean): void {
+function requireTypes(proto: FileDescriptorProto, exists: (name: string) => boolean): void {
   const check = (names: readonly string[]): void => {
-    const lost = names.find((name) => name !== '' && !isThere(name));
+    const lost = names.find((name) => name !== '' && !exists(name));
     if (lost === undefined) return;
     const which = `${proto.name} needs ${lost.replace(/^\./, '')}, which is not defined`;
     throw new Error(`${which}. Write the set with --include_imports, or add the missing file`);

@@ -49,7 +49,7 @@ export function readFile(file: ProtoFile): ProtoUnit[] {
     return [unit];
   }
   try {
-    requireFewMessages(new ByteReader(bytes), FileDescriptorSetSchema);
+    limitMessages(new ByteReader(bytes), FileDescriptorSetSchema);
     const { file } = fromBinary(FileDescriptorSetSchema, bytes);
     if (file.length > 0 && file.every((proto) => proto.name !== '')) {
       return file.map((proto) => unitOf(stripped(proto), name));
@@ -105,15 +105,15 @@ function* typesOf(
 }
 
 /** Limits the number of messages before parsing, because the library allocates an object even for an empty one. */
-function requireFewMessages(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
+function limitMessages(reader: ByteReader, message: DescMessage, budget = { messages: 150_000 }): void {
   while (reader.left > 0) {
     const tag = reader.count();
-    const held = readWireValue(reader, tag % 8);
+    const value = readWireValue(reader, tag % 8);
     const field = message.fields.find(({ number }) => number === Math.floor(tag / 8));
-    if (field?.message === undefined || typeof held === 'bigint') continue;
+    if (field?.message === undefined || typeof value === 'bigint') continue;
     budget.messages -= 1;
     if (budget.messages < 0) throw new Error('too many messages');
     // Source comments are numerous, and do not count.
-    if (field.name !== 'source_code_info') requireFewMessages(new ByteReader(held), field.message, budget);
+    if (field.name !== 'source_code_info') limitMessages(new ByteReader(value), field.message, budget);
   }
 }

@@ -44,13 +44,13 @@ export function parseSource(text: string): Source {
   requireWithinLimits(text);
   try {
     const parsed = protobuf.parse(text, new protobuf.Root(), { keepCase: true });
-    let place = parsed.root.toJSON() as ParsedProtoType;
-    for (const name of parsed.package?.split('.') ?? []) place = place.nested?.[name] ?? {};
+    let scope = parsed.root.toJSON() as ParsedProtoType;
+    for (const name of parsed.package?.split('.') ?? []) scope = scope.nested?.[name] ?? {};
     return {
       text,
       package: parsed.package ?? '',
       imports: parsed.imports ?? [],
-      types: place.nested ?? {},
+      types: scope.nested ?? {},
     };
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
@@ -99,13 +99,13 @@ function firstLineWith(text: string, message: string): number | null {
     }
   };
   if (text.length > 200_000 || !fails(lines.length)) return null;
-  let [fine, wrong] = [0, lines.length];
-  while (wrong - fine > 1) {
-    const middle = Math.floor((fine + wrong) / 2);
-    if (fails(middle)) wrong = middle;
-    else fine = middle;
+  let [good, bad] = [0, lines.length];
+  while (bad - good > 1) {
+    const middle = Math.floor((good + bad) / 2);
+    if (fails(middle)) bad = middle;
+    else good = middle;
   }
-  return wrong;
+  return bad;
 }
 
 export function lineOf(text: string, pattern: RegExp): number | null {

@@ -5,7 +5,7 @@ export interface PaceClock {
 }
 
 /** Timers are not precise enough for shorter waits, so these are added to a later one. */
-const leastWaitMs = 4;
+const waitMinMs = 4;
 
 const realClock: PaceClock = {
   now: () => performance.now(),
@@ -25,6 +25,6 @@ export class Pacer {
     const now = this.clock.now();
     const start = Math.max(now, this.freeAt);
     this.freeAt = start + (count * 1_000) / this.perSecond;
-    if (start - now >= leastWaitMs) await this.clock.sleep(start - now);
+    if (start - now >= waitMinMs) await this.clock.sleep(start - now);
   }
 }

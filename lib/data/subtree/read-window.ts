@@ -16,20 +16,20 @@ export class ReadWindow {
   async map<Item, Result>(items: readonly Item[], read: (item: Item) => Promise<Result>): Promise<Result[]> {
     const results: Result[] = [];
     while (results.length < items.length) {
-      const some = items.slice(results.length, results.length + this.size);
+      const batch = items.slice(results.length, results.length + this.size);
       const beganAt = performance.now();
       try {
-        results.push(...(await Promise.all(some.map(read))));
+        results.push(...(await Promise.all(batch.map(read))));
       } catch (error) {
         this.size = Math.max(1, Math.floor(this.size / 2));
         throw error;
       }
-      this.settle(some.length, performance.now() - beganAt);
+      this.resize(batch.length, performance.now() - beganAt);
     }
     return results;
   }
 
-  private settle(count: number, tookMs: number): void {
+  private resize(count: number, tookMs: number): void {
     if (tookMs > slowMs) this.size = Math.max(1, Math.floor(this.size / 2));
     else if (tookMs < quickMs && count === this.size) this.size = Math.min(sizeMax, this.size * 2);
   }

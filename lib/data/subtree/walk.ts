@@ -15,13 +15,13 @@ import { ReadWindow } from './read-window';
 
 /** The limits of a batch: concurrent reads, and bytes of values as estimated from the previous batch. */
 const concurrencyMax = 64;
-const heldBytes = 16 * 1_048_576;
+const batchBytesMax = 16 * 1_048_576;
 
 /** The position of a znode in a walk. There is one object per znode, and its children link to it. */
 export interface WalkPosition {
   readonly path: string;
   /** Null for a root of the walk. */
-  readonly above: WalkPosition | null;
+  readonly parent: WalkPosition | null;
 }
 
 export interface WalkedZnode {
@@ -57,7 +57,7 @@ export interface TreeWalkOptions {
 }
 
 interface Siblings {
-  readonly above: WalkPosition | null;
+  readonly parent: WalkPosition | null;
   readonly names: readonly string[];
   next: number;
 }
@@ -80,8 +80,12 @@ async function readable<T>(read: Promise<{ value: T }>): Promise<T | null> {
 }
 
 /** Visits a znode that is only an ancestor of visible ones. Lists its children only if a role has a wildcard there. */
-async function passThrough(client: ZooKeeperClient, place: WalkPosition, sight: Visibility): Promise<Found> {
-  const names = sight.children(place.path);
+async function passThrough(
+  client: ZooKeeperClient,
+  place: WalkPosition,
+  visibility: Visibility,
+): Promise<Found> {
+  const names = visibility.children(place.path);
   const children = names ?? (await readable(client.getChildren(place.path)))?.children ?? [];
   return { place, node: null, children: [...children] };
 }
@@ -90,24 +94,25 @@ async function passThrough(client: ZooKeeperClient, place: WalkPosition, sight: 
 async function readOne(
   client: ZooKeeperClient,
   place: WalkPosition,
-  wants: TreeWalkOptions,
+  options: TreeWalkOptions,
 ): Promise<Found | null> {
   const { path } = place;
-  const part = wants.sight?.seesBelow(path) === false ? wants.sight : null;
-  if (wants.withoutSystem === true && place.above !== null && client.isSystem(path)) return null;
+  const part = options.sight?.seesBelow(path) === false ? options.sight : null;
+  if (options.withoutSystem === true && place.parent !== null && client.isSystem(path)) return null;
   try {
     if (part?.sees(path) === false) return await passThrough(client, place, part);
-    const readsValue = wants.data === true && (wants.isMasked === undefined || !(await wants.isMasked(path)));
+    const readsValue =
+      options.data === true && (options.isMasked === undefined || !(await options.isMasked(path)));
     const [read, acl] = await Promise.all([
       readsValue ? readable(client.getData(path)) : null,
-      wants.acl === true ? readable(client.getACL(path)) : null,
+      options.acl === true ? readable(client.getACL(path)) : null,
     ]);
     // getACL returns the Stat too. Older members answer `exists` even if the value may not be read.
     const stat = read?.stat ?? acl?.stat ?? (await readable(client.exists(path)));
-    if (stat !== null && part === null) wants.expect?.(path, stat.numChildren);
+    if (stat !== null && part === null) options.expect?.(path, stat.numChildren);
     const hasNone = stat !== null && stat.numChildren === 0;
     const listed = hasNone ? null : await readable(client.getChildren(path));
-    const isReadable = (hasNone || listed !== null) && (wants.data !== true || read !== null);
+    const isReadable = (hasNone || listed !== null) && (options.data !== true || read !== null);
     const children = part?.visibleChildren(path, listed?.children ?? []) ?? listed?.children ?? [];
     const newest = listed?.stat ?? stat;
     return {
@@ -132,22 +137,22 @@ class WalkQueue {
   private readonly stack: Siblings[] = [];
   count = 0;
 
-  add(above: WalkPosition | null, names: readonly string[]): void {
+  add(parent: WalkPosition | null, names: readonly string[]): void {
     if (names.length === 0) return;
-    this.stack.push({ above, names, next: 0 });
+    this.stack.push({ parent, names, next: 0 });
     this.count += names.length;
   }
 
-  take(most: number): WalkPosition[] {
+  take(max: number): WalkPosition[] {
     const taken: WalkPosition[] = [];
-    while (taken.length < most && this.stack.length > 0) {
+    while (taken.length < max && this.stack.length > 0) {
       const top = this.stack.at(-1)!;
       if (top.next === top.names.length) {
         this.stack.pop();
         continue;
       }
       const name = top.names[top.next++]!;
-      taken.push({ path: top.above === null ? name : joinPath(top.above.path, name), above: top.above });
+      taken.push({ path: top.parent === null ? name : joinPath(top.parent.path, name), parent: top.parent });
     }
     this.count -= taken.length;
     return taken;
@@ -158,24 +163,24 @@ class WalkQueue {
 export async function* walkTree(
   { run, reads }: TreeReader,
   roots: readonly string[],
-  wants: TreeWalkOptions,
+  options: TreeWalkOptions,
 ): AsyncGenerator<readonly WalkedZnode[]> {
   const waiting = new WalkQueue();
   waiting.add(null, roots);
   const window = new ReadWindow();
-  const cost = wants.acl === true && wants.data === true ? 2 : 1;
+  const cost = options.acl === true && options.data === true ? 2 : 1;
   let largest = 1;
   while (waiting.count > 0) {
-    const most = Math.max(1, Math.min(concurrencyMax, Math.floor(heldBytes / largest)));
-    const batch = waiting.take(most).filter(({ path }) => wants.skip?.(path) !== true);
+    const max = Math.max(1, Math.min(concurrencyMax, Math.floor(batchBytesMax / largest)));
+    const batch = waiting.take(max).filter(({ path }) => options.skip?.(path) !== true);
     await reads.wait(batch.length * cost);
-    const found = await run((client) => window.map(batch, (place) => readOne(client, place, wants)));
-    const there = found.filter((one) => one !== null);
-    largest = there.reduce((most, { node }) => Math.max(most, node?.data?.byteLength ?? 0), 1);
+    const found = await run((client) => window.map(batch, (place) => readOne(client, place, options)));
+    const existing = found.filter((one) => one !== null);
+    largest = existing.reduce((max, { node }) => Math.max(max, node?.data?.byteLength ?? 0), 1);
     // The rate limit counts getChildren requests afterwards, when their number is known.
-    await reads.wait(there.filter(({ children }) => children.length > 0).length);
-    for (const { place, children } of [...there].reverse()) waiting.add(place, children);
-    const nodes = there.flatMap(({ node }) => node ?? []);
+    await reads.wait(existing.filter(({ children }) => children.length > 0).length);
+    for (const { place, children } of [...existing].reverse()) waiting.add(place, children);
+    const nodes = existing.flatMap(({ node }) => node ?? []);
     if (nodes.length > 0) yield nodes;
   }
 }

@@ -32,8 +32,8 @@ interface SchemaObject {
 export function readAvro(bytes: Uint8Array): Plain {
   const reader = new ByteReader(bytes);
   reader.take(magic.length);
-  const about = blocks(reader, () => [text(reader), reader.take(long(reader))] as const);
-  const meta = new Map(about);
+  const header = blocks(reader, () => [text(reader), reader.take(long(reader))] as const);
+  const meta = new Map(header);
   const schema = JSON.parse(decodeText(meta.get('avro.schema') ?? new Uint8Array(0)) ?? '') as Schema;
   const codec = decodeText(meta.get('avro.codec') ?? new Uint8Array(0));
   const mark = reader.take(16);

@@ -81,7 +81,7 @@ export function isMisreadGbk(text: string): boolean {
 
 /** Returns null if no encoding fits. If several fit a short text, the most common one wins. */
 export function guessEncoding(bytes: Uint8Array): Encoding | null {
-  return guessWide(bytes) ?? guessNarrow(bytes);
+  return guessUtf16(bytes) ?? guessLegacy(bytes);
 }
 
 function readable(bytes: Uint8Array, encoding: Encoding): boolean {
@@ -90,7 +90,7 @@ function readable(bytes: Uint8Array, encoding: Encoding): boolean {
 }
 
 /** Detects UTF-16 by its byte order mark, or by the zero bytes in Latin text. */
-function guessWide(bytes: Uint8Array): Encoding | null {
+function guessUtf16(bytes: Uint8Array): Encoding | null {
   if (bytes.length < 4 || bytes.length % 2 === 1) return null;
   const [first, second] = bytes;
   const zeros = [0, 0];
@@ -128,7 +128,7 @@ function pairsOf(bytes: Uint8Array): Pairs {
 }
 
 /** Guesses from the byte ranges in which each encoding has its language's common characters. */
-function guessNarrow(bytes: Uint8Array): Encoding | null {
+function guessLegacy(bytes: Uint8Array): Encoding | null {
   const others = bytes.filter((byte) => byte > 0x7f);
   // A long run of few distinct bytes is padding, not text.
   if (others.length === 0 || (others.length > 16 && new Set(others).size < 6)) return null;
@@ -136,8 +136,8 @@ function guessNarrow(bytes: Uint8Array): Encoding | null {
   const kana = (text: string | null) => (text?.match(/[\u3041-\u30fe]/g)?.length ?? 0) / count;
   if (readable(bytes, 'shift_jis') && kana(decodeAs(bytes, 'shift_jis')) > 0.2) return 'shift_jis';
   if (share(0xa4, 0xa5) > 0.2 && readable(bytes, 'euc-jp')) return 'euc-jp';
-  const small = others.filter((byte) => byte >= 0xe0).length / others.length;
-  if (small > 0.6 && isLetters(bytes, 'windows-1251')) return 'windows-1251';
+  const lowerCase = others.filter((byte) => byte >= 0xe0).length / others.length;
+  if (lowerCase > 0.6 && isLetters(bytes, 'windows-1251')) return 'windows-1251';
   const symbols = share(0xa1, 0xa3);
   if (count >= 6 && share(0xb0, 0xc8) + symbols > 0.99 && readable(bytes, 'euc-kr')) return 'euc-kr';
   if (share(0xb0, 0xd7) + symbols > 0.8 && readable(bytes, 'gb18030')) return 'gb18030';

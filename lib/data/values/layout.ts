@@ -44,9 +44,9 @@ export function layOutXml(parts: Iterable<XmlPart>): string | null {
   let isInline = false;
   for (const { text, kind } of parts) {
     if (kind === 'close') depth = Math.max(0, depth - 1);
-    const staysBeside =
+    const sameLine =
       kind === 'text' ? before === 'open' : kind === 'close' && (isInline || before === 'open');
-    if (before !== null && !staysBeside) written += `\n${'  '.repeat(Math.min(depth, indentMax))}`;
+    if (before !== null && !sameLine) written += `\n${'  '.repeat(Math.min(depth, indentMax))}`;
     written += text;
     if (kind === 'open') depth += 1;
     isInline = kind === 'text' && before === 'open';

@@ -53,9 +53,9 @@ function writeField(writer: ByteWriter, number: number, value: Plain, kind: Kind
 
 function numberOf(value: Plain, kind: Kind): bigint {
   if (Array.isArray(kind) && typeof value === 'string') {
-    const place = (kind as readonly string[]).indexOf(value);
-    if (place < 0 || value === '') throw new ValueFormatError(`there is no ${value}`);
-    return BigInt(place);
+    const index = (kind as readonly string[]).indexOf(value);
+    if (index < 0 || value === '') throw new ValueFormatError(`there is no ${value}`);
+    return BigInt(index);
   }
   if (kind === 'bool') {
     if (typeof value !== 'boolean') throw new ValueFormatError('neither true nor false');

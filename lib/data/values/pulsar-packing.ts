@@ -68,13 +68,13 @@ export function pulsarLike(
   const pack = method === 'ZLIB' ? deflateLike('zlib', packed, content) : null;
   if (pack === null) return null;
   return (next) => {
-    const about = writeMessage(
+    const head = writeMessage(
       new Map<string, Plain>([
         ['compressionType', 'ZLIB'],
         ['uncompressedSize', next.length],
       ]),
       header,
     );
-    return new ByteWriter().u16(0x4778).i32(about.length).raw(about).raw(pack(next)).finish();
+    return new ByteWriter().u16(0x4778).i32(head.length).raw(head).raw(pack(next)).finish();
   };
 }

@@ -73,9 +73,9 @@ export function readZipList(bytes: Uint8Array): Plain {
 
 /** Zip files have local times, in steps of two seconds. */
 function timeOf(date: number, time: number): string {
-  const two = (number: number): string => String(number).padStart(2, '0');
-  const day = `${1980 + (date >> 9)}-${two((date >> 5) & 15)}-${two(date & 31)}`;
-  return `${day} ${two(time >> 11)}:${two((time >> 5) & 63)}:${two(2 * (time & 31))}`;
+  const pad2 = (number: number): string => String(number).padStart(2, '0');
+  const day = `${1980 + (date >> 9)}-${pad2((date >> 5) & 15)}-${pad2(date & 31)}`;
+  return `${day} ${pad2(time >> 11)}:${pad2((time >> 5) & 63)}:${pad2(2 * (time & 31))}`;
 }
 
 export function unpackZip(bytes: Uint8Array, bytesMax: number): Uint8Array {

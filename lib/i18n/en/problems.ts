@@ -1,6 +1,6 @@
 import { eachSystem } from '../each-system';
 
-/** Why a member does not answer, as `Silence` and `howOf` name it. */
+/** Why a member does not answer, as `Silence` and `silenceOf` name it. */
 const how =
   '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections and does not answer} noAddress {: its host name leads to no address} noRoute {: no route leads to its address} moved {: {host} now leads to {to}, until then to {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: something else answers at its port} other {}}';
 /** None of these says that the member is down. */

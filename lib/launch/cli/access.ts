@@ -50,21 +50,21 @@ async function claimsOf(options: Options, { dataDir }: CliConfig): Promise<Claim
   return { user, groups: known?.groups ?? [], token: null };
 }
 
-function questionOf(path: string | undefined, options: Options, { clusters }: CliConfig): PermissionQuery {
+function queryOf(path: string | undefined, options: Options, { clusters }: CliConfig): PermissionQuery {
   if (!(rolePermissions as readonly string[]).includes(options.can))
     throw new StartupError(
       `There is no permission "${options.can}". Use one of ${rolePermissions.join(', ')}.`,
     );
   if (!clusters.includes(options.cluster))
     throw new StartupError(`There is no cluster "${options.cluster}". There are ${clusters.join(', ')}.`);
-  const asked = { cluster: options.cluster, right: options.can as RolePermission };
-  if (path === undefined) return { ...asked, path: null, isDeep: true };
+  const base = { cluster: options.cluster, right: options.can as RolePermission };
+  if (path === undefined) return { ...base, path: null, isDeep: true };
   const fault =
     pathPatternError(path) ??
     (path.includes('*') && !/^[^*]*\/\*\*$/.test(path) ? '* is only allowed in a final /**' : null);
   if (fault !== null) throw new StartupError(`"${path}" is not a valid znode path: ${fault}.`);
   const { isDeep } = pathPattern(path);
-  return { ...asked, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
+  return { ...base, path: isDeep ? path.slice(0, -'/**'.length) || '/' : path, isDeep };
 }
 
 /** Explains a role's verdict. The text follows the role's name. */
@@ -87,9 +87,9 @@ function explainVerdict(role: Role, verdict: Verdict, claims: Claims): string {
 
 async function checkAccess(context: CliContext, path: string | undefined, options: Options): Promise<void> {
   const config = readCliConfig(context, options);
-  const question = questionOf(path, options, config);
+  const query = queryOf(path, options, config);
   const claims = await claimsOf(options, config);
-  const verdicts = config.roles.map((role) => ({ role, verdict: verdictOf(role, claims, question) }));
+  const verdicts = config.roles.map((role) => ({ role, verdict: verdictOf(role, claims, query) }));
   const isAllowed = verdicts.some(({ verdict }) => verdict === 'grants');
   const who =
     claims.token === null
@@ -98,7 +98,7 @@ async function checkAccess(context: CliContext, path: string | undefined, option
           .join(' ')
       : `token:${claims.token}`;
   print(
-    `${isAllowed ? 'Yes' : 'No'}: ${who} ${isAllowed ? 'may' : 'may not'} ${question.right} ${question.cluster}${path === undefined ? '' : `:${path}`}`,
+    `${isAllowed ? 'Yes' : 'No'}: ${who} ${isAllowed ? 'may' : 'may not'} ${query.right} ${query.cluster}${path === undefined ? '' : `:${path}`}`,
   );
   if (verdicts.length === 0) print('The configuration has no roles.');
   for (const { role, verdict } of verdicts)

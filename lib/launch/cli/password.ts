@@ -14,7 +14,7 @@ function checked(password: string): string {
   return password;
 }
 
-async function typed(question: string): Promise<string> {
+async function prompt(question: string): Promise<string> {
   process.stderr.write(question);
   const silent = new Writable({ write: (_chunk, _encoding, done) => done() });
   const lines = createInterface({ input: process.stdin, output: silent, terminal: true, historySize: 0 });
@@ -39,8 +39,8 @@ export async function readPassword(name: string): Promise<string> {
       throw new StartupError('The password on standard input must be one line.');
     return checked(line);
   }
-  const password = checked(await typed(`Password for ${name}: `));
-  if ((await typed('Again: ')) !== password)
+  const password = checked(await prompt(`Password for ${name}: `));
+  if ((await prompt('Again: ')) !== password)
     throw new StartupError('The two passwords differ. Nothing was changed.');
   return password;
 }

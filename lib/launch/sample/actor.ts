@@ -33,19 +33,19 @@ export class Actor {
   private isEnding = false;
 
   constructor(
-    private readonly part: SampleClientSpec,
+    private readonly spec: SampleClientSpec,
     private readonly context: ActorContext,
   ) {}
 
   view(): SampleActor {
-    const { name, role, recipe, path } = this.part;
+    const { name, role, recipe, path } = this.spec;
     const { session, doing, detail, since } = this;
     return { name, role, recipe, path: this.context.connection.chroot + path, session, doing, detail, since };
   }
 
-  async live(): Promise<void> {
+  async run(): Promise<void> {
     while (!this.isEnding) {
-      await this.playOnce();
+      await this.runOnce();
       if (this.isEnding) return;
       await pause(this.doing === 'crashed' ? crashRestartDelayMs : restartDelayMs);
       await this.context.restore();
@@ -66,7 +66,7 @@ export class Actor {
     await this.client?.close();
   }
 
-  private async playOnce(): Promise<void> {
+  private async runOnce(): Promise<void> {
     const client = new ZooKeeperClient({
       connection: this.context.connection,
       sessionTimeoutMs,
@@ -89,7 +89,7 @@ export class Actor {
       if (this.client === client && client.status.state !== 'closed') this.setActivity(doing, detail);
     };
     try {
-      await Promise.race([this.part.play(client, this.part.name, say), closed]);
+      await Promise.race([this.spec.play(client, this.spec.name, say), closed]);
     } catch {
       // The members were unreachable, its znodes were deleted, or it was stopped.
     }
@@ -98,7 +98,7 @@ export class Actor {
 
   /** Keeps an ephemeral znode with the client's name, so that users can identify its session. */
   private registerName(client: ZooKeeperClient): void {
-    const { name, role } = this.part;
+    const { name, role } = this.spec;
     // This fails if the client is closed first, which is harmless.
     new Group(client, '/clients').join(name, Buffer.from(role)).catch(() => undefined);
   }

@@ -27,7 +27,7 @@ async function main(text: string): Promise<void> {
   let restoring: Promise<void> | null = null;
   const restore = (): Promise<void> => {
     restoring ??= createInitialZnodes(connection, sampleClientsPath)
-      .then((isThere) => (isThere ? undefined : end()))
+      .then((exists) => (exists ? undefined : end()))
       // No member responded. The clients retry on their own.
       .catch(() => undefined)
       .finally(() => (restoring = null));
@@ -38,14 +38,14 @@ async function main(text: string): Promise<void> {
     onChange: () => void (reportTimer ??= setTimeout(report, reportEveryMs)),
     restore,
   };
-  const actors = sampleClientSpecs.map((part) => new Actor(part, context));
+  const actors = sampleClientSpecs.map((spec) => new Actor(spec, context));
   process.once('disconnect', () => void end());
   process.once('SIGTERM', () => void end());
   process.on('message', ({ crash }: ToClients) => {
     actors.find((actor) => actor.view().name === crash)?.crash();
   });
   await restore();
-  for (const actor of actors) void actor.live();
+  for (const actor of actors) void actor.run();
 }
 
 void main(process.argv[2] ?? '');

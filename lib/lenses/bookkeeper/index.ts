@@ -36,8 +36,8 @@ async function underReplicated(reader: LensReader, root: string): Promise<UnderR
     lists += part.length;
     const found = await Promise.all(part.map((path) => reader.children(path)));
     // The last level has a znode for each ledger, and a lost bookie causes thousands.
-    const long = await reader.stats(part.filter((_, index) => found[index] === null));
-    unlisted += long.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
+    const longLists = await reader.stats(part.filter((_, index) => found[index] === null));
+    unlisted += longLists.reduce((sum, stat) => sum + (stat?.numChildren ?? 0), 0);
     part.forEach((path, index) => {
       const paths = (found[index] ?? []).map((name) => joinPath(path, name));
       for (const one of paths) (nodeName(one).startsWith('urL') ? ledgers : open).push(one);
@@ -119,13 +119,13 @@ async function recoveryFindings(
     });
   if (under.count > 0) {
     const bookies = listSome([...under.missing.keys()]);
-    const of = under.missing.size > 0;
+    const hasMissing = under.missing.size > 0;
     findings.push({
       kind: 'underReplicated',
       tone: 'warn',
       is: say(
-        `${under.isAll ? '' : 'At least '}${counted(under.count, 'ledger has', 'ledgers have')} too few copies${of ? `, because of ${bookies.en}` : ''}`,
-        `${under.isAll ? '' : '至少 '}${figure(under.count).zh} 个 ledger 的副本不足${of ? `，原因是 ${bookies.zh}` : ''}`,
+        `${under.isAll ? '' : 'At least '}${counted(under.count, 'ledger has', 'ledgers have')} too few copies${hasMissing ? `, because of ${bookies.en}` : ''}`,
+        `${under.isAll ? '' : '至少 '}${figure(under.count).zh} 个 ledger 的副本不足${hasMissing ? `，原因是 ${bookies.zh}` : ''}`,
       ),
       next: say(
         'Autorecovery copies them if it runs. This lists them:',

@@ -8,7 +8,7 @@ import { quoted } from './sql';
 
 /** The queue of `ON CLUSTER` queries (DDLTask.cpp, DDLWorker.cpp): each host of a query answers below `finished`. */
 
-const waitsMs = 600_000;
+const stuckMs = 600_000;
 const readMax = 200;
 export const queryName = 'query-';
 
@@ -17,7 +17,7 @@ interface Query {
   readonly what: string;
   readonly since: number;
   /** The hosts that have not started the query, and those that are running it. */
-  readonly silent: readonly string[];
+  readonly notStarted: readonly string[];
   readonly working: readonly string[];
   readonly hosts: number;
 }
@@ -54,22 +54,22 @@ async function queryOf(reader: LensReader, znode: Znode): Promise<Query | null> 
     path: znode.path,
     what: firstWords(query),
     since: createdAt(znode.stat),
-    silent: open.filter((host) => !active!.includes(host)).map(readableHost),
+    notStarted: open.filter((host) => !active!.includes(host)).map(readableHost),
     working: open.filter((host) => active!.includes(host)).map(readableHost),
     hosts: hosts.length,
   };
 }
 
-function waiting({ path, what, since, silent, working }: Query): Finding {
-  const missing = listSome(silent.length > 0 ? silent : working);
+function waitFinding({ path, what, since, notStarted, working }: Query): Finding {
+  const missing = listSome(notStarted.length > 0 ? notStarted : working);
   const busy = listSome(working);
-  const also = silent.length > 0 && working.length > 0;
+  const also = notStarted.length > 0 && working.length > 0;
   const id = nodeName(path);
   return {
     kind: id,
     tone: 'warn',
     is:
-      silent.length > 0
+      notStarted.length > 0
         ? say(
             `${what} ON CLUSTER waits: ${missing.en} did not answer${also ? `, and ${busy.en} still work on it` : ''}`,
             `${what} ON CLUSTER 正在等待：${missing.zh} 没有回应${also ? `，${busy.zh} 仍在执行` : ''}`,
@@ -114,8 +114,8 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
     if (query !== null) queries.push(query);
   }
   if (queries.length === 0) return null;
-  const open = queries.filter(({ silent, working }) => silent.length + working.length > 0);
-  const late = open.filter(({ since }) => reader.now - since >= waitsMs);
+  const open = queries.filter(({ notStarted, working }) => notStarted.length + working.length > 0);
+  const late = open.filter(({ since }) => reader.now - since >= stuckMs);
   const ofAll = total > queries.length ? ` (${figure(queries.length).en} / ${figure(total).en})` : '';
   return {
     title: 'ON CLUSTER',
@@ -128,7 +128,7 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
       },
       { name: 'waiting', label: say('Queries that wait', '等待中的查询'), value: figure(open.length) },
     ],
-    findings: late.slice(-10).map(waiting),
+    findings: late.slice(-10).map(waitFinding),
     tables: [
       {
         name: 'queries',
@@ -143,10 +143,10 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
         rows: open
           .slice(-50)
           .reverse()
-          .map(({ path, what, since, silent, working }) => [
+          .map(({ path, what, since, notStarted, working }) => [
             { text: what, path },
             { text: '', at: since },
-            { text: listSome(silent), tone: silent.length > 0 ? 'warn' : undefined },
+            { text: listSome(notStarted), tone: notStarted.length > 0 ? 'warn' : undefined },
             { text: listSome(working) },
           ]),
       },

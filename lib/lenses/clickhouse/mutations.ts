@@ -20,7 +20,7 @@ interface Waiting {
   readonly replicas: readonly Replica[];
 }
 
-const waitsMs = 600_000;
+const stuckMs = 600_000;
 /** ClickHouse also keeps finished mutations, so only the newest are read. */
 const readMax = 100;
 const findingsMax = 5;
@@ -57,7 +57,7 @@ export function mutationFindings(
   replicas: readonly Replica[],
 ): Finding[] {
   const late = waitingMutations(mutations, replicas).filter(
-    ({ mutation }) => reader.now - mutation.since >= waitsMs,
+    ({ mutation }) => reader.now - mutation.since >= stuckMs,
   );
   return late.slice(0, findingsMax).map(({ mutation, replicas: behind }): Finding => {
     const id = nodeName(mutation.path);

@@ -15,7 +15,7 @@ export interface Replica {
   /** The session that owns `is_active`. */
   readonly session: bigint | null;
   /** When it became inactive, estimated from zxids. */
-  readonly awaySince: number | null;
+  readonly downSince: number | null;
   readonly host: string | null;
   readonly database: string | null;
   readonly table: string | null;
@@ -51,7 +51,7 @@ export async function readReplica(reader: LensReader, parent: string, name: stri
     isActive: active !== null,
     isLost: utf8Text(lost).trim() === '1',
     session: active?.ephemeralOwner ?? null,
-    awaySince: active !== null || own === null ? null : reader.timeOfZxid(own.pzxid),
+    downSince: active !== null || own === null ? null : reader.timeOfZxid(own.pzxid),
     host: lines.has('host') ? `${lines.get('host')}${port === undefined ? '' : `:${port}`}` : null,
     database: lines.get('database') ?? null,
     table: lines.get('table') ?? null,
@@ -75,12 +75,12 @@ export const dropReplica = (root: string, name: string): Command =>
 
 const hostOf = ({ host, name }: Replica): string => shorten(host ?? name);
 
-function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
-  const { name, pointer, awaySince } = replica;
-  const held = pointer === null ? 0 : Math.max(0, table.next - pointer);
+function downFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
+  const { name, pointer, downSince } = replica;
+  const lag = pointer === null ? 0 : Math.max(0, table.next - pointer);
   const host = hostOf(replica);
   const shown = shorten(name);
-  const holds = held > 0;
+  const hasLag = lag > 0;
   return {
     kind: `away ${name}`,
     tone: isOnly ? 'danger' : 'warn',
@@ -90,14 +90,14 @@ function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
           `${table.name}：没有活跃的副本，${host} 上的 ${shown} 也不活跃`,
         )
       : say(
-          `${table.name}: the replica ${shown} on ${host} is not active${holds ? ` and lacks ${counted(held, 'log entry', 'log entries')}` : ''}`,
-          `${table.name}：${host} 上的副本 ${shown} 不活跃${holds ? `，缺少 ${figure(held).zh} 条日志` : ''}`,
+          `${table.name}: the replica ${shown} on ${host} is not active${hasLag ? ` and lacks ${counted(lag, 'log entry', 'log entries')}` : ''}`,
+          `${table.name}：${host} 上的副本 ${shown} 不活跃${hasLag ? `，缺少 ${figure(lag).zh} 条日志` : ''}`,
         ),
     next: say(
       `Start ClickHouse on ${host}, or check its connection to ZooKeeper. Only if this replica never comes back, drop it:`,
       `请在 ${host} 上启动 ClickHouse，或检查它到 ZooKeeper 的连接。仅当此副本不再恢复时，才移除它：`,
     ),
-    since: awaySince,
+    since: downSince,
     command: dropReplica(table.root, name),
     path: replica.path,
     isBrief: true,
@@ -105,10 +105,10 @@ function awayFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
 }
 
 /** The query that shows why the tasks of a replica fail. */
-const reasons = (table: Table, more = ''): string =>
+const failuresSql = (table: Table, more = ''): string =>
   `SELECT replica_name, type, new_part_name, num_tries, last_exception FROM system.replication_queue WHERE ${table.where}${more}`;
 
-const lookWhy = (replica: Replica) =>
+const whyHint = (replica: Replica) =>
   say(`This query on ${hostOf(replica)} shows why:`, `在 ${hostOf(replica)} 上执行此查询可查看原因：`);
 
 function lagFinding(table: Table, replica: Replica): Finding[] {
@@ -123,9 +123,9 @@ function lagFinding(table: Table, replica: Replica): Finding[] {
         `${table.name}: the replica ${shorten(replica.name)} is ${figure(behind).en} log entries behind`,
         `${table.name}：副本 ${shorten(replica.name)} 落后 ${figure(behind).zh} 条日志`,
       ),
-      next: lookWhy(replica),
+      next: whyHint(replica),
       since: null,
-      command: harmless(reasons(table)),
+      command: harmless(failuresSql(table)),
       path: joinPath(replica.path, 'log_pointer'),
       isBrief: true,
     },
@@ -140,7 +140,7 @@ async function queueFinding(reader: LensReader, table: Table, replica: Replica):
   const [oldest = null] = names?.[0] === undefined ? [] : await reader.znodes([joinPath(path, names[0])]);
   const since = oldest === null ? null : createdAt(oldest.stat);
   const shown = shorten(replica.name);
-  const common = { next: lookWhy(replica), command: harmless(reasons(table)), path, since } as const;
+  const common = { next: whyHint(replica), command: harmless(failuresSql(table)), path, since } as const;
   if (replica.queue > queueMax)
     return [
       {
@@ -196,10 +196,10 @@ export async function replicaFindings(
   table: Table,
   replicas: readonly Replica[],
 ): Promise<Finding[]> {
-  const away = replicas.filter(({ isActive }) => !isActive);
-  const isDown = away.length === replicas.length;
-  const findings = away.slice(0, listedMax).map((replica) => awayFinding(table, replica, isDown));
-  const rest = away.slice(listedMax);
+  const inactive = replicas.filter(({ isActive }) => !isActive);
+  const isDown = inactive.length === replicas.length;
+  const findings = inactive.slice(0, listedMax).map((replica) => downFinding(table, replica, isDown));
+  const rest = inactive.slice(listedMax);
   if (rest.length > 0) {
     const names = listSome(rest.map(({ name }) => name));
     findings.push({

@@ -44,25 +44,25 @@ function nameOf(root: string, replicas: readonly Replica[]): Pick<Table, 'name' 
 }
 
 /** Counts the znodes of the first two levels from their parents' Stats. The result is a lower bound. */
-async function weightOf(reader: LensReader, root: string): Promise<number> {
+async function znodeCount(reader: LensReader, root: string): Promise<number> {
   const parts = ['log', 'blocks', 'async_blocks', 'block_numbers', 'mutations', 'quorum'];
   const stats = await reader.stats(parts.map((part) => joinPath(root, part)));
   return stats.reduce((sum, stat) => sum + (stat === null ? 0 : 1 + stat.numChildren), 1);
 }
 
 async function orphan(reader: LensReader, root: string, isDropping: boolean): Promise<Finding> {
-  const weight = figure(await weightOf(reader, root));
+  const count = figure(await znodeCount(reader, root));
   return {
     kind: 'orphan',
     tone: 'note',
     is: isDropping
       ? say(
-          `An interrupted DROP TABLE left at least ${weight.en} znodes below ${root}`,
-          `中断的 DROP TABLE 在 ${root} 下留下了至少 ${weight.zh} 个 znode`,
+          `An interrupted DROP TABLE left at least ${count.en} znodes below ${root}`,
+          `中断的 DROP TABLE 在 ${root} 下留下了至少 ${count.zh} 个 znode`,
         )
       : say(
-          `No replica uses ${root} any more, and at least ${weight.en} znodes are left there`,
-          `已没有副本使用 ${root}，那里还留有至少 ${weight.zh} 个 znode`,
+          `No replica uses ${root} any more, and at least ${count.en} znodes are left there`,
+          `已没有副本使用 ${root}，那里还留有至少 ${count.zh} 个 znode`,
         ),
     next: say(
       'If no server has this table any more, delete the subtree in Tree.',

@@ -57,13 +57,13 @@ export async function readServices(reader: LensReader, root: string): Promise<Se
   const names = (await reader.children(root)) ?? [];
   const read = names.slice(0, servicesMax);
   const lists = await Promise.all(read.map((name) => reader.children(joinPath(root, name))));
-  const places = read.flatMap((service, index) =>
+  const entries = read.flatMap((service, index) =>
     (lists[index] ?? []).map((id) => ({ service, id, path: joinPath(root, `${service}/${id}`) })),
   );
-  const znodes = await reader.znodes(places.slice(0, instancesMax).map(({ path }) => path));
+  const znodes = await reader.znodes(entries.slice(0, instancesMax).map(({ path }) => path));
   const instances: Instance[] = [];
   for (const [index, znode] of znodes.entries()) {
-    const { service, id, path } = places[index]!;
+    const { service, id, path } = entries[index]!;
     const fields = await fieldsIn(reader, znode);
     if (
       znode === null ||

@@ -14,7 +14,7 @@ export const isQueue = (names: readonly string[]): boolean =>
   names.length > 0 && names.every((name) => queueName.test(name));
 
 /** An item that waits this long has no consumer, or its consumer failed. */
-const waitsMs = 3_600_000;
+const stuckMs = 3_600_000;
 
 const numberIn = (name: string): number => Number(latchName.exec(name)?.[1] ?? 0);
 
@@ -23,8 +23,8 @@ export async function latchReport(
   root: string,
   names: readonly string[],
 ): Promise<Report | null> {
-  const line = [...names].sort((left, right) => numberIn(left) - numberIn(right)).slice(0, 100);
-  const znodes = (await reader.znodes(line.map((name) => joinPath(root, name)))).filter(
+  const sorted = [...names].sort((left, right) => numberIn(left) - numberIn(right)).slice(0, 100);
+  const znodes = (await reader.znodes(sorted.map((name) => joinPath(root, name)))).filter(
     (znode) => znode !== null,
   );
   const [leader] = znodes;
@@ -105,7 +105,7 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
       : joinPath(root, names[0]);
   const [oldest = null] = await reader.stats([first]);
   const since = oldest === null ? null : createdAt(oldest);
-  const isLate = since !== null && reader.now - since >= waitsMs;
+  const isLate = since !== null && reader.now - since >= stuckMs;
   return {
     title: root,
     facts: [{ name: 'items', label: say('Items', '条目'), value: figure(stat.numChildren), path: root }],

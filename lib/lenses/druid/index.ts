@@ -47,7 +47,7 @@ async function readRoles(reader: LensReader, root: string): Promise<Role[]> {
 const timeOf = (stat: Stat | null | undefined): number | undefined =>
   stat === null || stat === undefined ? undefined : createdAt(stat);
 
-const warningsOf = (root: string, places: readonly string[]): Report['warnings'] => [
+const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] => [
   {
     at: joinPath(root, 'internal-discovery/**'),
     tone: 'danger',
@@ -57,7 +57,7 @@ const warningsOf = (root: string, places: readonly string[]): Report['warnings']
     ),
     command: null,
   },
-  ...places.map((path) => ({
+  ...paths.map((path) => ({
     at: `${path}/**`,
     tone: 'warn' as const,
     text: say('Druid elects another leader without this znode.', '没有此 znode，Druid 会选举另一个 leader。'),
@@ -66,8 +66,8 @@ const warningsOf = (root: string, places: readonly string[]): Report['warnings']
 ];
 
 async function report(reader: LensReader, root: string): Promise<Report | null> {
-  const places = leaders.map(({ place }) => joinPath(root, place));
-  const stats = await reader.stats(places);
+  const paths = leaders.map(({ place }) => joinPath(root, place));
+  const stats = await reader.stats(paths);
   const roles = await readRoles(reader, root);
   // ZooKeeper deletes an empty latch, because it is a container. The znode of its role remains.
   const isExpected = leaders.map(
@@ -76,7 +76,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       roles.some((role) => role.name === name.toUpperCase() && role.servers.length === 0),
   );
   if (!isExpected.includes(true) || roles.length === 0) return null;
-  const found = await Promise.all(places.map((path) => leaderAt(reader, path)));
+  const found = await Promise.all(paths.map((path) => leaderAt(reader, path)));
   // Peons run only while there is a task, and leaders have findings of their own.
   const empty = roles.filter(
     ({ name, servers }) => servers.length === 0 && !['PEON', 'COORDINATOR', 'OVERLORD'].includes(name),
@@ -92,7 +92,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
             next: say(`Start a ${name}, and read its log:`, `请启动一个 ${name}，并查看其日志：`),
             since: null,
             command: harmless('bin/run-druid coordinator-overlord conf/druid/cluster/master'),
-            path: places[index]!,
+            path: paths[index]!,
             isBrief: true,
           },
         ],
@@ -120,7 +120,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
         name,
         label: name === 'coordinator' ? say('Coordinator', 'Coordinator') : say('Overlord', 'Overlord'),
         value: found[index] === null ? say('none', '无') : shorten(found[index]!),
-        path: stats[index] === null ? root : places[index]!,
+        path: stats[index] === null ? root : paths[index]!,
       })),
       {
         name: 'servers',
@@ -145,7 +145,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
           ]),
       },
     ],
-    warnings: warningsOf(root, places),
+    warnings: warningsOf(root, paths),
   };
 }
 

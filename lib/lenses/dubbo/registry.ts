@@ -140,7 +140,7 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
 }
 
 /** After a quick restart, the old registration stays until its session expires. */
-function twice(interfaces: readonly Interface[]): Finding[] {
+function duplicates(interfaces: readonly Interface[]): Finding[] {
   const found = interfaces.flatMap(({ providers }) => {
     const keyOf = ({ address, parameters }: Entry) =>
       [address, parameters.get('version'), parameters.get('group')].join(' ');
@@ -227,7 +227,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
       ...unserved(interfaces),
       ...(await overridden(reader, interfaces)),
       ...(await ruleFindings(reader, root)),
-      ...twice(interfaces),
+      ...duplicates(interfaces),
     ],
     tables: [interfaceTable(interfaces)],
     names: new Map(

@@ -6,7 +6,7 @@ import { counted, figure, shorten } from '../phrases';
 
 /** One Flink cluster, based on ZooKeeperUtils.java and ZooKeeperLeaderElectionHaServices.java. */
 
-const leftMs = 86_400_000;
+const abandonedMs = 86_400_000;
 /** The names in Flink 2 and in Flink 1. */
 const planFolders = ['execution-plans', 'jobgraphs'];
 const hasPlans = (names: readonly string[]): boolean => planFolders.some((name) => names.includes(name));
@@ -44,12 +44,12 @@ function findingsOf(
   changed: number | null,
 ): Finding[] {
   if (participants > 0 || jobs === 0) return [];
-  const isLeft = changed !== null && reader.now - changed > leftMs;
+  const isAbandoned = changed !== null && reader.now - changed > abandonedMs;
   return [
     {
       kind: 'leader',
-      tone: isLeft ? 'note' : 'danger',
-      is: isLeft
+      tone: isAbandoned ? 'note' : 'danger',
+      is: isAbandoned
         ? say(
             `This cluster of Flink has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
             `此 Flink 集群早已停止运行，但仍保存着 ${figure(jobs).zh} 个作业`,
@@ -58,14 +58,14 @@ function findingsOf(
             `No JobManager runs, and ${counted(jobs, 'job waits', 'jobs wait')}`,
             `没有正在运行的 JobManager，有 ${figure(jobs).zh} 个作业等待`,
           ),
-      next: isLeft
+      next: isAbandoned
         ? say(
             'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
             '如果它已使用其他 high-availability.cluster-id 重新部署，请删除此子树及 high-availability.storageDir 中的文件。',
           )
         : say('Start one. It goes on from the last checkpoints:', '请启动一个。它会从最近的检查点继续：'),
       since: changed,
-      command: isLeft ? null : harmless('bin/jobmanager.sh start'),
+      command: isAbandoned ? null : harmless('bin/jobmanager.sh start'),
       path: root,
       isBrief: true,
     },

@@ -67,17 +67,19 @@ export async function electionReport(
     joinPath(root, 'ActiveBreadCrumb'),
   ];
   const [lock = null, crumb = null] = await reader.znodes([lockPath, crumbPath]);
-  const [held, left] = [await fieldsIn(reader, lock), await fieldsIn(reader, crumb)];
-  const [active, last] = [activeIn(held), activeIn(left)];
+  const [lockData, crumbData] = [await fieldsIn(reader, lock), await fieldsIn(reader, crumb)];
+  const [active, last] = [activeIn(lockData), activeIn(crumbData)];
   const parent = nodeName(parentPath(root));
   const isEmpty = (await reader.children(root))?.length === 0;
   if (active === null && last === null && !wasSeen && !(isEmpty && usualParents.includes(parent)))
     return null;
   const isYarn =
-    (active ?? last) === null ? parent.includes('yarn') : textOf(held['rmId'] ?? left['rmId']) !== null;
+    (active ?? last) === null
+      ? parent.includes('yarn')
+      : textOf(lockData['rmId'] ?? crumbData['rmId']) !== null;
   const name = shorten(nodeName(root));
   const service = isYarn ? 'ResourceManager' : 'NameNode';
-  const ask = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
+  const tool = isYarn ? 'yarn rmadmin' : 'hdfs haadmin';
   const findings: Finding[] = [];
   if (lock === null)
     findings.push({
@@ -97,7 +99,7 @@ export async function electionReport(
             '请检查 NameNode 及其故障转移控制器（zkfc）是否运行。此命令显示各自的状态：',
           ),
       since: null,
-      command: harmless(`${ask} -getAllServiceState`),
+      command: harmless(`${tool} -getAllServiceState`),
       path: root,
       isBrief: true,
     });

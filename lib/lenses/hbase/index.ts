@@ -140,19 +140,19 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       ...common,
     });
   // Only a master moves the region, so it stays OPEN on a dead server.
-  const place = meta?.server?.text;
+  const metaHost = meta?.server?.text;
   const isGone =
-    place !== undefined &&
+    metaHost !== undefined &&
     meta?.state === 'OPEN' &&
-    servers?.some((name) => hostOf(name).toLowerCase() === place.toLowerCase()) === false;
+    servers?.some((name) => hostOf(name).toLowerCase() === metaHost.toLowerCase()) === false;
   if (meta !== null && (isGone || (meta.state !== '' && meta.state !== 'OPEN')))
     findings.push({
       kind: 'meta',
       tone: 'danger',
       is: isGone
         ? say(
-            `The region hbase:meta is on ${shorten(place)}, which is gone, so clients find no table`,
-            `region hbase:meta 所在的 ${shorten(place)} 已离开，客户端找不到任何表`,
+            `The region hbase:meta is on ${shorten(metaHost)}, which is gone, so clients find no table`,
+            `region hbase:meta 所在的 ${shorten(metaHost)} 已离开，客户端找不到任何表`,
           )
         : say(
             `The region hbase:meta is in the state ${shorten(meta.state)}, so clients find no table`,

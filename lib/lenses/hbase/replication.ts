@@ -16,7 +16,7 @@ interface Queue {
   /** The peer id. In the name of a claimed queue, the dead server's name follows it. */
   readonly peer: string;
   readonly logs: number;
-  readonly isOfLiving: boolean;
+  readonly isServerUp: boolean;
 }
 
 interface Peer {
@@ -59,14 +59,14 @@ async function readQueues(
   const parent = joinPath(root, 'replication/rs');
   const servers = ((await reader.children(parent)) ?? []).slice(0, serversMax);
   const lists = await Promise.all(servers.map((server) => reader.children(joinPath(parent, server))));
-  const places = servers.flatMap((server, index) => (lists[index] ?? []).map((name) => ({ server, name })));
-  const stats = await reader.stats(places.map(({ server, name }) => joinPath(parent, `${server}/${name}`)));
-  return places.map(({ server, name }, index) => ({
+  const entries = servers.flatMap((server, index) => (lists[index] ?? []).map((name) => ({ server, name })));
+  const stats = await reader.stats(entries.map(({ server, name }) => joinPath(parent, `${server}/${name}`)));
+  return entries.map(({ server, name }, index) => ({
     path: joinPath(parent, `${server}/${name}`),
     server,
     peer: name.split('-')[0]!,
     logs: stats[index]?.numChildren ?? 0,
-    isOfLiving: liveServers?.has(server) ?? true,
+    isServerUp: liveServers?.has(server) ?? true,
   }));
 }
 
@@ -88,7 +88,7 @@ const hostOf = (server: string): string => server.split(',')[0]!;
 
 export function replicationFindings({ peers, queues }: Replication): Finding[] {
   const findings: Finding[] = [];
-  const unclaimed = queues.filter(({ isOfLiving, logs }) => !isOfLiving && logs > 0);
+  const unclaimed = queues.filter(({ isServerUp, logs }) => !isServerUp && logs > 0);
   const [first] = unclaimed;
   if (first !== undefined) {
     const logs = unclaimed.reduce((sum, queue) => sum + queue.logs, 0);
@@ -165,9 +165,9 @@ export function replicationTable({ queues }: Replication): Report['tables'][numb
     total: queues.length,
     rows: sorted
       .slice(0, 100)
-      .map(({ path, server, peer, logs, isOfLiving }): Cell[] => [
+      .map(({ path, server, peer, logs, isServerUp }): Cell[] => [
         { text: peer, path },
-        { text: hostOf(server), tone: isOfLiving ? undefined : 'warn' },
+        { text: hostOf(server), tone: isServerUp ? undefined : 'warn' },
         { text: figure(logs) },
       ]),
   };

@@ -23,14 +23,14 @@ export async function readController(reader: LensReader, root: string): Promise<
     at('controller_epoch'),
     at('migration'),
   ]);
-  const move = await fieldsIn(reader, migration);
-  const kraft = numberOf(move['kraft_controller_id']);
+  const progress = await fieldsIn(reader, migration);
+  const kraft = numberOf(progress['kraft_controller_id']);
   return {
     id: numberOf((await fieldsIn(reader, controller))['brokerid']),
     epoch: epoch === null ? null : numberOf(new TextDecoder().decode(epoch.data)),
     since: controller === null ? null : createdAt(controller.stat),
     kraft: kraft !== null && kraft >= 0 ? kraft : null,
-    isCopied: (numberOf(move['kraft_metadata_offset']) ?? -1) > 0,
+    isCopied: (numberOf(progress['kraft_metadata_offset']) ?? -1) > 0,
   };
 }
 

@@ -12,7 +12,7 @@ export interface Cluster {
   /** For `--bootstrap-server`. */
   readonly address: string;
   /** The cluster is migrating to KRaft. Migrated brokers are not registered in ZooKeeper. */
-  readonly isMoving: boolean;
+  readonly isMigrating: boolean;
 }
 
 const nameOf = ({ topic, id }: Partition): string => `${topic.name}-${id}`;
@@ -33,13 +33,13 @@ function spareOf({ topic, replicas, inSync }: Partition): number | null {
   return topic.minInSync === null ? null : inSync.length - Math.min(topic.minInSync, replicas.length);
 }
 
-function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[] {
+function offline({ brokers, partitions, address, isMigrating }: Cluster): Finding[] {
   const found = partitions.filter(isOffline);
   const [worst] = found;
   if (worst === undefined) return [];
   const alive = new Set(brokers.map(({ id }) => id));
-  const away = found.flatMap(({ inSync }) => inSync.filter((id) => !alive.has(id)));
-  const wanted = isMoving ? [] : [...new Set(away)];
+  const down = found.flatMap(({ inSync }) => inSync.filter((id) => !alive.has(id)));
+  const wanted = isMigrating ? [] : [...new Set(down)];
   const names = listSome(found.map(nameOf));
   const start = listSome(wanted.map(String));
   const elect = (type: string): string =>
@@ -76,7 +76,7 @@ function offline({ brokers, partitions, address, isMoving }: Cluster): Finding[]
   ];
 }
 
-function behind({ partitions, address }: Cluster): Finding[] {
+function underReplicated({ partitions, address }: Cluster): Finding[] {
   const under = partitions.filter(isUnderReplicated);
   const atMinimum = under.filter((partition) => spareOf(partition) === 0);
   const below = under.filter((partition) => (spareOf(partition) ?? 0) < 0);
@@ -140,9 +140,9 @@ function behind({ partitions, address }: Cluster): Finding[] {
 export function missingBrokers({
   brokers,
   topics,
-  isMoving,
-}: Pick<Cluster, 'brokers' | 'topics' | 'isMoving'>): Map<number, number> {
-  if (isMoving) return new Map();
+  isMigrating,
+}: Pick<Cluster, 'brokers' | 'topics' | 'isMigrating'>): Map<number, number> {
+  if (isMigrating) return new Map();
   const alive = new Set(brokers.map(({ id }) => id));
   const missing = new Map<number, number>();
   for (const { partitions, isDeleted } of topics) {
@@ -187,7 +187,7 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
 }
 
 /** After a restart the old session still holds the id, and the new process cannot register (KAFKA-7165, KAFKA-14845). */
-function heldByOld(reader: LensReader, { brokers }: Cluster): Finding[] {
+function staleSessions(reader: LensReader, { brokers }: Cluster): Finding[] {
   return brokers
     .filter(({ session }) => reader.isConnected(session) === false)
     .map(({ id, path }): Finding => ({
@@ -259,8 +259,8 @@ function reassignments({ topics, address }: Cluster): Finding[] {
 export async function partitionFindings(reader: LensReader, cluster: Cluster): Promise<Finding[]> {
   return [
     ...offline(cluster),
-    ...behind(cluster),
-    ...(cluster.isMoving ? [] : [...(await missing(reader, cluster)), ...heldByOld(reader, cluster)]),
+    ...underReplicated(cluster),
+    ...(cluster.isMigrating ? [] : [...(await missing(reader, cluster)), ...staleSessions(reader, cluster)]),
     ...reassignments(cluster),
     ...notPreferred(cluster),
   ];

@@ -26,7 +26,7 @@ import { warningsOf } from './warnings';
 /** Kafka up to 3.9, based on core/src/main/scala/kafka/zk/ZkData.scala. Kafka 4.0 and later do not use ZooKeeper. */
 
 /** From this many partitions on, a watch reports their changes, so they are not read in each round. */
-const followedFrom = 500;
+const watchThreshold = 500;
 const rowsMax = 100;
 
 function tooManyTopics(root: string, total: number, address: string): Finding {
@@ -47,12 +47,12 @@ function tooManyTopics(root: string, total: number, address: string): Finding {
 }
 
 function brokerTable(
-  { brokers, topics, partitions, root, isMoving }: Cluster,
+  { brokers, topics, partitions, root, isMigrating }: Cluster,
   controller: Controller,
 ): Table {
   const leads = new Map<number, number>();
   for (const { leader } of partitions) leads.set(leader, (leads.get(leader) ?? 0) + 1);
-  const missing = [...missingBrokers({ brokers, topics, isMoving })];
+  const missing = [...missingBrokers({ brokers, topics, isMigrating })];
   const alive = brokers.map(({ id, path, address, rack, since, session }): Cell[] => [
     { text: String(id), path },
     { text: address ?? '' },
@@ -63,7 +63,7 @@ function brokerTable(
     { text: rack ?? '' },
     { text: '', at: since },
   ]);
-  const away = missing.map(([id]): Cell[] => [
+  const down = missing.map(([id]): Cell[] => [
     { text: String(id), path: joinPath(root, 'brokers/ids') },
     { text: '' },
     { text: say('not registered', '未注册'), tone: 'warn' },
@@ -83,7 +83,7 @@ function brokerTable(
       say('Registered', '注册时间'),
     ],
     total: brokers.length + missing.length,
-    rows: [...away, ...alive].slice(0, rowsMax),
+    rows: [...down, ...alive].slice(0, rowsMax),
   };
 }
 
@@ -198,16 +198,16 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
   const deleted = (await reader.children(joinPath(root, 'admin/delete_topics'))) ?? [];
   const topics = await readTopics(reader, root, names ?? [], new Set(deleted));
   const planned = topics.reduce((sum, { partitions }) => sum + partitions.size, 0);
-  if (planned >= followedFrom) await reader.follow(joinPath(root, 'brokers/topics'));
+  if (planned >= watchThreshold) await reader.follow(joinPath(root, 'brokers/topics'));
   const { partitions: written, total } = await readPartitions(reader, topics);
-  const isMoving = controller.kraft !== null;
+  const isMigrating = controller.kraft !== null;
   // Only the controller records that a partition lost its leader, and without brokers there is no controller.
-  const isDown = !isMoving && ids.numChildren === 0;
+  const isDown = !isMigrating && ids.numChildren === 0;
   const partitions = isDown ? written.map((partition) => ({ ...partition, leader: -1 })) : written;
-  const cluster: Cluster = { root, brokers, topics, partitions, address, isMoving };
+  const cluster: Cluster = { root, brokers, topics, partitions, address, isMigrating };
   // KRaft's `controller` is persistent, and nothing marks a finished migration. Without brokers, states may be stale.
-  const isLeft = isMoving && brokers.length === 0;
-  const found = isLeft ? [] : await partitionFindings(reader, cluster);
+  const isMigrated = isMigrating && brokers.length === 0;
+  const found = isMigrated ? [] : await partitionFindings(reader, cluster);
   const findings = [
     ...controllerFindings(root, controller),
     ...found,
@@ -223,7 +223,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       ...factsOf(cluster, controller, topicsStat.numChildren, total),
     ],
     findings,
-    tables: [brokerTable(cluster, controller), partitionTable(isLeft ? [] : partitions)],
+    tables: [brokerTable(cluster, controller), partitionTable(isMigrated ? [] : partitions)],
     warnings: warningsOf(cluster, controller),
     names: new Map(brokers.flatMap(({ path, address: at }) => (at === null ? [] : [[path, at]]))),
   };

@@ -58,7 +58,7 @@ export async function readTopics(
   const parent = joinPath(root, 'brokers/topics');
   const znodes = await reader.znodes(names.map((name) => joinPath(parent, name)));
   // Secured clusters restrict access to the broker settings.
-  const [usual = null] = await ifAllowed(
+  const [fallback = null] = await ifAllowed(
     () => minInSyncAt(reader, [joinPath(root, 'config/brokers/<default>')]),
     [],
   );
@@ -79,7 +79,7 @@ export async function readTopics(
       adding: replicasIn(fields['adding_replicas']),
       removing: replicasIn(fields['removing_replicas']),
       isDeleted: deleted.has(name),
-      minInSync: own[index] ?? usual,
+      minInSync: own[index] ?? fallback,
     });
   }
   return topics;
@@ -92,7 +92,7 @@ interface PartitionLocation {
 }
 
 /** Takes an evenly spaced sample if there are too many partitions. */
-function placesOf(topics: readonly Topic[]): {
+function locationsOf(topics: readonly Topic[]): {
   readonly places: PartitionLocation[];
   readonly total: number;
 } {
@@ -115,7 +115,7 @@ export async function readPartitions(
   reader: LensReader,
   topics: readonly Topic[],
 ): Promise<{ readonly partitions: Partition[]; readonly total: number }> {
-  const { places, total } = placesOf(topics);
+  const { places, total } = locationsOf(topics);
   const partitions: Partition[] = [];
   for (let from = 0; from < places.length; from += batch) {
     const part = places.slice(from, from + batch);

@@ -5,7 +5,7 @@ import { counted, figure } from '../phrases';
 import type { Controller } from './admin';
 import type { Cluster } from './findings';
 
-function ofMove(root: string, kraft: number): Warning {
+function kraftWarning(root: string, kraft: number): Warning {
   return {
     at: `${root === '/' ? '' : root}/**`,
     tone: 'danger',
@@ -17,7 +17,7 @@ function ofMove(root: string, kraft: number): Warning {
   };
 }
 
-function ofBrokers({ brokers, partitions }: Cluster): Warning[] {
+function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
   return brokers.map(({ id, path }) => {
     const leads = partitions.filter(({ leader }) => leader === id).length;
     return {
@@ -40,8 +40,8 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
   // kafka-topics takes a regular expression, in which a dot would match other topics too.
   const pattern = topic.replaceAll('.', '\\.');
   return [
-    ...(kraft === null ? [] : [ofMove(root, kraft)]),
-    ...ofBrokers(cluster),
+    ...(kraft === null ? [] : [kraftWarning(root, kraft)]),
+    ...brokerWarnings(cluster),
     {
       at: at('controller'),
       tone: 'warn',

@@ -15,7 +15,7 @@ const stateBytesMax = 900_000;
 const numberIn = (name: string): number => Number(/(\d{10})$/.exec(name)?.[1] ?? 0);
 
 /** Returns the participants in election order, the leader first. */
-async function lineOf(reader: LensReader, root: string, role: string): Promise<Znode[] | null> {
+async function electionOf(reader: LensReader, root: string, role: string): Promise<Znode[] | null> {
   const parent = joinPath(root, `leaders/${role}`);
   const [stat = null] = await reader.stats([parent]);
   if (stat === null) return null;
@@ -46,11 +46,11 @@ async function componentRows(reader: LensReader, components: readonly Znode[]): 
 
 function findingsOf(
   root: string,
-  lines: readonly (Znode[] | null)[],
+  elections: readonly (Znode[] | null)[],
   components: readonly Znode[],
 ): Finding[] {
   const leaderless = roles.flatMap((role, index): Finding[] =>
-    lines[index]?.length === 0
+    elections[index]?.length === 0
       ? [
           {
             kind: role,
@@ -69,7 +69,7 @@ function findingsOf(
       : [],
   );
   // ZooKeeper deletes empty elections (containers). NiFi can also elect elsewhere and store only its state here.
-  if (lines.every((line) => line === null))
+  if (elections.every((election) => election === null))
     leaderless.push({
       kind: 'elections',
       tone: 'warn',
@@ -105,7 +105,7 @@ function findingsOf(
 }
 
 async function report(reader: LensReader, root: string, wasSeen: boolean): Promise<Report | null> {
-  const lines = await Promise.all(roles.map((role) => lineOf(reader, root, role)));
+  const elections = await Promise.all(roles.map((role) => electionOf(reader, root, role)));
   const parent = joinPath(root, 'components');
   const [count = null] = await reader.stats([parent]);
   const ids = await reader.children(parent);
@@ -117,15 +117,15 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       ),
     null,
   );
-  if (!wasSeen && lines.every((line) => line === null)) {
+  if (!wasSeen && elections.every((election) => election === null)) {
     const [first] = components ?? [];
     if (first === undefined || first.data[0] !== 1 || (await reader.text(first)) === null) return null;
   }
   const leaderOf = (index: number) => {
-    const [first] = lines[index] ?? [];
+    const [first] = elections[index] ?? [];
     return first === undefined ? say('none', '无') : shorten(utf8Text(first));
   };
-  const [coordinators] = lines;
+  const [coordinators] = elections;
   return {
     title: root,
     facts: [
@@ -148,7 +148,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         path: parent,
       },
     ],
-    findings: findingsOf(root, lines, components ?? []),
+    findings: findingsOf(root, elections, components ?? []),
     tables: [
       {
         name: 'components',

@@ -6,7 +6,7 @@ import { bytes, listSome, shorten } from '../phrases';
 
 /** Problems of a Patroni cluster, and warnings about manual changes (patroni/ha.py). */
 
-const lagMaxUsual = 1_048_576;
+const defaultLagMax = 1_048_576;
 
 export interface Member {
   readonly name: string;
@@ -74,7 +74,7 @@ export function leaderless({ root, scope, members }: Cluster): Finding {
   };
 }
 
-export const behind = ({ end }: Cluster, { location }: Member): number =>
+export const lagOf = ({ end }: Cluster, { location }: Member): number =>
   end === null || location === null ? 0 : Math.max(0, end - location);
 
 export function memberFindings(cluster: Cluster, member: Member): Finding[] {
@@ -115,8 +115,8 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
     });
   if (member.name === leader || leader === null) return findings;
   const timeline = members.find((one) => one.name === leader)?.timeline ?? null;
-  const lagMax = numberOf(config['maximum_lag_on_failover']) ?? lagMaxUsual;
-  const lag = behind(cluster, member);
+  const lagMax = numberOf(config['maximum_lag_on_failover']) ?? defaultLagMax;
+  const lag = lagOf(cluster, member);
   const rebuild = destructive(
     shell`patronictl reinit ${scope} ${member.name}`,
     say(
@@ -247,12 +247,12 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
 
 /** Describes how ha.py reacts to each deletion (_run_cycle and bootstrap). */
 export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
-  const led = leader !== null;
+  const hasLeader = leader !== null;
   return [
     {
       at: joinPath(root, 'initialize'),
-      tone: led ? 'warn' : 'danger',
-      text: led
+      tone: hasLeader ? 'warn' : 'danger',
+      text: hasLeader
         ? say(
             `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data folder can create a new, empty database.`,
             `${shorten(leader)} 是 ${scope} 的 leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,

@@ -13,7 +13,7 @@ import {
 } from '../values';
 import { bytes, shorten } from '../phrases';
 import {
-  behind,
+  lagOf,
   leaderless,
   memberFindings,
   missingMembers,
@@ -85,7 +85,7 @@ function memberTable(cluster: Cluster): Report['tables'][number] {
       { text: member.role, tone: member.name === leader ? 'good' : undefined },
       { text: member.state },
       { text: String(member.timeline ?? '') },
-      { text: member.name === leader || member.location === null ? '' : bytes(behind(cluster, member)) },
+      { text: member.name === leader || member.location === null ? '' : bytes(lagOf(cluster, member)) },
       { text: '', at: member.since },
     ]),
   };

@@ -43,16 +43,16 @@ async function leaderless(
   api: string,
 ): Promise<Finding | null> {
   if (shard.replicas.length === 0 || (await hasLeader(reader, root, shard))) return null;
-  const able = await mayLead(reader, root, shard);
+  const eligible = await mayLead(reader, root, shard);
   const live = shard.replicas.filter(({ isLive }) => isLive);
   const hosts = [...new Set(shard.replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node)))];
-  const away =
+  const down =
     hosts.length > 0 ? listSome(hosts) : say('the node of the last leader', '最后的 leader 所在节点');
   const name = shorten(`${shard.collection}/${shard.name}`);
   const force = curl(
     `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
   );
-  const isStuck = live.length > 0 && able.length === 0;
+  const isStuck = live.length > 0 && eligible.length === 0;
   // Per-replica states still mark a killed replica as the leader.
   const refusal = shard.replicas.some(({ isLeader, state }) => isLeader && state === 'active')
     ? say(
@@ -71,13 +71,13 @@ async function leaderless(
       : say(`The shard ${name} has no leader`, `分片 ${name} 没有 leader`),
     next: isStuck
       ? say(
-          `Start Solr on ${away.en} now. ${sameZooKeeper.en} After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
-          `请立即在 ${away.zh} 上启动 Solr。${sameZooKeeper.zh}超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
+          `Start Solr on ${down.en} now. ${sameZooKeeper.en} After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
+          `请立即在 ${down.zh} 上启动 Solr。${sameZooKeeper.zh}超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
         )
       : live.length === 0
         ? say(
-            `Start Solr on ${away.en}. ${sameZooKeeper.en}`,
-            `请在 ${away.zh} 上启动 Solr。${sameZooKeeper.zh}`,
+            `Start Solr on ${down.en}. ${sameZooKeeper.en}`,
+            `请在 ${down.zh} 上启动 Solr。${sameZooKeeper.zh}`,
           )
         : say(
             'Solr elects one within leaderVoteWait (3 minutes by default). If it does not, read the logs of its nodes, and then try this:',
@@ -96,16 +96,16 @@ async function leaderless(
   };
 }
 
-interface Placed {
+interface ShardReplica {
   readonly shard: Shard;
   readonly replica: Replica;
 }
 
-function nodeFindings(root: string, placed: readonly Placed[]): Finding[] {
-  const away = new Map<string, number>();
-  for (const { replica } of placed)
-    if (!replica.isLive && replica.node !== '') away.set(replica.node, (away.get(replica.node) ?? 0) + 1);
-  return [...away].slice(0, findingsMax).map(([node, replicas]): Finding => ({
+function nodeFindings(root: string, entries: readonly ShardReplica[]): Finding[] {
+  const down = new Map<string, number>();
+  for (const { replica } of entries)
+    if (!replica.isLive && replica.node !== '') down.set(replica.node, (down.get(replica.node) ?? 0) + 1);
+  return [...down].slice(0, findingsMax).map(([node, replicas]): Finding => ({
     kind: `node ${node}`,
     tone: 'warn',
     is: say(
@@ -123,9 +123,9 @@ function nodeFindings(root: string, placed: readonly Placed[]): Finding[] {
   }));
 }
 
-function replicaFindings(placed: readonly Placed[]): Finding[] {
-  const ill = placed.filter(({ replica }) => replica.isLive && replica.state !== 'active');
-  return ill.slice(0, findingsMax).map(({ shard, replica }): Finding => {
+function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
+  const unhealthy = entries.filter(({ replica }) => replica.isLive && replica.state !== 'active');
+  return unhealthy.slice(0, findingsMax).map(({ shard, replica }): Finding => {
     const { state, core, url } = replica;
     const name = shorten(core);
     const isRecovering = state === 'recovering';
@@ -328,13 +328,13 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
   const collections = await readCollections(reader, root, new Set(nodes));
   const api = apiOf(collections);
   const [all = null] = await reader.stats([joinPath(root, 'collections')]);
-  const placed = collections.flatMap(({ shards }) =>
+  const entries = collections.flatMap(({ shards }) =>
     shards.flatMap((shard) => shard.replicas.map((replica) => ({ shard, replica }))),
   );
-  const without = new Map<Shard, Finding>();
+  const noLeader = new Map<Shard, Finding>();
   for (const shard of collections.flatMap(({ shards }) => shards)) {
     const finding = await leaderless(reader, root, shard, api);
-    if (finding !== null) without.set(shard, finding);
+    if (finding !== null) noLeader.set(shard, finding);
   }
   // The id of a leader begins with its session: `93064219964014594-10.0.0.1:8983_solr-n_0000000001`.
   const overseer = /^-?\d+-(.+)-n_\d+$/.exec(textOf((await fieldsIn(reader, leader))['id']) ?? '')?.[1];
@@ -362,18 +362,18 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       {
         name: 'leaderless',
         label: say('Shards without a leader', '没有 leader 的分片'),
-        value: String(without.size),
+        value: String(noLeader.size),
       },
     ],
     findings: [
-      ...[...without.values()].slice(0, findingsMax),
-      ...nodeFindings(root, placed),
+      ...[...noLeader.values()].slice(0, findingsMax),
+      ...nodeFindings(root, entries),
       // A replica cannot recover before its shard has a leader.
-      ...replicaFindings(placed.filter(({ shard }) => !without.has(shard))),
+      ...replicaFindings(entries.filter(({ shard }) => !noLeader.has(shard))),
       ...(await overseerFindings(reader, root)),
       ...(await collectionFindings(reader, root, collections)),
     ],
-    tables: tablesOf(collections, new Set(without.keys())),
+    tables: tablesOf(collections, new Set(noLeader.keys())),
     warnings: warningsOf(root, api),
   };
 }

@@ -28,24 +28,24 @@ export interface ExampleContext {
 const bytes = (text: string): Buffer => Buffer.from(text);
 
 /** `seen` resolves when `notify` is called with a value that `matches` accepts. */
-function awaited<Value>(isIt: (value: Value) => boolean): {
-  told: (value: Value) => void;
+function awaited<Value>(matches: (value: Value) => boolean): {
+  notify: (value: Value) => void;
   seen: Promise<void>;
 } {
   let done = (): void => undefined;
   const seen = new Promise<void>((resolve) => (done = resolve));
-  return { told: (value) => isIt(value) && done(), seen };
+  return { notify: (value) => matches(value) && done(), seen };
 }
 
 async function configuration({ open, say, root }: ExampleContext): Promise<void> {
   const [operator, service] = [await open(), await open()];
   const path = `${root}/config`;
-  const { told, seen } = awaited((text: string) => text === 'limit=20');
+  const { notify, seen } = awaited((text: string) => text === 'limit=20');
   const subscription = new Configuration(service, path).subscribe((published) => {
     if (published === null) return;
     const text = published.data.toString();
     say(`the service receives: ${text}`);
-    told(text);
+    notify(text);
   });
   const config = new Configuration(operator, path);
   await config.publish(bytes('limit=10'), null);
@@ -135,10 +135,10 @@ async function cache({ open, say, root }: ExampleContext): Promise<void> {
   const [reader, writer] = [await open(), await open()];
   const path = `${root}/settings`;
   const settings = new Cache(reader, path);
-  const { told, seen } = awaited((text: string) => text === 'dark');
+  const { notify, seen } = awaited((text: string) => text === 'dark');
   settings.onChange(({ kind, node }) => {
     say(`${kind}: ${node.path.slice(path.length)} ${node.data.toString()}`.trimEnd());
-    told(node.data.toString());
+    notify(node.data.toString());
   });
   await ensurePath(writer, path);
   await writer.create(`${path}/theme`, bytes('dark'), openAcl, 'persistent');
@@ -154,11 +154,11 @@ async function election({ open, say, root }: ExampleContext): Promise<void> {
   };
   const [first, second] = [awaited<null>(() => true), awaited<null>(() => true)];
   const one = new LeaderElection(await open(), `${root}/election`, 'one').stand(
-    leads('one', () => first.told(null)),
+    leads('one', () => first.notify(null)),
   );
   await first.seen;
   const two = new LeaderElection(await open(), `${root}/election`, 'two').stand(
-    leads('two', () => second.told(null)),
+    leads('two', () => second.notify(null)),
   );
   await one.end();
   await second.seen;
@@ -168,8 +168,8 @@ async function election({ open, say, root }: ExampleContext): Promise<void> {
 async function group({ open, say, root }: ExampleContext): Promise<void> {
   const [one, two] = [await open(), await open()];
   const members = new Group(one, `${root}/group`);
-  const { told, seen } = awaited((text: string) => text === 'one, two');
-  const subscription = members.follow((all) => told(all.map(({ id }) => id).join(', ')));
+  const { notify, seen } = awaited((text: string) => text === 'one, two');
+  const subscription = members.follow((all) => notify(all.map(({ id }) => id).join(', ')));
   await members.join('one', bytes(''));
   await new Group(two, `${root}/group`).join('two', bytes(''));
   await seen;

@@ -77,10 +77,10 @@ export class Acceptor {
     const fitting = own.filter(fits);
     if (fitting.length === 0) {
       const version = sealed.keyVersion === null ? '' : `version ${sealed.keyVersion} `;
-      const made = `${version}(${typeName(sealed.type)})`;
+      const keyText = `${version}(${typeName(sealed.type)})`;
       const reason = own.some(({ key }) => key.type === sealed.type) ? 'wrongKey' : 'encryptionType';
       throw new KerberosError(
-        `its ticket needs the key of ${asked} in ${made}, and ${name} has ${describeKeys(own)}`,
+        `its ticket needs the key of ${asked} in ${keyText}, and ${name} has ${describeKeys(own)}`,
         reason,
       );
     }
@@ -127,23 +127,23 @@ export class Acceptor {
       );
     }
     this.forgetOld(now - 2 * clockSkewSeconds);
-    const mark = createHash('sha256').update(cipher).digest('base64');
-    if (this.used.has(mark))
+    const hash = createHash('sha256').update(cipher).digest('base64');
+    if (this.used.has(hash))
       throw new KerberosError(`the token of ${who} was used before (a replay)`, 'replay');
-    this.used.set(mark, now);
+    this.used.set(hash, now);
   }
 
   private forgetOld(before: number): void {
-    for (const [mark, at] of this.used) {
+    for (const [hash, at] of this.used) {
       if (at >= before) return;
-      this.used.delete(mark);
+      this.used.delete(hash);
     }
   }
 
   private answer(proof: records.Authenticator, content: records.TicketContent, isMutual: boolean): Accepted {
     const { key, client } = content;
     const requested = proof.checksum?.type === contextChecksum ? proof.checksum.value : Buffer.alloc(0);
-    const asksProof =
+    const wantsReply =
       isMutual || (requested.length >= 24 && (requested.readUInt32LE(20) & contextFlags.mutual) !== 0);
     const subkey = proof.subkey ?? key;
     if (findType(subkey.type) === undefined)
@@ -153,7 +153,7 @@ export class Acceptor {
       );
     const theirs = proof.sequence ?? 0;
     // Without mutual authentication, there is no reply that could carry another sequence number.
-    const first = asksProof ? randomNumber() : theirs;
+    const first = wantsReply ? randomNumber() : theirs;
     const context = new GssContext({
       isInitiator: false,
       key: subkey,
@@ -161,7 +161,7 @@ export class Acceptor {
       sendFrom: first,
       receiveFrom: theirs,
     });
-    if (!asksProof) return { client, reply: null, context };
+    if (!wantsReply) return { client, reply: null, context };
     const plain = records.apProofRecord({ stamp: proof.stamp, subkey: null, sequence: first });
     const cipher = seal(key, usages.reply, plain);
     const reply = records.apReply({ type: key.type, keyVersion: null, cipher });

@@ -49,12 +49,12 @@ export function integer(value: number): Buffer {
   const wide = Buffer.alloc(8);
   wide.writeBigInt64BE(BigInt(value));
   let from = 0;
-  while (from < 7 && isSpare(wide[from]!, wide[from + 1]!)) from += 1;
+  while (from < 7 && isRedundant(wide[from]!, wide[from + 1]!)) from += 1;
   return element(tags.integer, [wide.subarray(from)]);
 }
 
 /** Whether a leading byte only repeats the sign of the next one. */
-const isSpare = (first: number, next: number): boolean =>
+const isRedundant = (first: number, next: number): boolean =>
   (first === 0 && next < 0x80) || (first === 0xff && next >= 0x80);
 
 /** 32 flags, of which number 0 is the highest bit. */

@@ -98,7 +98,7 @@ function typeOf({ type, value }: Key): EncryptionType {
 }
 
 const blockBytes = 16;
-const noVector = Buffer.alloc(blockBytes);
+const zeroIv = Buffer.alloc(blockBytes);
 const cipherOf = (key: Buffer, mode: 'cbc' | 'ecb'): string => `aes-${key.length * 8}-${mode}`;
 
 // --- AES with ciphertext stealing ---------------------------------------------------------------------------------
@@ -106,7 +106,7 @@ const cipherOf = (key: Buffer, mode: 'cbc' | 'ecb'): string => `aes-${key.length
 /** CBC with the last two blocks swapped, so that the output is as long as the input, which needs at least one block. */
 export function encryptBlocks(key: Buffer, plain: Buffer): Buffer {
   const blocks = Math.ceil(plain.length / blockBytes);
-  const cipher = createCipheriv(cipherOf(key, 'cbc'), key, noVector).setAutoPadding(false);
+  const cipher = createCipheriv(cipherOf(key, 'cbc'), key, zeroIv).setAutoPadding(false);
   const padded = Buffer.alloc(blocks * blockBytes);
   plain.copy(padded);
   const sealed = Buffer.concat([cipher.update(padded), cipher.final()]);
@@ -124,7 +124,7 @@ export function decryptBlocks(key: Buffer, sealed: Buffer): Buffer {
   if (sealed.length < blockBytes) throw new EncryptionError('an encrypted part is too short');
   const blocks = Math.ceil(sealed.length / blockBytes);
   const plain = (bytes: Buffer): Buffer => {
-    const decipher = createDecipheriv(cipherOf(key, 'cbc'), key, noVector).setAutoPadding(false);
+    const decipher = createDecipheriv(cipherOf(key, 'cbc'), key, zeroIv).setAutoPadding(false);
     return Buffer.concat([decipher.update(bytes), decipher.final()]);
   };
   if (blocks < 2) return plain(sealed);
@@ -150,8 +150,8 @@ export function fold(input: Buffer, bytes: number): Buffer {
   const sum = new Array<number>(bytes).fill(0);
   for (let at = 0; at < count; at += 1) {
     // Each copy is rotated right by 13 more bits than the previous one.
-    const turn = 13 * Math.floor(at / input.length);
-    const first = ((((at % input.length) * 8 - turn) % bits) + bits) % bits;
+    const rotation = 13 * Math.floor(at / input.length);
+    const first = ((((at % input.length) * 8 - rotation) % bits) + bits) % bits;
     let byte = 0;
     for (let bit = 0; bit < 8; bit += 1) {
       const from = (first + bit) % bits;
@@ -234,7 +234,7 @@ export function seal(
   const text = Buffer.concat([confounder, plain]);
   const sealed = encryptBlocks(derivedKey(key, usage, 'encryption'), text);
   const proof = derivedKey(key, usage, 'integrity');
-  const sum = type.hash === 'sha1' ? mac(type, proof, text) : mac(type, proof, noVector, sealed);
+  const sum = type.hash === 'sha1' ? mac(type, proof, text) : mac(type, proof, zeroIv, sealed);
   return Buffer.concat([sealed, sum]);
 }
 
@@ -246,7 +246,7 @@ export function unseal(key: Key, usage: number, sealed: Buffer): Buffer | null {
   const body = sealed.subarray(0, end);
   const text = decryptBlocks(derivedKey(key, usage, 'encryption'), body);
   const proof = derivedKey(key, usage, 'integrity');
-  const sum = type.hash === 'sha1' ? mac(type, proof, text) : mac(type, proof, noVector, body);
+  const sum = type.hash === 'sha1' ? mac(type, proof, text) : mac(type, proof, zeroIv, body);
   return timingSafeEqual(sum, sealed.subarray(end)) ? text.subarray(blockBytes) : null;
 }
 

@@ -177,15 +177,15 @@ export class KdcClient {
     first: Credential,
     requested: TicketRequestOptions,
   ): Promise<Credential> {
-    let granter = first;
+    let tgt = first;
     for (let hop = 0; hop < hopsMax; hop += 1) {
-      const realm = granter.service.names[1]!;
-      const isThere = realm === service.realm;
-      const wanted = isThere ? { ...service, realm } : ticketGranter(service.realm, realm);
-      const next = await this.grant(wanted, granter, requested, 0);
+      const realm = tgt.service.names[1]!;
+      const isTargetRealm = realm === service.realm;
+      const wanted = isTargetRealm ? { ...service, realm } : ticketGranter(service.realm, realm);
+      const next = await this.grant(wanted, tgt, requested, 0);
       if (!isTicketGranter(next.service) || isTicketGranter(service)) return next;
-      if (isSamePrincipal(next.service, granter.service)) break;
-      granter = next;
+      if (isSamePrincipal(next.service, tgt.service)) break;
+      tgt = next;
     }
     throw new KerberosError(
       `no trust path leads from ${first.client.realm} to the realm ${service.realm}`,
@@ -200,19 +200,19 @@ export class KdcClient {
 
   private async grant(
     service: Principal,
-    granter: Credential,
+    tgt: Credential,
     requested: TicketRequestOptions,
     options: number,
   ): Promise<Credential> {
-    const { client, key } = granter;
-    const realm = granter.service.names[1]!;
+    const { client, key } = tgt;
+    const realm = tgt.service.names[1]!;
     const now = nowSeconds();
     const nonce = randomInt(2 ** 31);
     const ask = records.kdcRequestBodyRecord({
-      options: options | (granter.flags & records.ticketFlags.forwardable),
+      options: options | (tgt.flags & records.ticketFlags.forwardable),
       client: null,
       service,
-      till: options === 0 ? granter.endTime : now + requested.seconds,
+      till: options === 0 ? tgt.endTime : now + requested.seconds,
       renewTill: null,
       nonce,
       types: requested.types,
@@ -227,7 +227,7 @@ export class KdcClient {
         sequence: null,
       });
       const cipher = seal(key, usages.askAuthenticator, authenticator);
-      const value = records.apRequest(false, granter.ticket, { type: key.type, keyVersion: null, cipher });
+      const value = records.apRequest(false, tgt.ticket, { type: key.type, keyVersion: null, cipher });
       return records.kdcRequest(12, [{ type: proofTypes.tgsRequest, value }], ask);
     });
     const answer = await this.exchange(realm, request);

@@ -77,7 +77,7 @@ const reasonOf = (error: unknown): string => {
   return code ?? message;
 };
 
-async function lookedUp(realm: string): Promise<KdcAddress[]> {
+async function lookupKdcs(realm: string): Promise<KdcAddress[]> {
   const find = async (kind: string): Promise<KdcAddress[]> => {
     try {
       const found = await resolveSrv(`_kerberos._${kind}.${realm}`);
@@ -89,13 +89,13 @@ async function lookedUp(realm: string): Promise<KdcAddress[]> {
       return [];
     }
   };
-  const overUdpToo = await find('udp');
-  return overUdpToo.length > 0 ? overUdpToo : find('tcp');
+  const udpKdcs = await find('udp');
+  return udpKdcs.length > 0 ? udpKdcs : find('tcp');
 }
 
 export async function kdcsOf(realm: string, config: Krb5Config): Promise<readonly KdcAddress[]> {
   const known = config.kdcs.get(realm) ?? [];
-  return known.length > 0 || !config.looksUpKdcs ? known : lookedUp(realm);
+  return known.length > 0 || !config.looksUpKdcs ? known : lookupKdcs(realm);
 }
 
 /** Calls `config` for each request, because the file may change. */

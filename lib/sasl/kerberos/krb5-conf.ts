@@ -176,8 +176,8 @@ export function readKrb5Conf(paths: readonly string[], disk: ConfFiles): Krb5Con
   const one = (key: string): string | undefined => textsOf(defaults, key)[0];
   const span = (key: string, otherwise: number): number => secondsOf(one(key) ?? '') ?? otherwise;
   const yes = (key: string, otherwise: boolean): boolean => {
-    const said = one(key);
-    return said === undefined ? otherwise : isYes(said);
+    const value = one(key);
+    return value === undefined ? otherwise : isYes(value);
   };
   const realms = sectionOf(parser.root, 'realms') ?? (new Map() as Section);
   const kdcs = new Map<string, KdcAddress[]>();

@@ -24,7 +24,7 @@ export interface KerberosLogin {
 /** Tickets are replaced after this fraction of their lifetime, as in Java's clients. */
 const renewAt = 0.8;
 /** The minimum remaining lifetime of a ticket for a new connection. */
-const spareSeconds = 5;
+const marginSeconds = 5;
 const retryMs = 60_000;
 
 const nowSeconds = (): number => Date.now() / 1000;
@@ -66,8 +66,8 @@ export function keytabSecret(
 
 export class Tickets {
   private readonly kdc = new KdcClient(kdcLink(() => this.config()));
-  private first: Credential | null = null;
-  private readonly others = new Map<string, Credential>();
+  private tgt: Credential | null = null;
+  private readonly byService = new Map<string, Credential>();
   private timer: NodeJS.Timeout | null = null;
   private isClosed = false;
   private work: Promise<unknown> = Promise.resolve();
@@ -79,7 +79,7 @@ export class Tickets {
     return loadKrb5Conf(this.login.krb5Conf);
   }
 
-  private wishes(): TicketRequestOptions {
+  private options(): TicketRequestOptions {
     const { types, ticketSeconds, renewSeconds } = this.config();
     return { types, seconds: ticketSeconds, renewSeconds };
   }
@@ -94,13 +94,13 @@ export class Tickets {
 
   /** Returns the ticket-granting ticket. Throws a KerberosError. */
   async granting(): Promise<Credential> {
-    const { first } = this;
-    if (first !== null && isFresh(first)) return first;
+    const { tgt } = this;
+    if (tgt !== null && isFresh(tgt)) return tgt;
     try {
       return await this.begin();
     } catch (error) {
       // Keep using a valid ticket while the KDC is unavailable.
-      if (first !== null && isUsable(first) && error instanceof KerberosError) return first;
+      if (tgt !== null && isUsable(tgt) && error instanceof KerberosError) return tgt;
       throw error;
     }
   }
@@ -111,14 +111,14 @@ export class Tickets {
       secret.kind === 'keytab'
         ? await this.fromKeytab(secret.path, principal)
         : await this.fromCache(secret.path);
-    this.first = got;
-    this.keepFresh(got);
+    this.tgt = got;
+    this.scheduleRenewal(got);
     return got;
   }
 
   private async fromKeytab(path: string, named: string | null): Promise<Credential> {
     const { principal, secret } = keytabSecret(path, named, this.config().defaultRealm);
-    return this.kdc.login(principal, secret, this.wishes());
+    return this.kdc.login(principal, secret, this.options());
   }
 
   /** Returns the ticket from `kinit`, and renews it if that is possible and due. */
@@ -143,12 +143,12 @@ export class Tickets {
     }
     const isRenewable = (found.flags & records.ticketFlags.renewable) !== 0 && (renewTill ?? 0) > endTime;
     if (isFresh(found) || !isRenewable) return found;
-    const renewed = this.first !== null && this.first.endTime > endTime ? this.first : found;
-    return isFresh(renewed) ? renewed : this.kdc.renew(renewed, this.wishes());
+    const renewed = this.tgt !== null && this.tgt.endTime > endTime ? this.tgt : found;
+    return isFresh(renewed) ? renewed : this.kdc.renew(renewed, this.options());
   }
 
   /** Schedules the renewal of the cached tickets. Errors are only reported when a ticket is needed. */
-  private keepFresh({ startTime, endTime }: Credential): void {
+  private scheduleRenewal({ startTime, endTime }: Credential): void {
     if (this.timer !== null) clearTimeout(this.timer);
     if (this.isClosed) return;
     const dueMs = (startTime + (endTime - startTime) * renewAt - nowSeconds()) * 1000;
@@ -158,11 +158,11 @@ export class Tickets {
 
   private async replace(): Promise<void> {
     try {
-      const before = this.first;
+      const before = this.tgt;
       const granting = await this.begin();
       if (before === granting) return;
-      for (const [name, { service }] of this.others)
-        this.others.set(name, await this.kdc.ticketFor(service, granting, this.wishes()));
+      for (const [name, { service }] of this.byService)
+        this.byService.set(name, await this.kdc.ticketFor(service, granting, this.options()));
     } catch (error) {
       if (!(error instanceof KerberosError)) throw error;
       if (this.isClosed) return;
@@ -179,11 +179,11 @@ export class Tickets {
 
   private async find(service: Principal): Promise<Credential> {
     const name = formatPrincipal(service);
-    const known = this.others.get(name);
+    const known = this.byService.get(name);
     if (known !== undefined && isFresh(known)) return known;
     try {
-      const got = await this.kdc.ticketFor(service, await this.granting(), this.wishes());
-      this.others.set(name, got);
+      const got = await this.kdc.ticketFor(service, await this.granting(), this.options());
+      this.byService.set(name, got);
       return got;
     } catch (error) {
       if (known !== undefined && isUsable(known) && error instanceof KerberosError) return known;
@@ -193,7 +193,7 @@ export class Tickets {
 
   /** Evicts a ticket that the service rejected, because its key may have changed. */
   forget(service: Principal): void {
-    this.others.delete(formatPrincipal(service));
+    this.byService.delete(formatPrincipal(service));
   }
 
   close(): void {
@@ -202,6 +202,6 @@ export class Tickets {
   }
 }
 
-const isUsable = ({ endTime }: Credential): boolean => endTime - spareSeconds > nowSeconds();
+const isUsable = ({ endTime }: Credential): boolean => endTime - marginSeconds > nowSeconds();
 const isFresh = ({ startTime, endTime }: Credential): boolean =>
   startTime + (endTime - startTime) * renewAt > nowSeconds();

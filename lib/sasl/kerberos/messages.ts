@@ -57,8 +57,8 @@ export const sealedRecord = ({ type, keyVersion, cipher }: Sealed): Buffer =>
 function readSealed(from: DerReader): Sealed {
   const parts = from.sequence();
   const type = parts.field(0).integer();
-  const said = parts.optional(1)?.integer();
-  return { type, keyVersion: said === undefined ? null : unsigned(said), cipher: parts.field(2).octets() };
+  const raw = parts.optional(1)?.integer();
+  return { type, keyVersion: raw === undefined ? null : unsigned(raw), cipher: parts.field(2).octets() };
 }
 
 const keyRecord = ({ type, value }: Key): Buffer =>
@@ -180,9 +180,9 @@ export function readError(bytes: Buffer): KdcError | null {
   parts.optional(8);
   const realm = parts.field(9).text();
   const names = readName(parts.field(10));
-  const said = parts.optional(11)?.text() ?? '';
+  const raw = parts.optional(11)?.text() ?? '';
   const data = parts.optional(12)?.octets() ?? null;
-  return { code, time: seconds, service: { names, realm }, text: said.replace(/\0+$/, ''), data };
+  return { code, time: seconds, service: { names, realm }, text: raw.replace(/\0+$/, ''), data };
 }
 
 export function readKdcReply(bytes: Buffer, type: 11 | 13): KdcReply {

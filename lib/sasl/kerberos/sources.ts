@@ -81,7 +81,7 @@ export class WatchedKeytab {
   }
 
   /** `isStale` means that a key was missing. If the reload fails, the previous keys stay. */
-  present(isStale: boolean): readonly KeytabEntry[] {
+  current(isStale: boolean): readonly KeytabEntry[] {
     if (!isStale) return this.entries;
     const time = this.time();
     if (time === this.changedAt) return this.entries;

@@ -22,7 +22,7 @@ export interface TicketCache {
 }
 
 /** Entries in this realm are metadata of the library that wrote the file. */
-const notes = 'X-CACHECONF:';
+const metadataRealm = 'X-CACHECONF:';
 
 function readPrincipal(reader: BinaryReader): Principal {
   reader.number(4);
@@ -70,7 +70,7 @@ export function readTicketCache(bytes: Buffer): TicketCache | string {
     const principal = readPrincipal(reader);
     const credentials: Credential[] = [];
     while (reader.left > 0) credentials.push(readCredential(reader, version === 0x0503));
-    return { principal, credentials: credentials.filter(({ service }) => service.realm !== notes) };
+    return { principal, credentials: credentials.filter(({ service }) => service.realm !== metadataRealm) };
   } catch (error) {
     if (error instanceof FileEndsEarly) return 'it is cut off or damaged';
     throw error;

@@ -48,7 +48,7 @@ const busy = ['EPERM', 'EACCES', 'EBUSY'];
 const busyMsMax = 2_000;
 const busyPauseMs = 20;
 
-function mayTryAgain(error: unknown, startedMs: number, platform: string): boolean {
+function canRetry(error: unknown, startedMs: number, platform: string): boolean {
   const { code = '' } = error as NodeJS.ErrnoException;
   return platform === 'win32' && busy.includes(code) && performance.now() - startedMs < busyMsMax;
 }
@@ -60,7 +60,7 @@ export function moveFileNow(from: string, to: string, platform: string = process
     try {
       return fs.renameSync(from, to);
     } catch (error) {
-      if (!mayTryAgain(error, startedMs, platform)) throw error;
+      if (!canRetry(error, startedMs, platform)) throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, busyPauseMs);
     }
   }
@@ -72,7 +72,7 @@ export async function moveFile(from: string, to: string, platform: string = proc
     try {
       return await fs.promises.rename(from, to);
     } catch (error) {
-      if (!mayTryAgain(error, startedMs, platform)) throw error;
+      if (!canRetry(error, startedMs, platform)) throw error;
       await delay(busyPauseMs);
     }
   }

@@ -22,18 +22,18 @@ function oldWatch(given: Arguments, old: string, current: string): { watch: bool
 async function ls(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
   const { watch, notice } = oldWatch(given, 'ls path [watch]', 'ls [-w] path');
-  const said = notice === undefined ? {} : { notice };
+  const extra = notice === undefined ? {} : { notice };
   if (given.flags.has('R')) {
     const paths = await subtree(client, path);
-    return { text: paths.join('\n'), value: paths, ...said };
+    return { text: paths.join('\n'), value: paths, ...extra };
   }
   const { children, stat } = (await client.getChildren(path, watch)).value;
   const names = [...children].sort();
-  if (!given.flags.has('s')) return { text: list(names), value: names, ...said };
+  if (!given.flags.has('s')) return { text: list(names), value: names, ...extra };
   return {
     text: `${list(names)}\n${statText(stat)}`,
     value: { children: names, ...statValue(stat) },
-    ...said,
+    ...extra,
   };
 }
 
@@ -83,12 +83,12 @@ async function remove(client: ZooKeeperClient, given: Arguments): Promise<CliRes
 async function deleteAll(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const batch = given.values.get('b');
   const asked = batch === undefined ? outstandingMax : integerOf(batch, '-b');
-  const atOnce = Math.max(1, Math.min(asked, outstandingMax));
+  const batchSize = Math.max(1, Math.min(asked, outstandingMax));
   const paths = (await subtree(client, pathOf(given))).reverse();
-  for (let from = 0; from < paths.length; from += atOnce) {
+  for (let from = 0; from < paths.length; from += batchSize) {
     // Requests on one connection keep their order, so children are deleted before their parents.
     await Promise.all(
-      paths.slice(from, from + atOnce).map(async (path) => {
+      paths.slice(from, from + batchSize).map(async (path) => {
         try {
           await client.delete(path, -1);
         } catch (error) {

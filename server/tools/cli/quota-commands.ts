@@ -35,7 +35,7 @@ async function textAt(client: ZooKeeperClient, path: string): Promise<string | n
   }
 }
 
-async function createWhole(client: ZooKeeperClient, path: string, data: Buffer | null): Promise<void> {
+async function createWithParents(client: ZooKeeperClient, path: string, data: Buffer | null): Promise<void> {
   const parts = path.split('/').slice(1);
   for (let depth = 1; depth <= parts.length; depth += 1) {
     const at = `/${parts.slice(0, depth).join('/')}`;
@@ -79,8 +79,8 @@ async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<CliR
   const limits = { ...(before === null ? noLimits : parseLimits(before)), ...change };
   const data = Buffer.from(limitsText(limits));
   if (before !== null) await client.setData(at, data, -1);
-  else await createWhole(client, at, data);
-  await createWhole(client, statsPath(path), Buffer.from(unusedText));
+  else await createWithParents(client, at, data);
+  await createWithParents(client, statsPath(path), Buffer.from(unusedText));
   const used = parseLimits((await textAt(client, statsPath(path))) ?? '');
   const exceeded = exceededText(limits, used);
   return { text: exceeded === '' ? null : exceeded, value: limitsValue(limits) };

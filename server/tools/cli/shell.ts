@@ -35,8 +35,8 @@ export async function complete(client: ZooKeeperClient, line: string): Promise<[
   const parent = slash === 0 ? '/' : word.slice(0, slash);
   try {
     const { children } = (await client.getChildren(parent)).value;
-    const fitting = children.filter((name) => name.startsWith(word.slice(slash + 1))).sort();
-    return [fitting.slice(0, completionsMax).map((name) => joinPath(parent, name)), word];
+    const matches = children.filter((name) => name.startsWith(word.slice(slash + 1))).sort();
+    return [matches.slice(0, completionsMax).map((name) => joinPath(parent, name)), word];
   } catch {
     return [[], word];
   }

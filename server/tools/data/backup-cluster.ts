@@ -79,8 +79,8 @@ export async function runBackup(
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
   const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
-    for await (const some of walkForBackup({ run: cluster.run, reads: cluster.pace }, paths, totals)) {
-      yield some;
+    for await (const batch of walkForBackup({ run: cluster.run, reads: cluster.pace }, paths, totals)) {
+      yield batch;
       progress.show(`${counted(totals.nodes, 'znode')} read`);
     }
   };

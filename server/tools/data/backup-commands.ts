@@ -13,7 +13,7 @@ export interface CommandShell {
   readonly out: LineOutput;
   readonly complain: (sentence: string) => void;
   /** Sets the exit code for a failed check or an incomplete result. */
-  readonly wrong: () => void;
+  readonly markFailed: () => void;
 }
 
 /** The same default as the console's: a small share of a member's capacity. */
@@ -49,7 +49,7 @@ function withClusterOptions(
 export function addBackupCommands(
   zkData: Command,
   authOf: Parameters<typeof withClusterOptions>[1],
-  { out, complain, wrong }: CommandShell,
+  { out, complain, markFailed }: CommandShell,
 ): void {
   withClusterOptions(
     zkData
@@ -73,7 +73,7 @@ export function addBackupCommands(
           complain(
             `Digests that only ADMIN may read: in the ACL of ${counted(masked, 'znode')} (--auth). A restore leaves these out.`,
           );
-        if (unread + masked > 0) wrong();
+        if (unread + masked > 0) markFailed();
       }),
     );
   withClusterOptions(
@@ -91,7 +91,7 @@ export function addBackupCommands(
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: RestoreOptions) =>
       withReadableErrors(async () => {
-        if ((await runRestore(file, options, out)) > 0) wrong();
+        if ((await runRestore(file, options, out)) > 0) markFailed();
       }),
     );
   withClusterOptions(
@@ -105,7 +105,7 @@ export function addBackupCommands(
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: ApplyOptions) =>
       withReadableErrors(async () => {
-        if ((await runApply(file, options, out)) > 0) wrong();
+        if ((await runApply(file, options, out)) > 0) markFailed();
       }),
     );
   zkData
@@ -113,9 +113,9 @@ export function addBackupCommands(
     .description('verify backups: checksums, counts, age')
     .argument('<place...>', 'backups, or folders of them')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
-    .action((places: string[], options: CheckOptions) =>
+    .action((locations: string[], options: CheckOptions) =>
       withReadableErrors(async () => {
-        if ((await runCheckBackup(places, options, out)) > 0) wrong();
+        if ((await runCheckBackup(locations, options, out)) > 0) markFailed();
       }),
     );
 }

@@ -77,8 +77,8 @@ function localSourceOf(given: string): LocalSource | null {
 
 /** Whether a side is a subtree or a file, rather than a whole member. */
 export function isPart(given: string): boolean {
-  const place = localSourceOf(given);
-  return place === null ? /^[^/]*:\d+\/./.test(given) : !place.isFolder || place.path !== '/';
+  const source = localSourceOf(given);
+  return source === null ? /^[^/]*:\d+\/./.test(given) : !source.isFolder || source.path !== '/';
 }
 
 function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Pick<Content, 'kind' | 'ttlMs'> {
@@ -160,9 +160,9 @@ function sideOf(
   options: ContentsOptions,
   refused: (path: string) => void,
 ): Side | Promise<Side> {
-  const place = localSourceOf(given);
-  if (place?.isFolder) return folderSide(place, options);
-  if (place !== null) return { contents: fileContents(place, options, refused), close: () => undefined };
+  const source = localSourceOf(given);
+  if (source?.isFolder) return folderSide(source, options);
+  if (source !== null) return { contents: fileContents(source, options, refused), close: () => undefined };
   return liveSide(given, options, refused);
 }
 
@@ -199,7 +199,7 @@ export async function compareContents(
     onDifference?.(difference, left, right);
   };
   const sequential = new Set<string>();
-  const counted = (content: Content): boolean => {
+  const isCompared = (content: Content): boolean => {
     if (rules.ignores(content.path) || (!hasAll && isRuntimeState(content))) return false;
     if (hasAll || !looksSequential(content.path)) return true;
     sequential.add(content.path);
@@ -209,10 +209,10 @@ export async function compareContents(
   try {
     for (const name of names) sides.push(await sideOf(name, options, (path) => void unread.add(path)));
     const left = new Map<string, SideContent>();
-    for await (const content of sides[0]!.contents) if (counted(content)) left.set(content.path, content);
+    for await (const content of sides[0]!.contents) if (isCompared(content)) left.set(content.path, content);
     for await (const content of sides[1]!.contents) {
       options.onRight?.(content.path);
-      if (!counted(content)) continue;
+      if (!isCompared(content)) continue;
       const other = left.get(content.path);
       left.delete(content.path);
       if (other === undefined) {

@@ -15,13 +15,13 @@ import { emptyDatabase } from './empty-database';
 class Reached extends Error {}
 
 /** Loads the newest readable snapshot at or before `upTo`. Returns null if there is none. */
-async function restored(
+async function loadSnapshot(
   folders: Folders,
   upTo: bigint,
   warn: (sentence: string) => void,
 ): Promise<Database | null> {
-  const fitting = listSnapshots(folders.snapDir).filter(({ zxid }) => zxid <= upTo);
-  for (const snapshot of fitting.reverse() as SnapshotFile[]) {
+  const candidates = listSnapshots(folders.snapDir).filter(({ zxid }) => zxid <= upTo);
+  for (const snapshot of candidates.reverse() as SnapshotFile[]) {
     const database = emptyDatabase();
     try {
       await readSnapshot(snapshot, database.beginRestore());
@@ -45,7 +45,7 @@ function replay(database: Database, folders: Folders, upTo: bigint): void {
         if (next > upTo) throw new Reached();
         if (next <= last) return;
         if (next !== last + 1n)
-          jumps.met({ file: log.path, offset: entryStart(payload, endOffset), last, next });
+          jumps.add({ file: log.path, offset: entryStart(payload, endOffset), last, next });
         database.apply(readTxn(payload));
         jumps.replayed();
       };
@@ -64,7 +64,7 @@ export async function directoryDatabase(
   upTo: bigint,
   warn: (sentence: string) => void,
 ): Promise<Database> {
-  let database = await restored(folders, upTo, warn);
+  let database = await loadSnapshot(folders, upTo, warn);
   if (database === null) {
     if (listSnapshots(folders.snapDir).length > 0 || listLogs(folders.logDir).length === 0)
       throw new StorageError(`${folders.snapDir} holds no readable snapshot at or before that transaction.`);

@@ -102,12 +102,12 @@ export async function printHistory(
   const history = new ZnodeHistory(database, options.path);
   const logs = listLogs(location.logDir);
   if (logs.length === 0) throw new StorageError(`${location.logDir} holds no transaction log.`);
-  let [last, isWhole] = [0n, true];
+  let [last, isComplete] = [0n, true];
   const visit = (payload: Buffer, zxid: bigint): void => {
     // Two logs may share transactions.
     if (zxid <= last) return;
     if (last > 0n && skippedBetween(last, zxid) > 1n) {
-      isWhole = false;
+      isComplete = false;
       complain(`Transactions between ${formatZxid(last)} and ${formatZxid(zxid)} are missing.`);
       if (zxid > begin) history.missed(zxid);
     }
@@ -118,5 +118,5 @@ export async function printHistory(
     for (const change of changes) out.line(options.isJson ? jsonOf(txn, change) : lineOf(txn, change));
   };
   for (const log of logs) readLog(log.path, visit, log === logs.at(-1));
-  return isWhole;
+  return isComplete;
 }

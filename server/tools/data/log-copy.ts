@@ -29,7 +29,7 @@ interface Entry {
   readonly offset: number;
   /** The header, payload and marker. A view that is valid only until the next entry. */
   readonly bytes: Buffer;
-  readonly isSound: boolean;
+  readonly isValid: boolean;
 }
 
 /** Yields the entries up to the end, the zero padding or an incomplete entry, which is reported to `complain`. */
@@ -52,8 +52,8 @@ function* entriesOf(file: string, complain: (sentence: string) => void): Generat
       at = whole;
       const bytes = window.bytes.subarray(at, at + entryHeadBytes + length + 1);
       const sum = BigInt(adler32(bytes, entryHeadBytes, entryHeadBytes + length));
-      const isSound = bytes.readBigInt64BE(0) === sum;
-      yield { zxid: bytes.readBigInt64BE(entryHeadBytes + zxidOffsetInPayload), offset, bytes, isSound };
+      const isValid = bytes.readBigInt64BE(0) === sum;
+      yield { zxid: bytes.readBigInt64BE(entryHeadBytes + zxidOffsetInPayload), offset, bytes, isValid };
       at += bytes.length;
     }
   } finally {
@@ -138,9 +138,9 @@ export function repairLog(
   let entries = 0;
   let repairedCount = 0;
   const written = copy(file, 'repaired', options, (into) => {
-    for (const { zxid, offset, bytes, isSound } of entriesOf(file, complain)) {
+    for (const { zxid, offset, bytes, isValid } of entriesOf(file, complain)) {
       entries += 1;
-      if (!isSound) {
+      if (!isValid) {
         repairedCount += 1;
         bytes.writeBigInt64BE(BigInt(adler32(bytes, entryHeadBytes, bytes.length - 1)), 0);
         out.line(`The checksum of transaction ${formatZxid(zxid)} at offset ${offset} is repaired.`);
@@ -162,8 +162,8 @@ export function chopLog(
 ): boolean {
   let entries = 0;
   const written = copy(file, 'chopped', options, (into) => {
-    for (const { zxid, offset, bytes, isSound } of entriesOf(file, complain)) {
-      if (!isSound)
+    for (const { zxid, offset, bytes, isValid } of entriesOf(file, complain)) {
+      if (!isValid)
         throw new StorageError(
           `${file} is damaged: the checksum of transaction ${formatZxid(zxid)} at offset ${offset} does not match. Choose an earlier zxid, or repair the log first.`,
         );

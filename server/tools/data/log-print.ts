@@ -33,7 +33,7 @@ export function printLog(
   complain: (sentence: string) => void,
 ): boolean {
   if (!options.isJson) out.line('ZooKeeper Transactional Log File with dbid 0 txnlog format version 2');
-  let isWhole = true;
+  let isComplete = true;
   try {
     const end = readLog(
       file,
@@ -41,7 +41,7 @@ export function printLog(
         if (zxid < options.from || zxid > options.to) return;
         const txn = txnOf(payload);
         if (typeof txn !== 'string') return out.line(options.isJson ? txnJson(txn) : txnText(txn));
-        isWhole = false;
+        isComplete = false;
         complain(`${file}: transaction ${formatZxid(zxid)} is complete, but no server can apply it: ${txn}.`);
       },
       true,
@@ -53,7 +53,7 @@ export function printLog(
       );
     if (end.repeats > 0)
       complain(`${file} holds ${end.repeats} transactions twice; the duplicates are skipped.`);
-    return isWhole;
+    return isComplete;
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
     complain(error.message);

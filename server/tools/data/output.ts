@@ -2,26 +2,26 @@ import fs from 'node:fs';
 
 /** Buffers lines for a file descriptor. Writes block, so that a slow reader cannot make the output pile up. */
 
-const heldCharactersMax = 64 << 10;
+const bufferCharsMax = 64 << 10;
 const retryMs = 5;
 
 /** The reader closed the pipe. The command should stop without an error. */
 export class OutputClosedError extends Error {}
 
 export class LineOutput {
-  private held = '';
+  private buffer = '';
   private readonly pause = new Int32Array(new SharedArrayBuffer(4));
 
   constructor(private readonly fd: number) {}
 
   line(text: string): void {
-    this.held += `${text}\n`;
-    if (this.held.length > heldCharactersMax) this.flush();
+    this.buffer += `${text}\n`;
+    if (this.buffer.length > bufferCharsMax) this.flush();
   }
 
   flush(): void {
-    const bytes = Buffer.from(this.held);
-    this.held = '';
+    const bytes = Buffer.from(this.buffer);
+    this.buffer = '';
     for (let from = 0; from < bytes.length;) {
       try {
         from += fs.writeSync(this.fd, bytes, from);

@@ -72,7 +72,7 @@ export class ComparePlan {
   }
 
   /** `deletes` must list children first. Drops the deletes of znodes that keep a child. */
-  private possible(deletes: readonly PlannedLine[]): PlannedLine[] {
+  private deletable(deletes: readonly PlannedLine[]): PlannedLine[] {
     const { children } = this;
     return deletes.filter(({ path }) => {
       const isEmpty = (children.get(path) ?? 0) === 0;
@@ -90,7 +90,7 @@ export class ComparePlan {
     const ordered = [
       ...of(['create']).sort((one, other) => depthOf(one) - depthOf(other)),
       ...of(['set', 'acl']),
-      ...this.possible(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
+      ...this.deletable(of(['delete']).sort((one, other) => depthOf(other) - depthOf(one))),
     ];
     const text = [
       planHeadLine({ cluster: '', root, at: new Date().toISOString() }),

@@ -21,7 +21,7 @@ export function printRecorded(
   try {
     // The reader returns the newest first. Collect only the ids to save memory.
     const ids: number[] = [];
-    for (const some of reader.find({ path, scope: 'below' })) for (const { id } of some) ids.push(id);
+    for (const batch of reader.find({ path, scope: 'below' })) for (const { id } of batch) ids.push(id);
     for (const id of ids.reverse()) {
       const change = reader.get(id);
       if (change === null || change.zxid < from || change.zxid > to) continue;

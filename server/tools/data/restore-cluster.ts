@@ -51,15 +51,15 @@ class Restore {
   }
 
   /** Yields the restorable znodes in order, and counts the others in `skipped`. */
-  private async *batches(target: string, left?: Tally<Found>): AsyncGenerator<readonly RestoreItem[]> {
+  private async *batches(target: string, skipped?: Tally<Found>): AsyncGenerator<readonly RestoreItem[]> {
     const selection = new Selection(target);
     const { batches } = await openBackup(createReadStream(this.file));
     for await (const { nodes, unread } of batches) {
-      for (const path of unread) left?.add('unread', path);
+      for (const path of unread) skipped?.add('unread', path);
       const wanted = nodes.flatMap(({ node }) => {
         const path = selection.pathOf(node);
-        const why = selection.whyNot(node, path);
-        if (why !== null) left?.add(why, path);
+        const why = selection.skipReason(node, path);
+        if (why !== null) skipped?.add(why, path);
         return why === null ? [{ path, node }] : [];
       });
       for (let at = 0; at < wanted.length; at += batchSize) yield wanted.slice(at, at + batchSize);
@@ -67,32 +67,32 @@ class Restore {
   }
 
   private each<Result>(
-    some: readonly RestoreItem[],
+    batch: readonly RestoreItem[],
     work: (client: ZooKeeperClient, one: RestoreItem) => Promise<Result>,
   ): Promise<Result[]> {
-    return this.cluster.run((client) => this.window.map(some, (one) => work(client, one)));
+    return this.cluster.run((client) => this.window.map(batch, (one) => work(client, one)));
   }
 
   /** Changes nothing. */
   async plan(target: string): Promise<Tally<Found>> {
     const found = new Tally<Found>();
-    const isThere = (await this.cluster.run((client) => client.exists(target))).value !== null;
+    const exists = (await this.cluster.run((client) => client.exists(target))).value !== null;
     let seen = 0;
-    for await (const some of this.batches(target, found)) {
-      if (isThere) await this.cluster.pace.wait(some.length * 2);
-      const kinds = isThere
-        ? await this.each(some, async (client, { path, node }): Promise<Found> => {
+    for await (const batch of this.batches(target, found)) {
+      if (exists) await this.cluster.pace.wait(batch.length * 2);
+      const kinds = exists
+        ? await this.each(batch, async (client, { path, node }): Promise<Found> => {
             const now = await readLiveZnode(client, path);
             if (now === null) return 'create';
             if (isEphemeralZnode(now)) return 'ofSession';
             return differenceOf(node, now) === null ? 'same' : 'differs';
           })
-        : some.map((): Found => 'create');
-      some.forEach(({ path, node }, index) => {
+        : batch.map((): Found => 'create');
+      batch.forEach(({ path, node }, index) => {
         found.add(kinds[index]!, path);
         if (kinds[index] === 'create' && node.acl === null) found.add('openAcl', path);
       });
-      seen += some.length;
+      seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} looked at`);
     }
     this.progress.clear();
@@ -105,11 +105,11 @@ class Restore {
     // If znodes already exist, read first, so that members do not have to reject many creates.
     const readsFirst = before.of('same') + before.of('differs') > 0;
     let seen = 0;
-    for await (const some of this.batches(target)) {
-      await this.cluster.pace.wait(some.length);
-      const results = await this.each(some, (client, one) => this.put(client, one, readsFirst));
-      some.forEach(({ path }, index) => done.add(results[index]!, path));
-      seen += some.length;
+    for await (const batch of this.batches(target)) {
+      await this.cluster.pace.wait(batch.length);
+      const results = await this.each(batch, (client, one) => this.put(client, one, readsFirst));
+      batch.forEach(({ path }, index) => done.add(results[index]!, path));
+      seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} restored`);
     }
     this.progress.clear();
@@ -123,9 +123,9 @@ class Restore {
     readsFirst: boolean,
   ): Promise<Done> {
     try {
-      if (!readsFirst && (await this.created(client, path, node))) return 'created';
+      if (!readsFirst && (await this.tryCreate(client, path, node))) return 'created';
       const now = await readLiveZnode(client, path);
-      if (now === null) return (await this.created(client, path, node)) ? 'created' : 'differs';
+      if (now === null) return (await this.tryCreate(client, path, node)) ? 'created' : 'differs';
       const difference = differenceOf(node, now);
       if (difference === null) return 'same';
       if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
@@ -138,7 +138,7 @@ class Restore {
     }
   }
 
-  private async created(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
+  private async tryCreate(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
     try {
       await create(client, path, node);
       return true;
@@ -150,9 +150,10 @@ class Restore {
 
   /** The ancestors of the backup's root are not in the file. */
   private async makeParents(target: string): Promise<void> {
-    const above: string[] = [];
-    for (let at = parentPath(target); at !== '/' && target !== '/'; at = parentPath(at)) above.unshift(at);
-    for (const path of above)
+    const ancestors: string[] = [];
+    for (let at = parentPath(target); at !== '/' && target !== '/'; at = parentPath(at))
+      ancestors.unshift(at);
+    for (const path of ancestors)
       await this.cluster.run((client) =>
         client.create(path, null, openAcl, 'persistent').catch(async (error: unknown) => {
           if (isKeeperError(error, 'NODEEXISTS')) return;

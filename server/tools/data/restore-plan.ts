@@ -25,16 +25,16 @@ export class Selection {
     return whole;
   }
 
-  whyNot(node: BackupNode, path: string): LeftOut | null {
+  skipReason(node: BackupNode, path: string): LeftOut | null {
     if (node.ephemeral === true) return 'ephemeral';
     if (isSystem(path)) return 'system';
-    if (this.absent.size > 0 && this.absent.has(parentPath(path))) return this.leave(path, 'below');
+    if (this.absent.size > 0 && this.absent.has(parentPath(path))) return this.skip(path, 'below');
     // A digest that members masked would lock its user out.
-    if (node.acl !== null && hiddenDigest(node.acl) !== null) return this.leave(path, 'aclHidden');
+    if (node.acl !== null && hiddenDigest(node.acl) !== null) return this.skip(path, 'aclHidden');
     return null;
   }
 
-  private leave(path: string, why: LeftOut): LeftOut {
+  private skip(path: string, why: LeftOut): LeftOut {
     this.absent.add(path);
     return why;
   }

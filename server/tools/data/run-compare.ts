@@ -66,7 +66,7 @@ async function sideOf(given: string, options: CompareOptions): Promise<Side> {
 }
 
 /** Loads a running server's tree into memory for the comparison. */
-async function gathered(records: AsyncIterable<NodeRecord>): Promise<ComparedTree> {
+async function loadTree(records: AsyncIterable<NodeRecord>): Promise<ComparedTree> {
   const byPath = new Map<string, NodeRecord>();
   for await (const record of records) {
     const data = record.data === null ? null : Buffer.from(record.data);
@@ -127,7 +127,7 @@ async function compareSides(
   const tree =
     held.kind === 'directory'
       ? held.tree
-      : await gathered(liveRecords(held.client, (path) => void refused.add(path)));
+      : await loadTree(liveRecords(held.client, (path) => void refused.add(path)));
   let found = 0;
   const { compared } = await compareTrees(tree, recordsOf(other), (difference) => {
     if (difference.kind !== 'differs' && isUnread(difference.path, refused)) return;

@@ -95,8 +95,8 @@ async function checkSnapshot(
     await readSnapshot(snapshot, sink);
   } catch (error) {
     if (!(error instanceof StorageError)) throw error;
-    const isPassedOver = error instanceof SnapshotDamage;
-    report('error', `${error.message}${isPassedOver ? '; a server skips it and uses an older one.' : ''}`);
+    const isSkipped = error instanceof SnapshotDamage;
+    report('error', `${error.message}${isSkipped ? '; a server skips it and uses an older one.' : ''}`);
     return false;
   }
   if (!isDigestValid)
@@ -118,7 +118,7 @@ interface LogCheckOptions {
 }
 
 /** Interrupts a log at a gap that a snapshot covers. The log is then read again with that snapshot's tree. */
-class Bridged extends Error {
+class GapCovered extends Error {
   constructor(readonly snapshot: SnapshotFile) {
     super();
   }
@@ -207,7 +207,7 @@ class LogCheck {
         this.reportEnd(log, end);
         isRead = true;
       } catch (error) {
-        if (error instanceof Bridged) {
+        if (error instanceof GapCovered) {
           await this.startFrom(error.snapshot);
           continue;
         }
@@ -234,9 +234,9 @@ class LogCheck {
     const snapshot = this.options.readable.find(
       ({ zxid }) => zxid > last && (zxid >= next || skippedBetween(zxid, next) === 0n),
     );
-    if (snapshot === undefined || skippedBetween(last, next) === 0n) return this.jumps.met(jump);
+    if (snapshot === undefined || skippedBetween(last, next) === 0n) return this.jumps.add(jump);
     this.options.report('note', `${describeJump(jump)}; ${snapshot.path} covers the gap.`);
-    throw new Bridged(snapshot);
+    throw new GapCovered(snapshot);
   }
 
   private reportJumps(): void {
@@ -295,11 +295,11 @@ class LogCheck {
       );
       return;
     }
-    const promised = this.options.digests.get(zxid);
-    if (promised !== undefined && promised.treeDigest !== database.tree.digest.value)
+    const expected = this.options.digests.get(zxid);
+    if (expected !== undefined && expected.treeDigest !== database.tree.digest.value)
       this.options.report(
         'error',
-        `${promised.file} does not match the digest of the tree that the logs produce up to ${formatZxid(zxid)}.`,
+        `${expected.file} does not match the digest of the tree that the logs produce up to ${formatZxid(zxid)}.`,
       );
   }
 

@@ -58,7 +58,7 @@ export const txnLog: Toolkit = (words, out, complain) => {
   }
   if (!values.recover) return printLog(file, everything, out, complain) ? exitDone : exitFailed;
   const fault = firstErrorOf(file);
-  if (fault !== null && !values.yes && !isAgreed(fault)) {
+  if (fault !== null && !values.yes && !confirmRepair(fault)) {
     complain('Recovery aborted.');
     return exitDone;
   }
@@ -79,7 +79,7 @@ function firstErrorOf(file: string): string | null {
 }
 
 /** Asks once for the whole file. No answer means no. */
-function isAgreed(fault: string): boolean {
+function confirmRepair(fault: string): boolean {
   process.stdout.write(`${fault}\nWould you like to fix it (Yes/No/Abort) ? `);
   const answer = Buffer.alloc(256);
   try {

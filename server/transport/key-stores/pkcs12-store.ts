@@ -8,7 +8,7 @@ import { toPem, type Identity, type StoreContents } from './contents';
  * trusts a certificate as a CA only if keytool marked it with this attribute.
  */
 
-const authorityMark = '2.16.840.1.113894.746875.1.1';
+const trustedOid = '2.16.840.1.113894.746875.1.1';
 
 type Library = typeof Forge;
 
@@ -25,7 +25,7 @@ function forge(): Library {
   if (library !== null) return library;
   library = load('node-forge') as Library;
   // The library drops attributes that have no name.
-  library.pki.oids[authorityMark] = 'authority';
+  library.pki.oids[trustedOid] = 'authority';
   passUtf8((library.pki as unknown as { pbe: Ciphers }).pbe, library.util.encodeUtf8);
   return library;
 }

@@ -23,7 +23,7 @@ test('each member is dialled once a round, with growing pauses between rounds', 
     `500 ${first} ${second} 1000 ${first} ${second} 2000 ${first} ${second}`,
   );
   expect(rounds.isFailing).toBe(true);
-  rounds.hasServed();
+  rounds.resetBackoff();
   expect(rounds.pauseMs(null)).toBe(0);
 });
 
@@ -55,11 +55,11 @@ test('a name with several addresses is dialled as often as it has addresses', ()
 
 test('all are silent only when every member closed without a word, one after the other', () => {
   const rounds = new Rounds(members, () => 0);
-  rounds.wasSilent();
+  rounds.markSilent();
   expect(rounds.allAreSilent).toBe(false);
-  rounds.hasSpoken();
-  rounds.wasSilent();
+  rounds.resetSilent();
+  rounds.markSilent();
   expect(rounds.allAreSilent).toBe(false);
-  rounds.wasSilent();
+  rounds.markSilent();
   expect(rounds.allAreSilent).toBe(true);
 });

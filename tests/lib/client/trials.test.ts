@@ -12,7 +12,7 @@ const sent = (): Packet =>
   }) as unknown as Packet;
 
 test.each([
-  ['goes on', (trials: Trials) => trials.goesOn()],
+  ['goes on', (trials: Trials) => trials.deliverRefusals()],
   ['ends', (trials: Trials) => trials.ended(true, 'zk1:2181')?.deliver()],
 ])('requests that a member refuses together are all answered when the connection %s', (_, follow) => {
   const learned: unknown[] = [];

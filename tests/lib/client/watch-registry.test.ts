@@ -80,7 +80,7 @@ test('a watch is taken off when the last who waited for it has gone', async () =
   // The member handles requests in their order: it would take the watch off that was asked for before.
   registry.add('child', '/c', late);
   let answer = (): void => undefined;
-  const asked = registry.whileAsked('/c', new Promise<void>((resolve) => (answer = resolve)));
+  const asked = registry.track('/c', new Promise<void>((resolve) => (answer = resolve)));
   expect(registry.release(late, '/c')).toEqual([]);
   answer();
   await asked;

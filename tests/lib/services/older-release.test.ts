@@ -55,7 +55,7 @@ test('znodes are created, watched and deleted without an operation that 3.4 lack
   };
   const upstream = new UpstreamWatches(session, ports);
   const target = { path: '/a', mode: 'node' } as const;
-  expect(await upstream.want(target).state).toEqual({ active: true, reason: null });
+  expect(await upstream.subscribe(target).state).toEqual({ active: true, reason: null });
   for (const version of [0, 1]) {
     await session.use().setData('/a', null, version);
     await until('the change', () => events.length > version || undefined);

@@ -85,5 +85,5 @@ test('one of the enforced schemes is enough, and before it nothing is written', 
   nobody.send('create', create);
   expect(nobody.take()).toMatchObject([{ err: errorCodes.SESSIONCLOSEDREQUIRESASLAUTH, zxid: 0n }]);
   expect(nobody.ended).toBe(true);
-  expect(nobody.client.writesTaken).toBe(1);
+  expect(nobody.client.writesBegun).toBe(1);
 });

@@ -40,7 +40,7 @@ class Stage {
       database: this.database,
       writer: this.writer,
       oldTree: new OldTree(path.join(home, 'before')),
-      doubts: (reason) => void this.doubts.push(reason),
+      onMismatch: (reason) => void this.doubts.push(reason),
       failed: (error) => {
         throw error;
       },
@@ -59,7 +59,7 @@ class Stage {
 
   /** As a learner does with a SNAP; `during` comes while the leader writes it. */
   async takeTree({ database, zxid }: Ensemble): Promise<void> {
-    await this.notes.keepTree();
+    await this.notes.saveTree();
     this.nowMs += 500;
     const sink = this.notes.beginRestore('leader');
     const cursor = database.beginSnapshot();
@@ -73,7 +73,7 @@ class Stage {
   }
 
   async level(): Promise<void> {
-    this.notes.level(() => true);
+    this.notes.caughtUp(() => true);
     await new Promise<void>((done) => this.notes.whenApplied(done));
     this.notes.flush();
   }

@@ -22,12 +22,12 @@ function follow({ writes, carries, isStalled = () => false }: Link, seconds: num
     if (isStalled(nowMs / 1000)) continue;
     const bytes = Math.min(queued - delivered, carries(nowMs / 1000) / 10);
     delivered += bytes;
-    if (bytes > 0) lag.heard(bytes, nowMs);
+    if (bytes > 0) lag.onData(bytes, nowMs);
     for (; answersAt.length > 0 && answersAt[0]! <= delivered && bytes > 0; answersAt.shift()) lag.answered();
     if (lag.behindMs(nowMs) <= upToDateLagMsMax)
       longestUnnoticedSeconds = Math.max(longestUnnoticedSeconds, (queued - delivered) / writes);
     if (nowMs % 1000 !== 0) continue;
-    if (lag.excess !== null) return { hasLeft: true, longestQueueSeconds, longestUnnoticedSeconds };
+    if (lag.dropReason !== null) return { hasLeft: true, longestQueueSeconds, longestUnnoticedSeconds };
     if (lag.takeProbe(nowMs)) answersAt.push(queued);
   }
   return { hasLeft: false, longestQueueSeconds, longestUnnoticedSeconds };
@@ -77,9 +77,9 @@ test.each([
   const lag = new LeaderLag(0);
   const seconds = Array.from({ length: 600 }, (_, index) => index + 1);
   const found = seconds.find((second) => {
-    lag.heard(speed, second * 1000);
+    lag.onData(speed, second * 1000);
     if (perSecond !== null) lag.observe({ zxid: (7n << 32n) + BigInt(second * perSecond), proposalBytes });
-    return lag.excess !== null;
+    return lag.dropReason !== null;
   });
   expect(found ?? null).toBe(leftAt);
 });
@@ -87,8 +87,8 @@ test.each([
 test('a new epoch does not count as billions of writes', () => {
   const lag = new LeaderLag(0);
   for (let second = 1; second <= 30; second += 1) {
-    lag.heard(1000, second * 1000);
+    lag.onData(1000, second * 1000);
     lag.observe({ zxid: BigInt(second) << 32n, proposalBytes: 100 });
   }
-  expect(lag.excess).toBeNull();
+  expect(lag.dropReason).toBeNull();
 });

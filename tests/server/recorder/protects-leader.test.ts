@@ -95,7 +95,7 @@ test('it finds the leader behind forwarders, leaves a slow link, and marks the g
   onTestFinished(() => recorder.stop());
   await becomes(recorder, 'level', () => expect.soft(recorder.status().reason).toBeNull());
 
-  recorder.notes.flush();
+  recorder.applier.flush();
   isSlow = true;
   const writtenMs = (nowMs += 1_000);
   await client.setData('/large', Buffer.alloc(200_000, 1), -1);

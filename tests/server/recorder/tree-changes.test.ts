@@ -89,13 +89,13 @@ test('a session that ends deletes its ephemerals, whether the transaction lists 
 test('a transaction that the tree cannot have is of another one', () => {
   const stage = new Stage();
   stage.apply(create('/a', ''));
-  expect(stage.changes.isMisfit).toBe(false);
+  expect(stage.changes.isMismatch).toBe(false);
   for (const facts of [remove('/none'), set('/none', ''), create('/a', ''), create('/none/child', '')]) {
     stage.apply(facts);
-    expect(stage.changes.isMisfit).toBe(true);
+    expect(stage.changes.isMismatch).toBe(true);
   }
   stage.apply({ type: ops.error.code });
-  expect(stage.changes.isMisfit).toBe(false);
+  expect(stage.changes.isMismatch).toBe(false);
 });
 
 /** A tree as a snapshot has it that was taken while writes went on: some znodes are as they became later. */

@@ -164,14 +164,14 @@ test('a response is worth nothing on another connection', () => {
   const response = new DigestClient({ username: 'bob', password: 'secret' }, quorumService).respond(
     first.challenge(),
   )!;
-  expect(first.judge(response)).toHaveProperty('answer');
-  expect(second.judge(response)).toEqual({ fault: 'its response is to another challenge' });
+  expect(first.verify(response)).toHaveProperty('answer');
+  expect(second.verify(response)).toEqual({ fault: 'its response is to another challenge' });
 });
 
 test('a server that does not know the password is not believed', () => {
   const client = new DigestClient({ username: 'bob', password: 'secret' }, quorumService);
   const server = new DigestServer(new Map([['bob', 'secret']]), quorumService);
-  const judged = server.judge(client.respond(server.challenge())!);
+  const judged = server.verify(client.respond(server.challenge())!);
   expect(client.isProven('answer' in judged ? judged.answer : Buffer.alloc(0))).toBe(true);
   expect(client.isProven(Buffer.from('rspauth=00000000000000000000000000000000'))).toBe(false);
   expect(client.respond(Buffer.from('realm="x"'))).toBeNull();

@@ -86,8 +86,8 @@ export const bugs = {
   'waits for a partner of a barrier that has left and come again': {
     story: 'barrier',
     file: 'lib/recipes/barrier.ts',
-    from: '(await madeBy(client, path, owner)) === czxid ? undefined : true',
-    to: '(await madeBy(client, path, owner)) === null ? true : undefined',
+    from: '(await czxidOf(client, path, owner)) === czxid ? undefined : true',
+    to: '(await czxidOf(client, path, owner)) === null ? true : undefined',
   },
   'hears of an event before the answer that came ahead of it': {
     story: 'memory',

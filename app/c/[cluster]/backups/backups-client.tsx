@@ -18,7 +18,7 @@ const RestoreDialog = dynamic(
 );
 
 export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {
-  const known = useCluster(cluster);
+  const view = useCluster(cluster);
   const [file, setFile] = useState<RestoredFile | null>(null);
   const [request, setRequest] = useState<JobRequest | null>(null);
   const plan = (next: JobRequest): void => {
@@ -31,7 +31,7 @@ export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {
   };
   return (
     <>
-      <BackupsPage cluster={cluster} onRestore={known?.refusesChanges === null ? setFile : null} />
+      <BackupsPage cluster={cluster} onRestore={view?.refusesChanges === null ? setFile : null} />
       {file !== null && (
         <RestoreDialog
           key={file.name}
@@ -41,9 +41,9 @@ export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {
           onPlan={plan}
         />
       )}
-      {request !== null && known !== undefined && (
+      {request !== null && view !== undefined && (
         <JobDialog
-          cluster={known}
+          cluster={view}
           request={request}
           valueChange={ValueChange}
           onClose={close}

@@ -28,55 +28,55 @@ const views = ['changes', 'jobs'] as const;
 export function ChangesWithJobs({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('jobs.list');
   const changes = useTranslations('changes');
-  const known = useCluster(cluster);
-  const [{ view, opened }, setAddress] = useQueryStates({
+  const info = useCluster(cluster);
+  const [{ view, opened }, setQuery] = useQueryStates({
     view: parseAsStringLiteral(views).withDefault('changes'),
     opened: parseAsString.withOptions({ history: 'push' }),
   });
   const [planned, setPlanned] = useState<JobRequest | null>(null);
   const close = (): void => setPlanned(null);
   const plan = (request: JobRequest): void => {
-    void setAddress({ opened: null });
+    void setQuery({ opened: null });
     setPlanned(request);
   };
   const restore = (job: string): void => plan({ kind: 'restore', job });
-  const onRestore = known?.refusesChanges === null ? restore : null;
-  const choice = (
+  const onRestore = info?.refusesChanges === null ? restore : null;
+  const viewSwitch = (
     <Segmented
       label={t('view')}
       value={view}
-      onChange={(next) => void setAddress({ view: next, opened: null })}
+      onChange={(next) => void setQuery({ view: next, opened: null })}
       options={views.map((value) => ({ value, label: t(value) }))}
     />
   );
   return (
     <PlanContext value={plan}>
       {view === 'changes' ? (
-        <ChangesPage cluster={cluster} views={choice} onRestore={onRestore} valueChange={ValueChange} />
+        <ChangesPage cluster={cluster} views={viewSwitch} onRestore={onRestore} valueChange={ValueChange} />
       ) : (
         <Page>
           <PageHeader title={changes('title')} note={t('note')}>
-            {choice}
+            {viewSwitch}
           </PageHeader>
           <Panel flush>
-            <JobList cluster={cluster} onOpen={(id) => void setAddress({ opened: id })} />
+            <JobList cluster={cluster} onOpen={(id) => void setQuery({ opened: id })} />
           </Panel>
         </Page>
       )}
-      {opened !== null && known !== undefined && (
+      {opened !== null && info !== undefined && (
         <OpenedJob
           key={opened}
-          cluster={known}
+          cluster={info}
           id={opened}
           valueChange={ValueChange}
-          onClose={() => void setAddress({ opened: null })}
+          onClose={() => void setQuery({ opened: null })}
           onRestore={onRestore}
         />
       )}
-      {planned !== null && known !== undefined && (
+      {planned !== null && info !== undefined && (
         <JobDialog
           key={JSON.stringify(planned)}
-          cluster={known}
+          cluster={info}
           request={planned}
           valueChange={ValueChange}
           onClose={close}

@@ -66,61 +66,61 @@ export interface TreeJobsProps {
   readonly cluster: ClusterView;
   /** The znode that the page shows. */
   readonly path: string;
-  readonly asking: SubtreeDialog | null;
-  readonly onAsk: (asking: SubtreeDialog | null) => void;
+  readonly dialog: SubtreeDialog | null;
+  readonly onDialog: (dialog: SubtreeDialog | null) => void;
   readonly onDone: (request: JobRequest, view: JobView) => void;
 }
 
-export function TreeJobs({ cluster, path, asking, onAsk, onDone }: TreeJobsProps) {
+export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsProps) {
   const clusters = useClusters().data?.clusters ?? [];
   const refusal = useRefusal(cluster);
   const acl = useQueryClient().getQueryData(nodeQuery(cluster.id, path).queryKey)?.acl ?? null;
-  if (asking === null) return null;
+  if (dialog === null) return null;
   const close = (): void => {
-    if (asking.kind === 'job') dropUploadOf(asking.cluster, asking.request);
-    onAsk(null);
+    if (dialog.kind === 'job') dropUploadOf(dialog.cluster, dialog.request);
+    onDialog(null);
   };
-  if (asking.kind === 'copy') {
+  if (dialog.kind === 'copy') {
     return (
       <CopyDialog
-        key={asking.paths.join()}
+        key={dialog.paths.join()}
         cluster={cluster.id}
-        paths={asking.paths}
+        paths={dialog.paths}
         onClose={close}
-        onPlan={(target, request) => onAsk({ kind: 'job', cluster: target, request })}
+        onPlan={(target, request) => onDialog({ kind: 'job', cluster: target, request })}
       />
     );
   }
-  if (asking.kind === 'acl') {
+  if (dialog.kind === 'acl') {
     return (
       <AclDialog
-        paths={asking.paths}
-        model={acl === null ? null : { path, acl }}
+        paths={dialog.paths}
+        source={acl === null ? null : { path, acl }}
         onClose={close}
-        onPlan={(request) => onAsk({ kind: 'job', cluster: cluster.id, request })}
+        onPlan={(request) => onDialog({ kind: 'job', cluster: cluster.id, request })}
       />
     );
   }
-  if (asking.kind === 'import') {
+  if (dialog.kind === 'import') {
     return (
       <ImportDialog
-        key={asking.path}
+        key={dialog.path}
         cluster={cluster.id}
-        path={asking.path}
+        path={dialog.path}
         onClose={close}
-        onPlan={(request) => onAsk({ kind: 'job', cluster: cluster.id, request })}
+        onPlan={(request) => onDialog({ kind: 'job', cluster: cluster.id, request })}
       />
     );
   }
-  if (asking.kind === 'quota') {
+  if (dialog.kind === 'quota') {
     // Same rule as on the server: without `edit` on the parent, a user could remove a quota that others set.
-    const refused = refusal('edit', 'at', parentPath(asking.path));
+    const refused = refusal('edit', 'at', parentPath(dialog.path));
     return (
-      <QuotaDialog key={asking.path} cluster={cluster} path={asking.path} refused={refused} onClose={close} />
+      <QuotaDialog key={dialog.path} cluster={cluster} path={dialog.path} refused={refused} onClose={close} />
     );
   }
-  const target = clusters.find(({ id }) => id === asking.cluster) ?? cluster;
-  const { request } = asking;
+  const target = clusters.find(({ id }) => id === dialog.cluster) ?? cluster;
+  const { request } = dialog;
   return (
     <JobDialog
       key={request.kind}
@@ -171,7 +171,7 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
 export function useJobActions(
   cluster: ClusterView,
   path: string,
-  onAsk: (asking: SubtreeDialog) => void,
+  onDialog: (dialog: SubtreeDialog) => void,
 ): (node: NodeResponse | undefined) => readonly Action[] {
   const t = useTranslations('jobs.menu');
   const transfer = useTranslations('transfer');
@@ -183,7 +183,7 @@ export function useJobActions(
   const refusal = useRefusal(cluster);
   return (node) => {
     const missing = node === undefined;
-    const offered = (refused: string | null) => ({
+    const disabledBy = (refused: string | null) => ({
       disabled: refused !== null || missing,
       hint: refused ?? undefined,
     });
@@ -194,33 +194,33 @@ export function useJobActions(
         id: 'copy',
         icon: CopyPlus,
         label: `${t('copy')}…`,
-        ...offered(refusal('read', 'below', path)),
+        ...disabledBy(refusal('read', 'below', path)),
         ...(path === '/' && { disabled: true }),
-        run: () => onAsk({ kind: 'copy', paths: [path] }),
+        run: () => onDialog({ kind: 'copy', paths: [path] }),
       },
       {
         id: 'acl',
         icon: Shield,
         label: `${t('acl')}…`,
-        ...offered(refusal('acl', 'below', path)),
+        ...disabledBy(refusal('acl', 'below', path)),
         ...(acl === null && { disabled: true }),
         run: () =>
           acl !== null &&
-          onAsk({ kind: 'job', cluster: cluster.id, request: { kind: 'aclTree', paths: [path], acl } }),
+          onDialog({ kind: 'job', cluster: cluster.id, request: { kind: 'aclTree', paths: [path], acl } }),
       },
       {
         id: 'quota',
         icon: Gauge,
         label: `${quota('menu')}…`,
         disabled: missing || path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'),
-        run: () => onAsk({ kind: 'quota', path }),
+        run: () => onDialog({ kind: 'quota', path }),
       },
       {
         id: 'import',
         icon: Upload,
         label: `${transfer('import')}…`,
-        ...offered(refusal('jobs', 'below', path) ?? refusal('edit', 'below', path)),
-        run: () => onAsk({ kind: 'import', path }),
+        ...disabledBy(refusal('jobs', 'below', path) ?? refusal('edit', 'below', path)),
+        run: () => onDialog({ kind: 'import', path }),
       },
       {
         id: 'export',
@@ -247,7 +247,7 @@ export function useJobActions(
         id: 'backup',
         icon: DatabaseBackup,
         label: `${backups('menu')}…`,
-        ...offered(refusal('backups', 'below', path)),
+        ...disabledBy(refusal('backups', 'below', path)),
         run: () => router.push(pagePaths.backups(cluster.id, path)),
       },
     ];
@@ -256,7 +256,7 @@ export function useJobActions(
 
 export function useMarkedActions(
   cluster: ClusterView,
-  onAsk: (asking: SubtreeDialog) => void,
+  onDialog: (dialog: SubtreeDialog) => void,
 ): (paths: readonly string[]) => readonly Action[] {
   const t = useTranslations('tree.marks');
   const exportTo = useExportTo(cluster.id);
@@ -271,14 +271,14 @@ export function useMarkedActions(
       id: 'markedCopy',
       icon: CopyPlus,
       label: t('copy'),
-      run: () => onAsk({ kind: 'copy', paths }),
+      run: () => onDialog({ kind: 'copy', paths }),
     },
     {
       id: 'markedAcl',
       icon: Shield,
       label: t('acl'),
       ...refused('acl', paths),
-      run: () => onAsk({ kind: 'acl', paths }),
+      run: () => onDialog({ kind: 'acl', paths }),
     },
     {
       id: 'markedExport',
@@ -294,7 +294,7 @@ export function useMarkedActions(
       ...(paths.some(isSystem)
         ? { disabled: true, hint: actions('systemDelete') }
         : refused('delete', paths)),
-      run: () => onAsk(deletionOf(cluster.id, paths)),
+      run: () => onDialog(deletionOf(cluster.id, paths)),
     },
   ];
 }

@@ -25,7 +25,7 @@ import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
-import { useHome } from '@/lib/queries/permissions';
+import { useHomePath } from '@/lib/queries/permissions';
 import { useInvalidateNode } from '@/lib/queries/znodes';
 import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
 import { ValueChange } from '../value-change';
@@ -83,85 +83,82 @@ const replace = { history: 'replace', throttleMs: 200 } as const;
 
 function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const t = useTranslations('tree');
-  const address = useTreeUrlState();
-  const [moment] = useTreePointInTime();
-  const { setPath } = address;
+  const url = useTreeUrlState();
+  const [time] = useTreePointInTime();
+  const { setPath } = url;
   const guard = useLeaveGuard();
-  const start = useHome(cluster.id) ?? '/';
-  const path = useShownPath(address.path ?? start, guard, (back) => void address.setPath(back));
+  const start = useHomePath(cluster.id) ?? '/';
+  const path = useShownPath(url.path ?? start, guard, (previous) => void url.setPath(previous));
   const isNew = useFirstVisit(cluster.id, start);
   // A znode with unsaved edits stays on screen.
-  const showsStartPane =
-    address.path === null && moment === null && path === start && !isNew && !guard.isDirty();
+  const showsStartPane = url.path === null && time === null && path === start && !isNew && !guard.isDirty();
   const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
-  const [asking, setAsking] = useState<SubtreeDialog | null>(null);
-  const remove = useCallback((at: string) => setAsking(deletionOf(cluster.id, [at])), [cluster.id]);
+  const [dialog, setDialog] = useState<SubtreeDialog | null>(null);
+  const remove = useCallback((at: string) => setDialog(deletionOf(cluster.id, [at])), [cluster.id]);
   const go = (to: string): void => {
     void setPath(to);
-    if (to !== path) void address.setChildFilter(null);
+    if (to !== path) void url.setChildFilter(null);
   };
-  const markedActions = useMarkedActions(cluster, setAsking);
+  const markedActions = useMarkedActions(cluster, setDialog);
   const menu = useTreeMenu(cluster, setPath, setCreating, remove);
   const plan = useCallback(
     (request: JobRequest) => {
       setCreating(null);
-      setAsking({ kind: 'job', cluster: cluster.id, request });
+      setDialog({ kind: 'job', cluster: cluster.id, request });
     },
     [cluster.id],
   );
   return (
     <PlanContext value={plan}>
       <div className="flex h-full min-h-0 flex-col">
-        <PastBar cluster={cluster} path={path} onAsk={setAsking} />
+        <PastBar cluster={cluster} path={path} onDialog={setDialog} />
         <div className="flex min-h-0 grow">
           <h1 className="sr-only">{t('title')}</h1>
           <div
             className={cx(
               'min-h-0 w-full shrink-0 border-r border-line md:block md:w-[clamp(260px,30vw,440px)]',
-              address.path !== null && 'hidden',
+              url.path !== null && 'hidden',
             )}
           >
             <TreePane
               cluster={cluster.id}
               selected={showsStartPane ? '' : path}
               expansion={expansion}
-              filter={address.filter}
-              onFilter={(next) => void address.setFilter(next === '' ? null : next)}
+              filter={url.filter}
+              onFilter={(next) => void url.setFilter(next === '' ? null : next)}
               onSelect={go}
               menu={menu}
-              onMarked={moment === null ? markedActions : noActions}
-              tools={<TreeTools cluster={cluster.id} path={path} filter={address.filter} onGo={go} />}
+              bulkActions={time === null ? markedActions : noActions}
+              tools={<TreeTools cluster={cluster.id} path={path} filter={url.filter} onGo={go} />}
             />
           </div>
-          <div
-            className={cx('flex min-h-0 min-w-0 grow flex-col', address.path === null && 'hidden md:flex')}
-          >
+          <div className={cx('flex min-h-0 min-w-0 grow flex-col', url.path === null && 'hidden md:flex')}>
             <div className="min-h-0 grow">
               {showsStartPane ? (
                 <StartPane cluster={cluster.id} onGo={go} />
               ) : (
-                <ChosenNode
+                <SelectedNode
                   cluster={cluster}
                   path={path}
-                  address={address}
+                  url={url}
                   guard={guard}
                   onGo={go}
                   onCreate={(parent, name) => setCreating({ parent, name })}
                   onDelete={remove}
-                  onAsk={setAsking}
+                  onDialog={setDialog}
                 />
               )}
             </div>
-            {moment === null && <FeedDrawer address={address} path={path} onGo={go} />}
+            {time === null && <FeedDrawer url={url} path={path} onGo={go} />}
           </div>
           <NodeDialogs
             cluster={cluster}
             path={path}
             creating={creating}
-            asking={asking}
+            dialog={dialog}
             onCreating={setCreating}
-            onAsk={setAsking}
+            onDialog={setDialog}
             onGo={go}
             onExpand={expansion.expand}
           />
@@ -178,22 +175,22 @@ const noActions = () => [];
 interface PastBarProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  readonly onAsk: (asking: SubtreeDialog) => void;
+  readonly onDialog: (dialog: SubtreeDialog) => void;
 }
 
-function PastBar({ cluster, path, onAsk }: PastBarProps) {
+function PastBar({ cluster, path, onDialog }: PastBarProps) {
   const refusal = useRefusal(cluster, true);
-  const [at, setMoment] = useTreePointInTime();
+  const [at, setTime] = useTreePointInTime();
   if (at === null) return null;
   return (
     <PointInTimeBar
       cluster={cluster.id}
       at={at}
       path={path}
-      onMoment={(next) => void setMoment(next)}
+      onTime={(next) => void setTime(next)}
       refused={refusal('jobs', 'below', path) ?? refusal('edit', 'below', path)}
-      onBringBack={() =>
-        onAsk({ kind: 'job', cluster: cluster.id, request: { kind: 'undoChanges', path, from: at } })
+      onRestore={() =>
+        onDialog({ kind: 'job', cluster: cluster.id, request: { kind: 'undoChanges', path, from: at } })
       }
     />
   );
@@ -217,7 +214,7 @@ interface TreeToolsProps {
 }
 
 function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
-  const [moment, setMoment] = useTreePointInTime();
+  const [time, setTime] = useTreePointInTime();
   const t = useTranslations('search');
   const router = useRouter();
   return (
@@ -227,38 +224,38 @@ function TreeTools({ cluster, path, filter, onGo }: TreeToolsProps) {
         label={t('open')}
         onClick={() => router.push(pagePaths.search(cluster, path, filter))}
       />
-      {moment === null && <PointInTimeButton cluster={cluster} onMoment={(at) => void setMoment(at)} />}
+      {time === null && <PointInTimeButton cluster={cluster} onTime={(at) => void setTime(at)} />}
       <SavedPathsButton cluster={cluster} onGo={onGo} />
     </>
   );
 }
 
-interface ChosenNodeProps {
+interface SelectedNodeProps {
   readonly cluster: ClusterView;
   readonly path: string;
-  readonly address: ReturnType<typeof useTreeUrlState>;
+  readonly url: ReturnType<typeof useTreeUrlState>;
   readonly guard: LeaveGuard;
   readonly onGo: (path: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
   readonly onDelete: (path: string) => void;
-  readonly onAsk: (asking: SubtreeDialog) => void;
+  readonly onDialog: (dialog: SubtreeDialog) => void;
 }
 
 /** The selected znode, with links to other pages and the tabs that other features provide. */
-function ChosenNode({ cluster, path, address, guard, onGo, onCreate, onDelete, onAsk }: ChosenNodeProps) {
+function SelectedNode({ cluster, path, url, guard, onGo, onCreate, onDelete, onDialog }: SelectedNodeProps) {
   const router = useRouter();
   const refusal = useRefusal(cluster);
-  const jobActions = useJobActions(cluster, path, onAsk);
+  const jobActions = useJobActions(cluster, path, onDialog);
   const isPast = usePointInTime() !== null;
   const { id } = cluster;
   return (
     <NodePane
       cluster={cluster}
       path={path}
-      tab={address.tab}
-      onTab={(next: NodeTab) => void address.setTab(next)}
-      filter={address.childFilter}
-      onFilter={(next) => void address.setChildFilter(next === '' ? null : next)}
+      tab={url.tab}
+      onTab={(next: NodeTab) => void url.setTab(next)}
+      filter={url.childFilter}
+      onFilter={(next) => void url.setChildFilter(next === '' ? null : next)}
       onGo={onGo}
       onWatch={(at) => router.push(pagePaths.changes(id, at))}
       onLocks={(at) => router.push(pagePaths.locks(id, at))}
@@ -267,7 +264,7 @@ function ChosenNode({ cluster, path, address, guard, onGo, onCreate, onDelete, o
       onCreate={onCreate}
       onDelete={onDelete}
       moreActions={isPast ? noActions : jobActions}
-      onBack={() => void address.setPath(null)}
+      onBack={() => void url.setPath(null)}
       guard={guard}
       owner={(node) => !isPast && <OwnerPanel key={node.path} cluster={id} stat={node.stat} />}
       acl={(node) => (
@@ -287,17 +284,17 @@ interface NodeDialogsProps {
   readonly cluster: ClusterView;
   readonly path: string;
   readonly creating: Creating | null;
-  readonly asking: SubtreeDialog | null;
+  readonly dialog: SubtreeDialog | null;
   readonly onCreating: (creating: Creating | null) => void;
-  readonly onAsk: (asking: SubtreeDialog | null) => void;
+  readonly onDialog: (dialog: SubtreeDialog | null) => void;
   readonly onGo: (path: string) => void;
   readonly onExpand: (paths: readonly string[]) => void;
 }
 
 /** The create and job dialogs. Afterwards the page moves to the new znode, or to the parent of the deleted one. */
 function NodeDialogs(props: NodeDialogsProps) {
-  const { cluster, path, creating, asking, onCreating, onAsk, onGo } = props;
-  const [, setMoment] = useTreePointInTime();
+  const { cluster, path, creating, dialog, onCreating, onDialog, onGo } = props;
+  const [, setTime] = useTreePointInTime();
   return (
     <>
       {creating !== null && (
@@ -315,15 +312,15 @@ function NodeDialogs(props: NodeDialogsProps) {
       <TreeJobs
         cluster={cluster}
         path={path}
-        asking={asking}
-        onAsk={onAsk}
+        dialog={dialog}
+        onDialog={onDialog}
         onDone={(request) => {
           if (request.kind === 'copyTree' || request.kind === 'moveTree') {
             props.onExpand([request.into ? request.to : parentPath(request.to)]);
-            if (asking?.kind === 'job' && asking.cluster === cluster.id) onGo(request.to);
+            if (dialog?.kind === 'job' && dialog.cluster === cluster.id) onGo(request.to);
           }
           // Return to the present, where the restored znodes now exist.
-          if (request.kind === 'undoChanges') void setMoment(null);
+          if (request.kind === 'undoChanges') void setTime(null);
           if (request.kind !== 'deleteTree') return;
           const gone = request.paths.find((one) => path === one || path.startsWith(`${one}/`));
           if (gone !== undefined) onGo(parentPath(gone));
@@ -349,16 +346,16 @@ function useTreeMenu(
       refresh: invalidate,
       watch: (at) => router.push(pagePaths.changes(id, at)),
       create: (parent) => setCreating({ parent }),
-      notCreated: (parent) => refusal('edit', 'child', parent),
+      createRefusal: (parent) => refusal('edit', 'child', parent),
       remove: setDeleting,
-      notRemoved: (at) => refusal('delete', 'below', at),
+      removeRefusal: (at) => refusal('delete', 'below', at),
     }),
     [setPath, invalidate, router, id, refusal, setCreating, setDeleting],
   );
 }
 
 function useTreeUrlState() {
-  const [address, setAddress] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
+  const [url, setUrl] = useQueryState('path', parseAsString.withOptions({ history: 'push' }));
   const [tab, setTab] = useQueryState('tab', parseAsStringLiteral(nodeTabs).withOptions({ history: 'push' }));
   const [filter, setFilter] = useQueryState('q', parseAsString.withDefault('').withOptions(replace));
   const [childFilter, setChildFilter] = useQueryState(
@@ -370,8 +367,8 @@ function useTreeUrlState() {
     parseAsBoolean.withDefault(false).withOptions(replace),
   );
   return {
-    path: address,
-    setPath: setAddress,
+    path: url,
+    setPath: setUrl,
     tab,
     setTab,
     filter,
@@ -384,21 +381,21 @@ function useTreeUrlState() {
 }
 
 interface FeedDrawerProps {
-  readonly address: ReturnType<typeof useTreeUrlState>;
+  readonly url: ReturnType<typeof useTreeUrlState>;
   readonly path: string;
   readonly onGo: (path: string) => void;
 }
 
-function FeedDrawer({ address, path, onGo }: FeedDrawerProps) {
+function FeedDrawer({ url, path, onGo }: FeedDrawerProps) {
   const t = useTranslations('tree');
-  const open = address.feedOpen;
+  const open = url.feedOpen;
   const Icon = open ? ChevronDown : ChevronUp;
   return (
     <div className={cx('shrink-0 border-t border-line bg-surface', open && 'h-[34%]')}>
       <button
         type="button"
         aria-expanded={open}
-        onClick={() => void address.setFeedOpen(!open)}
+        onClick={() => void url.setFeedOpen(!open)}
         className="flex h-8 w-full items-center gap-1.5 px-3 text-xs font-medium text-ink-2 hover:bg-hover"
       >
         <Icon aria-hidden size={14} />

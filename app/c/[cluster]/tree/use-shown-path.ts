@@ -7,18 +7,18 @@ import type { LeaveGuard } from '@/components/node/use-leave-guard';
  * Returns the path to show, which follows the URL. With unsaved edits, it waits until the user agrees to discard them,
  * and restores the URL if the user declines.
  */
-export function useShownPath(address: string, guard: LeaveGuard, restore: (path: string) => void): string {
-  const [shown, setShown] = useState(address);
+export function useShownPath(urlPath: string, guard: LeaveGuard, restore: (path: string) => void): string {
+  const [shown, setShown] = useState(urlPath);
   const { isDirty, leave } = guard;
   useEffect(() => {
-    if (address === shown) return;
+    if (urlPath === shown) return;
     leave(
-      () => setShown(address),
+      () => setShown(urlPath),
       () => restore(shown),
     );
     // eslint-disable-next-line react-hooks/exhaustive-deps -- asks once per new address, not per render
-  }, [address]);
+  }, [urlPath]);
   // Without edits no confirmation is needed, so switch now instead of rendering the old path for another frame.
-  if (address !== shown && !isDirty()) setShown(address);
+  if (urlPath !== shown && !isDirty()) setShown(urlPath);
   return shown;
 }

@@ -66,7 +66,7 @@ export default function HexEditor(props: HexEditorProps) {
     grid.current?.focus();
     onFocused();
   }, [takeFocus, onFocused]);
-  const take = (step: HexStep): void => {
+  const apply = (step: HexStep): void => {
     if ('tooMany' in step) {
       return toast({ tone: 'danger', title: t('tooMany', { max: String(hexBytesMax) }) });
     }
@@ -83,15 +83,15 @@ export default function HexEditor(props: HexEditorProps) {
     if (step === null) return;
     event.preventDefault();
     event.stopPropagation();
-    take(step);
+    apply(step);
   };
   const onPointer = (event: MouseEvent): void => {
     const cell = (event.target as HTMLElement).closest<HTMLElement>('[data-at]');
     if (cell === null) return;
     const next = moveCursor(state, Number(cell.dataset['at']), event.shiftKey);
-    take({ state: { ...next, pane: cell.dataset['pane'] as HexPane } });
+    apply({ state: { ...next, pane: cell.dataset['pane'] as HexPane } });
   };
-  const clipboard = useClipboard(state, readOnly, take);
+  const clipboard = useClipboard(state, readOnly, apply);
   const selection = useMemo(() => selectionOf(state), [state]);
   return (
     <div className="flex h-full min-h-0 flex-col">
@@ -168,7 +168,7 @@ function StatusLine({ state, selection, readOnly }: StatusLineProps) {
 }
 
 /** Copies and pastes as hex in the hex pane, and as text in the text pane. */
-function useClipboard(state: HexState, readOnly: boolean, take: (step: HexStep) => void) {
+function useClipboard(state: HexState, readOnly: boolean, apply: (step: HexStep) => void) {
   const t = useTranslations('node.value');
   const toast = useToast();
   const copy = (event: ClipboardEvent): boolean => {
@@ -185,15 +185,15 @@ function useClipboard(state: HexState, readOnly: boolean, take: (step: HexStep) 
   return {
     onCopy: (event: ClipboardEvent) => void copy(event),
     onCut: (event: ClipboardEvent) => {
-      if (!readOnly && copy(event)) take({ state: removed(state, false) });
+      if (!readOnly && copy(event)) apply({ state: removed(state, false) });
     },
     onPaste: (event: ClipboardEvent) => {
       if (readOnly) return;
       event.preventDefault();
       const text = event.clipboardData.getData('text/plain');
-      if (state.pane === 'text') return take(orTooMany(writeBytesAtCursor(state, encodeText(text))));
+      if (state.pane === 'text') return apply(orTooMany(writeBytesAtCursor(state, encodeText(text))));
       const parsed = parseHex(text.replace(/0x/gi, '  '));
-      if ('bytes' in parsed) return take(orTooMany(writeBytesAtCursor(state, parsed.bytes)));
+      if ('bytes' in parsed) return apply(orTooMany(writeBytesAtCursor(state, parsed.bytes)));
       toast({ tone: 'danger', title: t('faults.hex', { at: String(parsed.faultAt + 1) }) });
     },
   };

@@ -1,12 +1,12 @@
 import { shortcutOf, type KeyPress } from '@/components/ui/shortcuts';
 import {
-  allSelected,
+  selectAll,
   moveCursor,
   writeBytesAtCursor,
-  redone,
+  redo,
   removed,
-  typedDigit,
-  undone,
+  typeDigit,
+  undo,
   type HexState,
 } from './hex-model';
 
@@ -28,8 +28,8 @@ export function stepFor(
   readOnly: boolean,
 ): HexStep | null {
   const shortcut = shortcutOf(press, 'hex');
-  const still = moveFor(shortcut, press, state, layout);
-  if (still !== null) return { state: still };
+  const moved = moveFor(shortcut, press, state, layout);
+  if (moved !== null) return { state: moved };
   if (readOnly) return null;
   switch (shortcut) {
     case 'hexInsert':
@@ -39,11 +39,11 @@ export function stepFor(
     case 'hexBackspace':
       return { state: removed(state, true) };
     case 'hexUndo':
-      return { state: undone(state) };
+      return { state: undo(state) };
     case 'hexRedo':
-      return { state: redone(state) };
+      return { state: redo(state) };
     default:
-      return typed(press, state);
+      return typeKey(press, state);
   }
 }
 
@@ -78,7 +78,7 @@ function moveFor(
     case 'hexEnd':
       return to(bytes.length);
     case 'hexAll':
-      return allSelected(state);
+      return selectAll(state);
     case 'hexPane':
       return { ...state, pane: pane === 'hex' ? 'text' : 'hex', halfTyped: false };
     default:
@@ -86,13 +86,13 @@ function moveFor(
   }
 }
 
-function typed(press: KeyPress, state: HexState): HexStep | null {
+function typeKey(press: KeyPress, state: HexState): HexStep | null {
   if (press.key.length !== 1 || press.ctrlKey === true || press.metaKey === true || press.altKey === true) {
     return null;
   }
   if (state.pane === 'text') return orTooMany(writeBytesAtCursor(state, utf8.encode(press.key)));
   if (!/[0-9a-f]/i.test(press.key)) return null;
-  return orTooMany(typedDigit(state, Number.parseInt(press.key, 16)));
+  return orTooMany(typeDigit(state, Number.parseInt(press.key, 16)));
 }
 
 export function orTooMany(state: HexState | null): HexStep {

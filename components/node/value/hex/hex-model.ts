@@ -11,13 +11,13 @@ export type HexPane = 'hex' | 'text';
 
 /** In pixels: a byte takes 24 as hex and 8 as text, and groups of eight are 8 apart. Offset and padding take 104. */
 const byteWidth = 32;
-const eightsGap = 8;
-const besideBytes = 104;
+const groupGap = 8;
+const marginWidth = 104;
 
 /** Returns how many bytes fit in a row of `width` pixels: 16, 8 or at least 4. */
 export function bytesPerRow(width: number): number {
   const fits = (bytes: number): boolean =>
-    besideBytes + bytes * byteWidth + (Math.ceil(bytes / 8) - 1) * eightsGap <= width;
+    marginWidth + bytes * byteWidth + (Math.ceil(bytes / 8) - 1) * groupGap <= width;
   return [16, 8].find(fits) ?? 4;
 }
 
@@ -71,7 +71,7 @@ export function moveCursor(state: HexState, to: number, extend: boolean): HexSta
   return { ...state, cursor, anchor: extend ? (state.anchor ?? state.cursor) : null, halfTyped: false };
 }
 
-export function allSelected(state: HexState): HexState {
+export function selectAll(state: HexState): HexState {
   return { ...state, anchor: 0, cursor: Math.max(0, state.bytes.length - 1), halfTyped: false };
 }
 
@@ -98,10 +98,10 @@ function replaced(state: HexState, at: number, count: number, added: Uint8Array)
 }
 
 /** Deletes the selection, or else the byte at the cursor (with `backward`, the one before it). */
-export function removed(state: HexState, back: boolean): HexState {
+export function removed(state: HexState, backward: boolean): HexState {
   const { from, to } = selectionOf(state) ?? {
-    from: back ? state.cursor - 1 : state.cursor,
-    to: back ? state.cursor : state.cursor + 1,
+    from: backward ? state.cursor - 1 : state.cursor,
+    to: backward ? state.cursor : state.cursor + 1,
   };
   if (from < 0 || to > state.bytes.length) return { ...state, halfTyped: false };
   const next = replaced(state, from, to - from, new Uint8Array(0)) ?? state;
@@ -119,7 +119,7 @@ export function writeBytesAtCursor(state: HexState, added: Uint8Array): HexState
 }
 
 /** The first digit sets the high nibble of a byte, the second the low one. Returns null above `hexBytesMax`. */
-export function typedDigit(state: HexState, digit: number): HexState | null {
+export function typeDigit(state: HexState, digit: number): HexState | null {
   const at = selectionOf(state)?.from ?? state.cursor;
   if (state.halfTyped) {
     const byte = ((state.bytes[at] ?? 0) & 0xf0) | digit;
@@ -132,7 +132,7 @@ export function typedDigit(state: HexState, digit: number): HexState | null {
   return next === null ? null : { ...next, cursor: at, halfTyped: true };
 }
 
-export function undone(state: HexState): HexState {
+export function undo(state: HexState): HexState {
   const edit = state.done.at(-1);
   if (edit === undefined) return state;
   return {
@@ -146,7 +146,7 @@ export function undone(state: HexState): HexState {
   };
 }
 
-export function redone(state: HexState): HexState {
+export function redo(state: HexState): HexState {
   const edit = state.undone.at(-1);
   if (edit === undefined) return state;
   const bytes = spliced(state.bytes, edit.at, edit.removed.length, edit.added);

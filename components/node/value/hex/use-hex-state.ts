@@ -10,9 +10,9 @@ export function useHexState(
   onChange: (bytes: Uint8Array) => void,
 ): readonly [HexState, (next: HexState) => void] {
   const [state, setState] = useState(() => hexState(bytes));
-  const [outside, setOutside] = useState(bytes);
-  if (bytes !== outside) {
-    setOutside(bytes);
+  const [lastBytes, setLastBytes] = useState(bytes);
+  if (bytes !== lastBytes) {
+    setLastBytes(bytes);
     if (!sameBytes(bytes, state.bytes)) {
       setState({ ...hexState(bytes), cursor: Math.min(state.cursor, bytes.length), pane: state.pane });
     }

@@ -57,8 +57,8 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
   const messages = useMemo(() => known.files.flatMap((file) => file.messages).sort(), [known]);
   const [chosen, setChosen] = useState<string | null>(null);
   const message = chosen ?? rule?.message ?? (messages.length === 1 ? messages[0]! : '');
-  const places = pathAndAncestors(path);
-  const [place, setPlace] = useState(rule !== null && places.includes(rule.path) ? rule.path : places[1]!);
+  const scopes = pathAndAncestors(path);
+  const [place, setScope] = useState(rule !== null && scopes.includes(rule.path) ? rule.path : scopes[1]!);
   const isKnown = messages.includes(message);
   const save = (next: string | null, at: string): void =>
     change.mutate(
@@ -109,9 +109,9 @@ function Editor(props: ProtobufDialogProps & { readonly known: ProtobufResponse 
               messages={messages}
               message={message}
               onMessage={setChosen}
-              places={places}
+              scopes={scopes}
               place={place}
-              onPlace={setPlace}
+              onScope={setScope}
             />
             {isKnown && <Preview set={known.set} message={message} bytes={bytes} />}
           </>
@@ -125,12 +125,12 @@ interface ChoiceProps {
   readonly messages: readonly string[];
   readonly message: string;
   readonly onMessage: (message: string) => void;
-  readonly places: readonly string[];
+  readonly scopes: readonly string[];
   readonly place: string;
-  readonly onPlace: (place: string) => void;
+  readonly onScope: (place: string) => void;
 }
 
-function Choice({ messages, message, onMessage, places, place, onPlace }: ChoiceProps) {
+function Choice({ messages, message, onMessage, scopes, place, onScope }: ChoiceProps) {
   const t = useTranslations('protobuf');
   return (
     <div className="grid gap-3 sm:grid-cols-2">
@@ -155,8 +155,8 @@ function Choice({ messages, message, onMessage, places, place, onPlace }: Choice
         <Select
           mono
           value={place}
-          onChange={onPlace}
-          options={places.map((one) => ({ value: one, label: one }))}
+          onChange={onScope}
+          options={scopes.map((one) => ({ value: one, label: one }))}
         />
       </Field>
     </div>
@@ -166,8 +166,8 @@ function Choice({ messages, message, onMessage, places, place, onPlace }: Choice
 /** Returns the path and its ancestors, nearest first. The result has at least two items. */
 function pathAndAncestors(path: string): string[] {
   const names = path.split('/').filter((name) => name !== '');
-  const places = names.map((_, index) => `/${names.slice(0, names.length - index).join('/')}`);
-  return [...places, '/', ...(places.length === 0 ? ['/'] : [])];
+  const scopes = names.map((_, index) => `/${names.slice(0, names.length - index).join('/')}`);
+  return [...scopes, '/', ...(scopes.length === 0 ? ['/'] : [])];
 }
 
 /** Previews the current value as the selected message, before anything is saved. */

@@ -37,8 +37,8 @@ export function Line({ index, runs, wrapLines, skipped, fold }: LineProps) {
           wrapLines ? 'min-w-0 wrap-anywhere whitespace-break-spaces' : 'whitespace-pre',
         )}
       >
-        {pieces.map((piece, place) => (
-          <PieceText key={place} piece={piece} />
+        {pieces.map((piece, at) => (
+          <PieceText key={at} piece={piece} />
         ))}
         {fold?.isFolded === true && <span className="text-ink-3 select-none"> …</span>}
         {runs.length === 0 && <br />}
@@ -71,7 +71,7 @@ function PieceText({ piece: { text, kind, mark } }: { readonly piece: Piece }) {
   const color = kind === null ? undefined : tokenColors[kind];
   if (mark === null) return color === undefined ? text : <span className={color}>{text}</span>;
   if (mark.what === 'blank') return <Blank text={text} />;
-  return <Explained text={text} color={color} meaning={mark.what} />;
+  return <Annotated text={text} color={color} meaning={mark.what} />;
 }
 
 function Blank({ text }: { readonly text: string }) {
@@ -84,16 +84,16 @@ function Blank({ text }: { readonly text: string }) {
   );
 }
 
-function Explained(props: {
+function Annotated(props: {
   readonly text: string;
   readonly color: string | undefined;
   readonly meaning: Meaning;
 }) {
-  const words = useMeaningText(props.meaning);
+  const hint = useMeaningText(props.meaning);
   return (
     <span
       className={cx(props.color, 'underline decoration-ink-3 decoration-dotted underline-offset-2')}
-      title={words}
+      title={hint}
     >
       {props.text}
     </span>

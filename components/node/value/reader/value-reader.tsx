@@ -15,15 +15,15 @@ export interface ValueReaderProps {
   readonly label: string;
   readonly busy: boolean;
   /** Called on hover or focus, to preload the editor. Null if the text is read-only. */
-  readonly onNear: (() => void) | null;
+  readonly onPreload: (() => void) | null;
   /** Starts editing at the clicked position, or at the start for null. The prop is null if the text is read-only. */
-  readonly onEdit: ((spot: CaretPosition | null) => void) | null;
+  readonly onEdit: ((caret: CaretPosition | null) => void) | null;
   readonly onSave: () => void;
 }
 
 /** A read-only view with the browser's own selection and search. Its layout matches the editor's, so nothing shifts. */
 export function ValueReader(props: ValueReaderProps) {
-  const { text, shape, wrapLines, label, busy, onNear, onEdit } = props;
+  const { text, shape, wrapLines, label, busy, onPreload, onEdit } = props;
   const host = useRef<HTMLDivElement>(null);
   const lines = useMemo(() => linesOf(text, shape), [text, shape]);
   const folds = useMemo(() => foldsOf(text, shape), [text, shape]);
@@ -55,8 +55,8 @@ export function ValueReader(props: ValueReaderProps) {
       tabIndex={0}
       onKeyDown={onKeyDown}
       onClick={onClick}
-      onPointerEnter={onNear ?? undefined}
-      onFocus={onNear ?? undefined}
+      onPointerEnter={onPreload ?? undefined}
+      onFocus={onPreload ?? undefined}
       className="reader"
       style={{ '--digits': String(lines.length).length, '--folds': hasFolds(shape) ? 1 : 0 } as CSSProperties}
     >

@@ -121,14 +121,14 @@ export function unnamedSeparators(text: string): string[] {
 /** A UTF-8 byte order mark that a program read in a legacy encoding and saved again. */
 export const misencodedBom = /^("?)\u00ef\u00bb\u00bf/;
 
-export function isNamed(text: string, separator: string): boolean {
+export function hasHeader(text: string, separator: string): boolean {
   return headOf(text, separator).some((cells) => cells.length > 1 && columnsOf(cells) !== null);
 }
 
 /** Returns null if the text is not a table. */
 export function separatorOf(whole: string): string | null {
   const text = whole.replace(misencodedBom, '$1');
-  return separators.find((separator) => isNamed(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
+  return separators.find((separator) => hasHeader(text, separator)) ?? unnamedSeparators(text)[0] ?? null;
 }
 
 /** Returns the root znode of a CSV export from the start of the file, or null for other files. */

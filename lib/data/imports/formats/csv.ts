@@ -7,7 +7,7 @@ import { checkCount, checkedPath, importError, type ImportNode, type ParsedImpor
 import {
   columnsOf,
   misencodedBom,
-  isNamed,
+  hasHeader,
   isSeparatorLine,
   separatorNames,
   unnamedColumns,
@@ -148,13 +148,13 @@ export async function parseCsv(text: string, separator: string): Promise<ParsedI
       'a program read UTF-8 as another encoding and saved the result; open the original as UTF-8',
       1,
     );
-  const turn = new TimeSlice();
-  const isUnnamed = !isNamed(text, separator);
-  if (isUnnamed) requireOneSeparator(text);
-  let table = isUnnamed ? new Table(unnamedColumns, separator) : null;
+  const slice = new TimeSlice();
+  const noHeader = !hasHeader(text, separator);
+  if (noHeader) requireOneSeparator(text);
+  let table = noHeader ? new Table(unnamedColumns, separator) : null;
   try {
     for (const { cells, line } of csvRecords(text.replace(/^\ufeff/, ''), separator)) {
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       if (isSeparatorLine(cells)) continue;
       if (table !== null) table.add(cells, line);
       else {

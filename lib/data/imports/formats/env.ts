@@ -72,10 +72,10 @@ function endOfLine(text: string, at: number): number {
 export async function parseEnv(source: string): Promise<ParsedImport> {
   const text = linesOf(source).join('\n');
   const nodes = new SettingNodes();
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let line = 1;
   for (let at = 0; at < text.length;) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     let end = endOfLine(text, at);
     const rawText = text.slice(at, end);
     if (!/^\s*([#;]|$)/.test(rawText)) {

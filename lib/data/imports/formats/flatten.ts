@@ -8,8 +8,8 @@ import type { Tree } from './tree';
 
 const depthMax = 50;
 
-function keyBelow(above: string, name: string): string {
-  return above === '' || name.startsWith('[') ? `${above}${name}` : `${above}.${name}`;
+function keyBelow(prefix: string, name: string): string {
+  return prefix === '' || name.startsWith('[') ? `${prefix}${name}` : `${prefix}.${name}`;
 }
 
 function* flattened(tree: Tree, key: string, line: number, depth = 1): Generator<Setting> {

@@ -22,7 +22,7 @@ interface Open {
 
 export async function jsonTree(text: string): Promise<Tree> {
   const scanner = createScanner(text, true);
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   const open: Open[] = [];
   let root: Tree | null = null;
   let parts = 0;
@@ -40,7 +40,7 @@ export async function jsonTree(text: string): Promise<Tree> {
   };
   scanner.scan();
   for (let tokens = 1; scanner.getTokenLength() > 0; tokens += 1) {
-    if (tokens % tokensAtOnce === 0) await turn.yieldIfDue();
+    if (tokens % tokensAtOnce === 0) await slice.yieldIfDue();
     const line = scanner.getTokenStartLine() + 1;
     const value = scanner.getTokenValue();
     const first = text.charAt(scanner.getTokenOffset());

@@ -1,7 +1,7 @@
 import { parse as parseLoosely, printParseErrorCode, type ParseError } from 'jsonc-parser';
 import { linesOf } from '../decode';
 import { importError, type ParsedImport } from '../imported';
-import { requireFewLevels } from '../levels';
+import { checkDepth } from '../levels';
 import { settingNodes } from './flatten';
 import { jsonTree } from './json-tree';
 import { parseSaved } from './saved-json';
@@ -32,7 +32,7 @@ function parseLenient(text: string): unknown {
 }
 
 export async function parseJson(text: string): Promise<ParsedImport> {
-  requireFewLevels(text);
+  checkDepth(text);
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -32,8 +32,8 @@ export async function parseNavigator(roots: readonly unknown[]): Promise<ParsedI
     if (depth > depthMax) throw importError(`it is more than ${depthMax} levels deep`);
     const { h, t } = parsed.data;
     const top = root ?? h.path;
-    const above = top === '/' ? '' : top;
-    if (h.path !== top && !h.path.startsWith(`${above}/`))
+    const prefix = top === '/' ? '' : top;
+    if (h.path !== top && !h.path.startsWith(`${prefix}/`))
       throw importError(`${h.path.slice(0, 200)} is not below ${top}`);
     const path = top === '/' ? h.path : `/${nodeName(top)}${h.path.slice(top.length)}`;
     await all.add({ path, data: Buffer.from(h.data, 'base64'), acl: h.acl });

@@ -4,7 +4,7 @@ import { storeInsteadError } from '../imported';
 
 const toUnpack = 'is an unsupported archive; unpack it, and pack the files as a zip';
 const toSave = 'is an Excel or Word file; save it as CSV UTF-8, with the columns path and value';
-const starts: readonly (readonly [start: string, what: string])[] = [
+const signatures: readonly (readonly [start: string, what: string])[] = [
   ['\xd0\xcf\x11\xe0', toSave],
   ['7z\xbc\xaf', toUnpack],
   ['Rar!\x1a', toUnpack],
@@ -20,6 +20,6 @@ const tarMark = { at: 257, text: 'ustar' };
 export function rejectKnownFileTypes(bytes: Uint8Array): void {
   const head = Buffer.from(bytes.subarray(0, 512)).toString('latin1');
   const isTar = head.startsWith(tarMark.text, tarMark.at) && head.includes('\0');
-  const what = isTar ? toUnpack : starts.find(([start]) => head.startsWith(start))?.[1];
+  const what = isTar ? toUnpack : signatures.find(([start]) => head.startsWith(start))?.[1];
   if (what !== undefined) throw storeInsteadError(`it ${what}`);
 }

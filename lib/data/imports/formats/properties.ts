@@ -6,7 +6,7 @@ import { springNodes, type SpringDocument } from './spring-profiles';
 
 /** Parses a `.properties` file into one znode per key. Spring Boot separates documents with `#---`. */
 
-function linesWithin(text: string): PropertyLine[] {
+function parseLines(text: string): PropertyLine[] {
   try {
     return propertyLines(text);
   } catch (error) {
@@ -43,7 +43,7 @@ function pathNodes(lines: readonly PropertyLine[]): ImportNode[] | null {
 }
 
 export function parseProperties(text: string): ParsedImport {
-  const lines = linesWithin(text);
+  const lines = parseLines(text);
   if (lines.length === 0) throw importError('it has no settings');
   requireNoIni(lines);
   const nodes = pathNodes(lines) ?? springNodes(documentsOf(text, lines));

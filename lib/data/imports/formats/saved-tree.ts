@@ -50,10 +50,10 @@ function kindOf(owner: string): Partial<ImportNode> {
 export class SavedTree {
   private readonly nodes: ImportNode[] = [];
   private readonly left: { path: string; why: 'system' }[] = [];
-  private readonly turn = new TimeSlice();
+  private readonly slice = new TimeSlice();
 
   async add({ path, data, acl, owner = '0' }: SavedNode): Promise<void> {
-    await this.turn.yieldIfDue();
+    await this.slice.yieldIfDue();
     if (path === '/zookeeper' || path.startsWith('/zookeeper/')) {
       this.left.push({ path, why: 'system' });
       return;

@@ -33,7 +33,7 @@ const isPropertiesNamed = /\.properties$/i;
 const isEnvNamed = /(^|[\\/])\.env(\.[^\\/]*)?$|\.env$/i;
 
 /** Whether a key has an indented block as its value, as in YAML. Java would read two keys. */
-function hasLevels(content: readonly string[]): boolean {
+function hasNesting(content: readonly string[]): boolean {
   const depthOf = (line: string): number => line.length - line.trimStart().length;
   return content.some((line, index) => {
     const next = content[index + 1];
@@ -47,18 +47,18 @@ function hasLevels(content: readonly string[]): boolean {
  * lines without a separator, which could be from a script or a format with braces.
  */
 function parsePlain(text: string): ParsedImport {
-  let isWithin = false;
+  let continues = false;
   for (const [index, line] of linesOf(text).entries()) {
     const content = line.trim();
-    if (!isWithin && /^([#!]|$)/.test(content)) continue;
-    if (!isWithin && !propertyLine.test(content) && !section.test(content))
+    if (!continues && /^([#!]|$)/.test(content)) continue;
+    if (!continues && !propertyLine.test(content) && !section.test(content))
       throw storeInsteadError('it is not of the form key=value', index + 1);
     if (inQuotes.test(content))
       throw importError(
         'in .properties the quotes belong to the value, and in .env they do not; give the file one of these names',
         index + 1,
       );
-    isWithin = isContinued(line);
+    continues = isContinued(line);
   }
   return parseProperties(text);
 }
@@ -79,7 +79,7 @@ function parserOf(content: readonly string[], name: string): Parser | null {
   if (lines.some((line) => exported.test(line))) return parseEnv;
   if (isPropertiesNamed.test(name)) {
     if (lines.every((line) => zkuiLine.test(line))) return rejectAmbiguous;
-    return hasLevels(content) ? parseYaml : parseProperties;
+    return hasNesting(content) ? parseYaml : parseProperties;
   }
   if (lines.some((line) => zkuiLine.test(line)) && /^-?\s*\//.test(first)) return parseZkui;
   if (yamlLine.test(first)) return parseYaml;

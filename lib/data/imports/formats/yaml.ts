@@ -1,7 +1,7 @@
 import { noBreakSpaceLine } from '@/lib/base/hidden-spaces';
 import { linesOf } from '../decode';
 import { importError, type ParsedImport } from '../imported';
-import { requireFewLevels, requireLittleIndentation } from '../levels';
+import { checkDepth, checkIndentation } from '../levels';
 import { settingNodes } from './flatten';
 import { yamlTrees } from './yaml-tree';
 
@@ -15,7 +15,7 @@ export function parseYaml(source: string): ParsedImport {
   const text = linesOf(source).join('\n');
   if (text.length > charsMax)
     throw importError(`it has ${text.length} characters, and the limit for YAML is ${charsMax}`);
-  requireFewLevels(text);
-  requireLittleIndentation(text);
+  checkDepth(text);
+  checkIndentation(text);
   return { format: 'yaml', nodes: settingNodes(yamlTrees(text)), deletes: [], unread: [] };
 }

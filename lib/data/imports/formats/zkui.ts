@@ -29,9 +29,9 @@ export async function parseZkui(text: string): Promise<ParsedImport> {
   const nodes = new Map<string, { readonly node: ImportNode; readonly line: number }>();
   /** The last line that deletes each path. */
   const deletes = new Map<string, number>();
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for (const [index, line] of linesOf(text).entries()) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     const at = index + 1;
     const start = line.trimStart();
     if (start === '' || start.startsWith('#')) continue;
@@ -49,6 +49,6 @@ export async function parseZkui(text: string): Promise<ParsedImport> {
     nodes.set(path, { node: { path, data, acl: null, ...skipReasonOf(value) }, line: at });
     checkCount(nodes.size);
   }
-  const left = [...nodes.values()].filter(({ node, line }) => !isDeletedAfter(node.path, line, deletes));
-  return { format: 'zkui', nodes: left.map(({ node }) => node), deletes: [...deletes.keys()], unread: [] };
+  const kept = [...nodes.values()].filter(({ node, line }) => !isDeletedAfter(node.path, line, deletes));
+  return { format: 'zkui', nodes: kept.map(({ node }) => node), deletes: [...deletes.keys()], unread: [] };
 }

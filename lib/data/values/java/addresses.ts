@@ -39,8 +39,8 @@ export function socketText(written: Written): string {
 
 export function urlText(written: Written): string {
   const [authority, anchor] = [text(written, 'authority'), text(written, 'ref')];
-  const place = `${authority === '' ? '' : `//${authority}`}${text(written, 'file')}`;
-  return `${text(written, 'protocol')}:${place}${anchor === '' ? '' : `#${anchor}`}`;
+  const rest = `${authority === '' ? '' : `//${authority}`}${text(written, 'file')}`;
+  return `${text(written, 'protocol')}:${rest}${anchor === '' ? '' : `#${anchor}`}`;
 }
 
 /** `zh_CN_#Hans`. */

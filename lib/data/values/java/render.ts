@@ -17,11 +17,11 @@ export function renderJavaObject(levels: readonly JavaClassData[]): Plain {
   if (levels.some(({ name }) => name === 'java.lang.Throwable')) return renderThrowable(levels);
   const known = levels.findLastIndex(({ name }) => javaClassRenderers.has(name));
   const show = javaClassRenderers.get(levels[known]?.name ?? '');
-  const meant = show && attempt(() => ({ value: show(merged(levels.slice(0, known + 1))) }));
-  if (!meant) return byFields(levels);
+  const rendered = show && attempt(() => ({ value: show(merged(levels.slice(0, known + 1))) }));
+  if (!rendered) return byFields(levels);
   return known === levels.length - 1
-    ? meant.value
-    : byFields(levels.slice(known + 1)).set('content', meant.value);
+    ? rendered.value
+    : byFields(levels.slice(known + 1)).set('content', rendered.value);
 }
 
 function merged(levels: readonly JavaClassData[]): Written {

@@ -11,10 +11,10 @@ export interface Written {
   readonly fields: ReadonlyMap<string, Plain>;
   readonly own: readonly Part[];
 }
-type Show = (written: Written) => Plain;
+type Render = (written: Written) => Plain;
 
 const field =
-  (name: string): Show =>
+  (name: string): Render =>
   ({ fields }) =>
     fields.get(name) ?? null;
 
@@ -24,7 +24,7 @@ function elementsOf({ own }: Written): Plain[] {
 }
 
 /** For classes that write no size and end with null. */
-const upToNull: Show = ({ own }) => own.slice(0, -1).map(shownPart);
+const upToNull: Render = ({ own }) => own.slice(0, -1).map(shownPart);
 
 function pairs(parts: readonly Plain[]): Plain {
   const entries: (readonly [Plain, Plain])[] = [];
@@ -32,7 +32,7 @@ function pairs(parts: readonly Plain[]): Plain {
   return entriesOf(entries);
 }
 
-const heldPairs: Show = (written) => pairs(elementsOf(written));
+const mapEntries: Render = (written) => pairs(elementsOf(written));
 
 function listField({ fields }: Written, name: string): readonly Plain[] {
   const list = fields.get(name);
@@ -47,10 +47,10 @@ function numberField({ fields }: Written, name: string): number {
 }
 
 /** Tag 1 is a list, 2 a set, 3 a map and 4 a list that may hold null. */
-const ofImmutable: Show = (written) =>
-  (numberField(written, 'tag') & 0xff) === 3 ? heldPairs(written) : elementsOf(written);
+const ofImmutable: Render = (written) =>
+  (numberField(written, 'tag') & 0xff) === 3 ? mapEntries(written) : elementsOf(written);
 
-const ringOfFields: Show = (written) => {
+const ringBuffer: Render = (written) => {
   const items = listField(written, 'items');
   const from = numberField(written, 'takeIndex');
   return Array.from(
@@ -59,14 +59,14 @@ const ringOfFields: Show = (written) => {
   );
 };
 
-const bitsSet: Show = (written) =>
+const bitsSet: Render = (written) =>
   listField(written, 'bits').flatMap((word, place) =>
     Array.from({ length: 64 }, (_, bit) => 64 * place + bit).filter(
       (index) => ((BigInt(word as number | bigint) >> BigInt(index % 64)) & 1n) === 1n,
     ),
   );
 
-const copies: Show = (written) => {
+const copies: Render = (written) => {
   const count = numberField(written, 'n');
   if (count > 10_000) throw new ValueFormatError('too many copies');
   return Array.from({ length: count }, () => written.fields.get('element') ?? null);
@@ -75,7 +75,7 @@ const copies: Show = (written) => {
 /** Numbers with many thousands of digits are slow to format. */
 const magnitudeBytesMax = 4096;
 
-const bigInteger: Show = ({ fields }) => {
+const bigInteger: Render = ({ fields }) => {
   const magnitude = fields.get('magnitude');
   if (!(magnitude instanceof Uint8Array) || magnitude.length > magnitudeBytesMax)
     throw new ValueFormatError('no number');
@@ -84,7 +84,7 @@ const bigInteger: Show = ({ fields }) => {
 };
 
 /** Like BigDecimal.toString: all digits, with an exponent for very large and very small numbers. */
-const bigDecimal: Show = (written) => {
+const bigDecimal: Render = (written) => {
   const value = written.fields.get('intVal');
   const scale = numberField(written, 'scale');
   if (typeof value !== 'bigint' && typeof value !== 'number') throw new ValueFormatError('no number');
@@ -102,7 +102,7 @@ const bigDecimal: Show = (written) => {
   );
 };
 
-const uuid: Show = ({ fields }) => {
+const uuid: Render = ({ fields }) => {
   const half = (name: string): string =>
     BigInt.asUintN(64, BigInt(fields.get(name) as number | bigint))
       .toString(16)
@@ -123,20 +123,20 @@ function isoTime(milliseconds: number): string {
   return time.toISOString();
 }
 
-const date: Show = (written) => isoTime(Number(new ByteReader(blockOf(written)).i64()));
+const date: Render = (written) => isoTime(Number(new ByteReader(blockOf(written)).i64()));
 
-const timestamp: Show = (written) =>
+const timestamp: Render = (written) =>
   String(date(written)).replace(/\.\d+Z$/, `${fraction(numberField(written, 'nanos'))}Z`);
 
-const calendar: Show = ({ fields }) =>
+const calendar: Render = ({ fields }) =>
   new Map<string, Plain>([
     ['time', isoTime(Number(fields.get('time')))],
     ['zone', fields.get('zone') ?? null],
   ]);
 
-const properties: Show = (written) => {
+const properties: Render = (written) => {
   const defaults = written.fields.get('defaults') ?? null;
-  const entries = heldPairs(written);
+  const entries = mapEntries(written);
   return defaults === null
     ? entries
     : new Map([
@@ -145,7 +145,7 @@ const properties: Show = (written) => {
       ]);
 };
 
-const traceElement: Show = ({ fields }) => {
+const traceElement: Render = ({ fields }) => {
   const [file, line] = [fields.get('fileName'), fields.get('lineNumber')];
   const place =
     line === -2
@@ -158,23 +158,23 @@ const traceElement: Show = ({ fields }) => {
   return `${String(fields.get('declaringClass'))}.${String(fields.get('methodName'))}(${place})`;
 };
 
-const oneEntry: Show = ({ fields }) => {
+const oneEntry: Render = ({ fields }) => {
   const [key, value] = [fields.get('key') ?? fields.get('k'), fields.get('value') ?? fields.get('v')];
   return entriesOf([[key ?? null, value ?? null]]);
 };
 
 /** The serialized form of Guava's immutable maps. */
-const guavaMap: Show = (written) => {
+const guavaMap: Render = (written) => {
   const [keys, values] = [listField(written, 'keys'), listField(written, 'values')];
   return entriesOf(keys.map((key, index) => [key, values[index] ?? null] as const));
 };
 
 /** Assigns one renderer to several classes with a common prefix. */
-function each(prefix: string, names: string, show: Show): [string, Show][] {
-  return names.split(' ').map((name) => [prefix + name, show]);
+function each(prefix: string, names: string, render: Render): [string, Render][] {
+  return names.split(' ').map((name) => [prefix + name, render]);
 }
 
-export const javaClassRenderers: ReadonlyMap<string, Show> = new Map<string, Show>([
+export const javaClassRenderers: ReadonlyMap<string, Render> = new Map<string, Render>([
   ...each('java.lang.', 'Integer Long Short Byte Boolean Character Float Double', field('value')),
   ['java.lang.StackTraceElement', traceElement],
   [
@@ -190,7 +190,7 @@ export const javaClassRenderers: ReadonlyMap<string, Show> = new Map<string, Sho
     'ArrayList LinkedList ArrayDeque HashSet LinkedHashSet TreeSet PriorityQueue concurrent.CopyOnWriteArrayList',
     elementsOf,
   ),
-  ...each('java.util.', 'HashMap LinkedHashMap TreeMap Hashtable IdentityHashMap EnumMap', heldPairs),
+  ...each('java.util.', 'HashMap LinkedHashMap TreeMap Hashtable IdentityHashMap EnumMap', mapEntries),
   ...each('java.util.', 'Vector Stack', (written) =>
     listField(written, 'elementData').slice(0, numberField(written, 'elementCount')),
   ),
@@ -224,7 +224,7 @@ export const javaClassRenderers: ReadonlyMap<string, Show> = new Map<string, Sho
   ['java.util.concurrent.ConcurrentSkipListSet', keysOf('m')],
   ['java.util.concurrent.CopyOnWriteArraySet', field('al')],
   ['java.util.concurrent.PriorityBlockingQueue', field('q')],
-  ['java.util.concurrent.ArrayBlockingQueue', ringOfFields],
+  ['java.util.concurrent.ArrayBlockingQueue', ringBuffer],
   ...each('java.util.concurrent.atomic.', 'AtomicInteger AtomicLong AtomicReference', field('value')),
   ...each(
     'java.util.concurrent.atomic.',
@@ -263,7 +263,7 @@ export const javaClassRenderers: ReadonlyMap<string, Show> = new Map<string, Sho
 ]);
 
 /** For sets that are backed by a map. */
-function keysOf(name: string): Show {
+function keysOf(name: string): Render {
   return ({ fields }) => {
     const map = fields.get(name);
     if (map instanceof Entries) return map.keyParts;

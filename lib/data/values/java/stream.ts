@@ -102,7 +102,7 @@ class JavaStream {
         case 0x70:
           return null;
         case 0x71:
-          return this.earlier();
+          return this.reference();
         case 0x73:
           return this.object();
         case 0x74:
@@ -149,7 +149,7 @@ class JavaStream {
     return found;
   }
 
-  private earlier(): Plain {
+  private reference(): Plain {
     const found = this.handles[this.reader.u32() - 0x7e_0000];
     if (found === undefined) throw new ValueFormatError('a reference to nothing');
     return isDescription(found) ? `class ${found.name}` : found;
@@ -241,11 +241,11 @@ class JavaStream {
       lineage.unshift(one);
     }
     const levels = lineage.map(({ name, flags, fields: declared }): JavaClassData => {
-      const isOutside = (flags & isExternal) !== 0;
+      const external = (flags & isExternal) !== 0;
       const fields = new Map(
-        (isOutside ? [] : declared).map(([field, type]) => [field, this.typed(type)] as const),
+        (external ? [] : declared).map(([field, type]) => [field, this.typed(type)] as const),
       );
-      return { name, fields, own: isOutside || (flags & hasOwnWriter) !== 0 ? this.ownParts() : [] };
+      return { name, fields, own: external || (flags & hasOwnWriter) !== 0 ? this.ownParts() : [] };
     });
     return this.settle(handle, renderJavaObject(levels));
   }

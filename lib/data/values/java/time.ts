@@ -21,8 +21,8 @@ const kinds: Readonly<Record<number, (reader: ByteReader) => Plain>> = {
   9: (reader) => time(reader) + zoneOffset(reader),
   10: (reader) => dateTime(reader) + zoneOffset(reader),
   11: (reader) => reader.i32(),
-  12: (reader) => `${year(reader.i32()).replace('+', '')}-${two(reader.i8())}`,
-  13: (reader) => `--${two(reader.i8())}-${two(reader.i8())}`,
+  12: (reader) => `${year(reader.i32()).replace('+', '')}-${pad2(reader.i8())}`,
+  13: (reader) => `--${pad2(reader.i8())}-${pad2(reader.i8())}`,
   14: (reader) => period(reader.i32(), reader.i32(), reader.i32()),
 };
 
@@ -36,7 +36,7 @@ export function timeIn(bytes: Uint8Array): Plain {
   return readTime(new ByteReader(bytes));
 }
 
-function two(number: number): string {
+function pad2(number: number): string {
   return String(number).padStart(2, '0');
 }
 
@@ -46,7 +46,7 @@ function year(number: number): string {
 }
 
 function date(reader: ByteReader): string {
-  return `${year(reader.i32())}-${two(reader.i8())}-${two(reader.i8())}`;
+  return `${year(reader.i32())}-${pad2(reader.i8())}-${pad2(reader.i8())}`;
 }
 
 /** Formats nanoseconds with three, six or nine digits, as needed. */
@@ -69,8 +69,8 @@ function time(reader: ByteReader): string {
 }
 
 function clock([hour = 0, minute = 0, second = 0]: readonly number[], nanos: number): string {
-  const seconds = second === 0 && nanos === 0 ? '' : `:${two(second)}${fraction(nanos)}`;
-  return `${two(hour)}:${two(minute)}${seconds}`;
+  const seconds = second === 0 && nanos === 0 ? '' : `:${pad2(second)}${fraction(nanos)}`;
+  return `${pad2(hour)}:${pad2(minute)}${seconds}`;
 }
 
 function dateTime(reader: ByteReader): string {
@@ -83,8 +83,8 @@ function zoneOffset(reader: ByteReader): string {
   const total = short === 127 ? reader.i32() : short * 900;
   if (total === 0) return 'Z';
   const size = Math.abs(total);
-  const seconds = size % 60 === 0 ? '' : `:${two(size % 60)}`;
-  return `${total < 0 ? '-' : '+'}${two(Math.floor(size / 3600))}:${two(Math.floor(size / 60) % 60)}${seconds}`;
+  const seconds = size % 60 === 0 ? '' : `:${pad2(size % 60)}`;
+  return `${total < 0 ? '-' : '+'}${pad2(Math.floor(size / 3600))}:${pad2(Math.floor(size / 60) % 60)}${seconds}`;
 }
 
 const daySeconds = 86_400;
@@ -94,7 +94,7 @@ function instant(seconds: bigint, nanos: number): string {
   const days = Number((seconds - BigInt(rest)) / 86_400n);
   if (Math.abs(days) > 366_000_000_000 || nanos < 0) throw new ValueFormatError('no time');
   const [hour, minute, second] = [Math.floor(rest / 3600), Math.floor(rest / 60) % 60, rest % 60];
-  return `${dateOfDay(days)}T${two(hour)}:${two(minute)}:${two(second)}${fraction(nanos)}Z`;
+  return `${dateOfDay(days)}T${pad2(hour)}:${pad2(minute)}:${pad2(second)}${fraction(nanos)}Z`;
 }
 
 /** Formats days since 1970. The calendar repeats every 400 years, which covers dates beyond JavaScript's range. */
@@ -103,7 +103,7 @@ function dateOfDay(days: number): string {
   const cycles = Math.floor(days / cycleDays);
   const inCycle = new Date((days - cycles * cycleDays) * daySeconds * 1000);
   const [month, day] = [inCycle.getUTCMonth() + 1, inCycle.getUTCDate()];
-  return `${year(inCycle.getUTCFullYear() + 400 * cycles)}-${two(month)}-${two(day)}`;
+  return `${year(inCycle.getUTCFullYear() + 400 * cycles)}-${pad2(month)}-${pad2(day)}`;
 }
 
 function period(years: number, months: number, days: number): string {

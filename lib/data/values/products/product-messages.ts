@@ -18,13 +18,13 @@ type Found = ReadonlyMap<string, Plain>;
 function messageOf(
   bytes: Uint8Array,
   path: string,
-  { byPath, byFields: byLook }: ProductMessages,
+  { byPath, byFields: fallbacks }: ProductMessages,
 ): readonly [Message, Found] {
   for (const [end, message] of byPath) {
     const found = end.test(path) ? attempt(() => readMessage(bytes, message) as Found) : null;
     if (found !== null && isComplete(found, message)) return [message, found];
   }
-  for (const [message, isLikely] of byLook) {
+  for (const [message, isLikely] of fallbacks) {
     const found = attempt(() => readMessage(bytes, message, true) as Found);
     if (found !== null && isLikely(found)) return [message, found];
   }

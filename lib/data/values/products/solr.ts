@@ -15,13 +15,13 @@ export function readSolr(bytes: Uint8Array): Plain {
   const kind = (bytes[1] ?? 0) >> 5;
   if (bytes[0] !== version || (kind !== kinds.orderedMap && kind !== kinds.namedList))
     throw new ValueFormatError('not a Solr value');
-  const walk = new Walk(new ByteReader(bytes.subarray(1)));
-  const value = walk.value();
-  if (walk.reader.left > 0 || walk.names === 0) throw new ValueFormatError('not a Solr value');
+  const decoder = new Decoder(new ByteReader(bytes.subarray(1)));
+  const value = decoder.value();
+  if (decoder.reader.left > 0 || decoder.names === 0) throw new ValueFormatError('not a Solr value');
   return value;
 }
 
-class Walk {
+class Decoder {
   names = 0;
   /** Each name is written once, and later referenced by index. */
   private readonly known: string[] = [];
@@ -78,7 +78,7 @@ class Walk {
       case 9:
         return new Date(Number(reader.i64())).toISOString();
       case 10:
-        return this.map(this.counted(reader.count()));
+        return this.map(this.checkCount(reader.count()));
       case 13:
         return reader.take(reader.count());
       case 14:
@@ -91,7 +91,7 @@ class Walk {
   }
 
   /** Validates a count: each item takes at least one byte. */
-  private counted(count: number): number {
+  private checkCount(count: number): number {
     if (count > this.reader.left) throw new ValueFormatError('cut off');
     return count;
   }
@@ -102,7 +102,7 @@ class Walk {
   }
 
   private size(tag: number): number {
-    return this.counted(this.number(tag));
+    return this.checkCount(this.number(tag));
   }
 
   private text(length: number): string {
@@ -111,9 +111,9 @@ class Walk {
     return text;
   }
 
-  private knownText(place: number): string {
-    if (place > 0) {
-      const found = this.known[place - 1];
+  private knownText(index: number): string {
+    if (index > 0) {
+      const found = this.known[index - 1];
       if (found === undefined) throw new ValueFormatError('a reference to an unknown name');
       return found;
     }

@@ -59,16 +59,16 @@ const distinctiveStructs = [
 
 function readAs(bytes: Uint8Array, path: string): { readonly struct: Struct; readonly value: Plain } {
   const named = byPath.find(([end]) => end.test(path))?.[1];
-  const byName = named === undefined ? null : fitting(bytes, named, false);
+  const byName = named === undefined ? null : tryRead(bytes, named, false);
   if (byName !== null) return byName;
   for (const name of distinctiveStructs) {
-    const found = fitting(bytes, name, true);
+    const found = tryRead(bytes, name, true);
     if (found !== null && found.value.size > 3) return found;
   }
   throw new ValueFormatError('not a Storm value');
 }
 
-function fitting(bytes: Uint8Array, name: string, strict: boolean) {
+function tryRead(bytes: Uint8Array, name: string, strict: boolean) {
   const struct = structs.get(name)!;
   return attempt(() => ({ struct, value: readThrift(bytes, struct, strict) }));
 }

@@ -24,14 +24,14 @@ export interface Described {
 }
 
 export function readDescribed(bytes: Uint8Array, message: DescMessage, registry: Registry): Described {
-  const walk = new Walk(registry);
-  const value = walk.message(new ByteReader(bytes, walk.budget), message, 0);
-  return { value, known: walk.known, unknown: walk.unknown };
+  const decoder = new Decoder(registry);
+  const value = decoder.message(new ByteReader(bytes, decoder.budget), message, 0);
+  return { value, known: decoder.known, unknown: decoder.unknown };
 }
 
 type Found = Map<string, Plain>;
 
-class Walk {
+class Decoder {
   readonly budget = { parts: partsMax };
   known = 0;
   unknown = 0;
@@ -70,7 +70,7 @@ class Walk {
   }
 
   private field(
-    held: WireValue,
+    raw: WireValue,
     field: Field | undefined,
     { number, wire }: { readonly number: number; readonly wire: number },
     found: Found,
@@ -79,20 +79,20 @@ class Walk {
     const packed = field?.fieldKind === 'list' && wire === wires.delimited && wireOf(field) !== wire;
     if (field === undefined || (!packed && wireOf(field) !== wire && field.fieldKind !== 'map')) {
       this.unknown += 1;
-      put(found, String(number), this.unnamed(wire, held, depth), false);
+      put(found, String(number), this.unnamed(wire, raw, depth), false);
       return;
     }
     this.known += 1;
     const name = nameOf(field);
     if (field.fieldKind === 'map') {
       const entries = found.get(name) ?? new Map<string, Plain>();
-      this.entry(field, held, entries as Found, depth);
+      this.entry(field, raw, entries as Found, depth);
       found.set(name, entries);
     } else if (packed) {
       if (!found.has(name)) found.set(name, new Repeated());
-      for (const one of this.unpacked(field, held as Uint8Array))
+      for (const one of this.unpacked(field, raw as Uint8Array))
         put(found, name, this.value(field, one, depth), true);
-    } else put(found, name, this.value(field, held, depth), field.fieldKind === 'list');
+    } else put(found, name, this.value(field, raw, depth), field.fieldKind === 'list');
   }
 
   private *unpacked(field: Field, bytes: Uint8Array): Generator<WireValue> {
@@ -100,14 +100,9 @@ class Walk {
     while (reader.left > 0) yield reader.part(() => readWireValue(reader, wireOf(field)));
   }
 
-  private entry(
-    field: Field & { readonly fieldKind: 'map' },
-    held: WireValue,
-    entries: Found,
-    depth: number,
-  ) {
-    if (typeof held === 'bigint') throw new ValueFormatError('a number where a map belongs');
-    const reader = new ByteReader(held, this.budget);
+  private entry(field: Field & { readonly fieldKind: 'map' }, raw: WireValue, entries: Found, depth: number) {
+    if (typeof raw === 'bigint') throw new ValueFormatError('a number where a map belongs');
+    const reader = new ByteReader(raw, this.budget);
     const keyWire = wireOf({ scalar: field.mapKey, message: undefined });
     let key: Plain = scalarOf(field.mapKey, zeroOf(keyWire));
     let value = zeroOf(wireOf(field));
@@ -121,10 +116,10 @@ class Walk {
     entries.set(String(key), this.value(field, value, depth));
   }
 
-  private value(field: Field, held: WireValue, depth: number): Plain {
-    if (field.message !== undefined) return this.inner(field.message, held as Uint8Array, depth);
-    if (field.enum === undefined) return scalarOf(field.scalar ?? ScalarType.BYTES, held);
-    const number = Number(BigInt.asIntN(32, held as bigint));
+  private value(field: Field, raw: WireValue, depth: number): Plain {
+    if (field.message !== undefined) return this.inner(field.message, raw as Uint8Array, depth);
+    if (field.enum === undefined) return scalarOf(field.scalar ?? ScalarType.BYTES, raw);
+    const number = Number(BigInt.asIntN(32, raw as bigint));
     return field.enum.value[number]?.name ?? number;
   }
 
@@ -149,13 +144,13 @@ class Walk {
     ]);
   }
 
-  private unnamed(wire: number, held: WireValue, depth: number): Plain {
-    if (typeof held === 'bigint') return wholeNumber(BigInt.asIntN(64, held));
-    if (wire === wires.fixed64) return new ByteReader(held).double(true);
-    if (wire === wires.fixed32) return new ByteReader(held).float(true);
-    const text = decodeText(held);
+  private unnamed(wire: number, raw: WireValue, depth: number): Plain {
+    if (typeof raw === 'bigint') return wholeNumber(BigInt.asIntN(64, raw));
+    if (wire === wires.fixed64) return new ByteReader(raw).double(true);
+    if (wire === wires.fixed32) return new ByteReader(raw).float(true);
+    const text = decodeText(raw);
     if (text !== null && isReadable(text)) return text;
-    return attempt(() => this.message(new ByteReader(held, this.budget), null, depth)) ?? held;
+    return attempt(() => this.message(new ByteReader(raw, this.budget), null, depth)) ?? raw;
   }
 
   private fieldOf(message: DescMessage, number: number): Field | undefined {

@@ -53,43 +53,43 @@ export function wireOf({ scalar, message }: Pick<Field, 'scalar' | 'message'>): 
 }
 
 /** `raw` must have the wire type of `kind`. */
-export function scalarOf(kind: ScalarType, held: WireValue): Plain {
-  if (typeof held === 'bigint') {
+export function scalarOf(kind: ScalarType, raw: WireValue): Plain {
+  if (typeof raw === 'bigint') {
     switch (kind) {
       case ScalarType.BOOL:
-        return held !== 0n;
+        return raw !== 0n;
       case ScalarType.INT32:
-        return Number(BigInt.asIntN(32, held));
+        return Number(BigInt.asIntN(32, raw));
       case ScalarType.UINT32:
-        return Number(BigInt.asUintN(32, held));
+        return Number(BigInt.asUintN(32, raw));
       case ScalarType.SINT32:
-        return Number(BigInt.asIntN(32, unzigzag(BigInt.asUintN(32, held))));
+        return Number(BigInt.asIntN(32, unzigzag(BigInt.asUintN(32, raw))));
       case ScalarType.SINT64:
-        return String(unzigzag(held));
+        return String(unzigzag(raw));
       case ScalarType.INT64:
-        return String(BigInt.asIntN(64, held));
+        return String(BigInt.asIntN(64, raw));
       default:
-        return String(held);
+        return String(raw);
     }
   }
-  const reader = new ByteReader(held);
+  const reader = new ByteReader(raw);
   switch (kind) {
     case ScalarType.STRING:
-      return decodeText(held) ?? held;
+      return decodeText(raw) ?? raw;
     case ScalarType.DOUBLE:
       return reader.double(true);
     case ScalarType.FLOAT:
       return shortest(reader.float(true));
     case ScalarType.FIXED32:
-      return new DataView(held.buffer, held.byteOffset).getUint32(0, true);
+      return new DataView(raw.buffer, raw.byteOffset).getUint32(0, true);
     case ScalarType.SFIXED32:
-      return new DataView(held.buffer, held.byteOffset).getInt32(0, true);
+      return new DataView(raw.buffer, raw.byteOffset).getInt32(0, true);
     case ScalarType.FIXED64:
-      return String(new DataView(held.buffer, held.byteOffset).getBigUint64(0, true));
+      return String(new DataView(raw.buffer, raw.byteOffset).getBigUint64(0, true));
     case ScalarType.SFIXED64:
-      return String(new DataView(held.buffer, held.byteOffset).getBigInt64(0, true));
+      return String(new DataView(raw.buffer, raw.byteOffset).getBigInt64(0, true));
     default:
-      return toBase64(held);
+      return toBase64(raw);
   }
 }
 

@@ -13,13 +13,13 @@ export function readThrift(
   struct: Struct | null = null,
   strict = false,
 ): ReadonlyMap<string, Plain> {
-  const walk = new Walk(new ByteReader(bytes), strict);
-  const found = walk.struct(struct);
-  if (walk.reader.left > 0) throw new ValueFormatError('something follows');
+  const decoder = new Decoder(new ByteReader(bytes), strict);
+  const found = decoder.struct(struct);
+  if (decoder.reader.left > 0) throw new ValueFormatError('something follows');
   return found;
 }
 
-class Walk {
+class Decoder {
   constructor(
     readonly reader: ByteReader,
     private readonly strict: boolean,

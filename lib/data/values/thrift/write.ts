@@ -46,9 +46,9 @@ function write(writer: ByteWriter, value: Plain, type: Type): void {
       return void writer.i32(bytes.length).raw(bytes);
     }
     case 'enum': {
-      const place = typeof value === 'string' ? type.words.indexOf(value) : Number(asWhole(value, 32));
-      if (place < 0) throw new ValueFormatError(`there is no ${String(value)}`);
-      return void writer.i32(place);
+      const index = typeof value === 'string' ? type.words.indexOf(value) : Number(asWhole(value, 32));
+      if (index < 0) throw new ValueFormatError(`there is no ${String(value)}`);
+      return void writer.i32(index);
     }
     case 'struct':
       return writeStruct(writer, value, type.struct());

@@ -42,8 +42,8 @@ export function dueAt(
   const planned = times.after(Math.max(last.at, changedAt));
   if (failures === 0) return planned;
   if (correctedAt > last.at) return correctedAt;
-  const again = last.endedAt + Math.min(retryMaxMs, firstRetryMs * 2 ** (failures - 1));
-  return planned === null ? again : Math.min(planned, again);
+  const retryAt = last.endedAt + Math.min(retryMaxMs, firstRetryMs * 2 ** (failures - 1));
+  return planned === null ? retryAt : Math.min(planned, retryAt);
 }
 
 export interface ScheduleSnapshot {
@@ -74,6 +74,6 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
   if (due !== null && now - Math.max(due, seen.awakeSince) > lateAfterMs) return problem('late', due, null);
   if (lastGood === null) return null;
   if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);
-  const isThere = files === null || files.some(({ name }) => name === lastGood.file);
-  return isThere ? null : problem('gone', lastGood.at, null);
+  const exists = files === null || files.some(({ name }) => name === lastGood.file);
+  return exists ? null : problem('gone', lastGood.at, null);
 }

@@ -36,7 +36,7 @@ export const lastFolderListing = ({ id }: Schedule): FolderListing => listings()
 
 type Found = Pick<FolderListing, 'files' | 'fault'>;
 
-function keep(schedule: Schedule, { files, fault }: Found): FolderListing {
+function cache(schedule: Schedule, { files, fault }: Found): FolderListing {
   const { faultSince } = lastFolderListing(schedule);
   const read = { files, fault, faultSince: fault === null ? 0 : faultSince || clock.now() };
   listings().set(schedule.id, read);
@@ -52,7 +52,7 @@ function begin(schedule: Schedule): Promise<Found> {
     )
     .then((found) => {
       pendingListings().delete(id);
-      return keep(schedule, found);
+      return cache(schedule, found);
     });
   pendingListings().set(id, reading);
   return reading;
@@ -66,13 +66,13 @@ function errorText(error: unknown): string {
 export async function readFolder(schedule: Schedule): Promise<FolderListing> {
   const { folder } = schedule.settings;
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<Found>((resolve) => {
+  const timeout = new Promise<Found>((resolve) => {
     const fault = `The folder ${folder} did not answer within ${waitMs / 1_000} s.`;
     timer = setTimeout(() => resolve({ files: null, fault }), waitMs);
   });
-  const found = await Promise.race([pendingListings().get(schedule.id) ?? begin(schedule), late]);
+  const found = await Promise.race([pendingListings().get(schedule.id) ?? begin(schedule), timeout]);
   clearTimeout(timer);
-  return keep(schedule, found);
+  return cache(schedule, found);
 }
 
 /**
@@ -83,9 +83,9 @@ export function accessibleFiles(
   { cluster, settings }: Schedule,
   files: readonly StoredBackup[],
 ): StoredBackup[] {
-  const reach = currentPermissions(cluster.id);
+  const access = currentPermissions(cluster.id);
   const contents = backupStore().contents(cluster.id, settings.name);
-  return files.filter(({ name }) => mayAccessBackup(reach, contents.get(name)?.paths ?? null));
+  return files.filter(({ name }) => mayAccessBackup(access, contents.get(name)?.paths ?? null));
 }
 
 /** Finds a file among those of the schedule, so that a caller cannot name any other file. */

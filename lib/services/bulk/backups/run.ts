@@ -77,9 +77,9 @@ async function make({ id, cluster, settings }: Schedule, work: BackupWork): Prom
     await reader.run((client) => client.exists('/'));
     await lineage.wasReplacedSince(0);
     const at = clock.now();
-    for await (const some of walkForBackup(reader, paths, work.progress)) {
+    for await (const batch of walkForBackup(reader, paths, work.progress)) {
       if (work.cancelled()) throw new BackupError('the console stopped');
-      yield some;
+      yield batch;
     }
     // A backup that mixes two clusters is useless.
     if (await lineage.wasReplacedSince(at))

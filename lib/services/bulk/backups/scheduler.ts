@@ -120,7 +120,7 @@ class Scheduler {
     return { last: run, lastGood: stored.lastGood, failures: stored.failures + 1 };
   }
 
-  ask({ id, cluster }: Schedule): void {
+  request({ id, cluster }: Schedule): void {
     this.requested.add(id);
     // Other due backups may follow, and none may run with the requester's permissions.
     asActor(backgroundActor, () => this.startDueOn(cluster));
@@ -131,7 +131,7 @@ class Scheduler {
     return running?.schedule === id ? running : null;
   }
 
-  isAsked({ id }: Schedule): boolean {
+  isRequested({ id }: Schedule): boolean {
     return this.requested.has(id);
   }
 

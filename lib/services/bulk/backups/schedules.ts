@@ -72,19 +72,19 @@ export function allowedFolders(): string[] {
   return [...new Set([defaultBackupFolder(), ...consoleHost().settings.backupFolders])];
 }
 
-function checked(cluster: ClusterSettings, settings: BackupSettings): BackupSettings {
+function validated(cluster: ClusterSettings, settings: BackupSettings): BackupSettings {
   requirePermission(cluster, 'backups', { below: settings.paths });
-  const refuse = (message: string): never => {
+  const reject = (message: string): never => {
     throw new ApiError('BAD_REQUEST', message);
   };
   for (const one of settings.paths) {
     const fault = pathError(one);
-    if (fault !== null) refuse(`${one.slice(0, 200)} cannot be backed up: ${fault}.`);
+    if (fault !== null) reject(`${one.slice(0, 200)} cannot be backed up: ${fault}.`);
   }
   const calendar = BackupCalendar.of(settings.when, settings.timeZone);
-  if (typeof calendar === 'string') refuse(`The time is not valid: ${calendar}.`);
+  if (typeof calendar === 'string') reject(`The time is not valid: ${calendar}.`);
   if (!allowedFolders().includes(settings.folder))
-    refuse(
+    reject(
       `Backups may not be written to ${settings.folder}. Add it to backupFolders in the console's configuration, or choose ` +
         `one of ${allowedFolders().join(', ')}.`,
     );
@@ -102,7 +102,7 @@ export function addSchedule(cluster: ClusterSettings, settings: BackupSettings):
     );
   if (all.length >= schedulesMax)
     throw new ApiError('TOO_MANY', `A cluster has at most ${schedulesMax} schedules; remove one first.`);
-  backupStore().put(cluster.id, checked(cluster, settings), clock.now());
+  backupStore().put(cluster.id, validated(cluster, settings), clock.now());
 }
 
 function editableSchedule(cluster: ClusterSettings, id: string): Schedule {
@@ -117,7 +117,7 @@ function editableSchedule(cluster: ClusterSettings, id: string): Schedule {
 /** The name cannot change, because it links the schedule to its files. */
 export function changeSchedule(cluster: ClusterSettings, id: string, settings: BackupSettings): void {
   const { name } = editableSchedule(cluster, id).settings;
-  backupStore().put(cluster.id, checked(cluster, { ...settings, name }), clock.now());
+  backupStore().put(cluster.id, validated(cluster, { ...settings, name }), clock.now());
 }
 
 /** The files are kept, and belong to the next schedule with this name. */

@@ -14,9 +14,9 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 async function* znodesIn(file: string): AsyncGenerator<{ path: string; hasValue: boolean }[]> {
   const { head, batches } = await openBackup(createReadStream(file));
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for await (const { nodes } of batches) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     yield nodes.map(({ node }) => ({
       path: `${head.root === '/' ? '' : head.root}${node.path}` || '/',
       hasValue: (node.data ?? '') !== '',
@@ -26,7 +26,7 @@ async function* znodesIn(file: string): AsyncGenerator<{ path: string; hasValue:
 
 async function signsIn(file: string): Promise<ReadonlySet<string>> {
   const signs = new Set<string>();
-  for await (const some of znodesIn(file)) for (const { path } of some) if (isSign(path)) signs.add(path);
+  for await (const batch of znodesIn(file)) for (const { path } of batch) if (isSign(path)) signs.add(path);
   return signs;
 }
 
@@ -44,15 +44,15 @@ export async function requireRevealed(
   file: string,
   paths: readonly string[],
 ): Promise<void> {
-  const reach = currentPermissions(cluster.id);
-  if (paths.every((path) => reach.below('reveal', path))) return;
+  const access = currentPermissions(cluster.id);
+  if (paths.every((path) => access.below('reveal', path))) return;
   const { masked } = consoleHost().settings.access;
-  const below = paths.filter((path) => masked.some((place) => touchesSubtree(place, cluster.id, path)));
+  const below = paths.filter((path) => masked.some((rule) => touchesSubtree(rule, cluster.id, path)));
   requirePermission(cluster, 'reveal', { below });
   const gate = backupGate(cluster, file, 'all');
   try {
-    for await (const some of znodesIn(file))
-      for (const { path, hasValue } of some)
+    for await (const batch of znodesIn(file))
+      for (const { path, hasValue } of batch)
         if (hasValue && possibleRoots(path).length > 0 && (await gate.hides(path)))
           requirePermission(cluster, 'reveal', { at: [path] });
   } catch (error) {

@@ -46,7 +46,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     id,
     origin,
     running: running && { at: running.at, nodes: running.progress.nodes },
-    asked: scheduler.isAsked(schedule),
+    asked: scheduler.isRequested(schedule),
     last:
       history.last !== null && mayAccessBackup(currentPermissions(cluster.id), history.last.paths)
         ? history.last

@@ -82,10 +82,10 @@ export async function classifyPairs(
     }
     if (left !== null && right !== null) return { left, right };
     const has = left !== null ? 'left' : 'right';
-    const lacks = left !== null ? 'right' : 'left';
+    const otherSide = left !== null ? 'right' : 'left';
     // A file may list only the znodes below its root.
     if (path === '/') return null;
-    const isOpen = closed[lacks].has(path) || !sees[lacks](path) || (left ?? right)!.isUncertain;
+    const isOpen = closed[otherSide].has(path) || !sees[otherSide](path) || (left ?? right)!.isUncertain;
     return { is: isOpen ? 'unread' : has };
   };
   pairs.clearFound();

@@ -65,7 +65,7 @@ export class Comparison extends Run {
       if (isOneTreeAtTwoTimes(left.state.side, right.state.side)) await this.readPointsInTime();
       else await Promise.all([this.read('left'), this.read('right')]);
       this.isRead = true;
-      await this.judge();
+      await this.classify();
     } catch (error) {
       throw isDiskFull(error) ? diskFull(error) : error;
     } finally {
@@ -74,18 +74,18 @@ export class Comparison extends Run {
     }
   }
 
-  private into(name: SideName): SideWriter {
+  private writerFor(name: SideName): SideWriter {
     return new SideWriter(this.pairs, name, this.sides[name].state, () => this.stopAsked);
   }
 
   private async readPointsInTime(): Promise<void> {
     const { left, right } = this.sides;
-    await left.readWith!(right, this.into('left'), this.into('right'));
+    await left.readWith!(right, this.writerFor('left'), this.writerFor('right'));
   }
 
   private async read(name: SideName): Promise<void> {
     try {
-      await this.sides[name].read(this.into(name));
+      await this.sides[name].read(this.writerFor(name));
     } catch (error) {
       // Keep the first failure, and stop reading the other side.
       this.failureOf(error);
@@ -94,23 +94,23 @@ export class Comparison extends Run {
     }
   }
 
-  async judgeBy(rules: ComparisonRules): Promise<void> {
+  async reclassify(rules: ComparisonRules): Promise<void> {
     this.rules = rules;
     this.pairs.growCache();
     try {
-      await this.judge();
+      await this.classify();
     } finally {
       this.pairs.shrinkCache();
     }
   }
 
   /** Changes the rules of a running comparison. They take effect as soon as both sides are read. */
-  change(rules: ComparisonRules): void {
+  setRules(rules: ComparisonRules): void {
     this.rules = rules;
     this.counts = null;
   }
 
-  private async judge(): Promise<void> {
+  private async classify(): Promise<void> {
     const { left, right } = this.sides;
     for (let used: ComparisonRules | null = null; used !== this.rules && !this.stopAsked;) {
       const own: ComparisonRules = this.rules;

@@ -92,10 +92,10 @@ export const stopComparison = (cluster: ClusterSettings, id: string): Comparison
 export function changeRules(cluster: ClusterSettings, id: string, rules: ComparisonRules): ComparisonView {
   checkRules(rules);
   const run = find(cluster, id);
-  if (run.isRunning) run.change(rules);
+  if (run.isRunning) run.setRules(rules);
   else if (run.wasRead) {
     run.stopAsked = false;
-    run.execute(() => run.judgeBy(rules)).catch(() => undefined);
+    run.execute(() => run.reclassify(rules)).catch(() => undefined);
   } else throw new ApiError('BAD_REQUEST', 'This comparison did not read both sides; compare again.');
   return run.view;
 }
@@ -108,7 +108,7 @@ export function readyComparison(cluster: ClusterSettings, id: string): Compariso
 
 /** Finds a comparison by id alone: it may have been started in a cluster other than the one that a plan changes. */
 export function comparisonAnywhere(id: string): Comparison {
-  const cluster = knownClusters().find((one) => comparisons.known(one, id) !== undefined);
+  const cluster = knownClusters().find((one) => comparisons.get(one, id) !== undefined);
   if (cluster !== undefined) return readyComparison(cluster, id);
   throw new ApiError('UNKNOWN_JOB', 'This comparison has expired; compare again.', { id });
 }

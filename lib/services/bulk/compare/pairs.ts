@@ -34,9 +34,9 @@ const schema = `CREATE TABLE acls (id INTEGER PRIMARY KEY, entries TEXT NOT NULL
 
 /** The size of SQLite's cache while the file is busy, and while it is idle. */
 const busyCacheKb = 24_000;
-const restingCacheKb = 1_000;
+const idleCacheKb = 1_000;
 const pageRows = 2_000;
-const aclsHeld = 1_000;
+const aclCacheMax = 1_000;
 /** The disk space left free for the console's databases, and how much is written between two checks of it. */
 const reservedBytes = 256 * 1_048_576;
 const spaceCheckEveryBytes = 32 * 1_048_576;
@@ -232,11 +232,11 @@ export class ComparisonStore {
   private aclId(acl: readonly Acl[] | null): number | null {
     if (acl === null) return null;
     const text = JSON.stringify(acl.map(({ scheme, id, perms }) => [scheme, id, perms]));
-    const held = this.acls.get(text);
-    if (held !== undefined) return held;
+    const cached = this.acls.get(text);
+    if (cached !== undefined) return cached;
     this.db.prepare('INSERT OR IGNORE INTO acls (entries) VALUES (?)').run(text);
     const { id } = this.db.prepare('SELECT id FROM acls WHERE entries = ?').get(text) as { id: number };
-    if (this.acls.size < aclsHeld) this.acls.set(text, id);
+    if (this.acls.size < aclCacheMax) this.acls.set(text, id);
     return id;
   }
 
@@ -329,7 +329,7 @@ export class ComparisonStore {
 
   shrinkCache(): void {
     this.acls.clear();
-    this.db.exec(`PRAGMA cache_size = -${restingCacheKb}; PRAGMA shrink_memory`);
+    this.db.exec(`PRAGMA cache_size = -${idleCacheKb}; PRAGMA shrink_memory`);
   }
 
   growCache(): void {

@@ -60,7 +60,7 @@ class SavedRuns {
     return new Set([...this.requested.keys(), ...(this.current === null ? [] : [this.current])]);
   }
 
-  ask(waiting: QueuedComparison): void {
+  request(waiting: QueuedComparison): void {
     if (this.current !== waiting.saved.id) this.requested.set(waiting.saved.id, waiting);
     this.look();
   }
@@ -133,7 +133,7 @@ export function startSavedComparisons(): void {
 export const savedOf = (cluster: ClusterSettings): SavedResponse => listSaved(cluster, runs().running);
 
 export function runSaved(cluster: ClusterSettings, id: string): SavedResponse {
-  runs().ask({ cluster, saved: findSaved(cluster, id) });
+  runs().request({ cluster, saved: findSaved(cluster, id) });
   return savedOf(cluster);
 }
 

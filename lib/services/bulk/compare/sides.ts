@@ -23,13 +23,13 @@ async function readFileSide(
   into: SideWriter,
   gate: ValueGate | null,
 ): Promise<void> {
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   try {
     for await (const { head, contents, unread } of parseFile('comparedParts', { file, name, path })) {
       state.hasAcls = head.hasAcls;
       state.file = { name, root: head.root };
       const top = absolutePathOf(head.root ?? '/', path);
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       if (into.cancelled()) return;
       const shown = [];
       for (const one of contents) {

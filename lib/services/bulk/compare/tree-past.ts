@@ -76,7 +76,7 @@ async function nodeOf(
   };
 }
 
-async function nodeBy(
+async function nodeFromTrail(
   tree: PastTree,
   path: string,
   trail: ChangeTrail,
@@ -91,7 +91,7 @@ async function nodeBy(
   return nodeOf(tree, { path, place, later: (last?.after ?? last?.before)?.acl ?? null }, image, gate);
 }
 
-async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Coverage) {
+async function readRewinds(tree: PastTree, sides: readonly PastSide[], coverage: Coverage) {
   const { cluster, path, sees, settledZxid } = tree;
   const rewinds = sides.map(({ at }) =>
     at === null ? null : new Rewind({ coverage, fromMs: at, settledZxid }),
@@ -99,17 +99,17 @@ async function rewound(tree: PastTree, sides: readonly PastSide[], coverage: Cov
   const past = rewinds.filter((one) => one !== null);
   const fromMs = Math.min(...past.map(({ readsFromMs }) => readsFromMs));
   const { into } = sides[0]!;
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find({
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({
     path: fromChroot(cluster, path),
     scope: 'below',
     fromMs,
   })) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     if (into.cancelled()) break;
-    const seen = some.filter((change) => sees(belowChroot(cluster, change.path) ?? '/'));
+    const seen = batch.filter((change) => sees(belowChroot(cluster, change.path) ?? '/'));
     for (const rewind of past) {
-      rewind.isDamaged ||= some.isDamaged;
+      rewind.isDamaged ||= batch.isDamaged;
       for (const change of seen) rewind.takeAway(change);
       if (rewind.size > 2 * comparedNodesMax) throw tooLarge(into.name, `${comparedNodesMax} znodes`);
     }
@@ -126,18 +126,18 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
   const since = Math.min(...sides.map(({ at }) => at ?? Infinity));
   await requireRecorderInSync(cluster, since, { below: root });
   const coverage = Coverage.of(recordedHistoryOf(cluster));
-  const rewinds = await rewound(tree, sides, coverage);
+  const rewinds = await readRewinds(tree, sides, coverage);
   for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at);
   const gate = new ValueGate(cluster);
   const changed = new Set(rewinds.flatMap((rewind) => [...(rewind?.paths() ?? [])]));
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for (const [index, { into, state, at }] of sides.entries()) {
     const doubts = new Set<Doubt>(rewinds[index]?.isDamaged === true ? ['damaged'] : []);
     if (coverage.of(fromChroot(cluster, root), at) !== 'all') doubts.add('notWatched');
     if (at !== null && coverage.lacksUnreadable(fromChroot(cluster, root), 'below', at))
       doubts.add('unreadable');
     for (const full of changed) {
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       if (into.cancelled()) return;
       const path = belowChroot(cluster, full)!;
       const place = relativePathOf(root, path);
@@ -146,9 +146,9 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
       for (const reason of past?.reasons ?? []) doubts.add(reason);
       if (past?.level === 'unknown' || (past !== undefined && !isValueKnown(past)))
         into.replace(place, unknownNode(place));
-      else if (past?.state) into.replace(place, await nodeBy(tree, path, past.state, 'before', gate));
+      else if (past?.state) into.replace(place, await nodeFromTrail(tree, path, past.state, 'before', gate));
       else if (other?.level !== 'unknown' && other?.state)
-        into.replace(place, await nodeBy(tree, path, other.state, 'after', gate));
+        into.replace(place, await nodeFromTrail(tree, path, other.state, 'after', gate));
     }
     if (at !== null) state.certainty = certaintyOf(doubts);
   }

@@ -64,7 +64,7 @@ async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleS
   return { paths: [path], roots: visibleRoots(sight, path), sight };
 }
 
-async function walked(
+async function walkSide(
   { cluster, path, seen }: TreeRoot,
   into: SideWriter,
   wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
@@ -72,7 +72,7 @@ async function walked(
 ): Promise<void> {
   const client = clusterSession(cluster).use();
   const began = client.lastZxid;
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   const gate = new ValueGate(cluster);
   let read = 0;
   const expect = (_: string, children: number): void => {
@@ -84,7 +84,7 @@ async function walked(
     sight: seen.sight,
     isMasked: gate.hides,
   })) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     if (into.cancelled()) return;
     read += nodes.length;
     const later = nodes.filter(
@@ -101,9 +101,9 @@ async function walked(
 
 async function pastTree(
   { cluster, path, seen }: TreeRoot,
-  moments: readonly (number | null)[],
+  times: readonly (number | null)[],
 ): Promise<PastTree> {
-  for (const at of moments) if (at !== null) await syncFor(cluster, at);
+  for (const at of times) if (at !== null) await syncFor(cluster, at);
   const settledZxid = clusterSession(cluster).use().lastZxid;
   return { cluster, path, sees: (one) => seen.sight.sees(one), settledZxid };
 }
@@ -117,7 +117,7 @@ async function readTree(
   state.expected = await countOf(root.cluster, root.seen.roots);
   const tree = await pastTree(root, [at]);
   const known = recordedOnly(tree, at);
-  await walked(root, into, { acl: true, data: true }, (nodes, changed) => {
+  await walkSide(root, into, { acl: true, data: true }, (nodes, changed) => {
     into.add(known(nodes));
     state.changed += at === null ? changed : 0;
   });
@@ -146,7 +146,7 @@ export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<S
         const otherAt = asked.kind === 'tree' ? (asked.at ?? null) : null;
         const tree = await pastTree(root, [at, otherAt]);
         const [known, otherKnown] = [recordedOnly(tree, at), recordedOnly(tree, otherAt)];
-        await walked(root, into, {}, (nodes) => {
+        await walkSide(root, into, {}, (nodes) => {
           into.add(known(nodes));
           otherInto.add(otherKnown(nodes));
         });

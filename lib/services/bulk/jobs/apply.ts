@@ -51,7 +51,7 @@ interface PreparedItem {
 
 export type ReadSource = (source: NonNullable<JobItem['args']['source']>) => Promise<ImageParts | null>;
 
-const sentences: Partial<Record<ErrorName, string>> = {
+const messages: Partial<Record<ErrorName, string>> = {
   BADVERSION: 'It was changed since the plan was made.',
   NOTEMPTY: 'It has children that are not in the plan or could not be deleted.',
   NOAUTH: 'The console’s identity has no permission for this.',
@@ -67,7 +67,7 @@ export const changedFailure: ItemFailure = {
 };
 
 export function failureForCode(name: ErrorName): ItemFailure {
-  return { code: name, message: sentences[name] ?? `The member answered ${name}.` };
+  return { code: name, message: messages[name] ?? `The member answered ${name}.` };
 }
 
 export type Verdict = 'send' | 'done' | ItemFailure;

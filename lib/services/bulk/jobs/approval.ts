@@ -23,7 +23,7 @@ export function isApproved(job: JobRecord): boolean {
   return !job.facts.needsApproval || how === 'approved' || how === 'emergency';
 }
 
-function signed(actor: Actor, note: string | null) {
+function signature(actor: Actor, note: string | null) {
   return { name: actor.name, at: clock.now(), note: note === '' ? null : note };
 }
 
@@ -51,7 +51,7 @@ function submitForApproval(job: JobRecord, actor: Actor): JobRecord {
   const asked = withApproval(
     { ...job, facts: { ...job.facts, author: job.actor ?? actor }, actor, state: 'waiting' },
     {
-      asked: signed(actor, actor.reason),
+      asked: signature(actor, actor.reason),
       decided: null,
     },
   );
@@ -78,8 +78,8 @@ export function applyApprovalRule(
   if (actor.reason === null)
     throw new ApiError('REASON_REQUIRED', 'An emergency needs a reason, which is included in the alert.');
   const approval = {
-    asked: signed(actor, actor.reason),
-    decided: { ...signed(actor, actor.reason), how: 'emergency' as const },
+    asked: signature(actor, actor.reason),
+    decided: { ...signature(actor, actor.reason), how: 'emergency' as const },
   };
   return { job: withApproval(job, approval), actor: { ...actor, reason: `Emergency: ${actor.reason}` } };
 }
@@ -101,7 +101,7 @@ export function decide(
     throw new ApiError('FORBIDDEN', message, { right: 'approve', cluster: cluster.id });
   }
   const how = decision === 'approve' ? ('approved' as const) : ('refused' as const);
-  const decided = withApproval(job, { ...approval, decided: { ...signed(actor, note.trim()), how } });
+  const decided = withApproval(job, { ...approval, decided: { ...signature(actor, note.trim()), how } });
   if (how === 'refused') {
     const refused: JobRecord = { ...decided, state: 'refused' };
     jobs().store.put(refused);

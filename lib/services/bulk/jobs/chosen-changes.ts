@@ -46,14 +46,14 @@ async function* changesOf(
     plan,
   }: { readonly zxid: bigint | null; readonly rewind: Rewind; readonly plan: PlanBuilder },
 ): AsyncGenerator<ReadChange[]> {
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find(query)) {
-    await turn.yieldIfDue();
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find(query)) {
+    await slice.yieldIfDue();
     if (plan.cancelled()) return;
-    rewind.isDamaged ||= some.isDamaged;
-    yield some.filter(({ kind }) => kind !== 'gap');
+    rewind.isDamaged ||= batch.isDamaged;
+    yield batch.filter(({ kind }) => kind !== 'gap');
     const isOlder = (change: ReadChange): boolean => change.sinceMs === null && change.zxid < zxid!;
-    if (zxid !== null && some.some(isOlder)) return;
+    if (zxid !== null && batch.some(isOlder)) return;
   }
 }
 
@@ -66,13 +66,14 @@ async function noteDoubts(
   await clusterSession(cluster).use().sync('/');
   const checked = { below: request.path };
   if (isPointInTimeRestore(request)) await requireRecorderInSync(cluster, request.from!, checked);
-  else if (request.zxid === undefined && !(await waitForRecorder(cluster, checked))) plan.doubt(['behind']);
-  if (request.client !== undefined) plan.doubt(['addresses']);
-  if (request.zxid !== undefined) return plan.doubt([]);
+  else if (request.zxid === undefined && !(await waitForRecorder(cluster, checked)))
+    plan.addDoubts(['behind']);
+  if (request.client !== undefined) plan.addDoubts(['addresses']);
+  if (request.zxid !== undefined) return plan.addDoubts([]);
   const { doubts, areGapsSummed } = await completenessOf(cluster, query);
   // If the first two matter, the affected znode has its own doubt.
   const harmless = ['thinned', request.to === undefined && 'clocks', areGapsSummed && 'gap'];
-  plan.doubt([...doubts].filter((doubt) => !harmless.includes(doubt)));
+  plan.addDoubts([...doubts].filter((doubt) => !harmless.includes(doubt)));
 }
 
 export async function chosenChanges(
@@ -90,12 +91,12 @@ export async function chosenChanges(
   const before = zxid === null ? {} : { before: idAfter(history, zxid) };
   const parts = { zxid, rewind, plan };
   let firstDeleteMs = Infinity;
-  for await (const some of changesOf(cluster, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
-    for (const change of some) {
+  for await (const batch of changesOf(cluster, { ...query, ...before, fromMs: rewind.readsFromMs }, parts)) {
+    for (const change of batch) {
       if (zxid !== null && change.zxid !== zxid) continue;
       // Other parts of the transaction may have been recorded without its zxid.
-      if (zxid !== null && coverage.isWatchedAt(change.atMs)) plan.doubt(['watch']);
-      else if (zxid !== null && change.sinceMs !== null) plan.doubt(['gap']);
+      if (zxid !== null && coverage.isWatchedAt(change.atMs)) plan.addDoubts(['watch']);
+      else if (zxid !== null && change.sinceMs !== null) plan.addDoubts(['gap']);
       if (change.after === null) firstDeleteMs = Math.min(firstDeleteMs, change.atMs);
       plan.facts.read += 1;
       rewind.takeAway(change);
@@ -114,10 +115,10 @@ export async function chosenChanges(
       kinds: ['delete', 'sessionEnd'],
       fromMs: firstDeleteMs,
     } as const;
-    for await (const some of changesOf(cluster, deletes, parts))
-      for (const change of some)
+    for await (const batch of changesOf(cluster, deletes, parts))
+      for (const change of batch)
         if (!matches(query, change) || (zxid !== null && change.zxid !== zxid)) rewind.deletedByOther(change);
   }
-  if (rewind.isDamaged) plan.doubt(['damaged']);
+  if (rewind.isDamaged) plan.addDoubts(['damaged']);
   return rewind;
 }

@@ -19,8 +19,8 @@ import { touchedBy } from './touched';
  */
 
 export async function readEffects(cluster: ClusterSettings, id: string): Promise<JobEffects> {
-  for (const { cluster: of, paths, isSource } of touchedBy(findJob(cluster, id)))
-    if (isSource !== true) requirePermission(findCluster(of), 'clients', { below: paths });
+  for (const { cluster: clusterId, paths, isSource } of touchedBy(findJob(cluster, id)))
+    if (isSource !== true) requirePermission(findCluster(clusterId), 'clients', { below: paths });
   const { clusters, changed, ephemerals } = plannedOf(cluster, id);
   const now = clock.now();
   const sources: ReadingSource[] = [];
@@ -28,14 +28,14 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
   const watchers = new Set<bigint>();
   const clients = new Map<string, { address: string | null; member: string | null }>();
   const watchersOf = new Map<string, (path: string) => readonly bigint[] | undefined>();
-  for (const of of clusters) {
-    const about = findCluster(of);
+  for (const clusterId of clusters) {
+    const settings = findCluster(clusterId);
     const [watches, sessions] = await Promise.all([
-      clusterWatches(about).fresh(now),
-      clusterSessions(about).fresh(now),
+      clusterWatches(settings).fresh(now),
+      clusterSessions(settings).fresh(now),
     ]);
     sources.push(...watches.sources, ...sessions.sources);
-    watchersOf.set(of, (path) => watches.byPath.get(fromChroot(about, path)));
+    watchersOf.set(clusterId, (path) => watches.byPath.get(fromChroot(settings, path)));
     for (const { owner } of ephemerals) {
       const facts = sessions.sessions.get(BigInt(owner));
       if (facts === undefined) continue;
@@ -43,10 +43,10 @@ export async function readEffects(cluster: ClusterSettings, id: string): Promise
     }
   }
   // ACL changes fire no watches. Members report only data watches, not child watches.
-  const turn = new TimeSlice();
-  for (const { cluster: of, path } of changed) {
-    await turn.yieldIfDue();
-    const ids = watchersOf.get(of)?.(path);
+  const slice = new TimeSlice();
+  for (const { cluster: clusterId, path } of changed) {
+    await slice.yieldIfDue();
+    const ids = watchersOf.get(clusterId)?.(path);
     if (ids === undefined) continue;
     watched.push({ path, watchers: ids.length });
     for (const one of ids) watchers.add(one);

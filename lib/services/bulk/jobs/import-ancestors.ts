@@ -13,7 +13,7 @@ export interface TargetNode extends ImportNode {
 /** The planned state of a znode, as far as it matters to its descendants. */
 export interface Ancestor {
   /** Whether it can have children: it will exist, and is not ephemeral. */
-  readonly canHold: boolean;
+  readonly canBeParent: boolean;
   readonly isNew: boolean;
   readonly acl: readonly Acl[] | null;
 }
@@ -48,11 +48,11 @@ export class ImportAncestors {
     const { target } = this;
     const path = destinationOf(target, node.path);
     while (this.chain.length > 0 && !isBelow(path, this.chain.at(-1)!)) this.chain.pop();
-    const held = this.chain.at(-1) ?? parentPath(target);
+    const nearest = this.chain.at(-1) ?? parentPath(target);
     const missing: TargetNode[] = [];
     for (let above = path; above !== '/' && above !== target;) {
       above = parentPath(above);
-      if (above === '/' || above === held) break;
+      if (above === '/' || above === nearest) break;
       missing.push({ path: above, data: null, acl: null, implied: true });
     }
     missing.reverse();
@@ -67,7 +67,7 @@ export class ImportAncestors {
 
   /** Moves on to a znode and returns its parent, or null for the topmost one. */
   enter(path: string): Ancestor | null {
-    while (this.frames.length > 0 && !isBelow(path, this.frames.at(-1)!.path)) this.leave();
+    while (this.frames.length > 0 && !isBelow(path, this.frames.at(-1)!.path)) this.pop();
     return this.frames.at(-1) ?? null;
   }
 
@@ -75,22 +75,22 @@ export class ImportAncestors {
     const parent = this.frames.at(-1);
     if (parent !== undefined) {
       parent.children += 1;
-      if (ancestor.canHold) parent.made += 1;
+      if (ancestor.canBeParent) parent.made += 1;
     }
     this.frames.push({ ...ancestor, path, cversion: cversion ?? null, children: 0, made: 0 });
   }
 
   end(): void {
-    while (this.frames.length > 0) this.leave();
+    while (this.frames.length > 0) this.pop();
   }
 
   /**
    * The sequence counter is the number of children ever created. `cversion` counts creates and deletes, so the counter
    * is (`cversion` + remaining children) / 2.
    */
-  private leave(): void {
-    const { path, isNew, canHold, cversion, children, made } = this.frames.pop()!;
-    if (!isNew || !canHold || cversion === null) return;
+  private pop(): void {
+    const { path, isNew, canBeParent, cversion, children, made } = this.frames.pop()!;
+    if (!isNew || !canBeParent || cversion === null) return;
     if ((cversion + children) / 2 > made) this.onCounter(path);
   }
 }

@@ -18,7 +18,7 @@ export interface PruneOptions {
   /** Znodes in the file are kept. */
   readonly staging: Staging;
   /** Whether the file itself lists these deletes. If not, what its export could not read is kept too. */
-  readonly isAsked: boolean;
+  readonly isExplicit: boolean;
 }
 
 /**
@@ -26,13 +26,13 @@ export interface PruneOptions {
  * are kept, because their deletion could not be undone.
  */
 export async function pruneTrees(
-  { cluster, target, roots, staging, isAsked }: PruneOptions,
+  { cluster, target, roots, staging, isExplicit }: PruneOptions,
   acls: PlannedAcls,
   plan: PlanBuilder,
 ): Promise<void> {
   const deletes = new TreeDeletes(cluster, acls, plan);
   const client = clusterSession(cluster).use();
-  const isUnread = (at: string): boolean => !isAsked && (!staging.isUnreadKnown || staging.isUnread(at));
+  const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
   await walk(cluster, roots, {
     wants: { acl: true },
     cancelled: plan.cancelled,
@@ -42,21 +42,21 @@ export async function pruneTrees(
         const { path, place, stat, acl, readable } = node;
         const at = pathBelow(path, target);
         const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
-        const isKept = path === '/' || (!isAsked && path === target) || staging.has(at);
+        const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
         // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
-        const isLive = !isAsked && stat !== null && isEphemeral(stat.ephemeralOwner);
+        const isLive = !isExplicit && stat !== null && isEphemeral(stat.ephemeralOwner);
         if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
-          if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
+          if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
           await deletes.add(node);
           continue;
         }
         deletes.keep(place);
         acls.note(path, acl);
         if (isKept) continue;
-        if (isLive) plan.leave(path, 'ephemeral');
-        else if (!isUnread(at)) plan.leave(path, loss === 'aclHidden' ? loss : 'unreadable');
+        if (isLive) plan.skip(path, 'ephemeral');
+        else if (!isUnread(at)) plan.skip(path, loss === 'aclHidden' ? loss : 'unreadable');
         // Paths that the file lists as unread were already reported.
-        else if (!staging.isNamedUnread(at)) plan.leave(path, 'unread');
+        else if (!staging.isNamedUnread(at)) plan.skip(path, 'unread');
       }
     },
   });

@@ -24,9 +24,9 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
   if (item === null || row === undefined)
     throw new ApiError('UNKNOWN_JOB', `The job has no item ${seq}.`, { id, seq });
   if (row.state !== 'pending') {
-    const kept = journal().ofItem(job.id, item);
+    const kept = journal().findItem(job.id, item);
     const isKnown = kept !== null && (kept.before !== null || kept.after !== null);
-    const [before, after] = await shown(gate, item, kept?.before ?? null, kept?.after ?? null);
+    const [before, after] = await gated(gate, item, kept?.before ?? null, kept?.after ?? null);
     return { item: row, isKnown, before, after, fault: null, ...substitutionsIn(after, item) };
   }
   const session = clusterSession(findCluster(item.cluster));
@@ -35,7 +35,7 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
       readParts(clusterSession(findCluster(source.cluster)).use(), source.path),
     ),
   );
-  const [before, after] = await shown(gate, item, preview.before, preview.after);
+  const [before, after] = await gated(gate, item, preview.before, preview.after);
   return { item: row, isKnown: true, before, after, fault: preview.fault, ...substitutionsIn(after, item) };
 }
 
@@ -47,12 +47,15 @@ function substitutionsIn(after: NodeImage | null, { args }: JobItem): Pick<JobIt
 
 type Images = [NodeImage | null, NodeImage | null];
 
-async function shown(gate: JobGate, item: JobItem, ...[before, after]: Images): Promise<Images> {
-  return [small(await gate.image(item, before, 'before')), small(await gate.image(item, after, 'after'))];
+async function gated(gate: JobGate, item: JobItem, ...[before, after]: Images): Promise<Images> {
+  return [
+    omitLarge(await gate.image(item, before, 'before')),
+    omitLarge(await gate.image(item, after, 'after')),
+  ];
 }
 
 /** Omits a value that is too large to be compared on the page. */
-function small(image: NodeImage | null): NodeImage | null {
+function omitLarge(image: NodeImage | null): NodeImage | null {
   if (image === null || image.data === null || image.dataLength <= valueBytesEager) return image;
   return { ...image, data: null, dataOmitted: 'tooLarge' };
 }

@@ -18,7 +18,7 @@ export const stageSize = 2 ** 40;
 
 const pending = 0;
 const succeeded = 1;
-const faulty = 2;
+const failedState = 2;
 /** Without the hint, SQLite would scan all items of a job, because they are already in order. */
 const byState = 'jobItems INDEXED BY jobItemsByState';
 /** The number of rows that are read or deleted at a time, so that other requests are served in between. */
@@ -135,7 +135,7 @@ export class JobItems {
     const failed = results.filter(({ fault }) => fault !== null).length;
     this.db.transaction(() => {
       for (const { seq, fault } of results) {
-        const state = fault === null ? succeeded : faulty;
+        const state = fault === null ? succeeded : failedState;
         update.run(state, fault?.code ?? null, fault?.message ?? null, job, seq);
       }
       this.db
@@ -180,7 +180,7 @@ export class JobItems {
   }
 
   /** Yields all items with their values, one at a time. */
-  *whole(job: string): Generator<JobItem> {
+  *all(job: string): Generator<JobItem> {
     for (const { seq } of this.report(job)) {
       const item = this.get(job, seq);
       if (item !== null) yield item;
@@ -194,12 +194,12 @@ export class JobItems {
 
   /** Yields the paths that pending items create, set or delete. ACL changes are skipped, because they fire no watches. */
   *pending(job: string): Generator<{ cluster: string; path: string }> {
-    const some = this.db.prepare(
+    const query = this.db.prepare(
       `SELECT seq, cluster, op, path FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
        ORDER BY seq LIMIT ${pageRows}`,
     );
     for (let after = -1; ;) {
-      const rows = some.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
+      const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
       for (const { cluster, op, path } of rows) if (op !== 'acl') yield { cluster, path };
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
@@ -217,7 +217,7 @@ export class JobItems {
   faults(job: string, limit: number): { path: string; code: string; message: string }[] {
     return this.db
       .prepare(
-        `SELECT path, code, message FROM ${byState} WHERE job = ? AND state = ${faulty} ORDER BY seq LIMIT ?`,
+        `SELECT path, code, message FROM ${byState} WHERE job = ? AND state = ${failedState} ORDER BY seq LIMIT ?`,
       )
       .all(job, limit) as { path: string; code: string; message: string }[];
   }

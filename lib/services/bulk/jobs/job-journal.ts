@@ -69,8 +69,8 @@ export class JobJournal {
 
   constructor(private readonly job: JobRecord) {
     this.kept = job.facts.undo.kept;
-    const held = journalSafely((journal) => journal.openItems(job.id)) ?? [];
-    for (const { id, cluster, kind, path, before } of held)
+    const unsettled = journalSafely((journal) => journal.openItems(job.id)) ?? [];
+    for (const { id, cluster, kind, path, before } of unsettled)
       this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
   }
 

@@ -95,7 +95,7 @@ export class JobRun {
 
   private async perform(cluster: ClusterSettings, chunk: readonly JobItem[]): Promise<void> {
     const blocked = chunk.filter((item) => this.failedDependencyOf(item) !== null);
-    const free = chunk.filter((item) => !blocked.includes(item));
+    const ready = chunk.filter((item) => !blocked.includes(item));
     const results: AppliedItem[] = blocked.map((item) => ({
       item,
       fault: dependencyFailure(this.failedDependencyOf(item) ?? ''),
@@ -103,7 +103,7 @@ export class JobRun {
       before: null,
       after: null,
     }));
-    if (free.length > 0) results.push(...(await this.apply(cluster, free)));
+    if (ready.length > 0) results.push(...(await this.apply(cluster, ready)));
     this.settle(cluster, results);
   }
 
@@ -133,9 +133,9 @@ export class JobRun {
   private failedDependencyOf(item: JobItem): string | null {
     if (item.op !== 'create' && item.op !== 'delete') return null;
     for (const path of this.failedPaths.get(item.op) ?? []) {
-      const hangs =
+      const depends =
         item.op === 'create' ? item.path.startsWith(`${path}/`) : path.startsWith(`${item.path}/`);
-      if (hangs) return path;
+      if (depends) return path;
     }
     return null;
   }

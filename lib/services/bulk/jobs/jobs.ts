@@ -50,11 +50,11 @@ function requireFreeSlot(): void {
   );
 }
 
-function hold(id: string): ActiveJob {
+function takeSlot(id: string): ActiveJob {
   requireFreeSlot();
-  const own: ActiveJob = { stopAsked: false };
-  jobs().busy.set(id, own);
-  return own;
+  const active: ActiveJob = { stopAsked: false };
+  jobs().busy.set(id, active);
+  return active;
 }
 
 /** Starts planning a job. This changes no znodes. */
@@ -68,7 +68,7 @@ export async function planJob(
   const { store, busy } = jobs();
   const actor = currentActor();
   const id = randomUUID();
-  const own = hold(id);
+  const active = takeSlot(id);
   const roots = rootsOf(request);
   const plan = new PlanBuilder(
     {
@@ -78,7 +78,7 @@ export async function planJob(
       },
       remove: (seqs) => store.items.remove(id, seqs),
     },
-    () => own.stopAsked,
+    () => active.stopAsked,
     pathNeedsApproval,
   );
   plan.facts.roots = roots.length;
@@ -104,7 +104,7 @@ export async function planJob(
     .then(async () => {
       plan.flush();
       plan.facts.quotas = await plan.quotas.excesses(plan.cancelled);
-      saveJob(store, { ...job, facts: plan.facts, state: own.stopAsked ? 'cancelled' : 'planned' });
+      saveJob(store, { ...job, facts: plan.facts, state: active.stopAsked ? 'cancelled' : 'planned' });
     })
     .catch((error: unknown) =>
       saveJob(store, { ...job, facts: plan.facts, state: 'failed', error: jobErrorOf(cluster, job, error) }),
@@ -174,7 +174,7 @@ function requireControl(job: JobRecord): void {
   Object.assign(currentAuditContext(), { act: 'jobs', paths: [job.path] } satisfies Partial<AuditContext>);
   requireJobs(job);
   if (job.kind !== 'change' || !needsLogin() || isOwnJob(job)) return;
-  const items = [...jobs().store.items.whole(job.id)];
+  const items = [...jobs().store.items.all(job.id)];
   const unknown = { cluster: job.cluster, op: 'set', path: job.path, args: {} } as const;
   requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);
 }
@@ -188,8 +188,8 @@ export async function runJob(cluster: ClusterSettings, id: string, run: JobRunRe
   requireControl(job);
   requireChanges(job, actor);
   requireConfirmed(job, run);
-  const wish = applyApprovalRule(job, run, actor);
-  return 'held' in wish ? viewOf(wish.held) : begin(cluster, wish.job, wish.actor);
+  const decision = applyApprovalRule(job, run, actor);
+  return 'held' in decision ? viewOf(decision.held) : begin(cluster, decision.job, decision.actor);
 }
 
 /** A second person approves or rejects a waiting plan. An approved plan runs with the requester's permissions. */
@@ -219,13 +219,13 @@ function begin(cluster: ClusterSettings, job: JobRecord, actor: Actor): JobView 
   const { id } = job;
   const { store } = jobs();
   const clusters = store.items.clustersOf(id).map(findCluster);
-  const own = hold(id);
+  const active = takeSlot(id);
   // After an approval, the request is the approver's and the work is the requester's.
   const head = job.head ?? asActor(actor, () => openHead(job, actor));
   const running: JobRecord = { ...job, state: 'running', actor, head, error: null };
   store.put(running);
   unsavedJobs().delete(id);
-  void asActor(actor, () => work(cluster, running, clusters, own));
+  void asActor(actor, () => work(cluster, running, clusters, active));
   return viewOf(running);
 }
 
@@ -248,19 +248,19 @@ async function work(
   cluster: ClusterSettings,
   job: JobRecord,
   clusters: readonly ClusterSettings[],
-  own: ActiveJob,
+  active: ActiveJob,
 ): Promise<void> {
   const { store, busy } = jobs();
   const releases = clusters.map((touched) => clusterSession(touched).hold());
   const sent: JournaledWrite = { session: null, zxid: null };
   let ended: JobRecord;
   try {
-    const run = new JobRun({ job, store, clusterOf: findCluster, cancelled: () => own.stopAsked });
+    const run = new JobRun({ job, store, clusterOf: findCluster, cancelled: () => active.stopAsked });
     ended = { ...job, state: await asJournaled(sent, () => run.run()) };
   } catch (error) {
     ended = {
       ...job,
-      state: own.stopAsked ? 'cancelled' : 'interrupted',
+      state: active.stopAsked ? 'cancelled' : 'interrupted',
       error: jobErrorOf(cluster, job, error),
     };
   }
@@ -292,12 +292,12 @@ export function stopJob(cluster: ClusterSettings, id: string): JobView {
   const job = findJob(cluster, id);
   requireControl(job);
   const { store, busy } = jobs();
-  const own = busy.get(id);
-  if (own !== undefined) own.stopAsked = true;
+  const active = busy.get(id);
+  if (active !== undefined) active.stopAsked = true;
   else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
-    const given: JobRecord = { ...job, state: 'cancelled' };
-    store.put(given);
-    settleHead(store, given);
+    const cancelled: JobRecord = { ...job, state: 'cancelled' };
+    store.put(cancelled);
+    settleHead(store, cancelled);
   }
   return readJob(cluster, id);
 }

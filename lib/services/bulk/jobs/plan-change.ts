@@ -55,12 +55,12 @@ async function planUndo(
   if (change === null || change.row.path !== path || visibleChange(cluster.id, change.row) === null)
     throw new ApiError('UNKNOWN_CHANGE', `There is no change ${id} of ${path}.`);
   lineageOf(cluster.id).requireSame(change.row.at, 'The change');
-  plan.doubt(doubtsOfChange(cluster, change));
+  plan.addDoubts(doubtsOfChange(cluster, change));
   const { before } = change;
-  if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return plan.leave(path, 'ephemeral');
+  if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return plan.skip(path, 'ephemeral');
   const item = inverseOf(change);
-  if (item === null) return plan.leave(path, 'notKept');
-  if (await wouldDisclose(cluster, change)) return plan.leave(path, 'valueHidden');
+  if (item === null) return plan.skip(path, 'notKept');
+  if (await wouldDisclose(cluster, change)) return plan.skip(path, 'valueHidden');
   const recordedAcl = recorded !== null && item.op === 'set' ? before?.acl : null;
   const args = { ...item.args, isRecorded: recorded !== null, ...(recordedAcl && { recordedAcl }) };
   await addCheckedItems([{ ...item, args }], await targetOf(cluster, plan), plan);

@@ -47,12 +47,12 @@ export async function readPlanCommands(cluster: ClusterSettings, id: string): Pr
   const { items } = store.counts(id);
   if (facts.roots === 1 && facts.leftCount === 0 && items > 1) {
     if (kind === 'deleteTree') return commandListOf(['deleteall', path]);
-    const [first] = store.items.whole(id);
+    const [first] = store.items.all(id);
     if (kind === 'aclTree' && first?.args.acl !== undefined) return aclTreeCommands(path, first.args.acl);
   }
   if (items > planCommandsMax) return noCommandsBecause('tooMany');
   const lists: CommandList[] = [];
-  for (const item of store.items.whole(id)) {
+  for (const item of store.items.all(id)) {
     const list = await commandsOf(cluster, id, item);
     if (list.why !== null) return list;
     lists.push(list);

@@ -35,7 +35,7 @@ export async function planSaved(
   plan: PlanBuilder,
 ): Promise<void> {
   const certainty = (await fileHead(file)).plan?.certainty;
-  if (certainty !== undefined) plan.doubt(certainty.reasons);
+  if (certainty !== undefined) plan.addDoubts(certainty.reasons);
   const target = await targetOf(cluster, plan);
   let items: NewItem[] = [];
   const flush = async (): Promise<void> => {
@@ -76,9 +76,9 @@ function lineOf({ op, path, args, data }: JobItem, root: string): string {
 /** A file with missing values would not match the plan, so the caller must be able to see all of them. */
 async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<void> {
   const gate = new JobGate(job, { reveals: 'all', onRevealed: revealed.add });
-  const turn = new TimeSlice();
-  for (const item of jobs().store.items.whole(job.id)) {
-    await turn.yieldIfDue();
+  const slice = new TimeSlice();
+  for (const item of jobs().store.items.all(job.id)) {
+    await slice.yieldIfDue();
     const { path } = item;
     const refusal = await gate.refusal(item);
     if (refusal === null) continue;
@@ -105,7 +105,7 @@ export async function planText(cluster: ClusterSettings, id: string): Promise<It
     const { certainty } = job.facts;
     const head = { cluster: cluster.id, root: job.path, at: new Date(job.at).toISOString() };
     yield planHeadLine(certainty?.level === 'approximate' ? { ...head, certainty } : head);
-    for (const item of jobs().store.items.whole(job.id)) yield lineOf(item, job.path);
+    for (const item of jobs().store.items.all(job.id)) yield lineOf(item, job.path);
     yield planEndLine;
   }
   return text();

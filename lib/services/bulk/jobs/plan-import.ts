@@ -45,8 +45,8 @@ export async function planImport(
   const work = async (staged: StagedImport): Promise<void> => {
     const { staging, left, deletes, lacksAcls } = staged;
     const { path } = options;
-    for (const one of left) plan.leave(destinationOf(path, one.path), one.why);
-    for (const one of staging.unread()) plan.leave(destinationOf(path, one), 'unread');
+    for (const one of left) plan.skip(destinationOf(path, one.path), one.why);
+    for (const one of staging.unread()) plan.skip(destinationOf(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
     plan.facts.expected = staging.count;
     const acls = await PlannedAcls.of(cluster, plan.cancelled);
@@ -55,14 +55,14 @@ export async function planImport(
     // If the file was not read to the end, it is not known which znodes it lacks.
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
-    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isAsked: true }, acls, plan);
-    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isAsked: false }, acls, plan);
+    if (roots.length > 0) await pruneTrees({ ...pruned, roots, isExplicit: true }, acls, plan);
+    if (options.prune) await pruneTrees({ ...pruned, roots: [path], isExplicit: false }, acls, plan);
   };
   await withStaged(options.file, options, work, plan.cancelled);
 }
 
 class ImportComparison {
-  private readonly above: ImportAncestors;
+  private readonly ancestors: ImportAncestors;
   private readonly kinds: NewKinds;
   private readonly gate: ValueGate;
   private readonly window = new ReadWindow();
@@ -73,51 +73,53 @@ class ImportComparison {
     private readonly acls: PlannedAcls,
     private readonly plan: PlanBuilder,
   ) {
-    this.above = new ImportAncestors(options.path, (path) => plan.counter(path));
+    this.ancestors = new ImportAncestors(options.path, (path) => plan.noteCounter(path));
     this.kinds = new NewKinds(cluster, plan);
     this.gate = new ValueGate(cluster, { reveals: 'all' });
   }
 
   async add(pages: Iterable<readonly ImportNode[]>): Promise<void> {
-    const { plan, above } = this;
-    const turn = new TimeSlice();
+    const { plan, ancestors } = this;
+    const slice = new TimeSlice();
     for (const page of pages) {
       if (plan.cancelled()) return;
-      const wanted = page.filter((node) => !this.isSystem(node)).flatMap((node) => above.withImplied(node));
+      const wanted = page
+        .filter((node) => !this.isSystem(node))
+        .flatMap((node) => ancestors.withImplied(node));
       const found = await this.read(wanted);
       for (const node of wanted) {
-        await turn.yieldIfDue();
-        const parent = above.enter(node.path);
+        await slice.yieldIfDue();
+        const parent = ancestors.enter(node.path);
         const now = found.get(node.path) ?? null;
-        const isThere = await this.compare(node, now, parent);
-        above.push(node, {
-          canHold: isThere,
+        const canBeParent = await this.compare(node, now, parent);
+        ancestors.push(node, {
+          canBeParent,
           isNew: now === null,
           acl: now === null ? aclOf(node.acl ?? openEntries) : now.acl,
         });
       }
       plan.facts.read += page.length;
     }
-    above.end();
+    ancestors.end();
   }
 
   /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
   private isSystem(node: ImportNode): boolean {
     const path = destinationOf(this.options.path, node.path);
     const isSystem = clusterSession(this.cluster).use().isSystem(path);
-    if (isSystem) this.plan.leave(path, 'system');
+    if (isSystem) this.plan.skip(path, 'system');
     return isSystem;
   }
 
   /** Reads the current znodes. Skips paths below a znode that does not exist. */
   private async read(wanted: readonly TargetNode[]): Promise<ReadonlyMap<string, ImageParts | null>> {
     const { cluster, plan, window } = this;
-    const missing = this.above.missing;
-    const asked = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
-    if (asked.length === 0) return new Map();
-    await pacesOf(cluster).reads.wait(asked.length * 2);
+    const missing = this.ancestors.missing;
+    const toRead = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
+    if (toRead.length === 0) return new Map();
+    await pacesOf(cluster).reads.wait(toRead.length * 2);
     const found = await withReconnectRetry(cluster, plan.cancelled, (client) =>
-      window.map(asked, async ({ path }) => [path, await readParts(client, path)] as const),
+      window.map(toRead, async ({ path }) => [path, await readParts(client, path)] as const),
     );
     return new Map(found);
   }
@@ -126,11 +128,11 @@ class ImportComparison {
   private async compare(node: TargetNode, now: ImageParts | null, parent: Ancestor | null): Promise<boolean> {
     const { plan } = this;
     const { path } = node;
-    if (node.isNot !== undefined) plan.leave(path, node.isNot);
+    if (node.isNot !== undefined) plan.skip(path, node.isNot);
     else if (now === null) return this.create(node, parent);
     else if (now.stat !== null && isEphemeral(now.stat.ephemeralOwner)) {
       // Only its session should write an ephemeral.
-      if (!node.implied) plan.leave(path, 'ephemeral');
+      if (!node.implied) plan.skip(path, 'ephemeral');
       return false;
     } else if (!node.implied) await this.change(node, now);
     return now !== null;
@@ -139,12 +141,13 @@ class ImportComparison {
   private async create(node: TargetNode, parent: Ancestor | null): Promise<boolean> {
     const { cluster, acls, plan } = this;
     const { path, data } = node;
-    if (parent !== null && !parent.canHold) {
-      plan.leave(path, 'noParent');
+    if (parent !== null && !parent.canBeParent) {
+      plan.skip(path, 'noParent');
       return false;
     }
-    const isAllowed = parent === null ? await acls.allow(path, 'CREATE') : acls.gives(parent.acl, 'CREATE');
-    if (!isAllowed) plan.refuse(path);
+    const isAllowed =
+      parent === null ? await acls.parentAllows(path, 'CREATE') : acls.grants(parent.acl, 'CREATE');
+    if (!isAllowed) plan.noteDenied(path);
     const kind = node.kind === undefined ? {} : await this.kinds.argsOf(node.kind);
     const args = { acl: node.acl ?? openEntries, ...kind };
     const bytes = data?.byteLength ?? 0;
@@ -157,7 +160,7 @@ class ImportComparison {
   private async change({ path, data, acl }: TargetNode, now: ImageParts): Promise<void> {
     const { plan } = this;
     const cluster = this.cluster.id;
-    if (now.stat === null || now.data === 'noAuth') return plan.leave(path, 'unreadable');
+    if (now.stat === null || now.data === 'noAuth') return plan.skip(path, 'unreadable');
     // Reporting a masked value as unchanged would confirm a guess.
     const isHidden = now.stat.dataLength > 0 && (await this.gate.refusal(path)) === 'masked';
     const same =
@@ -167,21 +170,21 @@ class ImportComparison {
       plan.facts.unchanged += 1;
       return;
     }
-    if (!this.options.overwrite) return plan.leave(path, isHidden ? 'notCompared' : 'differs');
+    if (!this.options.overwrite) return plan.skip(path, isHidden ? 'notCompared' : 'differs');
     const czxid = formatZxid(now.stat.czxid);
     if (!same) {
       const args = { version: now.stat.version, czxid };
       const bytes = data?.byteLength ?? 0;
       plan.addFound({ cluster, op: 'set', path, args, data }, bytes - now.stat.dataLength);
       const loss = valueLoss(now.stat.dataLength);
-      if (loss !== null) plan.lose(path, loss);
+      if (loss !== null) plan.noteLoss(path, loss);
       plan.facts.bytes += bytes;
     }
     if (!sameAcl && acl !== null) {
       const args = { version: now.stat.aversion, czxid, acl };
       plan.addFound({ cluster, op: 'acl', path, args });
       const loss = aclLoss(now.acl);
-      if (loss !== null) plan.lose(path, loss);
+      if (loss !== null) plan.noteLoss(path, loss);
     }
   }
 }

@@ -64,9 +64,9 @@ export async function planJobUndo(job: string, plan: PlanBuilder): Promise<void>
     targets.set(id, target);
     return target;
   };
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for (let before = Number.MAX_SAFE_INTEGER; ;) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     const changes = journal().jobItems(job, before, pageRows);
     const items = changes.map((change) => itemOf(change, plan)).filter((item) => item !== null);
     // A move can have changes in two clusters, one after the other.
@@ -86,10 +86,10 @@ function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
   const { row, before } = change;
   plan.facts.read += 1;
   if (row.outcome === 'failed') return null;
-  const isOfSession = row.kind === 'delete' && isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'));
-  if (!isOfSession) lineageOf(change.cluster).requireSame(row.at, 'The job');
-  const item = isOfSession ? null : inverseOf(change);
-  if (item === null) plan.leave(row.path, isOfSession ? 'ephemeral' : 'notKept');
+  const wasEphemeral = row.kind === 'delete' && isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'));
+  if (!wasEphemeral) lineageOf(change.cluster).requireSame(row.at, 'The job');
+  const item = wasEphemeral ? null : inverseOf(change);
+  if (item === null) plan.skip(row.path, wasEphemeral ? 'ephemeral' : 'notKept');
   return item;
 }
 
@@ -114,13 +114,13 @@ export async function addCheckedItems(
     const item = items[index]!;
     if (outlook === 'stands') plan.facts.unchanged += 1;
     else if (outlook === 'go' || outlook === 'refused') {
-      if (outlook === 'refused') plan.refuse(item.path);
-      if (loss !== null) plan.lose(item.path, loss);
+      if (outlook === 'refused') plan.noteDenied(item.path);
+      if (loss !== null) plan.noteLoss(item.path, loss);
       const bytes = item.data?.byteLength ?? 0;
       plan.facts.bytes += bytes;
       const { kind, ...args } = item.args;
       const made = kind === undefined ? {} : await kinds.argsOf(kind);
       plan.add({ ...item, args: { ...args, ...made } }, bytes - held);
-    } else plan.leave(item.path, outlook);
+    } else plan.skip(item.path, outlook);
   }
 }

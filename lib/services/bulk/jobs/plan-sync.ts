@@ -31,17 +31,17 @@ const pageBytes = 8 * 1_048_576;
 /** The differences to sync. A new znode includes its ancestors, and a deleted one includes its descendants. */
 class SelectedDifferences {
   private readonly paths: ReadonlySet<string>;
-  private readonly above = new Set<string>();
+  private readonly ancestors = new Set<string>();
 
   constructor(private readonly request: SyncRequest) {
     this.paths = new Set(request.paths);
     for (const path of this.paths)
-      for (let at = path; at !== '/' && !this.above.has((at = parentPath(at)));) this.above.add(at);
+      for (let at = path; at !== '/' && !this.ancestors.has((at = parentPath(at)));) this.ancestors.add(at);
   }
 
   has({ is, path }: DifferenceRow): boolean {
     if (this.request.lists.some((list) => list === is) || this.paths.has(path)) return true;
-    if (is === 'left') return this.above.has(path);
+    if (is === 'left') return this.ancestors.has(path);
     if (is !== 'right' || this.paths.size === 0) return false;
     for (let at = path; at !== '/';) if (this.paths.has((at = parentPath(at)))) return true;
     return false;
@@ -69,8 +69,8 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
 export function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
   const run = comparisonAnywhere(comparison);
   const { side } = run.side('right').state;
-  const isThere = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
-  if (isThere && side.at === undefined) return run;
+  const isTarget = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
+  if (isTarget && side.at === undefined) return run;
   throw new ApiError(
     'BAD_REQUEST',
     `The right side of the comparison is not ${path} of ${cluster.id} as it is now, so it cannot be changed there.`,
@@ -126,14 +126,14 @@ export async function planSync(
 ): Promise<void> {
   const run = requireTarget(cluster, request);
   const { certainty } = run.side('left').state;
-  if (certainty !== undefined) plan.doubt(certainty.reasons);
+  if (certainty !== undefined) plan.addDoubts(certainty.reasons);
   const wanted = new SelectedDifferences(request);
   const { rules } = run.view;
   const target = await targetOf(cluster, plan);
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   for (const is of ['left', 'different', 'right'] as const)
     for (const rows of rowsOf(run, is)) {
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       if (plan.cancelled()) return;
       let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
       for await (const { row, brought } of planRows(
@@ -143,8 +143,8 @@ export async function planSync(
       )) {
         if (plan.cancelled()) return;
         plan.facts.read += 1;
-        const stays = brought === null ? 'parserLimit' : brought.stays;
-        if (stays !== null) plan.leave(absolutePathOf(request.path, row.path), stays);
+        const skipReason = brought === null ? 'parserLimit' : brought.stays;
+        if (skipReason !== null) plan.skip(absolutePathOf(request.path, row.path), skipReason);
         if (brought === null) continue;
         page.items.push(
           ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),

@@ -34,12 +34,12 @@ export async function planDelete(
         plan.facts.read += 1;
         // Its children cannot be listed, so it cannot be deleted.
         if (stat === null || !readable) {
-          plan.leave(path, 'unreadable');
+          plan.skip(path, 'unreadable');
           deletes.keep(node.place);
           continue;
         }
         plan.facts.bytes += stat.dataLength;
-        if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
+        if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
         await deletes.add(node);
       }
     },
@@ -61,20 +61,20 @@ export async function planAcl(
     cancelled: plan.cancelled,
     skip(path) {
       const isSystem = client.isSystem(path);
-      if (isSystem) plan.leave(path, 'system');
+      if (isSystem) plan.skip(path, 'system');
       return isSystem;
     },
     visit(nodes) {
       for (const { path, stat, acl: now } of nodes) {
         plan.facts.read += 1;
-        if (stat === null || now === null) plan.leave(path, 'unreadable');
+        if (stat === null || now === null) plan.skip(path, 'unreadable');
         else if (aclHash(aclView(now)) === wanted) plan.facts.unchanged += 1;
         else {
-          if (!aclMayGrant(now, 'ADMIN', identities)) plan.refuse(path);
+          if (!aclMayGrant(now, 'ADMIN', identities)) plan.noteDenied(path);
           const args = { version: stat.aversion, acl, ...zxidsOf(stat) };
           plan.add({ cluster: cluster.id, op: 'acl', path, args });
           const loss = aclLoss(now);
-          if (loss !== null) plan.lose(path, loss);
+          if (loss !== null) plan.noteLoss(path, loss);
         }
       }
     },
@@ -111,16 +111,17 @@ export async function planCopy({ source, target, copies, move }: CopyPlan, plan:
 
   /** If a znode is skipped, records that in the plan and returns null. */
   const copyOf = async ({ path, place, stat, readable, acl }: WalkedZnode): Promise<Copy | null> => {
-    const above = place.above === null ? null : (copied.get(place.above) ?? null);
-    if (stat === null || acl === null || !readable) plan.leave(path, 'unreadable');
-    else if (isEphemeral(stat.ephemeralOwner)) plan.ephemeral(path, stat.ephemeralOwner);
-    else if (place.above !== null && above === null) plan.leave(path, 'noParent');
-    else if (hiddenDigest(acl) !== null) plan.leave(path, 'aclHidden');
-    else if (!(await sourceAcls.mayRead(path, acl))) plan.leave(path, 'unreadable');
+    const parent = place.parent === null ? null : (copied.get(place.parent) ?? null);
+    if (stat === null || acl === null || !readable) plan.skip(path, 'unreadable');
+    else if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
+    else if (place.parent !== null && parent === null) plan.skip(path, 'noParent');
+    else if (hiddenDigest(acl) !== null) plan.skip(path, 'aclHidden');
+    else if (!(await sourceAcls.mayRead(path, acl))) plan.skip(path, 'unreadable');
     else {
-      const at = above === null ? roots.get(path)! : above.path + path.slice(path.lastIndexOf('/'));
-      const isAllowed = above === null ? await acls.allow(at, 'CREATE') : acls.gives(above.acl, 'CREATE');
-      if (!isAllowed) plan.refuse(at);
+      const at = parent === null ? roots.get(path)! : parent.path + path.slice(path.lastIndexOf('/'));
+      const isAllowed =
+        parent === null ? await acls.parentAllows(at, 'CREATE') : acls.grants(parent.acl, 'CREATE');
+      if (!isAllowed) plan.noteDenied(at);
       await gate.recognise(path);
       plan.facts.bytes += stat.dataLength;
       const args = {

@@ -49,17 +49,17 @@ function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): S
     const net = past.level === 'unknown' ? null : past.state;
     // Outside the chroot, or created and deleted again.
     if (path === null || (past.level === 'exact' && net?.before === null && net.after === null)) continue;
-    plan.doubt(past.reasons);
-    if (isSystem(path)) plan.leave(path, 'system');
+    plan.addDoubts(past.reasons);
+    if (isSystem(path)) plan.skip(path, 'system');
     else if (net?.before?.isEphemeral === true || net?.after?.isEphemeral === true)
-      plan.leave(path, 'ephemeral');
-    else if (net === null || !isValueKnown(past)) plan.leave(path, 'uncertain');
-    else if (net.isOvertaken) plan.leave(path, 'changed');
+      plan.skip(path, 'ephemeral');
+    else if (net === null || !isValueKnown(past)) plan.skip(path, 'uncertain');
+    else if (net.isOvertaken) plan.skip(path, 'changed');
     else {
       const { before, after } = net;
       const keepsAcl = past.level !== 'exact' && before?.czxid === after?.czxid;
-      if (net.isCut) plan.leave(path, 'between');
-      else if (keepsAcl) plan.leave(path, 'aclUncertain');
+      if (net.isCut) plan.skip(path, 'between');
+      else if (keepsAcl) plan.skip(path, 'aclUncertain');
       const list = before === null ? steps.deletes : after === null ? steps.creates : steps.writes;
       list.push({ path, net, keepsAcl });
     }
@@ -145,7 +145,7 @@ export async function planUndoChanges(
   const busy = await busyPaths(cluster, request.path, 'below');
   const target = await targetOf(cluster, plan);
   const { deletes, creates, writes } = stepsOf(cluster, rewind, plan);
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   const gate = new ValueGate(cluster);
   let page: NewItem[] = [];
   let bytes = 0;
@@ -155,16 +155,16 @@ export async function planUndoChanges(
     bytes = 0;
   };
   for (const step of [...deletes, ...creates, ...writes]) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     if (plan.cancelled()) return;
     const items = itemsOf(cluster, step);
-    if (items === null) plan.leave(step.path, 'notKept');
+    if (items === null) plan.skip(step.path, 'notKept');
     else if (items.length === 0) plan.facts.unchanged += 1;
     else if (busy.has(step.path)) plan.busy(step.path);
     for (const item of items ?? []) {
       const { recordedAcl } = item.args;
       if (recordedAcl && item.data?.length && (await gate.wouldDisclose(item.path, aclOf(recordedAcl)))) {
-        plan.leave(item.path, 'valueHidden');
+        plan.skip(item.path, 'valueHidden');
         continue;
       }
       page.push(item);

@@ -105,12 +105,12 @@ export class PlanBuilder {
     const { cluster, op, path } = item;
     if (op === 'create' && this.absent.get(`${cluster}\n${parentPath(path)}`) === true) {
       this.absent.set(`${cluster}\n${path}`, true);
-      this.leave(path, 'noParent');
+      this.skip(path, 'noParent');
       return null;
     }
     if (hiddenDigest(item.args.acl ?? []) !== null) {
       if (op === 'create') this.absent.set(`${cluster}\n${path}`, true);
-      this.leave(path, 'aclHidden');
+      this.skip(path, 'aclHidden');
       return null;
     }
     this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
@@ -143,7 +143,7 @@ export class PlanBuilder {
   }
 
   /** Removes a delete, because a descendant turned out to stay. `isLost` means that undo could not have restored it. */
-  leaveOut({ seq, item, bytes }: Planned, isLost: boolean): void {
+  remove({ seq, item, bytes }: Planned, isLost: boolean): void {
     if (isLost) {
       this.facts.lostCount -= 1;
       this.facts.lost = this.facts.lost.filter(({ path }) => path !== item.path);
@@ -162,31 +162,31 @@ export class PlanBuilder {
     this.removed = [];
   }
 
-  ephemeral(path: string, owner: bigint): void {
+  noteEphemeral(path: string, owner: bigint): void {
     this.facts.ephemeralCount += 1;
     if (this.facts.ephemerals.length < jobListedMax) {
       this.facts.ephemerals.push({ path, owner: formatSessionId(owner) });
     }
   }
 
-  leave(path: string, why: PlanSkipReason): void {
+  skip(path: string, why: PlanSkipReason): void {
     this.facts.leftCount += 1;
     if (this.facts.left.length < jobListedMax) this.facts.left.push({ path, why });
   }
 
   /** Records why the history that the plan is based on may be incomplete. */
-  doubt(reasons: Iterable<Doubt>): void {
+  addDoubts(reasons: Iterable<Doubt>): void {
     this.facts.certainty = certaintyOf([...(this.facts.certainty?.reasons ?? []), ...reasons]);
   }
 
   /** Records that undo will not restore the znode's current state. */
-  lose(path: string, why: IrreversibleReason): void {
+  noteLoss(path: string, why: IrreversibleReason): void {
     this.facts.lostCount += 1;
     if (this.facts.lost.length < jobListedMax) this.facts.lost.push({ path, why });
   }
 
   /** Records a new znode whose sequential children will reuse numbers, or get lower ones. */
-  counter(path: string): void {
+  noteCounter(path: string): void {
     this.facts.counterCount += 1;
     if (this.facts.counters.length < jobListedMax) this.facts.counters.push(path);
   }
@@ -197,7 +197,7 @@ export class PlanBuilder {
     if (this.facts.busy.length < jobListedMax) this.facts.busy.push(path);
   }
 
-  refuse(path: string): void {
+  noteDenied(path: string): void {
     this.facts.refusedCount += 1;
     if (this.facts.refused.length < jobListedMax) this.facts.refused.push(path);
   }

@@ -56,11 +56,11 @@ export function viewOf(job: JobRecord): JobView {
   const { store } = jobs();
   const { items, done, faults } = store.counts(job.id);
   const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
-  const reach = currentPermissions(job.cluster);
+  const access = currentPermissions(job.cluster);
   return {
     ...facts,
     // A quota above the caller's subtree also counts other users' znodes.
-    quotas: facts.quotas.filter(({ path }) => reach.below('read', path)),
+    quotas: facts.quotas.filter(({ path }) => access.below('read', path)),
     id: job.id,
     cluster: job.cluster,
     kind: job.kind,

@@ -41,7 +41,7 @@ export function rootsOf(request: JobRequest): string[] {
     case 'moveTree':
       return topmost(request.from.paths);
     case 'restore':
-      return [restored(request.job).path];
+      return [jobToUndo(request.job).path];
     case 'import':
     case 'undoChanges':
     case 'bringOver':
@@ -65,7 +65,7 @@ function copiesOf({ from, to, into }: CopyRequest): Copied[] {
 
 const unknownJob = (job: string) => new ApiError('UNKNOWN_CHANGE', 'The journal has no such job.', { job });
 
-function restored(job: string) {
+function jobToUndo(job: string) {
   const head = journal().head(job);
   if (head === null) throw unknownJob(job);
   if ((head.row.items ?? 0) > 0 && journal().jobItems(job, Number.MAX_SAFE_INTEGER, 1).length === 0)
@@ -100,14 +100,14 @@ function requireNotSystem(cluster: ClusterSettings, path: string): void {
   throw new ApiError('BAD_PATH', `ZooKeeper does not allow deleting or replacing ${path}.`, { path });
 }
 
-async function requireThere(cluster: ClusterSettings, path: string): Promise<void> {
+async function requireExists(cluster: ClusterSettings, path: string): Promise<void> {
   const session = clusterSession(cluster);
   await withApiErrors(session, path, async () => {
     if ((await shownStat(session.use(), path)) === null) throw new KeeperError('NONODE', { path });
   });
 }
 
-async function requireFree(cluster: ClusterSettings, path: string): Promise<void> {
+async function requireAbsent(cluster: ClusterSettings, path: string): Promise<void> {
   const session = clusterSession(cluster);
   await withApiErrors(session, path, async () => {
     if ((await shownStat(session.use(), path)) !== null) throw new KeeperError('NODEEXISTS', { path });
@@ -137,13 +137,13 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       roots.forEach(requirePath);
       if (request.kind === 'deleteTree' || roots.some((path) => isSystem(cluster, path)))
         for (const path of roots) requireNotSystem(cluster, path);
-      return requireThere(cluster, roots[0] as string);
+      return requireExists(cluster, roots[0] as string);
     }
     case 'change': {
       requirePath(request.change.path);
-      if (request.change.op === 'create') return requireFree(cluster, request.change.path);
+      if (request.change.op === 'create') return requireAbsent(cluster, request.change.path);
       if (request.change.op === 'undo') return;
-      return requireThere(cluster, request.change.path);
+      return requireExists(cluster, request.change.path);
     }
     case 'undoChanges':
       requirePath(request.path);
@@ -151,7 +151,7 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       return isPointInTimeRestore(request) ? requirePast(cluster, request.path, request.from!) : undefined;
     case 'bringOver':
       requireTarget(cluster, request);
-      return requireThere(cluster, request.path);
+      return requireExists(cluster, request.path);
     case 'copyTree':
     case 'moveTree':
       return checkCopy(cluster, request);
@@ -163,14 +163,14 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       // An upload may be large, so it is only validated during planning.
       if (typeof file !== 'string' && !(await isPlanFile(file)))
         await withStaged(file, request, async () => undefined);
-      return requireThere(cluster, parentPath(request.path));
+      return requireExists(cluster, parentPath(request.path));
     }
     case 'restore': {
-      const job = restored(request.job);
+      const job = jobToUndo(request.job);
       if (job.cluster !== cluster.id) {
         throw new ApiError('UNKNOWN_CHANGE', `The journal has no such job of ${cluster.id}.`);
       }
-      await requireThere(cluster, '/');
+      await requireExists(cluster, '/');
       await lineageOf(cluster.id).requireSameSince(job.at, 'The job');
     }
   }
@@ -202,9 +202,9 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
     }
   }
   if (kind === 'moveTree') requireAllowed(source, 'prepare');
-  await requireThere(source, copies[0]!.from);
-  await requireThere(cluster, parentPath(copies[0]!.to));
-  for (const copy of copies) await requireFree(cluster, copy.to);
+  await requireExists(source, copies[0]!.from);
+  await requireExists(cluster, parentPath(copies[0]!.to));
+  for (const copy of copies) await requireAbsent(cluster, copy.to);
 }
 
 export async function planOf(

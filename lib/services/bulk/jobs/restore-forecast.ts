@@ -35,7 +35,7 @@ interface ItemForecast {
 /** The current state of a path. `hidden` is a znode whose Stat the console may not read. */
 type Found = Stat | null | 'hidden';
 
-const seen = (found: Found): Stat | null => (found === 'hidden' ? null : found);
+const statOf = (found: Found): Stat | null => (found === 'hidden' ? null : found);
 
 const whyOf = ({ code }: ItemFailure): PlanSkipReason =>
   code === 'NODEEXISTS' ? 'exists' : code === 'NONODE' ? 'gone' : 'changed';
@@ -69,7 +69,11 @@ export class RestoreForecast {
         const stat = stats[index] ?? null;
         // Do this first, because `outlook` records the ACL that the znode will have.
         const loss = stat === null ? null : await this.lossOf(item, stat);
-        forecasts.push({ outlook: await this.outlook(item, stat), held: seen(stat)?.dataLength ?? 0, loss });
+        forecasts.push({
+          outlook: await this.outlook(item, stat),
+          held: statOf(stat)?.dataLength ?? 0,
+          loss,
+        });
       }
     }
     return forecasts;
@@ -82,27 +86,27 @@ export class RestoreForecast {
 
   private async outlook(item: NewItem, stat: Found): Promise<Outlook> {
     const { op, path, args } = item;
-    const verdict = await this.judged(item, stat);
+    const verdict = await this.verdictOf(item, stat);
     if (verdict === 'done') return 'stands';
     if (verdict !== 'send') return whyOf(verdict);
     if (op === 'create' && !(await this.hasParent(path))) return 'noParent';
-    if (op === 'delete' && (seen(stat)?.numChildren ?? 0) + (this.children.get(path) ?? 0) > 0)
+    if (op === 'delete' && (statOf(stat)?.numChildren ?? 0) + (this.children.get(path) ?? 0) > 0)
       return 'hasChildren';
     const isAllowed =
       op === 'create' || op === 'delete'
-        ? await this.acls.allow(path, permissionFor[op])
-        : await this.acls.allowAt(path, permissionFor[op]);
+        ? await this.acls.parentAllows(path, permissionFor[op])
+        : await this.acls.allows(path, permissionFor[op]);
     this.note(item);
     if (args.acl !== undefined) this.acls.note(path, aclOf(args.acl));
     return isAllowed ? 'go' : 'refused';
   }
 
   /** Returns the verdict that the run would reach now, assuming that earlier items were applied. */
-  private async judged(item: NewItem, found: Found): Promise<Verdict> {
+  private async verdictOf(item: NewItem, found: Found): Promise<Verdict> {
     const { op, path, args, data = null } = item;
-    const stat = seen(found);
-    const isThere = this.planned.get(path) ?? found !== null;
-    if (!isThere) return checkItem({ item, now: null, data });
+    const stat = statOf(found);
+    const exists = this.planned.get(path) ?? found !== null;
+    if (!exists) return checkItem({ item, now: null, data });
     if (op === 'delete' && stat !== null && stat.version !== args.version) return changedFailure;
     const verdict = checkItem({ item, now: { stat, data: 'noAuth', acl: null }, data });
     if (verdict === 'send' || op === 'delete') return verdict;
@@ -125,13 +129,13 @@ export class RestoreForecast {
     const parent = parentPath(path);
     const planned = this.planned.get(parent);
     if (planned !== undefined) return planned;
-    let isThere = this.parents.get(parent);
-    if (isThere === undefined) {
+    let exists = this.parents.get(parent);
+    if (exists === undefined) {
       const stat = await this.stat(parent);
-      isThere = stat !== null && !isEphemeral(seen(stat)?.ephemeralOwner ?? 0n);
-      this.parents.set(parent, isThere);
+      exists = stat !== null && !isEphemeral(statOf(stat)?.ephemeralOwner ?? 0n);
+      this.parents.set(parent, exists);
     }
-    return isThere;
+    return exists;
   }
 
   private note({ op, path }: NewItem): void {

@@ -110,9 +110,9 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
 
 export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
   touchedBy(job).every(({ cluster, paths }) => {
-    const reach = currentPermissions(cluster);
-    const has = isSingle(job.kind) ? reach.at : reach.below;
-    return reach.hasAll(right) || paths.every((path) => has(right, path));
+    const access = currentPermissions(cluster);
+    const has = isSingle(job.kind) ? access.at : access.below;
+    return access.hasAll(right) || paths.every((path) => has(right, path));
   });
 
 /** Whether the caller may read everything that the job touches. It is hidden from other users. */
@@ -144,9 +144,9 @@ export function requireItems(
     );
   const known = new Map<string, ClusterPermissions>();
   const permissionsIn = (cluster: string): ClusterPermissions => {
-    const reach = known.get(cluster) ?? currentPermissions(cluster, actor ?? anonymous);
-    known.set(cluster, reach);
-    return reach;
+    const access = known.get(cluster) ?? currentPermissions(cluster, actor ?? anonymous);
+    known.set(cluster, access);
+    return access;
   };
   const requireAt = (cluster: string, right: RolePermission, path: string): void => {
     if (permissionsIn(cluster).at(right, path)) return;

@@ -33,15 +33,15 @@ export class TreeDeletes {
   async add({ path, place, stat, acl }: WalkedZnode): Promise<void> {
     const { cluster, acls, plan } = this;
     if (stat === null) return this.keep(place);
-    const above = place.above === null ? undefined : this.found.get(place.above);
+    const parent = place.parent === null ? undefined : this.found.get(place.parent);
     const isAllowed =
-      above === undefined ? await acls.allow(path, 'DELETE') : acls.gives(above.acl, 'DELETE');
-    if (!isAllowed) plan.refuse(path);
+      parent === undefined ? await acls.parentAllows(path, 'DELETE') : acls.grants(parent.acl, 'DELETE');
+    if (!isAllowed) plan.noteDenied(path);
     const args = { version: stat.version, aversion: stat.aversion, ...zxidsOf(stat) };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
     // Only its own session can create an ephemeral again, so it is not counted as a loss.
     const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);
-    if (loss !== null) plan.lose(path, loss);
+    if (loss !== null) plan.noteLoss(path, loss);
     this.found.set(place, { acl, planned, isLost: loss !== null });
   }
 
@@ -56,13 +56,13 @@ export class TreeDeletes {
 
   /** Keeps a znode, and therefore its ancestors. The plan lists those that it would have deleted. */
   keep(place: WalkPosition): void {
-    for (let at = place.above; at !== null; at = at.above) {
+    for (let at = place.parent; at !== null; at = at.parent) {
       const found = this.found.get(at);
       // The ancestors of a kept znode are already kept.
       if (found?.planned === null) return;
       if (found === undefined) continue;
-      this.plan.leaveOut(found.planned, found.isLost);
-      this.plan.leave(at.path, 'aboveStaying');
+      this.plan.remove(found.planned, found.isLost);
+      this.plan.skip(at.path, 'aboveStaying');
       found.planned = null;
     }
   }

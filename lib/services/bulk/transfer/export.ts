@@ -16,19 +16,19 @@ export type Emit = (part: string | Uint8Array) => Promise<void>;
 
 /** If the backup fails, writes the reason in its last line and then throws the error. */
 async function exportBackup(run: ExportRun, emit: Emit): Promise<void> {
-  const cut: unknown[] = [];
+  const errors: unknown[] = [];
   const source = {
     cluster: run.cluster.id,
     root: commonAncestorOf(run.roots),
     nodes: run.nodes({ acl: true, data: true }),
     describeFailure(error: unknown) {
-      cut.push(error);
+      errors.push(error);
       return run.failureOf(error).message;
     },
   };
   const progress = { nodes: 0, unread: 0, bytes: 0 };
   for await (const part of gzipText(backupText(source, progress))) await emit(part);
-  if (cut.length > 0) throw cut[0];
+  if (errors.length > 0) throw errors[0];
 }
 
 /** An import with `prune` needs to know which znodes the export could not read. */
@@ -82,7 +82,7 @@ export function writeExport(
   run: ExportRun,
   format: ExportFormat,
   emit: Emit,
-  gone: () => boolean,
+  isAborted: () => boolean,
 ): Promise<void> {
-  return run.write(gone, () => writers[format](run, emit));
+  return run.write(isAborted, () => writers[format](run, emit));
 }

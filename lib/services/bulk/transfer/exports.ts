@@ -15,14 +15,14 @@ import { Revealed } from '@/lib/services/core/redaction/revealed';
 /** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
 
 const stopped: PartError = { code: 'STOPPED', message: 'It was stopped in the console.' };
-const left: PartError = { code: 'LEFT', message: 'The browser ended the download.' };
+const disconnected: PartError = { code: 'LEFT', message: 'The browser ended the download.' };
 
 export class ExportRun extends Run {
   protected readonly failed = { event: 'exportFailed', message: 'an export failed' };
   /** False until the browser starts the download. */
   private isFetched = false;
   private progress = { nodes: 0, unread: 0, bytes: 0 };
-  private gone = (): boolean => false;
+  private isAborted = (): boolean => false;
 
   constructor(
     cluster: ClusterSettings,
@@ -51,17 +51,17 @@ export class ExportRun extends Run {
   }
 
   /** Tracks the writing of the file. A browser may download it again, unless it was stopped in the console. */
-  async write(gone: () => boolean, work: () => Promise<void>): Promise<void> {
+  async write(isAborted: () => boolean, work: () => Promise<void>): Promise<void> {
     if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
     this.isFetched = true;
-    this.gone = gone;
+    this.isAborted = isAborted;
     this.progress = { nodes: 0, unread: 0, bytes: 0 };
     await this.execute(work);
   }
 
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   async *nodes(wants: Pick<TreeWalkOptions, 'acl' | 'data'>): AsyncGenerator<readonly WalkedZnode[]> {
-    const isUnwanted = (): boolean => !this.isRunning || this.gone();
+    const isUnwanted = (): boolean => !this.isRunning || this.isAborted();
     const revealed = new Revealed();
     // A system's tree is useless without its credentials.
     const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
@@ -72,7 +72,7 @@ export class ExportRun extends Run {
         sight: this.seen.sight,
         isMasked: gate.hides,
       })) {
-        if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? left).message);
+        if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? disconnected).message);
         for (const { readable, data } of nodes) {
           this.progress[readable ? 'nodes' : 'unread'] += 1;
           this.progress.bytes += data?.byteLength ?? 0;
@@ -85,7 +85,9 @@ export class ExportRun extends Run {
   }
 
   override failureOf(error: unknown): PartError {
-    return this.error === null && this.gone() ? this.end('stopped', left) : super.failureOf(error);
+    return this.error === null && this.isAborted()
+      ? this.end('stopped', disconnected)
+      : super.failureOf(error);
   }
 }
 
@@ -104,7 +106,7 @@ export function exportFor(
   seen: VisibleSubtrees,
   id: string | undefined,
 ): ExportRun {
-  const announced = id === undefined ? undefined : runs.known(cluster, id);
+  const announced = id === undefined ? undefined : runs.get(cluster, id);
   const isSame = announced?.roots.join('\n') === seen.roots.join('\n');
   return announced !== undefined && isSame ? announced : announceExport(cluster, seen);
 }

@@ -40,7 +40,7 @@ async function stage(
 ): Promise<Omit<StagedImport, 'staging'>> {
   const subtree = new FileSubtree(options.subtree ?? '/');
   const { name, keepTop = false, asItIs } = options;
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   const found = { deletes: [] as string[], left: [] as StagedImport['left'], lacksAcls: false };
   let [hasNodes, hasAcls] = [false, false];
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
@@ -48,7 +48,7 @@ async function stage(
     hasNodes ||= nodes.length > 0;
     hasAcls ||= nodes.some(({ node }) => node.acl !== null);
     for (let at = 0; at < nodes.length; at += stagedAtOnce) {
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       staging.add(nodes.slice(at, at + stagedAtOnce));
     }
     if (part.unread !== undefined) staging.addUnread(subtree.takeTrees(part.unread));

@@ -61,8 +61,8 @@ export interface FoundNode {
 export class Staging {
   private readonly db: Db;
   private readonly insert;
-  private readonly holds;
-  private readonly names;
+  private readonly findNode;
+  private readonly findUnread;
   private hasUnread = false;
   count = 0;
   /** False if the file does not list all of its unreadable paths. */
@@ -73,8 +73,8 @@ export class Staging {
     this.db = new Database(file);
     this.db.exec(`${pragmas} ${schema} BEGIN`);
     this.insert = this.db.prepare('INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)');
-    this.holds = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');
-    this.names = this.db.prepare('SELECT 1 FROM unread WHERE key = ?');
+    this.findNode = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');
+    this.findUnread = this.db.prepare('SELECT 1 FROM unread WHERE key = ?');
   }
 
   add(nodes: readonly FoundNode[]): void {
@@ -100,7 +100,7 @@ export class Staging {
 
   /** Whether the file has a znode or one of its descendants. */
   has(at: string): boolean {
-    return this.holds.get(keyOf(at), endOf(at)) !== undefined;
+    return this.findNode.get(keyOf(at), endOf(at)) !== undefined;
   }
 
   /** Whether the export could not read a znode or one of its ancestors. */
@@ -112,14 +112,14 @@ export class Staging {
   }
 
   isNamedUnread(at: string): boolean {
-    return this.names.get(keyOf(at)) !== undefined;
+    return this.findUnread.get(keyOf(at)) !== undefined;
   }
 
   *unread(): Generator<string> {
-    const some = this.db.prepare(`SELECT key FROM unread WHERE key > ? ORDER BY key LIMIT ${pathsPage}`);
+    const query = this.db.prepare(`SELECT key FROM unread WHERE key > ? ORDER BY key LIMIT ${pathsPage}`);
     if (this.isNamedUnread('')) yield '';
     for (let after = ''; ;) {
-      const rows = some.all(after) as { key: string }[];
+      const rows = query.all(after) as { key: string }[];
       for (const { key } of rows) yield pathOf(key);
       if (rows.length < pathsPage) return;
       after = rows.at(-1)!.key;

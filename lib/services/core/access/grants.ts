@@ -10,14 +10,14 @@ import { needsLogin, type Person } from './person';
 
 type Patterns = readonly PathPattern[] | null;
 
-function inBoth(left: Patterns, right: Patterns): Patterns {
+function intersect(left: Patterns, right: Patterns): Patterns {
   if (left === null || right === null) return left ?? right;
   return left.flatMap((one) => right.flatMap((other) => intersectPatterns(one, other) ?? []));
 }
 
 function limited({ can, paths }: Grant, limits: TokenLimits): Grant {
   const allowed = grantedPermissions(limits.can);
-  const both = inBoth(paths?.map(pathPattern) ?? null, limits.paths?.map(pathPattern) ?? null);
+  const both = intersect(paths?.map(pathPattern) ?? null, limits.paths?.map(pathPattern) ?? null);
   return { can: can.filter((right) => allowed.has(right)), paths: both?.map(({ text }) => text) ?? null };
 }
 

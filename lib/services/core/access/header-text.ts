@@ -30,8 +30,8 @@ function decoded(bytes: Uint8Array, charset: string): string | null {
 
 function textOfWords(words: string): string {
   const parts = [...words.matchAll(encodedWord)];
-  const bytes = parts.map(([, , way, data]) =>
-    way!.toLowerCase() === 'b'
+  const bytes = parts.map(([, , encoding, data]) =>
+    encoding!.toLowerCase() === 'b'
       ? Buffer.from(data!, 'base64')
       : Buffer.from(
           data!

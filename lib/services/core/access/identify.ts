@@ -60,12 +60,12 @@ function byToken(request: RequestWithHeaders): Person | null {
   const claims =
     owner === null
       ? { user: null, groups: [], token: name }
-      : { user: owner, groups: groupsNow(token), token: null };
+      : { user: owner, groups: ownerGroups(token), token: null };
   return { claims, limits, way: 'token', facts: { token: name, ...(subject !== null && { subject }) } };
 }
 
 /** Returns the token owner's groups: the current ones for a local user, otherwise those of the last login. */
-function groupsNow({ name, owner, way, groups }: TokenRecord): readonly string[] {
+function ownerGroups({ name, owner, way, groups }: TokenRecord): readonly string[] {
   if (owner === null || way !== 'password') return groups;
   const user = accounts().users.find(owner);
   if (user !== null) return user.groups;

@@ -55,7 +55,7 @@ function permissionsOfLimits(limits: TokenLimits, cluster: string): ClusterPermi
 const permissionsCache = new WeakMap<readonly Role[], LRUCache<string, ClusterPermissions>>();
 const cacheEntriesMax = 2_000;
 /** Cached per person, because each request checks several times and a person sends many requests. */
-const ofPerson = new WeakMap<
+const personCache = new WeakMap<
   Person,
   { readonly roles: readonly Role[]; readonly of: Map<string, ClusterPermissions> }
 >();
@@ -66,11 +66,11 @@ function findPermissions({ claims, limits }: Person, cluster: string): ClusterPe
     permissionsCache.get(roles) ?? new LRUCache<string, ClusterPermissions>({ max: cacheEntriesMax });
   permissionsCache.set(roles, known);
   const names = roleSubjectsOf(claims);
-  const held = roles.filter((role) => appliesToCluster(role, cluster) && isAssignedTo(role, names));
-  const key = JSON.stringify([cluster, held.map((role) => roles.indexOf(role)), limits]);
+  const assigned = roles.filter((role) => appliesToCluster(role, cluster) && isAssignedTo(role, names));
+  const key = JSON.stringify([cluster, assigned.map((role) => roles.indexOf(role)), limits]);
   const found = known.get(key);
   if (found !== undefined) return found;
-  const permissions = permissionsOfRoles(held);
+  const permissions = permissionsOfRoles(assigned);
   const own =
     limits === null ? permissions : intersectPermissions(permissions, permissionsOfLimits(limits, cluster));
   known.set(key, own);
@@ -82,9 +82,9 @@ export function permissionsFor(person: Person | 'console' | null, cluster: strin
   if (person === 'console' || !needsLogin()) return fullAccess;
   if (person === null) return noAccess;
   const { roles } = consoleHost().settings.access;
-  const known = ofPerson.get(person);
+  const known = personCache.get(person);
   const { of } = known?.roles === roles ? known : { of: new Map<string, ClusterPermissions>() };
-  if (known?.of !== of) ofPerson.set(person, { roles, of });
+  if (known?.of !== of) personCache.set(person, { roles, of });
   const permissions = of.get(cluster) ?? findPermissions(person, cluster);
   of.set(cluster, permissions);
   return permissions;

@@ -9,7 +9,7 @@ import { nameOf, subjectOf, type Person } from './person';
 /** Whether a change of this znode needs a second person's approval (`approval` in the configuration). */
 
 export function pathNeedsApproval(cluster: string, path: string): boolean {
-  return consoleHost().settings.access.approval.some((place) => appliesToZnode(place, cluster, path));
+  return consoleHost().settings.access.approval.some((rule) => appliesToZnode(rule, cluster, path));
 }
 
 /** A direct change cannot be approved, so it must be planned as a job instead. */

@@ -6,10 +6,10 @@ import { currentPermissions } from './decide';
 
 export function currentViewer(cluster: string): Viewer {
   const actor = currentActor();
-  const reachAt = (id: string) => currentPermissions(id, actor);
+  const lookup = (id: string) => currentPermissions(id, actor);
   return {
-    reach: reachAt(cluster),
-    permissionsIn: reachAt,
-    readsAll: consoleHost().settings.clusters.every(({ id }) => reachAt(id).hasAll('read')),
+    reach: lookup(cluster),
+    permissionsIn: lookup,
+    readsAll: consoleHost().settings.clusters.every(({ id }) => lookup(id).hasAll('read')),
   };
 }

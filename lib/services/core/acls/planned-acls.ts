@@ -12,14 +12,14 @@ import { identitiesOf } from './identities';
 import { aclMayGrant } from './lockout';
 
 /** The size of the ACL cache. A tree walk needs the same few ACLs repeatedly. */
-const knownMax = 50_000;
+const cacheMax = 50_000;
 
 /**
  * Predicts whether ACLs would deny a plan's changes. Creates and deletes depend on the parent's ACL, other changes on
  * the znode's own. ACLs that the plan will set are recorded; existing ones are read once and cached.
  */
 export class PlannedAcls {
-  private readonly known = new LRUCache<string, { readonly acl: readonly Acl[] | null }>({ max: knownMax });
+  private readonly cache = new LRUCache<string, { readonly acl: readonly Acl[] | null }>({ max: cacheMax });
 
   private constructor(
     private readonly cluster: ClusterSettings,
@@ -34,18 +34,18 @@ export class PlannedAcls {
 
   /** Records the ACL that a znode has or will have. Null means that it is unreadable. */
   note(path: string, acl: readonly Acl[] | null): void {
-    this.known.set(path, { acl });
+    this.cache.set(path, { acl });
   }
 
   /** False only if the ACL is known and does not grant the console this permission. */
-  gives(acl: readonly Acl[] | null, permission: PermissionName): boolean {
+  grants(acl: readonly Acl[] | null, permission: PermissionName): boolean {
     return aclMayGrant(acl, permission, this.identities);
   }
 
   /** Whether the console may read the value. If the known ACL does not allow it, the member decides. */
   async mayRead(path: string, acl: readonly Acl[] | null): Promise<boolean> {
     if (acl === null) return false;
-    if (this.gives(acl, 'READ')) return true;
+    if (this.grants(acl, 'READ')) return true;
     await pacesOf(this.cluster).reads.wait(1);
     try {
       await withReconnectRetry(this.cluster, this.cancelled, (client) => client.getData(path));
@@ -57,20 +57,20 @@ export class PlannedAcls {
   }
 
   /** False only if the parent's ACL is known and does not grant the console this permission. */
-  async allow(path: string, permission: 'CREATE' | 'DELETE'): Promise<boolean> {
-    return this.allowAt(parentPath(path), permission);
+  async parentAllows(path: string, permission: 'CREATE' | 'DELETE'): Promise<boolean> {
+    return this.allows(parentPath(path), permission);
   }
 
   /** False only if the znode's own ACL is known and does not grant this permission. */
-  async allowAt(path: string, permission: PermissionName): Promise<boolean> {
-    return this.gives(await this.at(path), permission);
+  async allows(path: string, permission: PermissionName): Promise<boolean> {
+    return this.grants(await this.at(path), permission);
   }
 
   /** Returns null if the ACL cannot be read. */
   async at(path: string): Promise<readonly Acl[] | null> {
-    const known = this.known.get(path) ?? { acl: await this.read(path) };
-    this.known.set(path, known);
-    return known.acl;
+    const cache = this.cache.get(path) ?? { acl: await this.read(path) };
+    this.cache.set(path, cache);
+    return cache.acl;
   }
 
   private async read(path: string): Promise<readonly Acl[] | null> {

@@ -8,7 +8,7 @@ export interface AuditContext {
   cluster: string | null;
   paths: readonly string[];
   /** True once the request has been logged, which prevents a duplicate line. */
-  isNoted: boolean;
+  isLogged: boolean;
 }
 
 const storage = () => processSingleton('asked', () => new AsyncLocalStorage<AuditContext>());
@@ -17,7 +17,7 @@ export const newAuditContext = (): AuditContext => ({
   act: 'request',
   cluster: null,
   paths: [],
-  isNoted: false,
+  isLogged: false,
 });
 
 export function withAuditContext<T>(context: AuditContext, work: () => T): T {

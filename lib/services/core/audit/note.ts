@@ -53,7 +53,7 @@ export function writeAuditLine(entry: AuditEntry): void {
 
 export function recordAuditEvent(auditEvent: AuditEvent, actor: Actor = currentActor()): void {
   const { act, result = 'done', cluster = null, paths = [], details = {}, by = actor } = auditEvent;
-  currentAuditContext().isNoted = true;
+  currentAuditContext().isLogged = true;
   const isActor = by.name === actor.name && by.address === actor.address;
   const facts = { ...(isActor && tokenOf(actor)), ...details };
   writeAuditLine({

@@ -37,44 +37,44 @@ export function auditVisibility(): AuditLinePredicate {
   };
 }
 
-const turn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
+const yieldLoop = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 function sequenceOf(id: string | undefined): number | null {
   if (id === undefined) return null;
-  const place = accounts().audit.find(id);
-  if (place === null)
+  const seq = accounts().audit.find(id);
+  if (seq === null)
     throw new ApiError(
       'BAD_REQUEST',
       `The audit log has no line ${id.slice(0, 100)}. It may have been pruned; use "from" instead.`,
     );
-  return place;
+  return seq;
 }
 
 /** Yields the oldest line first. An unknown line id throws immediately, before a download begins. */
-export function auditLines(query: AuditQuery, sees: AuditLinePredicate): AsyncGenerator<AuditLine> {
+export function auditLines(query: AuditQuery, isVisible: AuditLinePredicate): AsyncGenerator<AuditLine> {
   for (const id of [query.after, query.before]) sequenceOf(id);
-  return linesOf(query, sees);
+  return linesOf(query, isVisible);
 }
 
-async function* linesOf(query: AuditQuery, sees: AuditLinePredicate): AsyncGenerator<AuditLine> {
+async function* linesOf(query: AuditQuery, isVisible: AuditLinePredicate): AsyncGenerator<AuditLine> {
   const { audit } = accounts();
   const [dropped, last] = audit.range();
   const start = Math.max(sequenceOf(query.after) ?? 0, dropped);
   const end = Math.min((sequenceOf(query.before) ?? last + 1) - 1, last);
-  const most = query.limit === 'all' ? Infinity : query.limit;
-  const window = (after: number, upTo: number) => audit.between(after, upTo, query).filter(sees);
-  if (query.after === undefined && most !== Infinity) {
-    yield* await newest(window, start, end, most);
+  const limit = query.limit === 'all' ? Infinity : query.limit;
+  const window = (after: number, upTo: number) => audit.between(after, upTo, query).filter(isVisible);
+  if (query.after === undefined && limit !== Infinity) {
+    yield* await newest(window, start, end, limit);
     return;
   }
   let count = 0;
   for (let at = start; at < end; at += windowLines) {
     for (const line of window(at, Math.min(at + windowLines, end))) {
-      if (count === most) return;
+      if (count === limit) return;
       count += 1;
       yield line;
     }
-    await turn();
+    await yieldLoop();
   }
 }
 
@@ -82,15 +82,15 @@ async function newest(
   window: (after: number, upTo: number) => AuditLine[],
   start: number,
   end: number,
-  most: number,
+  limit: number,
 ): Promise<AuditLine[]> {
   const windows: AuditLine[][] = [];
   let count = 0;
-  for (let at = end; at > start && count < most; at -= windowLines) {
+  for (let at = end; at > start && count < limit; at -= windowLines) {
     const found = window(Math.max(at - windowLines, start), at);
     windows.unshift(found);
     count += found.length;
-    await turn();
+    await yieldLoop();
   }
-  return windows.flat().slice(-most);
+  return windows.flat().slice(-limit);
 }

@@ -15,7 +15,7 @@ const ownLinesMax = 50;
 const sourcesMax = 1_000;
 
 interface Repeated {
-  readonly noted: AuditEvent;
+  readonly event: AuditEvent;
   readonly actor: Actor;
   times: number;
 }
@@ -25,7 +25,7 @@ export class DeniedRequestLog {
   private readonly sources = new Map<string, number>();
   private timer: NodeJS.Timeout | null = null;
 
-  constructor(private readonly note: (noted: AuditEvent, actor: Actor) => void) {}
+  constructor(private readonly record: (event: AuditEvent, actor: Actor) => void) {}
 
   add(refused: AuditEvent, actor: Actor): void {
     const source = `${auditNameOf(actor)} ${actor.address}`;
@@ -41,14 +41,14 @@ export class DeniedRequestLog {
     }
     if (isKnown) this.sources.set(source, lines + 1);
     if (key === own) {
-      this.repeated.set(key, { noted: refused, actor, times: 0 });
-      this.note(refused, actor);
+      this.repeated.set(key, { event: refused, actor, times: 0 });
+      this.record(refused, actor);
       return;
     }
     // Above the first limit, the details are dropped. Above the second, the caller is dropped too.
-    const noted: AuditEvent = { act: 'request', result: 'refused' };
+    const event: AuditEvent = { act: 'request', result: 'refused' };
     const nobody: Actor = { address: null, name: null, reason: null, person: null };
-    this.repeated.set(key, { noted, actor: isKnown ? actor : nobody, times: 1 });
+    this.repeated.set(key, { event, actor: isKnown ? actor : nobody, times: 1 });
   }
 
   flush(): void {
@@ -57,19 +57,19 @@ export class DeniedRequestLog {
     const all = [...this.repeated.values()];
     this.repeated.clear();
     this.sources.clear();
-    for (const { noted, actor, times } of all)
-      if (times > 0) this.note({ ...noted, details: { ...noted.details, times } }, actor);
+    for (const { event, actor, times } of all)
+      if (times > 0) this.record({ ...event, details: { ...event.details, times } }, actor);
   }
 }
 
 export function deniedRequestLog(): DeniedRequestLog {
   return processSingleton('auditRefusals', () => {
-    const kept = new DeniedRequestLog(recordAuditEvent);
+    const log = new DeniedRequestLog(recordAuditEvent);
     // Must run before the accounts database closes.
     consoleHost().onStop.unshift(() => {
       dropSingleton('auditRefusals');
-      kept.flush();
+      log.flush();
     });
-    return kept;
+    return log;
   });
 }

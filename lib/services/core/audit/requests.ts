@@ -28,7 +28,7 @@ const routeOf = ({ method, url }: Request): string =>
 
 /** The history logs cluster changes in more detail. This logs all other changes, such as settings. */
 export function noteEnd(context: AuditContext, act: ClusterAction, request: Request, error: unknown): void {
-  if (context.isNoted || act === 'read' || act === 'prepare') return;
+  if (context.isLogged || act === 'read' || act === 'prepare') return;
   if (isApiError(error, 'FORBIDDEN') || isApiError(error, 'BAD_REQUEST')) return;
   const { cluster, paths } = context;
   const details = { request: routeOf(request), ...(error !== null && { code: codeOf(error) }) };

@@ -15,7 +15,7 @@ export type Send = (line: AuditLine) => Promise<void>;
 /** Facility "log audit". */
 const facility = 13;
 const severities = { done: 5, started: 5, unknown: 4, refused: 4, failed: 4 } as const;
-const answerMs = 5_000;
+const timeoutMs = 5_000;
 
 const priorityOf = ({ result }: AuditLine): number => facility * 8 + severities[result];
 
@@ -52,7 +52,7 @@ function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect')
         socket.destroy();
         reject(error);
       };
-      socket.setTimeout(answerMs, () => fail(new Error('no answer')));
+      socket.setTimeout(timeoutMs, () => fail(new Error('no answer')));
       socket.once(readyEvent, () => {
         socket.setTimeout(0);
         resolve(socket);
@@ -68,9 +68,9 @@ function overStream(open: () => Socket, readyEvent: 'connect' | 'secureConnect')
     const socket = await connected();
     const text = Buffer.from(syslogText(line));
     await new Promise<void>((resolve, reject) => {
-      const late = setTimeout(() => socket.destroy(new Error('the write timed out')), answerMs);
+      const timer = setTimeout(() => socket.destroy(new Error('the write timed out')), timeoutMs);
       socket.write(Buffer.concat([Buffer.from(`${text.length} `), text]), (error) => {
-        clearTimeout(late);
+        clearTimeout(timer);
         if (error === null || error === undefined) resolve();
         else reject(error);
       });
@@ -86,12 +86,12 @@ function overSocket(file: string): Send {
     if (current !== null) return current;
     const options = ['--socket', file, '--socket-errors=on', '--tag', 'zoodeck', '--size', '64KiB'];
     const child = spawn(program, [...options, '--prio-prefix'], { stdio: ['pipe', 'ignore', 'ignore'] });
-    const gone = () => {
+    const forget = () => {
       if (current === child) current = null;
     };
-    child.once('error', gone);
-    child.once('exit', gone);
-    child.stdin.on('error', gone);
+    child.once('error', forget);
+    child.once('exit', forget);
+    child.stdin.on('error', forget);
     child.unref();
     current = child;
     return child;

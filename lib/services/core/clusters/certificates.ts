@@ -13,7 +13,7 @@ export interface Validity {
   readonly to: number;
 }
 
-const ofMembers = () => processSingleton('certificates', () => new Map<string, Validity>());
+const memberCerts = () => processSingleton('certificates', () => new Map<string, Validity>());
 
 function validityOf(from: string, to: string): Validity | null {
   const validity = { from: Date.parse(from), to: Date.parse(to) };
@@ -24,7 +24,7 @@ export function noteCertificate(member: Member, stream: Duplex): void {
   if (!(stream instanceof TLSSocket)) return;
   const { valid_from: from, valid_to: to } = stream.getPeerCertificate();
   const validity = validityOf(from, to);
-  if (validity !== null) ofMembers().set(memberName(member), validity);
+  if (validity !== null) memberCerts().set(memberName(member), validity);
 }
 
 const own = new WeakMap<ClusterTls, Validity | null>();
@@ -48,7 +48,7 @@ export function certificatesOf({
   if (tls === null) return [];
   const own = ownCertificate(tls);
   const shown = members.map(memberName).flatMap((member) => {
-    const validity = ofMembers().get(member);
+    const validity = memberCerts().get(member);
     return validity === undefined ? [] : [{ member, validity }];
   });
   return own === null ? shown : [{ member: null, validity: own }, ...shown];

@@ -12,37 +12,37 @@ export interface DeniedRead {
   readonly at: number;
 }
 
-const keptMax = 50;
-const keptMs = 3_600_000;
+const entriesMax = 50;
+const retentionMs = 3_600_000;
 
 export class DeniedReads {
-  private readonly kept = new Map<string, DeniedRead>();
+  private readonly entries = new Map<string, DeniedRead>();
   /** The paths that are being rechecked. Their denials are not recorded. */
   private readonly checked = new Set<string>();
 
   note(path: string, now = clock.now()): void {
     if (isSystem(path) || this.checked.has(path)) return;
     // An unreadable znode may have many unreadable descendants. Only the topmost is tracked.
-    const above = [...this.kept.values()].find((one) => path === one.path || isBelow(path, one.path));
-    if (above !== undefined) return void this.kept.set(above.path, { ...above, at: now });
-    for (const below of this.kept.keys()) if (isBelow(below, path)) this.kept.delete(below);
-    if (this.kept.size < keptMax) this.kept.set(path, { path, since: now, at: now });
+    const above = [...this.entries.values()].find((one) => path === one.path || isBelow(path, one.path));
+    if (above !== undefined) return void this.entries.set(above.path, { ...above, at: now });
+    for (const below of this.entries.keys()) if (isBelow(below, path)) this.entries.delete(below);
+    if (this.entries.size < entriesMax) this.entries.set(path, { path, since: now, at: now });
   }
 
   drop(path: string): void {
-    this.kept.delete(path);
+    this.entries.delete(path);
   }
 
   list(now: number): DeniedRead[] {
-    for (const { path, at } of this.kept.values()) if (now - at > keptMs) this.kept.delete(path);
-    return [...this.kept.values()];
+    for (const { path, at } of this.entries.values()) if (now - at > retentionMs) this.entries.delete(path);
+    return [...this.entries.values()];
   }
 
   /** Rechecks a znode without counting it as an access. */
-  async check<Found>(path: string, look: () => Promise<Found>): Promise<Found> {
+  async check<Found>(path: string, read: () => Promise<Found>): Promise<Found> {
     this.checked.add(path);
     try {
-      return await look();
+      return await read();
     } finally {
       this.checked.delete(path);
     }

@@ -6,7 +6,7 @@ import { isTooLongList } from './long-lists';
 import type { ClusterSession } from './sessions';
 
 /** Maps ZooKeeper error codes to API errors. Any other code indicates a bug. */
-const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) => string]>> = {
+const mappings: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) => string]>> = {
   NONODE: ['NO_NODE', (path) => `There is no node ${path}.`],
   NOAUTH: ['NO_AUTH', (path) => `The console's identity has no permission for this on ${path}.`],
   BADVERSION: ['VERSION_CONFLICT', (path) => `${path} was changed since it was read.`],
@@ -28,7 +28,7 @@ const answers: Partial<Record<ErrorName, readonly [ApiErrorCode, (path: string) 
 };
 
 function fromKeeperError(error: KeeperError, path: string): ApiError | null {
-  const known = answers[error.code];
+  const known = mappings[error.code];
   if (known === undefined) return null;
   const about = error.context.path ?? path;
   return new ApiError(known[0], known[1](about), { path: about, keeperCode: error.code }, { cause: error });

@@ -13,11 +13,11 @@ import type { Db } from '@/lib/store/sqlite/open';
 
 const landmarksMax = 5;
 /** A single znode may just have been recreated. */
-const othersMin = 2;
+const replacedMin = 2;
 /** If the root has more children than this, no landmarks are chosen. */
 const childrenMax = 200;
 
-const madeOf = ({ czxid, ctime }: Stat): string => `${formatZxid(czxid)} ${ctime}`;
+const creationOf = ({ czxid, ctime }: Stat): string => `${formatZxid(czxid)} ${ctime}`;
 
 interface Landmark {
   readonly path: string;
@@ -38,11 +38,11 @@ export class Landmarks {
     const now = await Promise.all(known.map(async ({ path }) => (await client.exists(path)).value));
     const isSame = known.some(({ made }, index) => {
       const stat = now[index] ?? null;
-      return stat !== null && madeOf(stat) === made;
+      return stat !== null && creationOf(stat) === made;
     });
     if (isSame) return false;
     this.remember(await this.oldest(client));
-    return now.filter((stat) => stat !== null).length >= othersMin;
+    return now.filter((stat) => stat !== null).length >= replacedMin;
   }
 
   private async oldest(client: ZooKeeperClient): Promise<Landmark[]> {
@@ -57,7 +57,7 @@ export class Landmarks {
       )
       .sort((a, b) => (a.stat.czxid < b.stat.czxid ? -1 : 1))
       .slice(0, landmarksMax)
-      .map(({ path, stat }) => ({ path, made: madeOf(stat) }));
+      .map(({ path, stat }) => ({ path, made: creationOf(stat) }));
   }
 
   private remember(landmarks: readonly Landmark[]): void {

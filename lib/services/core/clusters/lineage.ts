@@ -35,7 +35,7 @@ export class Lineage {
   constructor(
     private readonly db: Db,
     private readonly cluster: string,
-    private readonly onSetBack: (setBack: ZxidRegression) => void,
+    private readonly onRollback: (setBack: ZxidRegression) => void,
   ) {
     this.landmarks = new Landmarks(db, cluster);
     const row = db.prepare('SELECT * FROM lineages WHERE cluster = ?').get(cluster) as Row | undefined;
@@ -50,7 +50,7 @@ export class Lineage {
     return this.last;
   }
 
-  saw(zxid: bigint): void {
+  observe(zxid: bigint): void {
     if (zxid > this.newest) this.newest = zxid;
   }
 
@@ -65,9 +65,9 @@ export class Lineage {
       .sync('/')
       .then(() => client.exists('/'))
       .then(async ({ zxid }) => {
-        const isBehind = this.judge(zxid, clock.now());
-        const areOthers = await this.landmarks.wereReplaced(client);
-        if (areOthers && !isBehind) this.replaced(zxid, clock.now());
+        const isBehind = this.checkZxid(zxid, clock.now());
+        const isReplaced = await this.landmarks.wereReplaced(client);
+        if (isReplaced && !isBehind) this.markReplaced(zxid, clock.now());
       })
       // The session was lost again. The next session repeats the check.
       .catch(() => undefined);
@@ -77,21 +77,21 @@ export class Lineage {
   /** Whether the cluster was replaced or rolled back after `at`. Waits for a running check. */
   async wasReplacedSince(at: number): Promise<boolean> {
     await this.checking;
-    return this.setBackAfter(at) !== null;
+    return this.rollbackAfter(at) !== null;
   }
 
   /** Like `wasReplacedSince`, but does not wait. */
   isKnownReplacedSince(at: number): boolean {
-    return this.setBackAfter(at) !== null;
+    return this.rollbackAfter(at) !== null;
   }
 
-  private setBackAfter(at: number): ZxidRegression | null {
+  private rollbackAfter(at: number): ZxidRegression | null {
     return this.last !== null && at < this.last.at ? this.last : null;
   }
 
   /** Throws CLUSTER_REPLACED if the cluster is known to have been replaced since `what` was created at `at`. */
   requireSame(at: number, what: string): void {
-    const other = this.setBackAfter(at);
+    const other = this.rollbackAfter(at);
     if (other === null) return;
     throw new ApiError(
       'CLUSTER_REPLACED',
@@ -108,20 +108,20 @@ export class Lineage {
   }
 
   /** Records the zxid, and returns true if it is behind the newest one seen. */
-  judge(zxid: bigint, now: number): boolean {
-    if (zxid < this.newest) this.replaced(zxid, now);
+  checkZxid(zxid: bigint, now: number): boolean {
+    if (zxid < this.newest) this.markReplaced(zxid, now);
     else {
-      this.saw(zxid);
+      this.observe(zxid);
       return false;
     }
     return true;
   }
 
-  private replaced(zxid: bigint, now: number): void {
+  private markReplaced(zxid: bigint, now: number): void {
     this.last = { at: now, from: formatZxid(this.newest), to: formatZxid(zxid) };
     this.newest = zxid;
     this.write();
-    this.onSetBack(this.last);
+    this.onRollback(this.last);
   }
 
   /** If the write fails (a full disk), the state remains in memory until the console stops. */

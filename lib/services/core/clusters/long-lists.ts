@@ -49,26 +49,26 @@ export class LongLists {
     return this.lengths.has(path);
   }
 
-  async read<T>(path: string, ask: () => Promise<T>): Promise<T> {
+  async read<T>(path: string, send: () => Promise<T>): Promise<T> {
     const length = this.lengths.get(path) ?? 0;
-    if (length < suspectChildren) return ask();
+    if (length < suspectChildren) return send();
     if (length > childrenMax) throw new TooLongList(path, length, 'is too long to be read');
     // Share a pending read's failure, but not its result, which may be stale for this caller.
     if (this.pending.has(path)) await this.pending.get(path);
     const refused = this.refused.get(path);
     if (refused !== undefined && length >= refused.numChildren * shorterShare) throw refused;
-    const asked = this.asked(path, length, ask);
-    this.pending.set(path, asked);
+    const request = this.request(path, length, send);
+    this.pending.set(path, request);
     try {
-      return await asked;
+      return await request;
     } finally {
-      if (this.pending.get(path) === asked) this.pending.delete(path);
+      if (this.pending.get(path) === request) this.pending.delete(path);
     }
   }
 
-  private async asked<T>(path: string, length: number, ask: () => Promise<T>): Promise<T> {
+  private async request<T>(path: string, length: number, send: () => Promise<T>): Promise<T> {
     try {
-      return await ask();
+      return await send();
     } catch (error) {
       if (isConnectionFault(error, 'tooLarge')) throw this.refuse(path, length, `has ${error.size} bytes`);
       // Members answer in order, so only the first pending list can be the cause.

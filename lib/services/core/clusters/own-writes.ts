@@ -19,15 +19,15 @@ export interface NotifiedChange {
 export class OwnWrites {
   private readonly zxids = new LRUCache<bigint, true>({ max: trackedMax });
   private readonly deleted = new LRUCache<string, true>({ max: trackedMax });
-  private readonly awaited = new Set<Promise<unknown>>();
+  private readonly pending = new Set<Promise<unknown>>();
 
   /** Records the write's zxid when the reply arrives. */
-  follow<T extends { readonly zxid: bigint }>(answer: Promise<T>): Promise<T> {
+  track<T extends { readonly zxid: bigint }>(answer: Promise<T>): Promise<T> {
     const noted = answer
       .then(({ zxid }) => void this.zxids.set(zxid, true))
       .catch(() => undefined)
-      .finally(() => this.awaited.delete(noted));
-    this.awaited.add(noted);
+      .finally(() => this.pending.delete(noted));
+    this.pending.add(noted);
     return answer;
   }
 
@@ -37,8 +37,8 @@ export class OwnWrites {
   }
 
   /** Waits for pending writes (null if none), because a member notifies of a deletion before it replies. */
-  answered(): Promise<unknown> | null {
-    return this.awaited.size === 0 ? null : Promise.all(this.awaited);
+  whenSettled(): Promise<unknown> | null {
+    return this.pending.size === 0 ? null : Promise.all(this.pending);
   }
 
   has(zxid: bigint): boolean {

@@ -13,7 +13,7 @@ export interface RequestLimit {
 /** Members accept requests up to this size with any setting, so the limit is not looked up for them. */
 export const alwaysAcceptedBytes = 16_384;
 
-const byDefault: RequestLimit = {
+const defaultLimit: RequestLimit = {
   bytes: jutemaxbufferDefault,
   from: 'the default of jute.maxbuffer; set juteMaxBuffer in zoodeck.yaml if these members have another limit',
 };
@@ -37,7 +37,7 @@ export async function requestLimit(cluster: ClusterSettings): Promise<RequestLim
   const own = cluster.juteMaxBuffer;
   const limit =
     own === null
-      ? ((await ask?.(cluster)) ?? byDefault)
+      ? ((await ask?.(cluster)) ?? defaultLimit)
       : { bytes: own, from: 'juteMaxBuffer in the console’s configuration' };
   known.set(cluster.id, limit);
   return limit;

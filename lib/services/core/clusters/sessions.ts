@@ -127,7 +127,7 @@ export class ClusterSession {
   private onStatus(status: SessionStatus): void {
     const view = this.view();
     // Record the zxid now, because the client forgets it after a long disconnect.
-    if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
+    if (this.client !== null) lineageOf(this.settings.id).observe(this.client.lastZxid);
     if (this.logged !== status.state) {
       this.logged = status.state;
       const fields = {
@@ -203,7 +203,7 @@ export class ClusterSession {
   }
 
   private saveLineage(): void {
-    if (this.client !== null) lineageOf(this.settings.id).saw(this.client.lastZxid);
+    if (this.client !== null) lineageOf(this.settings.id).observe(this.client.lastZxid);
     lineageOf(this.settings.id).keep();
   }
 
@@ -216,7 +216,7 @@ export class ClusterSession {
     if (client === null) return;
     this.client = null;
     this.idleSince = clock.now();
-    lineageOf(this.settings.id).saw(client.lastZxid);
+    lineageOf(this.settings.id).observe(client.lastZxid);
     client.close();
     for (const listener of this.listeners) listener(this.view());
   }

@@ -38,10 +38,10 @@ export class WritingClient extends ZooKeeperClient {
   protected override request<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
     if (requestShape.op.code === ops.getChildren2.code) return this.requestList(requestShape);
     const isLarge = frameBytesOf(requestShape.body) > alwaysAcceptedBytes;
-    const answer = isLarge ? this.requestWithin(requestShape) : super.request(requestShape);
+    const answer = isLarge ? this.requestLarge(requestShape) : super.request(requestShape);
     if (!requestShape.op.write) return answer;
     this.noteWrite(answer);
-    return this.written.follow(answer);
+    return this.written.track(answer);
   }
 
   /** Passes the write's session and zxid to the journal, or records that the journal does not have this write. */
@@ -64,7 +64,7 @@ export class WritingClient extends ZooKeeperClient {
     return this.lists.read(path, () => super.request(requestShape));
   }
 
-  private async requestWithin<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
+  private async requestLarge<T>(requestShape: RequestShape<T>): Promise<Answered<T>> {
     const size = frameBytesOf(requestShape.body);
     const { bytes, from } = await this.limit();
     if (size <= bytes) return super.request(requestShape);

@@ -15,14 +15,14 @@ export interface ReadSum {
 export type NamespaceReads = ReadonlyMap<string, ReadSum>;
 
 const fields = { cnt: 'count', count: 'count', sum: 'bytes', max: 'most' } as const;
-const byDefault = /^(sum|cnt|max)_(.+)_read_per_namespace$/;
+const mntrKey = /^(sum|cnt|max)_(.+)_read_per_namespace$/;
 /** PrometheusMetricsProvider reports no maximum. */
-const byPrometheus = /^read_per_namespace_(sum|count)\{key="(.*?)",?\}$/;
+const prometheusKey = /^read_per_namespace_(sum|count)\{key="(.*?)",?\}$/;
 
 function collect(figures: Iterable<readonly [string, string]>): NamespaceReads {
   const found = new Map<string, { count: number; bytes: number; most: number }>();
   for (const [key, value] of figures) {
-    const [, field, name] = byDefault.exec(key) ?? byPrometheus.exec(key) ?? [];
+    const [, field, name] = mntrKey.exec(key) ?? prometheusKey.exec(key) ?? [];
     const number = numberOf(value);
     if (field === undefined || name === undefined || number === null) continue;
     const sum = found.get(name) ?? { count: 0, bytes: 0, most: 0 };

@@ -35,15 +35,15 @@ export function planRowMoves(
   configured: readonly Ensemble[],
 ): { moves: Move[]; known: Ensemble[] } {
   const byKey = new Map(known.map((one) => [one.key, one]));
-  const keeps = configured.filter((one) => {
+  const unchanged = configured.filter((one) => {
     const before = byKey.get(one.key);
     return before !== undefined && isSame(before, one);
   });
-  const free = known.filter(({ key }) => !keeps.some((one) => one.key === key));
+  const free = known.filter(({ key }) => !unchanged.some((one) => one.key === key));
   const moves: Move[] = [];
-  const after = new Map<string, Ensemble>(keeps.map((one) => [one.key, one]));
+  const after = new Map<string, Ensemble>(unchanged.map((one) => [one.key, one]));
   // A reused id must lose its old rows before it gets new ones.
-  const aside = free.map((one) => {
+  const parked = free.map((one) => {
     if (!configured.some(({ key }) => key === one.key)) return one;
     const key = freeKey(one.key, [...byKey.keys(), ...moves.map(({ to }) => to)]);
     moves.push({ from: one.key, to: key });
@@ -51,12 +51,12 @@ export function planRowMoves(
   });
   for (const one of configured) {
     if (after.has(one.key)) continue;
-    const index = aside.findIndex((other) => isSame(other, one));
-    const [found] = index < 0 ? [] : aside.splice(index, 1);
+    const index = parked.findIndex((other) => isSame(other, one));
+    const [found] = index < 0 ? [] : parked.splice(index, 1);
     if (found !== undefined) moves.push({ from: found.key, to: one.key });
     after.set(one.key, one);
   }
-  return { moves, known: [...after.values(), ...aside] };
+  return { moves, known: [...after.values(), ...parked] };
 }
 
 function freeKey(id: string, taken: readonly string[]): string {
@@ -88,15 +88,15 @@ export function reassignClusterRows(db: Db): void {
       chroot,
     }),
   );
-  const sorted = planRowMoves(known, settings.clusters.map(ensembleOf));
+  const plan = planRowMoves(known, settings.clusters.map(ensembleOf));
   db.transaction(() => {
-    for (const { from, to } of sorted.moves)
+    for (const { from, to } of plan.moves)
       for (const { name } of tables)
         db.prepare(`UPDATE OR REPLACE ${name} SET cluster = ? WHERE cluster = ?`).run(to, from);
     db.prepare('DELETE FROM ensembles').run();
     const insert = db.prepare('INSERT INTO ensembles (key, members, chroot) VALUES (?, ?, ?)');
-    for (const { key, members, chroot } of sorted.known) insert.run(key, JSON.stringify(members), chroot);
+    for (const { key, members, chroot } of plan.known) insert.run(key, JSON.stringify(members), chroot);
   })();
-  for (const { from, to } of sorted.moves)
+  for (const { from, to } of plan.moves)
     log.warn({ event: 'ensembleMoved', from, to }, 'a cluster id now refers to other members');
 }

@@ -11,19 +11,19 @@ import { journalDatabase } from './journal-database';
 
 interface Own {
   readonly sessions: Set<string>;
-  readonly untold: Set<string>;
+  readonly unjournaled: Set<string>;
 }
 
 const known = () => processSingleton('ownSessions', () => new Map<string, Own>());
 
 function ownOf(cluster: string): Own {
-  const held = known().get(cluster);
-  if (held !== undefined) return held;
+  const cached = known().get(cluster);
+  if (cached !== undefined) return cached;
   const read = (table: string, column: string): Set<string> => {
     const rows = journalDatabase().prepare(`SELECT ${column} AS id FROM ${table} WHERE cluster = ?`);
     return new Set((rows.all(cluster) as { id: string }[]).map(({ id }) => id));
   };
-  const own = { sessions: read('ownSessions', 'session'), untold: read('untoldWrites', 'zxid') };
+  const own = { sessions: read('ownSessions', 'session'), unjournaled: read('untoldWrites', 'zxid') };
   known().set(cluster, own);
   return own;
 }
@@ -50,7 +50,7 @@ export function noteOwnSession(cluster: string, session: bigint): void {
 
 export function noteUnjournaledWrite(cluster: string, zxid: bigint): void {
   const id = formatZxid(zxid);
-  ownOf(cluster).untold.add(id);
+  ownOf(cluster).unjournaled.add(id);
   remember('untoldWrites', cluster, id);
 }
 
@@ -59,6 +59,6 @@ export const isOwnSession = (cluster: string, session: bigint): boolean =>
 
 /** Whether this console made the change and has it in its history. */
 export function isJournaledWrite(cluster: string, session: bigint, zxid: bigint): boolean {
-  const { sessions, untold } = ownOf(cluster);
-  return sessions.has(formatSessionId(session)) && !untold.has(formatZxid(zxid));
+  const { sessions, unjournaled } = ownOf(cluster);
+  return sessions.has(formatSessionId(session)) && !unjournaled.has(formatZxid(zxid));
 }

@@ -3,10 +3,10 @@
  * so callers read the sizes before the values.
  */
 export function countWithin(rows: readonly { readonly bytes: number | null }[], bytesMax: number): number {
-  let held = 0;
+  let total = 0;
   const end = rows.findIndex(({ bytes }, index) => {
-    held += bytes ?? 0;
-    return index > 0 && held > bytesMax;
+    total += bytes ?? 0;
+    return index > 0 && total > bytesMax;
   });
   return end < 0 ? rows.length : end;
 }

@@ -132,13 +132,13 @@ export async function sendFourLetterWord(
     let chunks: Buffer[] = [];
     let bytes = 0;
     const settle = (outcome: WordAnswer | WordError) => {
-      const asker = waiting;
+      const caller = waiting;
       waiting = null;
       chunks = [];
       clearTimeout(deadline);
       stream.destroy();
-      if (outcome instanceof WordError) asker?.reject(outcome);
-      else asker?.resolve(outcome);
+      if (outcome instanceof WordError) caller?.reject(outcome);
+      else caller?.resolve(outcome);
     };
     const deadline = setTimeout(() => settle(timedOut(member, true, options.timeoutMs)), leftMs);
     const answer = (truncated: boolean) => {
@@ -147,7 +147,7 @@ export async function sendFourLetterWord(
       if (foreign !== null) settle(new WordError('foreign', `${memberName(member)} ${foreign}.`));
       else settle({ text: kept.toString('utf8'), bytes: kept.length, truncated });
     };
-    const over = () => {
+    const onEnd = () => {
       if (waiting === null) return;
       if (bytes > 0) answer(false);
       else settle(silent(member));
@@ -159,12 +159,12 @@ export async function sendFourLetterWord(
     });
     stream.once('error', (error: NodeJS.ErrnoException) => {
       // A server that answers and resets instead of closing has still answered.
-      if (bytes > 0) return over();
+      if (bytes > 0) return onEnd();
       settle(isReset(error.code) ? silent(member, error) : unreachable(member, error));
     });
     // An aborted connection emits `close` without `end`.
-    stream.once('end', over).once('close', over);
-    if (stream.destroyed) over();
+    stream.once('end', onEnd).once('close', onEnd);
+    if (stream.destroyed) onEnd();
     else stream.write(word);
   });
 }

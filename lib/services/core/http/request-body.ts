@@ -14,17 +14,17 @@ const smallBytesMax = 262_144;
 const largeMiBMax = 96;
 
 /** The size of each large body whose request is still pending. */
-const held = () => processSingleton('largeBodies', () => new Map<Request, number>());
+const reserved = () => processSingleton('largeBodies', () => new Map<Request, number>());
 
 export function releaseBody(request: Request): void {
-  held().delete(request);
+  reserved().delete(request);
 }
 
 /** Reserves memory for this body. Returns an error if the total limit is exceeded. */
-function hold(request: Request, bytes: number): ApiError | null {
+function reserve(request: Request, bytes: number): ApiError | null {
   if (bytes <= smallBytesMax) return null;
-  held().set(request, bytes);
-  if ([...held().values()].reduce((sum, one) => sum + one) <= largeMiBMax * 1_048_576) return null;
+  reserved().set(request, bytes);
+  if ([...reserved().values()].reduce((sum, one) => sum + one) <= largeMiBMax * 1_048_576) return null;
   const message = `The console is handling ${largeMiBMax} MiB of large requests, which is its limit. Try again in a moment.`;
   return new ApiError('TOO_MANY', message);
 }
@@ -49,7 +49,7 @@ export async function readBody(request: Request): Promise<unknown> {
   if (declared > requestBytesMax) throw tooLarge;
   const chunks: Uint8Array[] = [];
   const size = new JsonSize();
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let bytes = 0;
   let refusal: ApiError | null = null;
   const reader = request.body?.getReader();
@@ -57,19 +57,19 @@ export async function readBody(request: Request): Promise<unknown> {
     bytes += part.value.byteLength;
     if (bytes > requestBytesMax) throw tooLarge;
     size.add(part.value);
-    refusal ??= size.refusal ?? hold(request, bytes);
+    refusal ??= size.refusal ?? reserve(request, bytes);
     if (refusal === null) chunks.push(part.value);
     else {
       // Keep reading, because many clients lose a response that arrives while they are still sending.
       chunks.length = 0;
       releaseBody(request);
     }
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
   }
   if (refusal !== null) throw refusal;
   try {
     const body = JSON.parse(Buffer.concat(chunks).toString('utf8')) as unknown;
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     return body;
   } catch (cause) {
     throw new ApiError('BAD_REQUEST', 'The body is not JSON.', {}, { cause });

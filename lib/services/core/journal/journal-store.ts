@@ -136,11 +136,11 @@ export class JournalStore {
     private readonly bounds: JournalBounds = { bytes: keptBytesMax, entries: keptEntriesMax },
     private readonly onEvent: (change: JournalEvent) => void = () => undefined,
   ) {
-    const held = db.prepare(
+    const totals = db.prepare(
       'SELECT count(*) AS entries, coalesce(sum(bytes), 0) AS bytes FROM changes WHERE head = ?',
     );
-    this.heads = held.get(1) as Size;
-    this.items = held.get(0) as Size;
+    this.heads = totals.get(1) as Size;
+    this.items = totals.get(0) as Size;
     const { last } = db.prepare('SELECT coalesce(max(id), 0) AS last FROM changes').get() as { last: number };
     this.lastId = last;
     this.dropped = (
@@ -228,8 +228,8 @@ export class JournalStore {
         const length = stored?.length ?? 0;
         const session = (sent?.session ?? null) === null ? null : formatSessionId(sent!.session!);
         const zxid = (sent?.zxid ?? null) === null ? null : formatZxid(sent!.zxid!);
-        const place = [session, zxid] as const;
-        const row = update.get(outcome, code, message, path, stored, items, length, ...place, id) as
+        const txn = [session, zxid] as const;
+        const row = update.get(outcome, code, message, path, stored, items, length, ...txn, id) as
           { head: 0 | 1 } | undefined;
         if (row !== undefined) this.count(row.head, length, 0);
         if (row?.head === 1) heads.push(id);
@@ -252,7 +252,7 @@ export class JournalStore {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.id = ? AND c.cluster = ?`)
       .get(id, cluster) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : keptOf(row);
+    return row === undefined ? null : entryOf(row);
   }
 
   /** Newest first. Reads one extra row to detect a next page. */
@@ -299,7 +299,7 @@ export class JournalStore {
     const row = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c WHERE c.job = ? AND c.head = 1`)
       .get(job) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : keptOf(row);
+    return row === undefined ? null : entryOf(row);
   }
 
   /** Returns a job's entries with ids below `before`, newest first, up to `limit` and the batch size limit. */
@@ -310,10 +310,10 @@ export class JournalStore {
     const rows = this.db
       .prepare(`SELECT ${columns}, c.before, c.after FROM changes c ${where}`)
       .all(job, before, count) as (StoredRow & StoredImages)[];
-    return rows.map(keptOf);
+    return rows.map(entryOf);
   }
 
-  ofItem(
+  findItem(
     job: string,
     { cluster, op, path }: { cluster: string; op: string; path: string },
   ): JournalEntry | null {
@@ -323,7 +323,7 @@ export class JournalStore {
          WHERE c.cluster = ? AND c.path = ? AND c.job = ? AND c.kind = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1`,
       )
       .get(cluster, path, job, op) as (StoredRow & StoredImages) | undefined;
-    return row === undefined ? null : keptOf(row);
+    return row === undefined ? null : entryOf(row);
   }
 
   /** Returns the single changes whose outcome is unknown, newest first. */
@@ -335,7 +335,7 @@ export class JournalStore {
       )
       .all(cluster, unsettledMax) as (StoredRow & StoredImages & { intended: string })[];
     return rows.map(({ intended, ...row }) => ({
-      ...keptOf(row),
+      ...entryOf(row),
       intended: intendedFrom(intended),
     }));
   }
@@ -387,9 +387,9 @@ export class JournalStore {
   }
 
   private async dropItems(job: string): Promise<void> {
-    const some = this.db.prepare('SELECT id FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
+    const batch = this.db.prepare('SELECT id FROM changes WHERE head = 0 AND job = ? ORDER BY id LIMIT ?');
     for (;;) {
-      const rows = some.all(job, dropBatchSize) as { id: number }[];
+      const rows = batch.all(job, dropBatchSize) as { id: number }[];
       if (rows.length === 0) return;
       this.drop(rows.map(({ id }) => id));
       await new Promise((resolve) => setImmediate(resolve));
@@ -429,6 +429,6 @@ export function rowOf({ cluster: _cluster, copy, ...row }: StoredRow): ChangeRow
   return { ...row, copy: copyFrom(copy) };
 }
 
-function keptOf({ before, after, ...row }: StoredRow & StoredImages): JournalEntry {
+function entryOf({ before, after, ...row }: StoredRow & StoredImages): JournalEntry {
   return { cluster: row.cluster, row: rowOf(row), before: imageFrom(before), after: imageFrom(after) };
 }

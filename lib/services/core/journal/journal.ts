@@ -74,7 +74,7 @@ export function journalSafely<T>(write: (store: JournalStore) => T): T | null {
 }
 
 /** Returns the znode that resulted from a change with a lost reply. Only now is a sequential znode's name known. */
-function leftBy(error: unknown): Pick<Settlement, 'path' | 'after'> {
+function resultOf(error: unknown): Pick<Settlement, 'path' | 'after'> {
   if (!(error instanceof LostReplyError) || error.left === null) return {};
   return {
     after: error.left.image,
@@ -91,7 +91,7 @@ export function settlementOf(error: unknown): Settlement {
       notApplied: 'failed',
     };
     const outcome = (check === null ? null : outcomes[check.found]) ?? 'unknown';
-    return { ...leftBy(error), outcome, code: 'OUTCOME_UNKNOWN', message };
+    return { ...resultOf(error), outcome, code: 'OUTCOME_UNKNOWN', message };
   }
   if (isApiError(error) || isKeeperError(error)) return { outcome: 'failed', code: error.code, message };
   if (isConnectionFault(error, 'outcomeUnknown'))

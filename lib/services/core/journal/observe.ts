@@ -67,7 +67,7 @@ async function searchedNames(client: ZooKeeperClient, parent: string): Promise<r
 }
 
 /** Returns the children that a sequential create may have created, newest first. */
-async function newestOfName(
+async function newestByPrefix(
   client: ZooKeeperClient,
   { path, intended }: SentChange,
 ): Promise<ObservedNodeWithStat[]> {
@@ -85,8 +85,9 @@ async function newestOfName(
   const found: ObservedNodeWithStat[] = [];
   for (const name of candidates) {
     const at = joinPath(parent, name);
-    const of = await shownStat(client, at);
-    if (of !== null && (of === 'hidden' || of.czxid > since)) found.push(...(await foundAt(client, at)));
+    const childStat = await shownStat(client, at);
+    if (childStat !== null && (childStat === 'hidden' || childStat.czxid > since))
+      found.push(...(await foundAt(client, at)));
   }
   return found;
 }
@@ -102,7 +103,7 @@ export async function observeChange(
     return { nodes: stat === null ? [] : [observedNodeOf(path, parts)], births: null };
   }
   const isSequential = intended.birthplace?.isSequential === true;
-  const nodes = isSequential ? await newestOfName(client, change) : await foundAt(client, path);
+  const nodes = isSequential ? await newestByPrefix(client, change) : await foundAt(client, path);
   const above = intended.birthplace?.above ?? null;
   if (above === null) return { nodes, births: null };
   const stat = await shownStat(client, above.path);

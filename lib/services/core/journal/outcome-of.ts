@@ -112,9 +112,9 @@ function creatorOf(
   const owner = parseSessionId(image.ephemeralOwner ?? '0x0') ?? 0n;
   // Members report containers and TTL znodes as persistent ones.
   if (session === null ? isEphemeral(owner) : owner !== parseSessionId(session)) return 'others';
-  const isIt = isAsIntended(image, intended);
-  if (isIt === null) return session === null ? 'hidden' : 'ours';
-  if (isIt) return 'ours';
+  const matches = isAsIntended(image, intended);
+  if (matches === null) return session === null ? 'hidden' : 'ours';
+  if (matches) return 'ours';
   return (image.version ?? 0) > 0 || (image.aversion ?? 0) > 0 ? 'changed' : 'others';
 }
 

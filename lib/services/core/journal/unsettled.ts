@@ -15,18 +15,18 @@ import { outcomeOf, type Outcome, type SentChange } from './outcome-of';
  */
 
 function sentOf({ row: { kind, path }, before, intended }: UnsettledChange): SentChange | null {
-  const how = { before, intended };
+  const base = { before, intended };
   // A quota's limits are stored in their own znode.
   if (kind === 'quota') {
     const isDeleted = intended.dataHash === null;
     return {
-      ...how,
+      ...base,
       kind: before === null ? 'create' : isDeleted ? 'delete' : 'set',
       path: limitsPath(path),
     };
   }
   if (kind !== 'create' && kind !== 'set' && kind !== 'acl' && kind !== 'delete') return null;
-  return { ...how, kind, path };
+  return { ...base, kind, path };
 }
 
 function settlementOf(

@@ -27,21 +27,21 @@ export class LoopDelay {
 
   /** Call once a minute, so that a stall is recorded even without a reader, and expires in time. */
   endMinute(): void {
-    this.minutes.push(this.present());
+    this.minutes.push(this.current());
     if (this.minutes.length >= delayWindowMinutes) this.minutes.shift();
     this.histogram.reset();
   }
 
   /** The 99th percentile of the last minute or two, and the longest delay of the last ten. */
   read(): Minute {
-    const now = this.present();
+    const now = this.current();
     return {
       p99Ms: Math.max(now.p99Ms, this.minutes.at(-1)?.p99Ms ?? 0),
       longestMs: Math.max(now.longestMs, ...this.minutes.map(({ longestMs }) => longestMs)),
     };
   }
 
-  private present(): Minute {
+  private current(): Minute {
     if (this.histogram.count === 0) return { p99Ms: 0, longestMs: 0 };
     const delay = (ns: number) => Math.max(0, Math.round((ns / 1e6 - this.resolutionMs) * 10) / 10);
     return { p99Ms: delay(this.histogram.percentile(99)), longestMs: delay(this.histogram.max) };

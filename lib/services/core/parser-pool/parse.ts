@@ -89,7 +89,7 @@ export async function* parseEach<Task extends keyof Tasks, Item>(
   items: Iterable<Item> | AsyncIterable<Item>,
   inputOf: (item: Item) => Input<Task> | null,
 ): AsyncGenerator<readonly [Item, Outcome<Result<Task>> | null]> {
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let batch: (readonly [Item, Input<Task> | null])[] = [];
   let bytes = 0;
   async function* flush() {
@@ -97,12 +97,12 @@ export async function* parseEach<Task extends keyof Tasks, Item>(
     const outcomes = outcomesOf(task, shared, inputs);
     for (const [item, input] of batch) {
       yield [item, input === null ? null : (await outcomes.next()).value!] as const;
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
     }
     [batch, bytes] = [[], 0];
   }
   for await (const item of items) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     const input = inputOf(item);
     if (input === null && batch.length === 0) yield [item, null];
     else {

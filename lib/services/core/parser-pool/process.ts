@@ -93,7 +93,7 @@ class ParserPool {
       clearTimeout(parser.idleTimer);
       return parser;
     } catch (error) {
-      this.passOn(lane);
+      this.freeSlot(lane);
       throw error;
     }
   }
@@ -101,10 +101,10 @@ class ParserPool {
   release(lane: Lane, parser: ParserProcess): void {
     parser.idleTimer = setTimeout(() => parser.end(), idleMs).unref();
     this.idle.push(parser);
-    this.passOn(lane);
+    this.freeSlot(lane);
   }
 
-  private passOn(lane: Lane): void {
+  private freeSlot(lane: Lane): void {
     const next = this.waiting[lane].shift();
     if (next === undefined) this.free[lane] += 1;
     else next();

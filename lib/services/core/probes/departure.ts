@@ -42,7 +42,7 @@ function isNewProcess(before: ProbeReading | null, after: ProbeReading | null): 
 }
 
 /** `led` is the last reading in which the member was leader. Returns null until it has been probed again. */
-function whyOf({ last, now, past }: Contact, led: ProbeReading): Why | null {
+function diagnose({ last, now, past }: Contact, led: ProbeReading): Why | null {
   if (now !== null) return { cause: causeOf(now.silence), silence: null };
   if (past !== null && past.since > led.at) {
     const isNew = isNewProcess(past.before, last) ?? past.silence === 'refused';
@@ -80,6 +80,6 @@ export function departureOf(
   contact: Contact,
   next: { readonly led: ProbeReading; readonly from: number; readonly measured: number | null },
 ): Departure | null {
-  const why = whyOf(contact, next.led);
+  const why = diagnose(contact, next.led);
   return why && { ...why, withoutWrites: writeGap(contact, why, next) };
 }

@@ -28,7 +28,7 @@ export class EnsembleHistory {
   private readonly contacts = new Map<string, Contact>();
   /** The last reading of a leader. */
   private led: ProbeReading | null = null;
-  private leaving: FormerLeader | null = null;
+  private former: FormerLeader | null = null;
   /** Each member's leaderless-time counters at its last reading. */
   private readonly leaderless = new Map<string, { readonly count: number; readonly sumMs: number }>();
 
@@ -42,13 +42,13 @@ export class EnsembleHistory {
 
   add(member: string, reading: ProbeReading): void {
     this.trailOf(member).add(reading);
-    if (reading.zxid !== null) this.clock.see(BigInt(reading.zxid), reading.at);
+    if (reading.zxid !== null) this.clock.observe(BigInt(reading.zxid), reading.at);
     const before = this.state;
     const { state, closed } = observe(before, member, reading, this.newlyLeaderless(member, reading));
     this.state = state;
     this.contacts.set(member, contactAfter(this.contactOf(member), reading));
     if (state.term !== before.term) this.noteLeader(before, reading);
-    this.explain(member);
+    this.addDeparture(member);
     if (closed !== null) this.store.put(this.cluster, { term: closed, seenAt: before.seenAt });
     const { term } = this.state;
     if (term === null || term === before.term) return;
@@ -74,22 +74,22 @@ export class EnsembleHistory {
     // The gap is unknown if terms were missed or the console was not probing.
     if (isNext && this.led !== null && term.withoutLeaderMs !== null) {
       const measured = term.withoutExact ? term.withoutLeaderMs : null;
-      this.leaving = { leader: last.leader, led: this.led, from: term.from, measured };
+      this.former = { leader: last.leader, led: this.led, from: term.from, measured };
     }
     this.led = reading;
   }
 
-  private explain(member: string): void {
+  private addDeparture(member: string): void {
     const { term } = this.state;
-    if (this.leaving === null || term === null) return;
-    const { leader, from, led } = this.leaving;
+    if (this.former === null || term === null) return;
+    const { leader, from, led } = this.former;
     if (member !== leader && term.departure !== null) return;
     const contact = this.contactOf(leader);
-    const departure = departureOf(contact, this.leaving);
-    if (term.from !== from) this.leaving = null;
+    const departure = departureOf(contact, this.former);
+    if (term.from !== from) this.former = null;
     else if (departure !== null) {
       this.state = { ...this.state, term: { ...term, departure } };
-      if (contact.now === null && (contact.last?.at ?? 0) > led.at) this.leaving = null;
+      if (contact.now === null && (contact.last?.at ?? 0) > led.at) this.former = null;
     }
   }
 

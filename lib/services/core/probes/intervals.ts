@@ -65,8 +65,8 @@ const gapMaxMs = 60_000;
 const quietMs = { least: 10_000, more: 5_000 };
 
 /** Whether a condition that held in these intervals has ended. `readAt` is the time of the last reading. */
-function isOver(wrong: readonly Interval[], readAt: number): boolean {
-  const last = wrong.slice(-occurrencesMin - 1);
+function isOver(bad: readonly Interval[], readAt: number): boolean {
+  const last = bad.slice(-occurrencesMin - 1);
   const longest = Math.max(0, ...last.slice(1).map(({ to }, index) => to - last[index]!.to));
   const quiet = Math.min(gapMaxMs, Math.max(quietMs.least, longest + quietMs.more));
   return readAt - last.at(-1)!.to > quiet;
@@ -75,28 +75,28 @@ function isOver(wrong: readonly Interval[], readAt: number): boolean {
 /** Returns since when a condition has kept recurring, such as a process that stalls every second, or null. */
 export function recurringCondition(
   intervals: readonly Interval[],
-  isWrong: (value: number) => boolean,
+  isBad: (value: number) => boolean,
   readAt: number,
-  least = occurrencesMin,
+  minCount = occurrencesMin,
 ): OngoingCondition | null {
-  const wrong = intervals.filter(({ value }) => isWrong(value));
-  if (wrong.filter(({ to }) => readAt - to <= gapMaxMs).length < least || isOver(wrong, readAt)) return null;
-  const start = wrong.findLastIndex(({ to }, index) => index > 0 && to - wrong[index - 1]!.to > gapMaxMs);
+  const bad = intervals.filter(({ value }) => isBad(value));
+  if (bad.filter(({ to }) => readAt - to <= gapMaxMs).length < minCount || isOver(bad, readAt)) return null;
+  const start = bad.findLastIndex(({ to }, index) => index > 0 && to - bad[index - 1]!.to > gapMaxMs);
   return {
-    since: wrong[Math.max(0, start)]!.from,
-    value: Math.max(...wrong.slice(-occurrencesMin).map(({ value }) => value)),
+    since: bad[Math.max(0, start)]!.from,
+    value: Math.max(...bad.slice(-occurrencesMin).map(({ value }) => value)),
   };
 }
 
 /** Returns since when a condition has held continuously, or null if it does not hold or has only just begun. */
 export function sustainedCondition(
   intervals: readonly Interval[],
-  isWrong: (value: number) => boolean,
+  isBad: (value: number) => boolean,
   readAt: number,
 ): OngoingCondition | null {
   const last = intervals.at(-1);
-  if (last === undefined || !isWrong(last.value)) return null;
-  const start = intervals.findLastIndex(({ value }) => !isWrong(value)) + 1;
+  if (last === undefined || !isBad(last.value)) return null;
+  const start = intervals.findLastIndex(({ value }) => !isBad(value)) + 1;
   const since = intervals[start]!.from;
   if (last.to - since < sustainedMinMs || isOver(intervals.slice(start), readAt)) return null;
   return { since, value: last.value };

@@ -7,7 +7,7 @@ interface Known<T> {
 }
 
 /** How long to wait for a refresh if a stale value is available. */
-const renewWaitMs = 300;
+const refreshWaitMs = 300;
 
 export class LastKnown<T> {
   private readonly known = new Map<string, Known<T>>();
@@ -33,14 +33,14 @@ export class LastKnown<T> {
     if (last !== undefined && Math.abs(clock.now() - last.at) < this.everyMs) return last.value;
     let round = this.reading.get(key);
     if (round === undefined) {
-      const keep = (value: T) => void this.known.set(key, { at: clock.now(), value });
+      const store = (value: T) => void this.known.set(key, { at: clock.now(), value });
       round = read()
-        .then(keep)
-        .catch(() => keep(this.onFailure(last?.value ?? null)))
+        .then(store)
+        .catch(() => store(this.onFailure(last?.value ?? null)))
         .finally(() => this.reading.delete(key));
       this.reading.set(key, round);
     }
-    const longest = last === undefined ? waitMs : Math.min(renewWaitMs, waitMs);
+    const longest = last === undefined ? waitMs : Math.min(refreshWaitMs, waitMs);
     await Promise.race([round, new Promise((resolve) => setTimeout(resolve, longest))]);
     return this.known.get(key)?.value ?? null;
   }

@@ -6,17 +6,17 @@ export class LastMinute {
   private second = 0;
 
   add(now: number): void {
-    this.turnTo(now);
+    this.advance(now);
     this.counts[this.second % seconds]! += 1;
   }
 
   total(now: number): number {
-    this.turnTo(now);
+    this.advance(now);
     return this.counts.reduce((sum, count) => sum + count, 0);
   }
 
   /** Clears expired buckets, or all of them if the clock went backwards. */
-  private turnTo(now: number): void {
+  private advance(now: number): void {
     const second = Math.floor(now / 1_000);
     const passed = second < this.second ? seconds : Math.min(seconds, second - this.second);
     for (let back = 0; back < passed; back += 1) this.counts[(second - back) % seconds] = 0;

@@ -122,8 +122,8 @@ export function advanceMemberRow(
   const changed = before === null || before.up !== reading.up;
   const { lastUp } = row;
   const starts = row.starts.filter((at) => reading.at - at <= startsKeptMs);
-  const wentOn = reading.up && lastUp !== null && isSameProcess(lastUp.reading, reading);
-  const since = changed ? (wentOn ? lastUp.since : reading.at) : row.since;
+  const survived = reading.up && lastUp !== null && isSameProcess(lastUp.reading, reading);
+  const since = changed ? (survived ? lastUp.since : reading.at) : row.since;
   return {
     row: {
       name: member,

@@ -16,7 +16,7 @@ import { treeSummary } from './tree-summary';
 const eventsShown = 50;
 const termsShown = 20;
 /** How long the overview shows that a cluster was replaced. */
-const setBackShownMs = 7 * 86_400_000;
+const rollbackShownMs = 7 * 86_400_000;
 /**
  * How long the first request waits for the tree and the configuration, the same as for the members. Otherwise data that
  * is still loading would be reported as unreadable. Later requests use cached values.
@@ -53,7 +53,7 @@ export async function overview(
     quorum: quorumNow(settings, config),
     terms: history.terms(termsShown),
     events,
-    setBack: setBack !== null && now - setBack.at < setBackShownMs ? setBack : null,
+    setBack: setBack !== null && now - setBack.at < rollbackShownMs ? setBack : null,
     cost: { sessions, watches, browsers, probesPerMinute: prober.probesPerMinute() },
     emptyTree: tree.emptyTree,
     sampleLoaded: tree.sampleLoaded,

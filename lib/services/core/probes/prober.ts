@@ -56,7 +56,7 @@ export class Prober {
   private readonly probes = new LastMinute();
   private viewedAt = 0;
   private loop: Loop | null = null;
-  private early: NodeJS.Timeout | null = null;
+  private earlyTimer: NodeJS.Timeout | null = null;
   private notifyTimer: NodeJS.Timeout | null = null;
   private unsettledSince: number | null = null;
   private stopped = false;
@@ -89,23 +89,23 @@ export class Prober {
 
   private pause(): void {
     this.loop?.stop();
-    if (this.early !== null) clearTimeout(this.early);
-    this.loop = this.early = null;
+    if (this.earlyTimer !== null) clearTimeout(this.earlyTimer);
+    this.loop = this.earlyTimer = null;
   }
 
   /** Schedules an early probe after a change. */
-  soon(): void {
-    if (this.loop !== null) this.early ??= this.readEarly();
+  probeIfViewed(): void {
+    if (this.loop !== null) this.earlyTimer ??= this.scheduleEarly();
   }
 
   /** Schedules an early probe even if no page is open, so that an election is timed accurately. */
-  hurry(): void {
-    if (!this.stopped) this.early ??= this.readEarly();
+  probeEarly(): void {
+    if (!this.stopped) this.earlyTimer ??= this.scheduleEarly();
   }
 
-  private readEarly(): NodeJS.Timeout {
+  private scheduleEarly(): NodeJS.Timeout {
     return setTimeout(() => {
-      this.early = null;
+      this.earlyTimer = null;
       void this.refresh(soonMs / 2);
     }, soonMs).unref();
   }
@@ -123,7 +123,7 @@ export class Prober {
       return;
     }
     this.unsettledSince ??= reading.at;
-    if (reading.at - this.unsettledSince < unsettledMaxMs) this.hurry();
+    if (reading.at - this.unsettledSince < unsettledMaxMs) this.probeEarly();
   }
 
   /** Stops probing. The results of pending probes are no longer reported. */
@@ -151,7 +151,7 @@ export class Prober {
     let probe = this.pending.get(name);
     if (probe === undefined) {
       this.probes.add(clock.now());
-      probe = this.options.probe(member).then((reading) => this.keep(name, reading));
+      probe = this.options.probe(member).then((reading) => this.record(name, reading));
       this.pending.set(name, probe);
       const forget = () => this.pending.delete(name);
       probe.then(forget, forget);
@@ -159,7 +159,7 @@ export class Prober {
     return probe;
   }
 
-  private keep(name: string, reading: ProbeReading): ProbeReading {
+  private record(name: string, reading: ProbeReading): ProbeReading {
     const before = this.rows.get(name) ?? firstRow(name, reading.at);
     const { row, events } = advanceMemberRow(before, reading);
     this.rows.set(name, row);
@@ -243,14 +243,14 @@ function noteSession(session: ClusterSession, prober: Prober): void {
   session.onChange((view) => {
     const state = view.state === 'connected' || view.state === 'readOnly';
     const lost = connected === true && view.state === 'disconnected';
-    const back = connected === false && state;
+    const regained = connected === false && state;
     const event = { at: clock.now(), member: null };
     if (lost) {
       prober.note({ ...event, kind: 'sessionLost', from: view.fault, to: null });
       // A session is often lost with the leader.
-      prober.hurry();
+      prober.probeEarly();
     }
-    if (back) prober.note({ ...event, kind: 'sessionBack', from: null, to: view.member });
+    if (regained) prober.note({ ...event, kind: 'sessionBack', from: null, to: view.member });
     if (state) connected = true;
     else if (lost) connected = false;
   });
@@ -264,5 +264,5 @@ export const ensembleHistoryOf = perCluster(
 export const clusterProber = perCluster('probers', makeProber, (prober) => prober.stop());
 
 export function probeSoon(clusterId: string): void {
-  clusterProber.made(clusterId)?.soon();
+  clusterProber.made(clusterId)?.probeIfViewed();
 }

@@ -46,7 +46,7 @@ function isSeenDown(cluster: ClusterSettings, member: Member): boolean {
 export async function queryMember<Answer>(
   cluster: ClusterSettings,
   member: Member,
-  question: MemberQuery<Answer>,
+  query: MemberQuery<Answer>,
 ): Promise<MemberAnswer<Answer>> {
   const startedAt = performance.now();
   const head = { member: memberName(member), bytes: 0, truncated: false, fault: null, enableWith: null };
@@ -58,21 +58,21 @@ export async function queryMember<Answer>(
     answer,
   });
   let refusal: string | null = null;
-  const allWords = question.words.map(({ word }) => word);
+  const allWords = query.words.map(({ word }) => word);
   const keeper = isKeeper(cluster.id, head.member) ? keeperRefusal(head.member, allWords) : null;
   const limits = {
     timeoutMs: isSeenDown(cluster, member) ? downTimeoutMs : timeoutMs,
     bytesMax: answerBytesMax,
     dialer: clusterDialer(cluster),
   };
-  for (const { word, read } of question.words) {
+  for (const { word, read } of query.words) {
     let reply: WordAnswer;
     try {
       reply = await sendFourLetterWord(member, word, limits);
     } catch (error) {
       if (!(error instanceof WordError)) throw error;
-      if (error.kind === 'silent' && question.silence !== undefined)
-        return result(question.silence, { asked: word });
+      if (error.kind === 'silent' && query.silence !== undefined)
+        return result(query.silence, { asked: word });
       if (error.kind === 'silent' && keeper !== null) continue;
       refusal = error.message;
       break;
@@ -85,11 +85,11 @@ export async function queryMember<Answer>(
       return result(null, { asked: word, fault });
     }
   }
-  const { command, read } = question.admin;
+  const { command, read } = query.admin;
   const target = adminTarget(cluster, member);
   const reply = await adminReply(target, command, limits);
   if (reply !== null) return result(read(reply.value), { asked: `/${command}`, bytes: reply.bytes });
-  const asked = question.words[0]!.word;
+  const asked = query.words[0]!.word;
   if (refusal !== null) return result(null, { asked, fault: refusal });
   if (keeper !== null) return result(null, { asked, fault: keeper.message, enableWith: keeper.enableWith });
   const fault = `${head.member} does not allow the word ${asked}, and its AdminServer does not answer either.`;

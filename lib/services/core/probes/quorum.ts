@@ -63,14 +63,16 @@ function roleOf({ row }: QuorumMember): string | null {
  * Whether a member takes part in the quorum or in an election. One that looks for a leader although there is one
  * (because its disk is full, for example) does not count.
  */
-function votes({ row, servesNothing, isWitnessed }: QuorumMember, isLed: boolean): boolean {
+function votes({ row, servesNothing, isWitnessed }: QuorumMember, leaderUp: boolean): boolean {
   const { reading } = row;
   if (isWitnessed === true) return true;
   if (reading === null || !reading.up || servesNothing === true) return false;
-  return reading.role === 'leader' || reading.role === 'follower' || (reading.role === 'looking' && !isLed);
+  return (
+    reading.role === 'leader' || reading.role === 'follower' || (reading.role === 'looking' && !leaderUp)
+  );
 }
 
-const isLedNow = (members: readonly QuorumMember[]): boolean => hasLeader(members.map(({ row }) => row));
+const isLeaderUp = (members: readonly QuorumMember[]): boolean => hasLeader(members.map(({ row }) => row));
 
 function isUp({ row }: QuorumMember): boolean {
   return row.reading?.up === true;
@@ -89,8 +91,8 @@ function countedByLeader(members: readonly QuorumMember[]): number | null {
 function fromReadings(members: readonly QuorumMember[], counted: number | null): QuorumView {
   const observers = members.filter((member) => roleOf(member) === 'observer');
   const voters = counted ?? members.length - observers.length;
-  const isLed = isLedNow(members);
-  const seen = members.filter((member) => votes(member, isLed) && roleOf(member) !== 'observer').length;
+  const leaderUp = isLeaderUp(members);
+  const seen = members.filter((member) => votes(member, leaderUp) && roleOf(member) !== 'observer').length;
   const lost = members.length - observers.length <= voters ? members.filter(isLost).length : 0;
   const votersUp = Math.min(voters - lost, Math.max(seen, countedByLeader(members) ?? 0));
   const needed = Math.floor(voters / 2) + 1;
@@ -119,8 +121,8 @@ function fromConfig(members: readonly QuorumMember[], config: EnsembleConfig): Q
   const voters = config.servers.filter(({ role }) => role === 'participant');
   const observers = config.servers.filter(({ role }) => role === 'observer');
   const unlisted = config.servers.filter(({ id }) => !memberOf.has(id));
-  const isLed = isLedNow(members);
-  const up = upIds(voters, (member) => votes(member, isLed));
+  const leaderUp = isLeaderUp(members);
+  const up = upIds(voters, (member) => votes(member, leaderUp));
   // Some members match no server line, so fall back to counting, which needs no names.
   if (memberOf.size < members.length)
     return { ...fromReadings(members, voters.length), configVersion: config.version };

@@ -25,7 +25,7 @@ function isRollingRestart(starts: readonly number[], others: readonly MemberRow[
       const from = starts[index]!;
       const between = others.map((other) => other.starts.filter((start) => start > from && start < at));
       const all = [from, ...between.flat(), at].sort((left, right) => left - right);
-      const isApart = all.slice(1).every((start, place) => start - all[place]! >= oneByOneMs);
+      const isApart = all.slice(1).every((start, i) => start - all[i]! >= oneByOneMs);
       return isApart && between.every((some) => some.length > 0);
     })
   );

@@ -22,7 +22,7 @@ export class ZxidClock {
   private readonly observations: Observation[] = [];
 
   /** Records that a member had this zxid at this time. Only a new maximum advances the clock. */
-  see(zxid: bigint, at: number): void {
+  observe(zxid: bigint, at: number): void {
     // A new leader's zxid starts an epoch without any write, so no member lags because of it.
     if ((zxid & counterMask) === 0n) return;
     const last = this.observations.at(-1);

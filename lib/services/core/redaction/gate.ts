@@ -39,7 +39,7 @@ export interface ImageOrigin {
 
 /** Whether `masked` in the configuration covers the path. Lenses may read system credentials, but not these values. */
 export const isMaskedByUser = (cluster: string, path: string): boolean =>
-  consoleHost().settings.access.masked.some((place) => appliesToZnode(place, cluster, path));
+  consoleHost().settings.access.masked.some((rule) => appliesToZnode(rule, cluster, path));
 
 /** For code that cannot wait. Call `ValueGate.recognise` for the path first. */
 export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>
@@ -47,7 +47,7 @@ export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =
 
 /** For one request or walk. */
 export class ValueGate {
-  private readonly reach: ClusterPermissions;
+  private readonly access: ClusterPermissions;
   private readonly secrets: SystemSecrets;
   private identities: Promise<Identity[]> | undefined;
 
@@ -55,14 +55,14 @@ export class ValueGate {
     private readonly cluster: ClusterSettings,
     private readonly options: GateOptions = {},
   ) {
-    this.reach = options.reach ?? currentPermissions(cluster.id);
+    this.access = options.reach ?? currentPermissions(cluster.id);
     this.secrets = new SystemSecrets(cluster, options.sourceHas);
   }
 
   /** Returns why the caller may not see the value, or null if they may. */
   async refusal(path: string): Promise<'noAuth' | 'masked' | null> {
-    if (!this.reach.at('read', path)) return 'noAuth';
-    const reveals = this.reach.at('reveal', path) ? this.options.reveals : undefined;
+    if (!this.access.at('read', path)) return 'noAuth';
+    const reveals = this.access.at('reveal', path) ? this.options.reveals : undefined;
     const { onRevealed } = this.options;
     if (reveals === 'all' && onRevealed === undefined) return null;
     const isByUser = isMaskedByUser(this.cluster.id, path);

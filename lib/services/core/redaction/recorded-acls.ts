@@ -11,11 +11,11 @@ import { fromChroot } from '../clusters/chroot';
 
 /** Returns the last recorded ACL of a znode, if any. Restricting a znode also restricts its older values. */
 export async function laterAcls(cluster: ClusterSettings, path: string): Promise<readonly KnownAcl[]> {
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
-    await turn.yieldIfDue();
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
+    await slice.yieldIfDue();
     // Watches record some znodes only by their deletion.
-    const last = some.find(({ before, after }) => before !== null || after !== null);
+    const last = batch.find(({ before, after }) => before !== null || after !== null);
     if (last === undefined) continue;
     const { before, after } = last.images();
     const image = after ?? before;

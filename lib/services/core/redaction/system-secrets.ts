@@ -59,10 +59,10 @@ async function everExisted(cluster: ClusterSettings, path: string): Promise<bool
     "SELECT 1 FROM changes WHERE cluster = ? AND path = ? AND kind = 'delete' AND outcome = 'done'",
   );
   if (deleted.get(cluster.id, path) !== undefined) return true;
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
-    if (some.some(({ kind }) => kind !== 'gap')) return true;
-    await turn.yieldIfDue();
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({ path: fromChroot(cluster, path) })) {
+    if (batch.some(({ kind }) => kind !== 'gap')) return true;
+    await slice.yieldIfDue();
   }
   return false;
 }

@@ -13,7 +13,7 @@ export class Runner<One extends Run> {
     /** Unique in the process. */
     private readonly name: string,
     /** The oldest finished run is evicted first. */
-    private readonly keptMax: number,
+    private readonly retainedMax: number,
     /** The error message for an unknown id. */
     private readonly unknown: string,
   ) {}
@@ -43,7 +43,7 @@ export class Runner<One extends Run> {
   keep(run: One): One {
     const all = this.all();
     for (const [id, { isRunning }] of all) {
-      if (all.size < this.keptMax) break;
+      if (all.size < this.retainedMax) break;
       if (!isRunning) this.drop(id);
     }
     all.set(run.id, run);
@@ -64,13 +64,13 @@ export class Runner<One extends Run> {
   }
 
   /** Returns the run only if the caller may see it. */
-  known(cluster: ClusterSettings, id: string): One | undefined {
+  get(cluster: ClusterSettings, id: string): One | undefined {
     const run = this.all().get(id);
     return run?.cluster.id === cluster.id && run.isVisibleToCaller ? run : undefined;
   }
 
   find(cluster: ClusterSettings, id: string): One {
-    const run = this.known(cluster, id);
+    const run = this.get(cluster, id);
     if (run !== undefined) return run;
     throw new ApiError('UNKNOWN_JOB', this.unknown, { id });
   }

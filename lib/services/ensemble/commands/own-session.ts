@@ -14,9 +14,9 @@ export function readOwnIdentities(cluster: ClusterSettings): Promise<OwnIdentiti
 
 export function readOwnEphemerals(cluster: ClusterSettings): Promise<OwnEphemerals> {
   const session = clusterSession(cluster);
-  const sight = currentVisibility(cluster.id);
+  const visibility = currentVisibility(cluster.id);
   return withApiErrors(session, '/', async () => {
     const { value } = await session.use().getEphemerals('/');
-    return { paths: value.filter((path) => sight.sees(path)).sort() };
+    return { paths: value.filter((path) => visibility.sees(path)).sort() };
   });
 }

@@ -101,11 +101,11 @@ async function rowOf(
 async function readList(
   cluster: ClusterSettings,
   reading: SessionReading,
-  reach: ClusterPermissions,
+  access: ClusterPermissions,
 ): Promise<LockListResponse> {
   if (reading.ephemerals === null) return { at: null, total: 0, locks: [], deadlocks: [] };
   const all = locksAmong(reading.ephemerals, (path) => belowChroot(cluster, path));
-  const held = reach.hasAll('clients') ? all : all.filter(({ path }) => reach.below('clients', path));
+  const held = access.hasAll('clients') ? all : all.filter(({ path }) => access.below('clients', path));
   const ownerOf = ownersAt(reading, clock.now());
   const longWaitOf = longWaits(cluster, clock.now());
   const client = clusterSession(cluster).use();
@@ -128,10 +128,10 @@ export function listLocks(cluster: ClusterSettings): Promise<LockListResponse> {
   const reading = clusterSessions(cluster).current();
   if (reading === null) return Promise.resolve({ at: null, total: 0, locks: [], deadlocks: [] });
   const own = currentPermissions(cluster.id);
-  const reach = own.hasAll('clients') ? fullAccess : own;
+  const access = own.hasAll('clients') ? fullAccess : own;
   const shared = lists.get(reading) ?? new WeakMap<ClusterPermissions, SharedReading<LockListResponse>>();
   lists.set(reading, shared);
-  const list = shared.get(reach) ?? new SharedReading(() => readList(cluster, reading, reach), listEveryMs);
-  shared.set(reach, list);
+  const list = shared.get(access) ?? new SharedReading(() => readList(cluster, reading, access), listEveryMs);
+  shared.set(access, list);
   return withApiErrors(clusterSession(cluster), '/', () => list.fresh(clock.now()));
 }

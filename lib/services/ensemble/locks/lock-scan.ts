@@ -38,23 +38,23 @@ export class LockScan {
   }
 
   async run(): Promise<void> {
-    while (this.level.length > 0 && !this.full()) {
+    while (this.level.length > 0 && !this.shouldStop()) {
       const paths = this.level;
       const below: string[] = [];
       let begun = 0;
-      const look = async (path: string): Promise<void> => {
-        if (this.full()) return;
+      const visit = async (path: string): Promise<void> => {
+        if (this.shouldStop()) return;
         begun += 1;
         this.progress.left = paths.length - begun + below.length;
-        below.push(...(await this.lookAt(path)));
+        below.push(...(await this.scanNode(path)));
       };
-      await pMap(paths, look, { concurrency });
+      await pMap(paths, visit, { concurrency });
       this.level = below;
       this.progress.left = paths.length - begun + below.length;
     }
   }
 
-  private full(): boolean {
+  private shouldStop(): boolean {
     if (this.cancelled()) return true;
     const { read, found } = this.progress;
     this.progress.limited ||= read >= scanNodesMax || found.length >= scanFoundMax;
@@ -62,7 +62,7 @@ export class LockScan {
   }
 
   /** Reads one child list, and returns the children that may contain locks. */
-  private async lookAt(path: string): Promise<string[]> {
+  private async scanNode(path: string): Promise<string[]> {
     this.progress.read += 1;
     try {
       const { value: stat } = await this.client.exists(path);
@@ -74,8 +74,8 @@ export class LockScan {
       const { children } = (await this.client.getChildren(path)).value;
       const { queues, parents } = await readQueues(this.client, path, children, entriesMax);
       for (const queue of queues) this.progress.found.push({ path, queue });
-      const inLine = new Set(queues.flatMap(({ entries }) => entries.map(({ name }) => name)));
-      const plain = children.filter((name) => !inLine.has(name) && !/\d{10}$/.test(name));
+      const queued = new Set(queues.flatMap(({ entries }) => entries.map(({ name }) => name)));
+      const plain = children.filter((name) => !queued.has(name) && !/\d{10}$/.test(name));
       return (
         [...new Set([...plain, ...parents])]
           .map((name) => joinPath(path, name))

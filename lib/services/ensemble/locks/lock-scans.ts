@@ -20,7 +20,7 @@ class Scan extends Run {
   protected readonly failed = { event: 'scanFailed', message: 'lock search failed' };
   private readonly scan = new LockScan(clusterSession(this.cluster).use(), this.path, () => this.stopAsked);
   /** Cached deadlocks, recomputed only when new locks are found, because many viewers may poll. */
-  private circles: { readonly found: number; readonly steps: ReturnType<typeof deadlocksOf> } = {
+  private deadlocks: { readonly found: number; readonly steps: ReturnType<typeof deadlocksOf> } = {
     found: 0,
     steps: [],
   };
@@ -28,8 +28,8 @@ class Scan extends Run {
   get view(): ScanView {
     const { id, path, startedAt, state, error } = this;
     const { found, ...progress } = this.scan.progress;
-    if (this.circles.found !== found.length)
-      this.circles = { found: found.length, steps: deadlocksOf(found) };
+    if (this.deadlocks.found !== found.length)
+      this.deadlocks = { found: found.length, steps: deadlocksOf(found) };
     return {
       id,
       path,
@@ -49,7 +49,7 @@ class Scan extends Run {
           waitingSince: since.length === 0 ? null : Math.min(...since),
         };
       }),
-      deadlocks: deadlocksView(this.circles.steps, clusterSessions(this.cluster).current()),
+      deadlocks: deadlocksView(this.deadlocks.steps, clusterSessions(this.cluster).current()),
     };
   }
 

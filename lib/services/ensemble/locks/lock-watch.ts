@@ -79,12 +79,12 @@ export interface StuckDeadlock {
 
 class LockWatch {
   private uses = new Map<string, LockUse>();
-  private circles: readonly TrackedDeadlock[] = [];
+  private deadlocks: readonly TrackedDeadlock[] = [];
   private readonly values = new Map<string, string | null>();
   private readonly known = new Set<string>();
   private reading: SessionReading | null = null;
   private readAt = -Infinity;
-  private lookedAt = -Infinity;
+  private inspectedAt = -Infinity;
   private readonly reads: BackgroundReads;
 
   constructor(private readonly cluster: ClusterSettings) {
@@ -108,8 +108,8 @@ class LockWatch {
     if (this.reads.isBusy) return;
     const isEager = this.isConnected || [...this.uses.values()].some((use) => isCrowded(use, this.uses));
     const isDue = now - this.readAt >= (isEager ? everyMs.looking : everyMs.alone);
-    const isAgain = now - this.lookedAt >= recheckMs && this.suspects(now).length > 0;
-    if (!isDue && !isAgain) return;
+    const isRecheck = now - this.inspectedAt >= recheckMs && this.suspects(now).length > 0;
+    if (!isDue && !isRecheck) return;
     this.reads.begin(() => (isDue ? this.readAll(now) : this.recheck(now)));
   }
 
@@ -120,7 +120,7 @@ class LockWatch {
     if (held === null) return void (this.readAt = -Infinity);
     this.uses = updateLockUses(this.uses, held, clock.now());
     for (const key of this.values.keys()) if (!this.uses.has(key)) this.values.delete(key);
-    this.circles = deadlocksAmong(this.uses);
+    this.deadlocks = deadlocksAmong(this.uses);
     const wanted = [...this.uses.values()].filter((use) => this.needsInspection(use));
     wanted.sort((left, right) => waitingIn(right.queue).length - waitingIn(left.queue).length);
     await this.inspect(wanted.slice(0, inspectedMax));
@@ -169,16 +169,16 @@ class LockWatch {
 
   /** Returns the locks that are reported, or soon will be. */
   private suspects(now: number): string[] {
-    const inCircles = this.circles.flatMap(({ keys }) => keys);
-    return [...new Set([...inCircles, ...this.waited(now).map(({ key }) => key)])].slice(0, recheckMax);
+    const deadlocked = this.deadlocks.flatMap(({ keys }) => keys);
+    return [...new Set([...deadlocked, ...this.longWaiting(now).map(({ key }) => key)])].slice(0, recheckMax);
   }
 
   private async inspect(uses: readonly LockUse[]): Promise<void> {
     if (uses.length === 0) return;
-    this.lookedAt = clock.now();
+    this.inspectedAt = clock.now();
     const client = clusterSession(this.cluster).use();
     await pMap(uses, (use) => this.inspectOne(client, use), { concurrency });
-    this.circles = deadlocksAmong(this.uses);
+    this.deadlocks = deadlocksAmong(this.uses);
   }
 
   private async inspectOne(client: ZooKeeperClient, use: LockUse): Promise<void> {
@@ -202,7 +202,7 @@ class LockWatch {
     return shortValue(new ValueGate(this.cluster, { reach: fullAccess }), client, path);
   }
 
-  private waited(now: number): { key: string; use: LockUse; wait: LongWait }[] {
+  private longWaiting(now: number): { key: string; use: LockUse; wait: LongWait }[] {
     return [...this.uses].flatMap(([key, use]) => {
       const wait = longWaitOf(use, this.uses, now);
       return wait === null ? [] : [{ key, use, wait }];
@@ -210,9 +210,9 @@ class LockWatch {
   }
 
   /** Returns lasting deadlocks. Clients are named by address if it is known. */
-  listCircles(now: number): StuckDeadlock[] {
+  listDeadlocks(now: number): StuckDeadlock[] {
     const ownerOf = ownersAt(this.reading, now);
-    return this.circles
+    return this.deadlocks
       .filter(({ since }) => now - since >= deadlockMinMs)
       .map(({ steps, since }) => ({
         since,
@@ -226,7 +226,7 @@ class LockWatch {
 
   list(now: number): WaitedLock[] {
     const ownerOf = ownersAt(this.reading, now);
-    const steady = this.waited(now).filter(({ wait }) => wait.isSteady);
+    const steady = this.longWaiting(now).filter(({ wait }) => wait.isSteady);
     return steady.map(({ key, use, wait }) => {
       const { name: znode, owner } = use.queue.entries[0]!;
       const { address, client, timeoutMs } = ownerOf(owner);
@@ -281,4 +281,4 @@ export function waitedLocks(cluster: ClusterSettings, now: number): WaitedLock[]
 
 /** Relies on `waitedLocks` to start the reads. */
 export const stuckDeadlocks = (cluster: ClusterSettings, now: number): StuckDeadlock[] =>
-  watchOf(cluster).listCircles(now);
+  watchOf(cluster).listDeadlocks(now);

@@ -31,11 +31,11 @@ export function ownersAt(reading: SessionReading | null, now: number): (owner: b
 }
 
 export function deadlocksView(
-  circles: readonly (readonly WaitStep[])[],
+  cycles: readonly (readonly WaitStep[])[],
   reading: SessionReading | null,
 ): DeadlockCycle[] {
-  return circles.map((circle) =>
-    circle.map(({ session, path }) => ({
+  return cycles.map((cycle) =>
+    cycle.map(({ session, path }) => ({
       session: formatSessionId(session),
       address: reading?.sessions.get(session)?.connection?.address ?? null,
       path,

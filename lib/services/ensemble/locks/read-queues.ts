@@ -33,7 +33,7 @@ export async function readQueues(
   const wanted = recognised.slice(0, max);
   const candidates: Candidate[] = [];
   const parents: string[] = [];
-  const look = async ({ name }: (typeof wanted)[number]): Promise<void> => {
+  const readEntry = async ({ name }: (typeof wanted)[number]): Promise<void> => {
     const stat = await shownStat(client, joinPath(path, name));
     if (stat === null) return;
     if (stat === 'hidden') return void candidates.push({ name, owner: null, createdAt: null });
@@ -41,7 +41,7 @@ export async function readQueues(
     if (owner === 0n && stat.numChildren > 0) parents.push(name);
     else candidates.push({ name, owner, createdAt: Number(stat.ctime) });
   };
-  await pMap(wanted, look, { concurrency });
+  await pMap(wanted, readEntry, { concurrency });
   return { queues: queuesOf(candidates), recognised: recognised.length, parents };
 }
 

@@ -61,12 +61,12 @@ export function compareDigests(members: readonly MemberDigests[], enableWith: st
     .filter(({ at }) => at.length > 1)
     .sort((left, right) => (BigInt(left.zxid) < BigInt(right.zxid) ? -1 : 1));
   if (zxids.length === 0) return unknown(reporting.some(({ log }) => log!.size === 0) ? 'none' : 'noCommon');
-  const parted = zxids.find(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
-  const shown = parted ?? zxids.at(-1)!;
+  const diverged = zxids.find(({ zxid, at }) => new Set(at.map(({ log }) => log!.get(zxid))).size > 1);
+  const shown = diverged ?? zxids.at(-1)!;
   return {
     ...view,
     compared: zxids.length,
-    verdict: parted === undefined ? 'equal' : 'diverged',
+    verdict: diverged === undefined ? 'equal' : 'diverged',
     why: null,
     zxid: shown.zxid,
     digests: shown.at.map(({ member, log }) => ({ member, digest: log!.get(shown.zxid)! })),

@@ -27,21 +27,21 @@ import type { Monitor } from './pace';
 /** One whitelist line that allows all the words used here. */
 export const healthLine = whitelistLine();
 
-export const confQuestion: MemberQuery<MemberFacts> = {
+export const confQuery: MemberQuery<MemberFacts> = {
   words: [{ word: 'conf', read: factsFromConf }],
   admin: { command: 'configuration', read: factsFromConfiguration },
 };
-const environmentQuestion: MemberQuery<ReadonlyMap<string, string>> = {
+const environmentQuery: MemberQuery<ReadonlyMap<string, string>> = {
   words: [{ word: 'envi', read: environmentFromWord }],
   admin: { command: 'environment', read: environmentFromJson },
 };
-const hashQuestion: MemberQuery<DigestLog> = {
+const hashQuery: MemberQuery<DigestLog> = {
   words: [{ word: 'hash', read: parseHash }],
   admin: { command: 'hash', read: hashFromJson },
   // Apache's server closes the connection without data if it has logged no digest.
   silence: new Map(),
 };
-const monitorQuestion: MemberQuery<Monitor> = {
+const monitorQuery: MemberQuery<Monitor> = {
   words: [{ word: 'mntr', read: (text) => parseMntr(text) }],
   admin: { command: 'monitor', read: (reply) => withDefaultNames(flatten(reply, '')) },
 };
@@ -79,10 +79,10 @@ export async function readFacts(
   cluster: ClusterSettings,
   member: Member,
 ): Promise<{ facts: MemberFacts | null; sources: ReadingSource[] }> {
-  const conf = await queryMember(cluster, member, confQuestion);
+  const conf = await queryMember(cluster, member, confQuery);
   // Skip the other queries for an unreachable member, because they would also time out.
   if (conf.answer === null && conf.source.enableWith === null) return { facts: null, sources: [conf.source] };
-  const environment = await queryMember(cluster, member, environmentQuestion);
+  const environment = await queryMember(cluster, member, environmentQuery);
   const sources = [conf.source, environment.source];
   if (conf.answer === null && environment.answer === null) return { facts: null, sources };
   const [file, properties, view] = await Promise.all([
@@ -106,8 +106,8 @@ async function readMember(
 ): Promise<{ reading: MemberReading; sources: ReadingSource[] }> {
   const [{ facts, sources }, hash, monitor] = await Promise.all([
     readFacts(cluster, member),
-    queryMember(cluster, member, hashQuestion),
-    queryMember(cluster, member, monitorQuestion),
+    queryMember(cluster, member, hashQuery),
+    queryMember(cluster, member, monitorQuery),
   ]);
   return {
     reading: { name: memberName(member), facts, digests: hash.answer, monitor: monitor.answer },

@@ -103,7 +103,7 @@ export async function restartOrder(cluster: ClusterSettings, since: number | nul
       restartedAt.set(member, Math.max(at, restartedAt.get(member) ?? 0));
     }
     // The user is waiting for a member to restart, so probe again soon.
-    if (members.some(({ up }) => !up)) clusterProber(cluster).hurry();
+    if (members.some(({ up }) => !up)) clusterProber(cluster).probeEarly();
   }
   return restartAdvice({ members, quorum, config, newestTerm: terms[0] ?? null, restartedAt, since, now });
 }

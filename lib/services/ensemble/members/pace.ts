@@ -25,7 +25,7 @@ export interface Measured {
 const fsyncSlowMs = 20;
 const ackSlowMs = 20;
 /** A member is slow if it takes this many times the median of the others. */
-const slowTimes = 3;
+const slowFactor = 3;
 const behindSlowMs = 2_000;
 const queueLong = 50;
 const outstandingMany = 100;
@@ -33,11 +33,11 @@ const outstandingMany = 100;
 /** Returns the average between two readings, or null if nothing was counted or the counters were reset. */
 function recentAverage(key: string, now: Monitor, before: Monitor | null): number | null {
   if (before === null) return null;
-  const grown = (name: string) => {
+  const delta = (name: string) => {
     const [from, to] = [numberOf(before.get(name)), numberOf(now.get(name))];
     return from === null || to === null ? null : to - from;
   };
-  const [count, sum, uptime] = [grown(`cnt_${key}`), grown(`sum_${key}`), grown('uptime')];
+  const [count, sum, uptime] = [delta(`cnt_${key}`), delta(`sum_${key}`), delta('uptime')];
   if (count === null || sum === null || count <= 0 || sum < 0 || (uptime ?? 1) < 0) return null;
   return sum / count;
 }
@@ -88,7 +88,7 @@ function outlierOf(
   const value = row[field];
   if (value === null || value < slowMs) return null;
   const others = median(rows.filter((other) => other !== row).flatMap((other) => other[field] ?? []));
-  return others !== null && value >= slowTimes * others ? { value, others } : null;
+  return others !== null && value >= slowFactor * others ? { value, others } : null;
 }
 
 function blameOf(rows: readonly PaceRow[], row: PaceRow): Blame[] {
@@ -98,12 +98,12 @@ function blameOf(rows: readonly PaceRow[], row: PaceRow): Blame[] {
   if (disk !== null) blamed.push({ member, what: 'disk', ...disk });
   const ack = outlierOf(rows, row, 'ackAvg', ackSlowMs);
   if (ack !== null && disk === null) blamed.push({ member, what: 'link', ...ack });
-  const alone = (what: Blame['what'], value: number | null, limit: number) => {
+  const checkLimit = (what: Blame['what'], value: number | null, limit: number) => {
     if (value !== null && value >= limit) blamed.push({ member, what, value, others: null });
   };
-  alone('queue', row.queueAvg, queueLong);
-  alone('behind', row.behindMs, behindSlowMs);
-  alone('outstanding', row.outstanding, outstandingMany);
+  checkLimit('queue', row.queueAvg, queueLong);
+  checkLimit('behind', row.behindMs, behindSlowMs);
+  checkLimit('outstanding', row.outstanding, outstandingMany);
   return blamed;
 }
 

@@ -146,7 +146,7 @@ const refusals: Partial<Record<ErrorName, string>> = {
 };
 
 /** Maps reconfiguration errors to specific messages, and returns other errors unchanged. */
-function explained(error: unknown): unknown {
+function mapError(error: unknown): unknown {
   if (!isKeeperError(error)) return error;
   const refusal = refusals[error.code];
   if (refusal !== undefined) return new ApiError('RECONFIG_REFUSED', refusal, { keeperCode: error.code });
@@ -210,7 +210,7 @@ export function writeReconfig(cluster: ClusterSettings, request: ReconfigRequest
       text = value.data?.toString('utf8') ?? '';
     } catch (error) {
       // A member that leaves, or loses its leader, may be gone before it answers.
-      if (!(error instanceof LostReplyError) || error.check.found !== 'applied') throw explained(error);
+      if (!(error instanceof LostReplyError) || error.check.found !== 'applied') throw mapError(error);
       text = (await readConfig(session.use())).text;
     }
     const version = parseEnsembleConfig(text)?.version ?? '0';

@@ -61,8 +61,8 @@ function stepsOf({ members, config, restartedAt, since }: RestartFacts): Restart
 function hasQuorumWithout(name: string, { members, quorum, config }: EnsembleFacts): boolean | null {
   const member = members.find((one) => one.name === name)!;
   if (restartRole(member, config) === 'observer') return quorum.holds;
-  const placed = members.every(({ serverId }) => serverId !== null);
-  if (config === null || !placed || quorum.unlisted.length > 0) {
+  const allHaveIds = members.every(({ serverId }) => serverId !== null);
+  if (config === null || !allHaveIds || quorum.unlisted.length > 0) {
     return quorum.canLose === null ? null : quorum.canLose >= 1;
   }
   const rest = members

@@ -16,7 +16,7 @@ import { readFacts } from './members-reading';
  */
 
 const everyMs = 600_000;
-const soonestMs = 10_000;
+const minGapMs = 10_000;
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
 
 export interface SettingsRound {
@@ -55,7 +55,7 @@ export function isDue(
 ): boolean {
   if (last === undefined) return rows.every(({ reading }) => reading !== null) && rows.some(serves);
   const ageMs = Math.abs(now - last.at);
-  if (ageMs < soonestMs) return false;
+  if (ageMs < minGapMs) return false;
   const isNew = rows.some(
     (row) => serves(row) && (!last.asked.has(row.name) || (row.starts.at(-1) ?? 0) >= last.at),
   );

@@ -18,7 +18,7 @@ import { type SeriesName } from '@/lib/api/measures';
 
 const timeoutMs = 10_000;
 const bytesMax = 8 * 1_048_576;
-const atOnce = 4;
+const concurrency = 4;
 const cacheTtlMs = 60_000;
 const cacheEntriesMax = 32;
 
@@ -109,7 +109,7 @@ async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid
         if (points !== undefined) history.get(name)![series] = points;
       }
     },
-    { concurrency: atOnce },
+    { concurrency },
   );
   const { host } = new URL(settings.url);
   const missing = named.filter(({ name }) => Object.keys(history.get(name)!).length === 0);

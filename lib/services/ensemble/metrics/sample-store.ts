@@ -16,9 +16,9 @@ export const minutesKeptMs = 2 * 86_400_000;
 export const coarseKeptMs = 7 * 86_400_000;
 export const coarseMs = 5 * minuteMs;
 
-const rolledAtOnceMs = 5 * minuteMs;
-const coarsenedAtOnceMs = 4 * coarseMs;
-const droppedAtOnceMs = 15 * minuteMs;
+const rollUpBatchMs = 5 * minuteMs;
+const coarsenBatchMs = 4 * coarseMs;
+const pruneBatchMs = 15 * minuteMs;
 /** Tolerates the small backward clock adjustments that happen all the time. */
 const futureMs = 5 * minuteMs;
 
@@ -93,24 +93,24 @@ export class SampleStore {
   }
 
   rollUp(now: number): void {
-    const over = Math.floor(now / minuteMs) * minuteMs;
-    const first = this.firstAt('samples', Math.max(this.rolledUpTo(), over - samplesKeptMs));
+    const cutoff = Math.floor(now / minuteMs) * minuteMs;
+    const first = this.firstAt('samples', Math.max(this.rolledUpTo(), cutoff - samplesKeptMs));
     if (first === null) return;
     const from = Math.floor(first / minuteMs) * minuteMs;
     this.db.transaction(() => {
-      for (const [cluster, rows] of this.between('samples', first, Math.min(over, from + rolledAtOnceMs)))
+      for (const [cluster, rows] of this.between('samples', first, Math.min(cutoff, from + rollUpBatchMs)))
         this.insert('minutes', cluster, mergeMinutes(rows.map(rowOf)));
     })();
   }
 
   /** Merges every five old per-minute rows into one. */
   coarsen(now: number): void {
-    const over = Math.floor((now - minutesKeptMs) / coarseMs) * coarseMs;
+    const cutoff = Math.floor((now - minutesKeptMs) / coarseMs) * coarseMs;
     this.coarseTo ??= this.firstFine();
     const first = this.firstAt('minutes', this.coarseTo);
-    if (first === null || first >= over) return;
+    if (first === null || first >= cutoff) return;
     const from = Math.floor(first / coarseMs) * coarseMs;
-    const until = Math.min(over, from + coarsenedAtOnceMs);
+    const until = Math.min(cutoff, from + coarsenBatchMs);
     this.db.transaction(() => {
       const clusters = this.between('minutes', from, until);
       this.db.prepare('DELETE FROM minutes WHERE at >= ? AND at < ?').run(from, until);
@@ -134,7 +134,7 @@ export class SampleStore {
     ] as const) {
       const oldest = this.firstAt(table, 0);
       if (oldest === null) continue;
-      const until = Math.min(now - keptMs, oldest + droppedAtOnceMs);
+      const until = Math.min(now - keptMs, oldest + pruneBatchMs);
       this.db.prepare(`DELETE FROM ${table} WHERE at < ?`).run(until);
       this.db.prepare(`DELETE FROM ${table} WHERE at > ?`).run(now + futureMs);
     }

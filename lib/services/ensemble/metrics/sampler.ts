@@ -36,7 +36,7 @@ export interface Sampled {
 export class Sampler {
   private readonly loops: Loop[] = [];
   /** The time of the reading in each member's last sample. */
-  private readonly takenTo = new Map<string, number>();
+  private readonly sampledTo = new Map<string, number>();
   private rolledAt = 0;
   private stopped = false;
 
@@ -50,8 +50,8 @@ export class Sampler {
   /** Samples immediately, and then each cluster at its own offset in every interval. */
   start(): void {
     this.clusters.forEach((cluster, index) => {
-      const turnMs = Math.floor((index * this.everyMs) / this.clusters.length);
-      this.repeat(turnMs, (due) => this.sample(cluster, due), clock.now());
+      const offsetMs = Math.floor((index * this.everyMs) / this.clusters.length);
+      this.repeat(offsetMs, (due) => this.sample(cluster, due), clock.now());
     });
     this.repeat(0, (due) => this.housekeeping(due));
   }
@@ -65,11 +65,11 @@ export class Sampler {
    * Runs `work` at `firstDue`, and `offsetMs` after each multiple of the interval. A slow run skips the runs that it
    * overlaps.
    */
-  private repeat(turnMs: number, work: (due: number) => Promise<void> | void, firstDue?: number): void {
+  private repeat(offsetMs: number, work: (due: number) => Promise<void> | void, firstDue?: number): void {
     let due = 0;
     const untilDue = (): number => {
       const now = clock.now();
-      due = firstDue ?? (Math.floor((now - turnMs) / this.everyMs) + 1) * this.everyMs + turnMs;
+      due = firstDue ?? (Math.floor((now - offsetMs) / this.everyMs) + 1) * this.everyMs + offsetMs;
       firstDue = undefined;
       return Math.max(0, due - now);
     };
@@ -82,8 +82,8 @@ export class Sampler {
     rounds().set(id, clock.now());
     const rows = [...readings].flatMap(([member, reading]) => {
       const key = `${id} ${member}`;
-      const sample = sampleOf(reading, trailOf(member), this.takenTo.get(key) ?? 0);
-      this.takenTo.set(key, reading.at);
+      const sample = sampleOf(reading, trailOf(member), this.sampledTo.get(key) ?? 0);
+      this.sampledTo.set(key, reading.at);
       return sample === null ? [] : [{ at: due, member, sample }];
     });
     this.samples.add(id, rows);

@@ -34,15 +34,15 @@ function countedAt({ at, sample }: SampleRow): number {
   return sample.countedAt ?? at;
 }
 
-interface Rise {
+interface Delta {
   readonly at: number;
   readonly value: number;
   readonly elapsedMs: number;
 }
 
 /** Returns a counter's increases, dated at the later row of each pair. Skips gaps, restarts and resets. */
-function risesOf(all: readonly SampleRow[], field: CounterName, gapMs: number): Rise[] {
-  const rises: Rise[] = [];
+function deltasOf(all: readonly SampleRow[], field: CounterName, gapMs: number): Delta[] {
+  const deltas: Delta[] = [];
   // A hung member leaves a row without counters. The next row includes its interval.
   const rows = all.filter(({ sample }) => sample[field] !== undefined);
   for (let index = 1; index < rows.length; index += 1) {
@@ -53,15 +53,15 @@ function risesOf(all: readonly SampleRow[], field: CounterName, gapMs: number): 
     if (elapsedMs <= 0 || elapsedMs > gapMs) continue;
     const { uptimeMs: is = Infinity } = after.sample;
     if (end < start || isRestart(before.sample.uptimeMs ?? 0, is, elapsedMs)) continue;
-    rises.push({ at: after.at, value: end - start, elapsedMs });
+    deltas.push({ at: after.at, value: end - start, elapsedMs });
   }
-  return rises;
+  return deltas;
 }
 
-function ratesOf(rows: readonly SampleRow[], field: CounterName, gapMs: number): Rise[] {
-  return risesOf(rows, field, gapMs).map((rise) => ({
-    ...rise,
-    value: (rise.value * 1_000) / rise.elapsedMs,
+function ratesOf(rows: readonly SampleRow[], field: CounterName, gapMs: number): Delta[] {
+  return deltasOf(rows, field, gapMs).map((delta) => ({
+    ...delta,
+    value: (delta.value * 1_000) / delta.elapsedMs,
   }));
 }
 
@@ -88,8 +88,8 @@ function spansOf(rows: readonly SampleRow[], grid: Grid, gapMs: number): Series 
   for (const name of spanNames) {
     const { sum, count } = spans[name];
     if (!rows.some(({ sample }) => sample[count] !== undefined)) continue;
-    const sums = new Map(risesOf(rows, sum, gapMs).map(({ at, value }) => [at, value]));
-    const intervals = risesOf(rows, count, gapMs).flatMap(({ at, value: times }) => {
+    const sums = new Map(deltasOf(rows, sum, gapMs).map(({ at, value }) => [at, value]));
+    const intervals = deltasOf(rows, count, gapMs).flatMap(({ at, value: times }) => {
       const added = sums.get(at);
       return added === undefined || times === 0 ? [] : [{ at, value: { added, times } }];
     });

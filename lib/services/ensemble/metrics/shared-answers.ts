@@ -5,16 +5,16 @@ const answersMax = 100;
 
 /** Caches chart responses for all browsers until there are new rows. */
 export class SharedAnswers<Answer> {
-  private readonly kept = new LRUCache<string, { readonly version: string; readonly answer: Answer }>({
+  private readonly cache = new LRUCache<string, { readonly version: string; readonly answer: Answer }>({
     max: answersMax,
   });
 
   /** `version` changes whenever a new answer would differ. */
   get(key: string, version: string, read: () => Answer): Answer {
-    const last = this.kept.get(key);
+    const last = this.cache.get(key);
     if (last?.version === version) return last.answer;
     const answer = read();
-    this.kept.set(key, { version, answer });
+    this.cache.set(key, { version, answer });
     return answer;
   }
 }

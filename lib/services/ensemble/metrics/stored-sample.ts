@@ -7,13 +7,13 @@ import type { Sample } from './fields';
  * A stored sample is a JSON array with each value at its field's fixed index, and null for absent values. Older
  * consoles wrote an object keyed by name.
  */
-const places: readonly (readonly [field: string, place: number])[] = [
+const indexes: readonly (readonly [field: string, place: number])[] = [
   ...Object.entries({ ...gauges, ...counters, ...findings }).map(
     ([field, { place }]) => [field, place] as const,
   ),
   ['countedAt', 20],
 ];
-export const storedFields = [...places]
+export const storedFields = [...indexes]
   .sort(([, left], [, right]) => left - right)
   .map(([field]) => field as keyof Sample);
 

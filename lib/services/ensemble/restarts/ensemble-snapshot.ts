@@ -3,7 +3,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { findMember } from '@/lib/services/core/clusters/find';
-import { confQuestion } from '../members/members-reading';
+import { confQuery } from '../members/members-reading';
 import { queryMember } from '@/lib/services/core/probes/query-member';
 import { overview } from '@/lib/services/core/probes/overview';
 import { clusterProber } from '@/lib/services/core/probes/prober';
@@ -30,7 +30,7 @@ export async function settingsOf(
   cluster: ClusterSettings,
   member: string,
 ): ReturnType<RollingPorts['settings']> {
-  const { answer, source } = await queryMember(cluster, findMember(cluster, member), confQuestion);
+  const { answer, source } = await queryMember(cluster, findMember(cluster, member), confQuery);
   if (answer === null) return source.enableWith === null ? undefined : null;
   return Object.fromEntries([...answer.settings, ...answer.membership].filter(([key]) => !changing.has(key)));
 }

@@ -49,12 +49,12 @@ class Stopped extends Error {
   }
 }
 
-function stopFor(why: Reason | null): void {
+function stopIf(why: Reason | null): void {
   if (why !== null) throw new Stopped(why);
 }
 
 /** Sorts observers first, then followers, then the leader. Roles may change while a plan waits. */
-function putInOrder(steps: Step[], { members, config }: EnsembleSnapshot): void {
+function sortSteps(steps: Step[], { members, config }: EnsembleSnapshot): void {
   for (const step of steps)
     if (step.doneAt === null)
       step.role = restartRole(
@@ -74,7 +74,7 @@ export function newSteps(snapshot: EnsembleSnapshot): Step[] {
     attempt: null,
     doneAt: null,
   }));
-  putInOrder(steps, snapshot);
+  sortSteps(steps, snapshot);
   return steps;
 }
 
@@ -100,7 +100,7 @@ export class RollingRestart {
       while (nextStep(plan) !== undefined) {
         const step = await this.begin();
         this.requireRunning();
-        await this.follow(step, this.ports.restart(step.member));
+        await this.awaitReturn(step, this.ports.restart(step.member));
       }
       Object.assign(plan, { state: 'done', endedAt: this.last.now, reason: null } satisfies Partial<Plan>);
       this.ports.save();
@@ -121,7 +121,7 @@ export class RollingRestart {
   }
 
   private requireRunning(): void {
-    if (this.plan.state !== 'running') stopFor(this.plan.reason);
+    if (this.plan.state !== 'running') stopIf(this.plan.reason);
   }
 
   private async snapshot(): Promise<EnsembleSnapshot> {
@@ -143,7 +143,7 @@ export class RollingRestart {
     this.observe(step);
     const isUntouched = serves(this.last.readings.get(step.member)) && !step.attempt.isRestarted;
     if (isUntouched && this.last.now >= step.attempt.actsUntil) (step as Step).attempt = null;
-    else await this.follow(step, Promise.resolve({ output: step.output, fault: null }));
+    else await this.awaitReturn(step, Promise.resolve({ output: step.output, fault: null }));
   }
 
   /** Waits until the next member may restart, and opens its step. */
@@ -156,8 +156,8 @@ export class RollingRestart {
     let ready = null as { readonly step: Step; readonly settings: Settings | null } | null;
     for (;;) {
       const snapshot = await this.snapshot();
-      stopFor(ports.forbidden() ?? others?.fault(snapshot) ?? null);
-      putInOrder(plan.steps, snapshot);
+      stopIf(ports.forbidden() ?? others?.fault(snapshot) ?? null);
+      sortSteps(plan.steps, snapshot);
       const step = nextStep(plan)!;
       const wait = whyNotReady(snapshot, this.before, step.member, calmMs);
       if (wait === null && ready?.step === step) return this.open(step, ready.settings);
@@ -168,7 +168,7 @@ export class RollingRestart {
       plan.reason =
         wait ?? (ready === null ? reason('settingsUnread', { member: step.member }) : reason('looking'));
       if (ready === null && snapshot.now > deadline)
-        stopFor(reason('notReady', { minutes: readyMinutes, why: plan.reason.is, advice: plan.reason.next }));
+        stopIf(reason('notReady', { minutes: readyMinutes, why: plan.reason.is, advice: plan.reason.next }));
     }
   }
 
@@ -198,7 +198,7 @@ export class RollingRestart {
       attempt.isRestarted ||= isNewProcess(attempt.before, markOf(reading), attempt.wasGone) !== false;
   }
 
-  private async follow(step: OpenStep, command: Promise<RestartOutcome>): Promise<void> {
+  private async awaitReturn(step: OpenStep, command: Promise<RestartOutcome>): Promise<void> {
     const { plan, ports } = this;
     const { member, attempt } = step;
     const { returnSeconds } = plan.options;
@@ -207,8 +207,8 @@ export class RollingRestart {
       member,
       step.role === 'leader' || !serves(this.last.readings.get(member)),
     );
-    let ran = null as RestartOutcome | null;
-    void command.then((result) => (ran = result));
+    let outcome = null as RestartOutcome | null;
+    void command.then((result) => (outcome = result));
     let since = this.last.now;
     this.returned = null;
     for (let good = 0; good < healthySnapshotsNeeded;) {
@@ -216,10 +216,10 @@ export class RollingRestart {
       const reading = snapshot.readings.get(member)!;
       this.observe(step);
       if (!serves(reading)) this.returned = null;
-      if (ran !== null) step.output = ran.output;
-      if (ran?.fault && ran.mayAct !== true) attempt.actsUntil = 0;
-      stopFor(others.fault(snapshot) ?? ran?.fault ?? null);
-      if (reading.role === 'standalone') stopFor(reason('alone', { member }));
+      if (outcome !== null) step.output = outcome.output;
+      if (outcome?.fault && outcome.mayAct !== true) attempt.actsUntil = 0;
+      stopIf(others.fault(snapshot) ?? outcome?.fault ?? null);
+      if (reading.role === 'standalone') stopIf(reason('alone', { member }));
       // In a manual restart, the timeout starts only when the member goes down.
       if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
         since = snapshot.now;
@@ -228,11 +228,11 @@ export class RollingRestart {
       }
       const wait =
         absence(member, reading) ??
-        (ran === null ? reason('commandRuns', { member }) : await this.verify(step, good));
+        (outcome === null ? reason('commandRuns', { member }) : await this.verify(step, good));
       good = wait === null ? good + 1 : 0;
       plan.reason = wait ?? reason('looking');
       if (wait !== null && snapshot.now - since > returnSeconds * 1000)
-        stopFor(reason('notBack', { member, seconds: returnSeconds, why: wait.is, advice: wait.next }));
+        stopIf(reason('notBack', { member, seconds: returnSeconds, why: wait.is, advice: wait.next }));
     }
     step.doneAt = this.last.now;
     ports.settle(step, null);
@@ -251,14 +251,14 @@ export class RollingRestart {
       if ((reading.digestMismatches ?? 0) > 0) this.ports.transact();
     }
     const first = this.returned!;
-    stopFor(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
+    stopIf(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
     const wait =
       whyUnhealthy(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
     if (wait !== null || good > 0 || attempt.settings === null) return wait;
     const settings = await this.settings(member);
     if (settings === null && plan.options.newSettings) return null;
     if (settings === null || settings === undefined) return reason('settingsUnread', { member });
-    stopFor(wrongSettings(step, settings, plan.options));
+    stopIf(wrongSettings(step, settings, plan.options));
     return null;
   }
 }

@@ -22,7 +22,7 @@ export interface CommandControl {
 /** A server started by the command may keep the output open forever, so the last lines are awaited only briefly. */
 const lastLinesMs = 500;
 
-function ending(
+function waitForExit(
   command: NodeJS.EventEmitter,
   outputs: readonly Readable[],
   { signal, print }: CommandControl,
@@ -54,7 +54,7 @@ export async function runLocally(
     windowsHide: true,
   });
   try {
-    return await ending(child, [child.stdout, child.stderr], running);
+    return await waitForExit(child, [child.stdout, child.stderr], running);
   } finally {
     // Kill only the command: a member that it started must keep running.
     if (running.signal.aborted) child.kill('SIGKILL');
@@ -72,18 +72,18 @@ export async function runOverSsh(
   { hop, way, passphrase }: Host,
   running: CommandControl,
 ): Promise<Exit> {
-  const late = new AbortController();
-  const giveUp = (): void => late.abort(hopError(hop, 'silent'));
+  const timeout = new AbortController();
+  const giveUp = (): void => timeout.abort(hopError(hop, 'silent'));
   const timer = setTimeout(giveUp, loginMs);
   running.signal.addEventListener('abort', giveUp);
-  const open = () => way(hop, { withinMs: loginMs, signal: late.signal });
-  const { client, stream } = await sshLogIn(hop, open, passphrase, late.signal).finally(() =>
+  const open = () => way(hop, { withinMs: loginMs, signal: timeout.signal });
+  const { client, stream } = await sshLogIn(hop, open, passphrase, timeout.signal).finally(() =>
     clearTimeout(timer),
   );
   const ran = new Promise<Exit>((resolve, reject) => {
     client.exec(line, (error, channel) => {
       if (error) return reject(error);
-      resolve(ending(channel, [channel, channel.stderr], running));
+      resolve(waitForExit(channel, [channel, channel.stderr], running));
       channel.end();
     });
   });

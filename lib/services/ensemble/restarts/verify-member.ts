@@ -5,7 +5,7 @@ import { leaderOf, type EnsembleSnapshot } from './readiness';
 import { reason, type Reason } from './reasons';
 
 /** Latency is acceptable below `fastMs`, or below `slowFactor` times its value before the restart. */
-const [fastMs, slowTimes] = [100, 3];
+const [fastMs, slowFactor] = [100, 3];
 const changesShown = 5;
 
 /** Returns the slowest member's average between two snapshots, or its overall average if it reports no sums. */
@@ -26,7 +26,7 @@ export function whySlow(
   before: EnsembleSnapshot,
   snapshot: EnsembleSnapshot,
 ): Reason | null {
-  const [ms, limit] = [latencyMs(before, snapshot), Math.max(fastMs, slowTimes * attempt.latencyMs)];
+  const [ms, limit] = [latencyMs(before, snapshot), Math.max(fastMs, slowFactor * attempt.latencyMs)];
   return ms > limit ? reason('slow', { ms: Math.ceil(ms), limit: Math.floor(limit) }) : null;
 }
 
@@ -41,8 +41,9 @@ export function wrongVersion(
 ): Reason | null {
   const wanted = options.version ?? attempt.version;
   if (wanted === null || wanted === anyVersion || version === wanted) return null;
-  const isOfLine = options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
-  return isOfLine ? null : reason('version', { member, runs: version ?? '?', wanted });
+  const matchesPrefix =
+    options.version !== null && ['.', '-'].some((mark) => version?.startsWith(wanted + mark));
+  return matchesPrefix ? null : reason('version', { member, runs: version ?? '?', wanted });
 }
 
 export function wrongSettings(

@@ -16,11 +16,11 @@ import { clusterReading, type SharedReading } from '@/lib/services/core/probes/s
 
 /** Reads the sessions of all members, with their connections and ephemerals, only on request. */
 
-const connectionsQuestion: MemberQuery<ConnectionFacts[]> = {
+const connectionsQuery: MemberQuery<ConnectionFacts[]> = {
   words: [{ word: 'cons', read: parseCons }],
   admin: { command: 'connections', read: connectionsFromJson },
 };
-const dumpQuestion: MemberQuery<DumpFacts> = {
+const dumpQuery: MemberQuery<DumpFacts> = {
   words: [{ word: 'dump', read: parseDump }],
   admin: { command: 'dump', read: dumpFromJson },
 };
@@ -51,7 +51,7 @@ async function readDump(
 ): Promise<{ dump: DumpFacts | null; sources: ReadingSource[] }> {
   const failed: ReadingSource[] = [];
   for (const member of dumpOrder(cluster)) {
-    const { source, answer } = await queryMember(cluster, member, dumpQuestion);
+    const { source, answer } = await queryMember(cluster, member, dumpQuery);
     // Earlier failures are irrelevant once a member has answered.
     if (answer !== null) return { dump: answer, sources: [source] };
     failed.push(source);
@@ -62,7 +62,7 @@ async function readDump(
 async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
   const at = clock.now();
   const [connections, { dump, sources }] = await Promise.all([
-    Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuestion))),
+    Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuery))),
     readDump(cluster),
   ]);
   const members = connections.map(({ source, answer }) => ({
@@ -92,7 +92,7 @@ export interface ConnectionReading {
 async function readConnections(cluster: ClusterSettings): Promise<ConnectionReading> {
   const at = clock.now();
   const results = await Promise.all(
-    cluster.members.map((member) => queryMember(cluster, member, connectionsQuestion)),
+    cluster.members.map((member) => queryMember(cluster, member, connectionsQuery)),
   );
   const all = results.flatMap(({ answer }) => answer ?? []);
   return {

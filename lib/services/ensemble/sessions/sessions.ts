@@ -98,7 +98,7 @@ export async function readSessions(cluster: ClusterSettings): Promise<SessionsRe
   return lastSessions(cluster);
 }
 
-function somePaths(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
+function truncated(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
   const inside = all.map((path) => belowChroot(cluster, path)).filter((path) => path !== null);
   return {
     total: all.length,
@@ -131,8 +131,8 @@ export function readSession(cluster: ClusterSettings, text: string): SessionResp
       reading === null || facts === undefined
         ? null
         : rowOf(facts, reading, watches, isOwn, mayWarn(reading.at, clock.now())),
-    ephemerals: reading?.ephemerals ? somePaths(cluster, reading.ephemerals.get(key) ?? []) : null,
-    watches: watches === null ? null : somePaths(cluster, watches.bySession.get(key) ?? []),
+    ephemerals: reading?.ephemerals ? truncated(cluster, reading.ephemerals.get(key) ?? []) : null,
+    watches: watches === null ? null : truncated(cluster, watches.bySession.get(key) ?? []),
     watchesAt: watches?.at ?? null,
   };
 }

@@ -10,21 +10,21 @@ import { clusterWatches, type WatchReading } from './watch-reading';
  * may see all clients gets the unfiltered readings.
  */
 
-type Sees = (serverPath: string) => boolean;
+type PathFilter = (serverPath: string) => boolean;
 
 /** Returns null if everything is visible. */
-function pathFilter(cluster: ClusterSettings): Sees | null {
-  const reach = currentPermissions(cluster.id);
-  if (reach.hasAll('clients')) return null;
+function pathFilter(cluster: ClusterSettings): PathFilter | null {
+  const access = currentPermissions(cluster.id);
+  if (access.hasAll('clients')) return null;
   return (serverPath) => {
     const path = belowChroot(cluster, serverPath);
-    return path !== null && reach.at('clients', path);
+    return path !== null && access.at('clients', path);
   };
 }
 
-function seenOf(
+function filterPaths(
   bySession: ReadonlyMap<bigint, readonly string[]>,
-  sees: Sees,
+  sees: PathFilter,
 ): ReadonlyMap<bigint, readonly string[]> {
   const seen = new Map<bigint, readonly string[]>();
   for (const [id, paths] of bySession) {
@@ -34,10 +34,10 @@ function seenOf(
   return seen;
 }
 
-function watchesWithin(reading: WatchReading, sees: Sees): WatchReading {
+function watchesWithin(reading: WatchReading, sees: PathFilter): WatchReading {
   const byPath = new Map([...reading.byPath].filter(([path]) => sees(path)));
   const watches = [...byPath.values()].reduce((sum, sessions) => sum + sessions.length, 0);
-  return { ...reading, byPath, bySession: seenOf(reading.bySession, sees), watches };
+  return { ...reading, byPath, bySession: filterPaths(reading.bySession, sees), watches };
 }
 
 export function visibleWatches(cluster: ClusterSettings): WatchReading | null {
@@ -50,7 +50,7 @@ export function visibleSessions(cluster: ClusterSettings): SessionReading | null
   const reading = clusterSessions(cluster).current();
   const sees = pathFilter(cluster);
   if (reading === null || sees === null) return reading;
-  const ephemerals = reading.ephemerals && seenOf(reading.ephemerals, sees);
+  const ephemerals = reading.ephemerals && filterPaths(reading.ephemerals, sees);
   const watches = visibleWatches(cluster)?.bySession;
   const sessions = new Map(
     [...reading.sessions].filter(([id]) => ephemerals?.has(id) === true || watches?.has(id) === true),

@@ -17,12 +17,12 @@ import { clusterReading, type SharedReading } from '@/lib/services/core/probes/s
 
 /** Reads the watches of all members, by path and by session, only on request. Counting them is cheap. */
 
-const countQuestion: MemberQuery<WatchCount | null> = {
+const countQuery: MemberQuery<WatchCount | null> = {
   words: [{ word: 'wchs', read: parseWchs }],
   admin: { command: 'watch_summary', read: watchCountFromJson },
 };
 /** wchp is preferred, because it lists each path once, whereas wchc repeats it for every session. */
-const watchesQuestion: MemberQuery<WatchedPaths> = {
+const watchesQuery: MemberQuery<WatchedPaths> = {
   words: [
     { word: 'wchp', read: parseWchp },
     { word: 'wchc', read: parseWchc },
@@ -62,7 +62,7 @@ function joined(answers: readonly WatchedPaths[]): Pick<WatchReading, 'byPath' |
 async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
   const at = clock.now();
   const results = await Promise.all(
-    cluster.members.map((member) => queryMember(cluster, member, watchesQuestion)),
+    cluster.members.map((member) => queryMember(cluster, member, watchesQuery)),
   );
   const answers = results.flatMap(({ answer }) => (answer === null ? [] : [answer]));
   return { at, sources: results.map(({ source }) => source), ...joined(answers) };
@@ -71,7 +71,7 @@ async function readWatches(cluster: ClusterSettings): Promise<WatchReading> {
 async function readCounts(cluster: ClusterSettings): Promise<WatchCounts> {
   const at = clock.now();
   const results = await Promise.all(
-    cluster.members.map((member) => queryMember(cluster, member, countQuestion)),
+    cluster.members.map((member) => queryMember(cluster, member, countQuery)),
   );
   const sum = (field: keyof WatchCount) =>
     results.reduce((total, { answer }) => total + (answer === null ? 0 : answer[field]), 0);

@@ -14,7 +14,7 @@ export const answerLengthMax = 60_000;
 const itemsMax = 200;
 
 /** Characters that are invisible to people but not to models, or that resemble prompt markup. */
-const disguises = /[<>`\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Variation_Selector}]/gu;
+const unsafeChars = /[<>`\p{Cc}\p{Cf}\p{Zl}\p{Zp}\p{Variation_Selector}]/gu;
 const timeKeys = /^(at|since|ctime|mtime|longWait)$|[a-z](At|Since)$/;
 
 const escaped = (found: string): string =>
@@ -31,7 +31,7 @@ function serialize(answer: object, items: number): string {
   };
   const text = JSON.stringify(answer, shortened);
   // Escaping is slow, so skip it for a text that is too long and will be serialized again.
-  return text.length > answerLengthMax && items > 0 ? text : text.replace(disguises, escaped);
+  return text.length > answerLengthMax && items > 0 ? text : text.replace(unsafeChars, escaped);
 }
 
 export interface ToolAnswer {

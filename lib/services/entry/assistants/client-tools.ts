@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
 import { readLocks } from '@/lib/services/ensemble/locks/locks';
-import { seenOverview } from '@/lib/services/health/overview/seen-overview';
+import { visibleOverview } from '@/lib/services/health/overview/seen-overview';
 import { lastSessions, readSession, readSessions } from '@/lib/services/ensemble/sessions/sessions';
 import { clusterTool, limitInput, pathInput, type Tool } from './tool';
 
@@ -15,7 +15,7 @@ import { clusterTool, limitInput, pathInput, type Tool } from './tool';
 async function sessionsOf(
   cluster: ClusterSettings,
 ): Promise<{ reading: SessionsReading | null; next?: string }> {
-  if (sessionsBytes((await seenOverview(cluster)).members) > ownReadBytesMax) {
+  if (sessionsBytes((await visibleOverview(cluster)).members) > ownReadBytesMax) {
     const next =
       'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the Sessions page.';
     return { ...(await lastSessions(cluster)), next };

@@ -6,7 +6,7 @@ import { requirePermission } from '@/lib/services/core/access/decide';
 import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { lensReportOf, listLenses } from '@/lib/services/health/lenses/views';
 import { listClusters } from '@/lib/services/health/overview/clusters';
-import { seenOverview } from '@/lib/services/health/overview/seen-overview';
+import { visibleOverview } from '@/lib/services/health/overview/seen-overview';
 import { clusterTool, pathInput, type Tool } from './tool';
 
 function explained(problem: Problem): object {
@@ -55,7 +55,7 @@ const health = clusterTool(
   },
   async (cluster) => {
     const { problems, notes, quorum, members, events, backups, refreshedAt } = overviewResponse.parse(
-      await seenOverview(cluster),
+      await visibleOverview(cluster),
     );
     return {
       data: {
@@ -79,7 +79,7 @@ const members = clusterTool(
     right: 'read',
     purpose: 'browse',
   },
-  async (cluster) => ({ data: { members: overviewResponse.parse(await seenOverview(cluster)).members } }),
+  async (cluster) => ({ data: { members: overviewResponse.parse(await visibleOverview(cluster)).members } }),
 );
 
 const lenses = clusterTool(

@@ -102,8 +102,8 @@ export const proposeChange: Tool = clusterTool(
     const request = await requestOf(cluster, proposal);
     const actor = { ...currentActor(), reason: oneLine(proposal.reason) };
     const releaseSlot = takeSlot();
-    const said = { name: actor.name, at: clock.now(), note: actor.reason };
-    const { id } = await planJob(cluster, request, said).catch((error: unknown) => {
+    const origin = { name: actor.name, at: clock.now(), note: actor.reason };
+    const { id } = await planJob(cluster, request, origin).catch((error: unknown) => {
       releaseSlot();
       throw error;
     });

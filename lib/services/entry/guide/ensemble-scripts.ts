@@ -6,17 +6,17 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withScratch } from './scratch';
 import type { Readings, Script, Stage } from './stage';
 
-const awayMs = 10_000;
+const downMs = 10_000;
 /** Longer than all the writes of the scene. */
 const slowMs = 30_000;
 const writeEveryMs = 150;
 const briefMs = 2_000;
 /** Long enough for the overview to report a slow disk. */
-const foundMs = 12_000;
+const detectMs = 12_000;
 
 const leader: Script<'leader'> = async (stage) => {
   const before = await stage.leader();
-  await stage.stop([before.leader], awayMs);
+  await stage.stop([before.leader], downMs);
   stage.report('stopped', { member: before.leader, epoch: before.epoch! });
   const after = await stage.leaderAfter(before);
   stage.report('elected', { member: after.leader, epoch: after.epoch!, ms: after.withoutLeaderMs ?? 0 });
@@ -26,7 +26,7 @@ const leader: Script<'leader'> = async (stage) => {
 
 const cutOff: Script<'cutOff'> = async (stage) => {
   const before = await stage.leader();
-  stage.disturb(before.leader, 'cutOff', awayMs);
+  stage.injectFailure(before.leader, 'cutOff', downMs);
   const isLooking = (readings: Readings) => (readings.get(before.leader)?.role === 'looking' ? true : null);
   await stage.until(isLooking, `${before.leader} is cut off`);
   stage.report('cut', { member: before.leader });
@@ -42,7 +42,7 @@ const quorum: Script<'quorum'> = async (stage) => {
   const rest = voters.filter((voter) => voter !== before.leader).at(-1)!;
   const [first, second] = voters.filter((voter) => voter !== rest) as [string, string];
   const stoppedAt = clock.now();
-  await stage.stop([first, second], awayMs);
+  await stage.stop([first, second], downMs);
   stage.report('stopped', { first, second });
   const isLooking = (readings: Readings) => (readings.get(rest)?.role === 'looking' ? true : null);
   await stage.until(isLooking, `${rest} stops serving`);
@@ -61,9 +61,9 @@ const slowDisk: Script<'slowDisk'> = (stage) =>
     const own = clusterSession(stage.cluster).view().member;
     const followers = stage.withRole(await stage.untilAllServe(), 'follower');
     const [first, second] = followers.toSorted((one, other) => Number(one === own) - Number(other === own));
-    stage.disturb(first!, 'slowDisk', slowMs);
-    stage.report('one', { member: first!, ms: await writeMs(foundMs) });
-    stage.disturb(second!, 'slowDisk', slowMs);
+    stage.injectFailure(first!, 'slowDisk', slowMs);
+    stage.report('one', { member: first!, ms: await writeMs(detectMs) });
+    stage.injectFailure(second!, 'slowDisk', slowMs);
     stage.report('two', { member: second!, ms: await writeMs(briefMs) });
     stage.restore();
     stage.report('after', { ms: await writeMs(briefMs) });

@@ -32,9 +32,9 @@ interface GuideState {
 
 const guideState = (): GuideState =>
   processSingleton('guide', () => {
-    const made: GuideState = { playing: null };
-    consoleHost().onStop.push(() => made.playing?.end.abort());
-    return made;
+    const state: GuideState = { playing: null };
+    consoleHost().onStop.push(() => state.playing?.end.abort());
+    return state;
   });
 
 /** Only the bundled ensemble has scenes. */

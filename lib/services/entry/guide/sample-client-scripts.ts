@@ -7,7 +7,7 @@ import { withValue } from '../sample/borrowed-value';
 import type { Script, Stage } from './stage';
 
 const shownMs = 5_000;
-const lookEveryMs = 100;
+const pollEveryMs = 100;
 
 const lock: Script<'lock'> = async (stage) => {
   const holds = ({ role, doing }: SampleActor): boolean => role === 'worker' && doing === 'holds';
@@ -62,8 +62,8 @@ function untilActors<Found>(
   stage: Stage<never>,
   find: (actors: readonly SampleActor[]) => Found | null,
 ): Promise<Found> {
-  const look = () => find(sampleClientsStatus(stage.cluster).actors);
-  return stage.waitFor(look, 'the sample clients do that', { everyMs: lookEveryMs });
+  const check = () => find(sampleClientsStatus(stage.cluster).actors);
+  return stage.waitFor(check, 'the sample clients do that', { everyMs: pollEveryMs });
 }
 
 export const sampleClientScripts = { lock, configuration };

@@ -14,7 +14,7 @@ export async function withScratch(
   work: (client: ZooKeeperClient) => Promise<void>,
 ): Promise<void> {
   const client = clusterSession(cluster).use();
-  await makeRoom(client);
+  await removeLeftover(client);
   await client.create(guidePath, Buffer.from(text), openAcl, 'ephemeral');
   try {
     await work(client);
@@ -24,8 +24,8 @@ export async function withScratch(
 }
 
 /** Deletes a znode left by a console that was just killed. A persistent one belongs to a user and is not touched. */
-async function makeRoom(client: ZooKeeperClient): Promise<void> {
-  const isLeft = await client.exists(guidePath).then(
+async function removeLeftover(client: ZooKeeperClient): Promise<void> {
+  const isRemovable = await client.exists(guidePath).then(
     ({ value }) => value === null || value.ephemeralOwner !== 0n,
     (error: unknown) => {
       // A scene restricted its ACL.
@@ -33,7 +33,7 @@ async function makeRoom(client: ZooKeeperClient): Promise<void> {
       throw error;
     },
   );
-  if (!isLeft)
+  if (!isRemovable)
     throw new SceneError(
       `${guidePath} already exists and does not belong to the guide, so it was not changed.`,
     );

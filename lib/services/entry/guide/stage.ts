@@ -11,7 +11,7 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 
 /** The environment of a scene's script: controls the members, probes them, and reports the scene's steps. */
 
-const lookEveryMs = 400;
+const pollEveryMs = 400;
 /** No step should take longer on a single machine. */
 const stepTimeoutMs = 40_000;
 
@@ -33,25 +33,25 @@ export interface StageOptions {
   readonly control: BundledControl;
   /** Aborts when the user ends the scene. */
   readonly signal: AbortSignal;
-  readonly report: (moment: SceneEvent) => void;
+  readonly report: (event: SceneEvent) => void;
   /** Resolves when the user continues. */
   readonly cued: Promise<void>;
 }
 
-export class Stage<Moment extends string = string> {
+export class Stage<EventId extends string = string> {
   readonly cluster: ClusterSettings;
 
   constructor(private readonly options: StageOptions) {
     this.cluster = options.cluster;
   }
 
-  report(id: Moment, facts: SceneEvent['facts'] = {}): void {
+  report(id: EventId, facts: SceneEvent['facts'] = {}): void {
     this.options.report({ id, at: clock.now(), facts });
   }
 
   /** Returns fresh readings, which all pages share. */
   look(): Promise<Readings> {
-    return clusterProber(this.cluster).refresh(lookEveryMs / 2);
+    return clusterProber(this.cluster).refresh(pollEveryMs / 2);
   }
 
   until<Found>(find: (readings: Readings) => Found | null, what: string): Promise<Found> {
@@ -59,14 +59,14 @@ export class Stage<Moment extends string = string> {
   }
 
   async waitFor<Found>(
-    look: () => Promise<Found | null> | Found | null,
+    check: () => Promise<Found | null> | Found | null,
     what: string,
-    { everyMs = lookEveryMs, forMs = stepTimeoutMs } = {},
+    { everyMs = pollEveryMs, forMs = stepTimeoutMs } = {},
   ): Promise<Found> {
     const deadline = performance.now() + forMs;
     while (performance.now() < deadline) {
       this.options.signal.throwIfAborted();
-      const found = await look();
+      const found = await check();
       if (found !== null) return found;
       await this.pause(everyMs);
     }
@@ -124,8 +124,8 @@ export class Stage<Moment extends string = string> {
     await this.until(areGone, `${members.join(', ')} stopped`);
   }
 
-  disturb(member: string, fault: InjectedFailure, forMs: number): void {
-    if (!this.options.control.disturb(member, fault, forMs)) throw notOurs(member);
+  injectFailure(member: string, fault: InjectedFailure, forMs: number): void {
+    if (!this.options.control.inject(member, fault, forMs)) throw notOurs(member);
   }
 
   restore(): void {

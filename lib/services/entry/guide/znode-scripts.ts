@@ -19,11 +19,11 @@ const versions: Script<'versions'> = async (stage) => {
     await stage.cue();
     const { value: saved } = await client.setData(guidePath, Buffer.from(theirs), -1);
     stage.report('saved', { text: theirs.trim(), version: saved.version });
-    const look = async () => {
+    const check = async () => {
       const { value } = await client.getData(guidePath);
       return value.stat.version > saved.version ? value : null;
     };
-    const decided = await stage.waitFor(look, 'somebody saved the value again', { forMs: decisionMs });
+    const decided = await stage.waitFor(check, 'somebody saved the value again', { forMs: decisionMs });
     stage.report('decided', { text: firstLine(decided.data), version: decided.stat.version });
     await stage.pause(shownMs);
   });

@@ -26,30 +26,30 @@ export function cookieLine(request: Request, id: string): string {
 }
 
 /** Logs in an authenticated user. All login methods call this. Returns the `Set-Cookie` value for the response. */
-export function beginLogin(request: Request, known: AuthenticatedUser): string {
+export function beginLogin(request: Request, user: AuthenticatedUser): string {
   const { logins, tokens } = accounts();
   const address = request.headers.get(remoteAddressHeader);
   const before = cookieOf(request, loginCookie());
   if (before !== null) logins.forget(before);
   const id = logins.begin({
-    name: known.name,
-    groups: known.groups,
-    way: known.way,
-    facts: known.facts,
+    name: user.name,
+    groups: user.groups,
+    way: user.way,
+    facts: user.facts,
     address,
-    idToken: known.idToken,
+    idToken: user.idToken,
   });
-  tokens.syncGroups(known.name, known.way, known.groups);
+  tokens.syncGroups(user.name, user.way, user.groups);
   writeAuditLine({
     at: clock.now(),
-    who: `user:${known.name}`,
+    who: `user:${user.name}`,
     from: address,
     act: 'login',
     cluster: null,
     path: null,
     reason: null,
     result: 'done',
-    details: { way: known.way },
+    details: { way: user.way },
   });
   return cookieLine(request, id);
 }

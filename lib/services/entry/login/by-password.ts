@@ -16,7 +16,7 @@ const throttle = () => processSingleton('guesses', () => new LoginThrottle());
 const limiterOf = ({ way, atOnceMax }: PasswordCheck) =>
   processSingleton(`${way}Turnstile`, () => new ConcurrencyLimiter(atOnceMax, waitingMax));
 
-function guesserOf(request: Request, name: string): LoginAttempter {
+function attempterOf(request: Request, name: string): LoginAttempter {
   const id = cookieOf(request, loginCookie());
   return {
     name,
@@ -32,9 +32,9 @@ function tooMany(waitMs: number, message: string): ApiError {
 type Result = { readonly known: AuthenticatedUser | null };
 
 /** Returns null if too many logins are waiting. */
-async function checked(name: string, password: string): Promise<Result | null> {
+async function authenticate(name: string, password: string): Promise<Result | null> {
   for (const check of passwordChecks()) {
-    const result = await limiterOf(check).pass(async () => ({ known: await check.known(name, password) }));
+    const result = await limiterOf(check).run(async () => ({ known: await check.verify(name, password) }));
     if (result === null || result.known !== null) return result;
   }
   return { known: null };
@@ -46,17 +46,17 @@ export async function loginByPassword(
   name: string,
   password: string,
 ): Promise<{ readonly known: AuthenticatedUser; readonly cookie: string }> {
-  const guesser = guesserOf(request, name);
-  const waitMs = throttle().take(guesser, clock.now());
+  const attempter = attempterOf(request, name);
+  const waitMs = throttle().take(attempter, clock.now());
   if (waitMs > 0)
     throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
-  const result = await checked(name, password).catch((error: unknown) => {
+  const result = await authenticate(name, password).catch((error: unknown) => {
     // A directory outage is not a wrong guess, unless another method has already rejected the password.
-    if (passwordChecks().length === 1) throttle().forgive(guesser, clock.now());
+    if (passwordChecks().length === 1) throttle().refund(attempter, clock.now());
     throw error;
   });
   if (result === null) {
-    throttle().forgive(guesser, clock.now());
+    throttle().refund(attempter, clock.now());
     throw tooMany(2_000, 'Too many logins are in progress. Try again in a few seconds.');
   }
   const { known } = result;
@@ -64,6 +64,6 @@ export async function loginByPassword(
     refuseLogin(request, 'password', name, 'wrong name or password');
     throw new ApiError('LOGIN_REFUSED', 'The user name or password is incorrect.');
   }
-  throttle().forgive(guesser, clock.now());
+  throttle().refund(attempter, clock.now());
   return { known, cookie: beginLogin(request, known) };
 }

@@ -74,12 +74,12 @@ function questionOf({ cluster, right, path }: Query): PermissionQuery | null {
 }
 
 function allows(
-  reach: ClusterPermissions,
+  access: ClusterPermissions,
   right: RolePermission,
   { path, isDeep }: PermissionQuery,
 ): boolean {
-  if (path === null) return reach.hasAll(right);
-  return isDeep ? reach.below(right, path) : reach.at(right, path);
+  if (path === null) return access.hasAll(right);
+  return isDeep ? access.below(right, path) : access.at(right, path);
 }
 
 function roleView(

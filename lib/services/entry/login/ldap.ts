@@ -22,7 +22,7 @@ import { domainOf, groupNames, nameAttributes, nameIn, textsOf } from './ldap-na
  */
 
 /** Short, because the user is waiting. */
-const withinMs = 8_000;
+const timeoutMs = 8_000;
 const groupsMax = 5_000;
 
 function tlsOf({ url, ca }: LdapLogin): ConnectionOptions {
@@ -44,7 +44,7 @@ class Directory {
   private isUsed = false;
 
   constructor(private readonly login: LdapLogin) {
-    const limits = { url: login.url, timeout: withinMs, connectTimeout: withinMs };
+    const limits = { url: login.url, timeout: timeoutMs, connectTimeout: timeoutMs };
     const opened = <Connection>(open: () => Connection): Connection => {
       // ldapts reconnects automatically, and would then send the next password without StartTLS.
       if (this.isUsed) throw new Error('the server closed the connection');
@@ -87,7 +87,7 @@ class Directory {
     if (bind !== null) await this.client.bind(bind.dn, bind.password.reveal());
   }
 
-  private async found(user: string, password: string): Promise<readonly Entry[]> {
+  private async findUser(user: string, password: string): Promise<readonly Entry[]> {
     if (this.login.bind !== null) {
       await this.bindAsSearcher();
       return this.entries(user);
@@ -130,9 +130,9 @@ class Directory {
     return groupNames([...own, ...searchEntries.map(({ dn }) => dn)]).slice(0, groupsMax);
   }
 
-  async known(typed: string, password: string): Promise<AuthenticatedUser | null> {
+  async authenticate(typed: string, password: string): Promise<AuthenticatedUser | null> {
     if (this.login.startTls) await this.client.startTLS(tlsOf(this.login));
-    const entries = await this.found(typed, password);
+    const entries = await this.findUser(typed, password);
     const [entry] = entries;
     if (entries.length > 1)
       consoleHost().log.warn(
@@ -163,11 +163,11 @@ export async function authenticateByLdap(
   if (name.trim() === '' || password === '') return null;
   const directory = new Directory(login);
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<never>((_, reject) => {
-    timer = setTimeout(() => reject(new Error(`no answer within ${withinMs / 1_000} s`)), withinMs);
+  const timeout = new Promise<never>((_, reject) => {
+    timer = setTimeout(() => reject(new Error(`no answer within ${timeoutMs / 1_000} s`)), timeoutMs);
   });
   try {
-    return await Promise.race([directory.known(name.trim(), password), late]);
+    return await Promise.race([directory.authenticate(name.trim(), password), timeout]);
   } catch (cause) {
     consoleHost().log.error(
       { event: 'ldapFailed', server: login.url, err: cause },

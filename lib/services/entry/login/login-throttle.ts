@@ -73,8 +73,8 @@ export class LoginThrottle {
   }
 
   /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */
-  take(guesser: LoginAttempter, now: number): number {
-    const keys = keysOf(guesser);
+  take(attempter: LoginAttempter, now: number): number {
+    const keys = keysOf(attempter);
     const waitMs = Math.max(...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
     if (waitMs > 0) return waitMs;
     for (const [kind, key] of keys)
@@ -83,8 +83,8 @@ export class LoginThrottle {
   }
 
   /** Stops counting an attempt that was not a wrong guess. Other attempts from the same address still count. */
-  forgive(guesser: LoginAttempter, now: number): void {
-    for (const [kind, key] of keysOf(guesser)) {
+  refund(attempter: LoginAttempter, now: number): void {
+    for (const [kind, key] of keysOf(attempter)) {
       const { tries, at } = this.counter(kind, key, now);
       const isOwn = kind === 'browser' || kind === 'here';
       if (isOwn) this.counters.delete(`${kind} ${key}`);

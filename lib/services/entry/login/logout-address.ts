@@ -6,7 +6,7 @@ import { publicUrl } from './oidc-attempt';
 import { providerOf } from './oidc-client';
 
 /** If the provider does not reply within this time, the user is logged out only at the console. */
-const withinMs = 3_000;
+const timeoutMs = 3_000;
 /** Servers reject longer URLs. The ID token of a user with many groups can exceed this. */
 const addressLengthMax = 6_000;
 
@@ -18,7 +18,7 @@ export async function logoutAddress(id: string): Promise<string | null> {
   const login = consoleHost().settings.access.login?.oidc ?? null;
   if (login === null || accounts().logins.find(id)?.way !== 'oidc') return null;
   try {
-    const provider = await providerOf(login, AbortSignal.timeout(withinMs));
+    const provider = await providerOf(login, AbortSignal.timeout(timeoutMs));
     if (provider.serverMetadata().end_session_endpoint === undefined) return null;
     const after = { post_logout_redirect_uri: `${publicUrl()}/logged-out` };
     const idToken = accounts().logins.idToken(id);

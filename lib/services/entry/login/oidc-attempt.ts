@@ -44,8 +44,9 @@ function cookieLine(name: string, value: string, maxAge: number): string {
 }
 
 function attemptOf(state: string, secret: string): OidcAttempt {
-  const made = (use: string) => createHash('sha256').update(`${use} ${secret} ${state}`).digest('base64url');
-  return { state, nonce: made('nonce'), verifier: made('verifier') };
+  const derive = (use: string) =>
+    createHash('sha256').update(`${use} ${secret} ${state}`).digest('base64url');
+  return { state, nonce: derive('nonce'), verifier: derive('verifier') };
 }
 
 /** Returns the names of this browser's attempt cookies, the oldest first. */
@@ -56,12 +57,12 @@ function cookiesOf(request: Request): readonly string[] {
 
 export function newAttempt(
   request: Request,
-  trip: OidcState,
+  flow: OidcState,
 ): { readonly attempt: OidcAttempt; readonly cookies: readonly string[] } {
   const id = randomBytes(16).toString('base64url');
   const secret = randomBytes(32).toString('base64url');
-  const next = trip.next.length > nextLengthMax ? '/' : trip.next;
-  const state = `${id}.${trip.isSecond ? 2 : 1}.${Buffer.from(next).toString('base64url')}`;
+  const next = flow.next.length > nextLengthMax ? '/' : flow.next;
+  const state = `${id}.${flow.isSecond ? 2 : 1}.${Buffer.from(next).toString('base64url')}`;
   const surplus = cookiesOf(request).slice(0, -(cookiesMax - 1));
   return {
     attempt: attemptOf(state, secret),
@@ -82,8 +83,8 @@ export function parseOidcState(state: string): OidcState | null {
 export function resumeAttempt(
   request: Request,
   state: string,
-): { readonly attempt: OidcAttempt; readonly usedUp: string } | null {
+): { readonly attempt: OidcAttempt; readonly clearCookie: string } | null {
   const name = `${prefix()}${state.split('.', 1)[0]}`;
   const secret = cookieOf(request, name);
-  return secret === null ? null : { attempt: attemptOf(state, secret), usedUp: cookieLine(name, '', 0) };
+  return secret === null ? null : { attempt: attemptOf(state, secret), clearCookie: cookieLine(name, '', 0) };
 }

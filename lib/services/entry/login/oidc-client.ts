@@ -27,13 +27,13 @@ export const clockToleranceSeconds = 60;
 /** Some providers accept the secret only in the header or only in the body, and not all of them announce which. */
 export type SecretIn = 'usual' | 'other';
 
-function authentication({ secret }: OidcLogin, place: SecretIn): ClientAuth {
+function authentication({ secret }: OidcLogin, secretIn: SecretIn): ClientAuth {
   if (secret === null) return None();
   const [inHeader, inBody] = [ClientSecretBasic(secret.reveal()), ClientSecretPost(secret.reveal())];
   return (server, ...rest) => {
     const takesHeader =
       server.token_endpoint_auth_methods_supported?.includes('client_secret_basic') !== false;
-    return (takesHeader === (place === 'usual') ? inHeader : inBody)(server, ...rest);
+    return (takesHeader === (secretIn === 'usual') ? inHeader : inBody)(server, ...rest);
   };
 }
 
@@ -61,14 +61,14 @@ function issuerWithSlash(error: unknown, issuer: string): string | null {
 export async function providerOf(
   login: OidcLogin,
   deadline: AbortSignal,
-  place: SecretIn = 'usual',
+  secretIn: SecretIn = 'usual',
 ): Promise<Configuration> {
   const ask = (issuer: string) =>
     discovery(
       new URL(issuer),
       login.clientId,
       { [clockTolerance]: clockToleranceSeconds },
-      authentication(login, place),
+      authentication(login, secretIn),
       {
         [customFetch]: fetchUntil(deadline),
         execute: issuer.startsWith('http:')

@@ -33,9 +33,9 @@ function detailOf(error: unknown): string {
     const { expected, body } = (link.cause ?? {}) as { expected?: unknown; body?: { issuer?: unknown } };
     const compared =
       body?.issuer === undefined ? '' : ` (expected ${String(expected)}, it says ${String(body.issuer)})`;
-    const said = link instanceof ResponseBodyError ? ` ${link.error}: ${link.error_description ?? ''}` : '';
+    const detail = link instanceof ResponseBodyError ? ` ${link.error}: ${link.error_description ?? ''}` : '';
     const { code } = link as { code?: unknown };
-    return `${link.message || String(code)}${said}${compared}`;
+    return `${link.message || String(code)}${detail}${compared}`;
   });
   return oneLine([...new Set(texts)].join(': ')).slice(0, 2_000);
 }

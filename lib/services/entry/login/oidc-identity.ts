@@ -58,7 +58,7 @@ function nameOf(login: OidcLogin, sources: readonly Source[], provider: string):
       `it sent ${listed(sources)}`,
     );
   // A user who can put an unverified address in their profile could impersonate anybody.
-  if (login.userClaim === 'email' && sources.some(([, said]) => isUnverified(said)))
+  if (login.userClaim === 'email' && sources.some(([, found]) => isUnverified(found)))
     throw new ProviderLoginError('emailUnverified', { provider }, name);
   return oneLine(name);
 }

@@ -31,7 +31,7 @@ import { identityOf } from './oidc-identity';
 /** OpenID Connect login: the redirect to the provider, and the callback. Both reply with a redirect, even on failure. */
 
 /** Short, because the user is waiting. */
-const withinMs = 8_000;
+const timeoutMs = 8_000;
 
 function settings(): OidcLogin {
   const login = consoleHost().settings.access.login?.oidc ?? null;
@@ -40,7 +40,7 @@ function settings(): OidcLogin {
   return login;
 }
 
-function goTo(address: string, cookies: readonly string[]): Response {
+function redirect(address: string, cookies: readonly string[]): Response {
   const headers = new Headers({ location: address, 'cache-control': 'no-store' });
   for (const cookie of cookies) headers.append('set-cookie', cookie);
   return new Response(null, { status: 303, headers });
@@ -50,14 +50,14 @@ function failed(request: Request, error: unknown, next: string, cookies: readonl
   const { text, message } = toProviderLoginError(error, new URL(settings().issuer).host);
   refuseLogin(request, 'oidc', null, message);
   const query = new URLSearchParams({ next, fault: storeLoginError(inLanguage(text, languageOf(request))) });
-  return goTo(`${publicUrl()}/login?${query.toString()}`, cookies);
+  return redirect(`${publicUrl()}/login?${query.toString()}`, cookies);
 }
 
-async function toProvider(request: Request, trip: OidcState): Promise<Response> {
+async function toProvider(request: Request, flow: OidcState): Promise<Response> {
   const login = settings();
   try {
-    const provider = await providerOf(login, AbortSignal.timeout(withinMs));
-    const { attempt, cookies } = newAttempt(request, trip);
+    const provider = await providerOf(login, AbortSignal.timeout(timeoutMs));
+    const { attempt, cookies } = newAttempt(request, flow);
     const address = buildAuthorizationUrl(provider, {
       redirect_uri: oidcCallbackUrl(),
       scope: login.scopes.join(' '),
@@ -66,9 +66,9 @@ async function toProvider(request: Request, trip: OidcState): Promise<Response> 
       code_challenge: await calculatePKCECodeChallenge(attempt.verifier),
       code_challenge_method: 'S256',
     });
-    return goTo(address.href, cookies);
+    return redirect(address.href, cookies);
   } catch (error) {
-    return failed(request, error, trip.next, []);
+    return failed(request, error, flow.next, []);
   }
 }
 
@@ -77,9 +77,9 @@ export function startOidc(request: Request): Promise<Response> {
   return toProvider(request, { next, isSecond: false });
 }
 
-async function loggedIn(request: Request, attempt: OidcAttempt): Promise<string> {
+async function redeemCode(request: Request, attempt: OidcAttempt): Promise<string> {
   const login = settings();
-  const deadline = AbortSignal.timeout(withinMs);
+  const deadline = AbortSignal.timeout(timeoutMs);
   const grant = async (provider: Configuration) => {
     const tokens = await authorizationCodeGrant(
       provider,
@@ -107,28 +107,28 @@ async function loggedIn(request: Request, attempt: OidcAttempt): Promise<string>
 
 export async function finishOidc(request: Request): Promise<Response> {
   const state = new URL(request.url).searchParams.get('state') ?? '';
-  const trip = parseOidcState(state);
-  if (trip === null) {
+  const flow = parseOidcState(state);
+  if (flow === null) {
     // A retry could loop forever. The other parameters of the URL are untrusted, so they are not shown.
     const provider = new URL(settings().issuer).host;
     const error = new ProviderLoginError('misconfigured', { provider }, 'the provider sends no state back');
     return failed(request, error, '/', []);
   }
-  const back = resumeAttempt(request, state);
-  if (back === null) {
+  const resumed = resumeAttempt(request, state);
+  if (resumed === null) {
     // The browser was closed, or the login started at an address other than publicUrl. A retry from here works.
-    if (!trip.isSecond) return toProvider(request, { next: trip.next, isSecond: true });
+    if (!flow.isSecond) return toProvider(request, { next: flow.next, isSecond: true });
     const error = new ProviderLoginError(
       'cookieLost',
       { address: publicUrl() },
       'the browser sends no cookie back',
     );
-    return failed(request, error, trip.next, []);
+    return failed(request, error, flow.next, []);
   }
   try {
-    const cookie = await loggedIn(request, back.attempt);
-    return goTo(`${publicUrl()}${trip.next}`, [back.usedUp, cookie]);
+    const cookie = await redeemCode(request, resumed.attempt);
+    return redirect(`${publicUrl()}${flow.next}`, [resumed.clearCookie, cookie]);
   } catch (error) {
-    return failed(request, error, trip.next, [back.usedUp]);
+    return failed(request, error, flow.next, [resumed.clearCookie]);
   }
 }

@@ -14,9 +14,9 @@ export interface PageVisitor {
 
 const openPages = /^\/(login|logged-out)(\/|\?|$)/;
 
-function personOrNull(asked: RequestWithHeaders): Person | null {
+function personOrNull(request: RequestWithHeaders): Person | null {
   try {
-    return personOf(asked);
+    return personOf(request);
   } catch {
     // Show the page. Its first API request reports what is wrong with the token.
     return null;
@@ -26,6 +26,6 @@ function personOrNull(asked: RequestWithHeaders): Person | null {
 export function pageVisitor(headers: RequestWithHeaders['headers']): PageVisitor {
   const visitor = visitorOf(personOrNull({ headers }));
   const page = headers.get(pageHeader) ?? '/';
-  const isHeld = visitor.needsLogin && visitor.person === null && !openPages.test(page);
-  return { visitor, loginFor: isHeld ? safeRedirectPath(page) : null };
+  const mustLogIn = visitor.needsLogin && visitor.person === null && !openPages.test(page);
+  return { visitor, loginFor: mustLogIn ? safeRedirectPath(page) : null };
 }

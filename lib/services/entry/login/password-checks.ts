@@ -9,23 +9,23 @@ export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
   readonly atOnceMax: number;
   /** Returns the user, or null if the name or password is wrong. Throws if it cannot check, as when a server is down. */
-  readonly known: (name: string, password: string) => Promise<AuthenticatedUser | null>;
+  readonly verify: (name: string, password: string) => Promise<AuthenticatedUser | null>;
 }
 
 const localUser: PasswordCheck = {
   way: 'password',
   // Two of Node's four pool threads, so that file reads and DNS lookups still work during many login attempts.
   atOnceMax: 2,
-  async known(name, password) {
+  async verify(name, password) {
     const user = await accounts().users.verified(name, password);
     return user === null ? null : { name: user.name, groups: user.groups, way: 'password', facts: {} };
   },
 };
 
-const inDirectory = (login: LdapLogin): PasswordCheck => ({
+const ldapCheck = (login: LdapLogin): PasswordCheck => ({
   way: 'ldap',
   atOnceMax: 20,
-  known: (name, password) => authenticateByLdap(login, name, password),
+  verify: (name, password) => authenticateByLdap(login, name, password),
 });
 
 /** Returns the methods in the order in which they are tried. */
@@ -33,5 +33,5 @@ export function passwordChecks(): readonly PasswordCheck[] {
   const login = consoleHost().settings.access.login;
   if (login === null) return [];
   const { users, ldap } = login;
-  return [...(users ? [localUser] : []), ...(ldap === null ? [] : [inDirectory(ldap)])];
+  return [...(users ? [localUser] : []), ...(ldap === null ? [] : [ldapCheck(ldap)])];
 }

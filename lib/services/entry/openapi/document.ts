@@ -87,7 +87,7 @@ function permissionOf({ right }: RouteSpec): string | undefined {
 function operationOf(route: DescribedRoute, context: OpenApiContext): object {
   const { path, spec } = route;
   const right = permissionOf(spec);
-  const isClosed = spec.door === 'people' && context.needsLogin;
+  const needsAuth = spec.door === 'people' && context.needsLogin;
   const body = spec.body === undefined ? undefined : schemaOf(spec.body, 'input');
   const refused = (description: string) => ({ description, $ref: '#/components/responses/failure' });
   return {
@@ -95,7 +95,7 @@ function operationOf(route: DescribedRoute, context: OpenApiContext): object {
     summary: summaries[`${route.method} ${path}`],
     tags: [path.startsWith('clusters/[cluster]/') ? (path.split('/')[2] ?? 'clusters') : 'console'],
     ...(right !== undefined && { description: `Requires the \`${right}\` permission.`, 'x-right': right }),
-    security: isClosed ? [{ token: [] }] : [],
+    security: needsAuth ? [{ token: [] }] : [],
     parameters: [
       ...placeholders(path).map((name) => ({
         name,
@@ -114,7 +114,7 @@ function operationOf(route: DescribedRoute, context: OpenApiContext): object {
     }),
     responses: {
       200: answerOf(spec),
-      ...(isClosed && { 401: refused('The caller is not logged in, or the token has expired.') }),
+      ...(needsAuth && { 401: refused('The caller is not logged in, or the token has expired.') }),
       default: refused('The request failed completely or in part.'),
     },
   };

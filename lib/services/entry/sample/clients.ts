@@ -7,7 +7,7 @@ import type { FromClients, ToClients } from '@/lib/launch/sample/messages';
 /** Manages the process that runs the sample clients (lib/launch/sample/main.ts). */
 
 const endWaitMs = 2_500;
-const lastWordsMax = 2_000;
+const stderrMax = 2_000;
 
 export class ClientsProcess {
   private readonly child: ChildProcess;
@@ -22,7 +22,7 @@ export class ClientsProcess {
     const { startProgram, log } = consoleHost();
     this.child = startProgram('living/main', [connection]);
     this.child.stderr?.on('data', (text: Buffer) => {
-      this.lastWords = (this.lastWords + text.toString()).slice(-lastWordsMax);
+      this.lastWords = (this.lastWords + text.toString()).slice(-stderrMax);
     });
     this.child.on('message', ({ actors }: FromClients) => this.changed(actors));
     this.ended = new Promise((resolve) => {
@@ -46,7 +46,7 @@ export class ClientsProcess {
 
   /** Resolves with the first non-null result of `find`, or with null after `withinMs` or when the process exits. */
   until<Found>(
-    look: (actors: readonly SampleActor[]) => Found | null,
+    find: (actors: readonly SampleActor[]) => Found | null,
     withinMs: number,
   ): Promise<Found | null> {
     return new Promise((resolve) => {
@@ -56,7 +56,7 @@ export class ClientsProcess {
         resolve(found);
       };
       const listener = (): void => {
-        const found = look(this.known);
+        const found = find(this.known);
         if (found !== null) done(found);
       };
       const timer = setTimeout(() => done(null), withinMs);

@@ -20,7 +20,7 @@ const crashWaitMs = 2_000;
 class SampleClients {
   private clients: ClientsProcess | null = null;
   /** Serializes starting and removing. */
-  private turn: Promise<unknown> = Promise.resolve();
+  private queue: Promise<unknown> = Promise.resolve();
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -33,7 +33,7 @@ class SampleClients {
   }
 
   start(): Promise<SampleClientsResponse> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       await loadSampleIfMissing(this.cluster);
       if (this.clients === null) {
         const clients = new ClientsProcess(this.cluster.members.map(memberName).join(',') + samplePath);
@@ -50,7 +50,7 @@ class SampleClients {
   }
 
   remove(): Promise<SampleResponse> {
-    return this.inTurn(async () => {
+    return this.enqueue(async () => {
       await this.clients?.end();
       return removeSample(this.cluster);
     });
@@ -66,14 +66,14 @@ class SampleClients {
     throw new ApiError('BAD_REQUEST', `No sample client named "${name.slice(0, 100)}" is running.`);
   }
 
-  private inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.turn.then(work);
-    this.turn = done.catch(() => undefined);
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const done = this.queue.then(work);
+    this.queue = done.catch(() => undefined);
     return done;
   }
 }
 
-const made = perCluster(
+const instances = perCluster(
   'living',
   (cluster: ClusterSettings) => new SampleClients(cluster),
   (sampleClients) => sampleClients.end(),
@@ -81,7 +81,7 @@ const made = perCluster(
 
 function sampleClientsOf(cluster: ClusterSettings): SampleClients {
   requireBundled(cluster);
-  return made(cluster);
+  return instances(cluster);
 }
 
 /** Returns the clients' current activity, without querying a member. */

@@ -16,7 +16,7 @@ import { knownClusters } from '@/lib/services/core/clusters/find';
 
 /** Manages personal tokens. A token never has more permissions than its owner, because each request checks both. */
 
-function personNow(): Person | null {
+function currentPerson(): Person | null {
   const { person } = currentActor();
   return person === 'console' ? null : person;
 }
@@ -26,10 +26,8 @@ const ownPermissions = (): RolePermission[] =>
 
 /** A user with every permission in every cluster manages all users' tokens. */
 function seesAll(): boolean {
-  const reaches = knownClusters().map(({ id }) => currentPermissions(id));
-  return (
-    reaches.length > 0 && rolePermissions.every((right) => reaches.every((reach) => reach.hasAll(right)))
-  );
+  const all = knownClusters().map(({ id }) => currentPermissions(id));
+  return all.length > 0 && rolePermissions.every((right) => all.every((access) => access.hasAll(right)));
 }
 
 const copyOf = (texts: readonly string[] | null | undefined): string[] | null => (texts ? [...texts] : null);
@@ -52,7 +50,7 @@ function viewOf(token: TokenRecord, person: Person | null): TokenView {
 }
 
 function visible(): TokenView[] {
-  const person = personNow();
+  const person = currentPerson();
   const all = accounts()
     .tokens.list()
     .map((token) => viewOf(token, person));
@@ -60,7 +58,7 @@ function visible(): TokenView[] {
 }
 
 export function tokensOf(): TokensResponse {
-  const isToken = personNow()?.way === 'token';
+  const isToken = currentPerson()?.way === 'token';
   return {
     tokens: needsLogin() ? visible() : [],
     rights: ownPermissions(),
@@ -72,7 +70,7 @@ export function tokensOf(): TokensResponse {
 
 /** Tokens cannot manage tokens, so a leaked one cannot create a successor that outlives it. */
 function requirePerson(): Person & { readonly claims: { readonly user: string } } {
-  const person = personNow();
+  const person = currentPerson();
   if (person === null)
     throw new ApiError(
       'UNSUPPORTED',

@@ -11,7 +11,7 @@ import { clusterChecks } from '../checks/rounds';
 import { seesCheck } from '../checks/sources';
 import { every } from '@/lib/services/core/periodic/every';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import { alertedOf } from './conditions';
+import { allConditions } from './conditions';
 import { Delivery } from './delivery';
 import type { Condition } from './rounds';
 import { receiversOf, migrateSentAlerts } from './sent-alerts';
@@ -22,7 +22,7 @@ const everyMs = 10_000;
 
 class AlertLoop {
   private readonly deliveries: readonly Delivery[];
-  private readonly loop = every('alerts', everyMs, () => this.look());
+  private readonly loop = every('alerts', everyMs, () => this.evaluate());
 
   constructor(
     private readonly clusters: readonly ClusterSettings[],
@@ -32,12 +32,12 @@ class AlertLoop {
     this.deliveries = targets.map((target) => new Delivery(target, clusters, clock.now()));
   }
 
-  private look(): void {
+  private evaluate(): void {
     const now = clock.now();
     const silences = this.silencesNow(now);
     const isSilenced = ({ cluster, kind, ...rest }: Condition): boolean =>
       silences.some((one) => one.cluster === cluster && one.kind === kind && one.member === subjectOf(rest));
-    const conditions = this.clusters.flatMap(alertedOf);
+    const conditions = this.clusters.flatMap(allConditions);
     for (const delivery of this.deliveries) void delivery.deliver(conditions, now, isSilenced);
   }
 
@@ -83,7 +83,7 @@ function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boole
   return known === undefined ? viewer.readsAll : seesCheck(viewer, known.check);
 }
 
-export const seenSilences = (cluster: ClusterSettings): Silence[] =>
+export const visibleSilences = (cluster: ClusterSettings): Silence[] =>
   silencesOf(cluster.id).filter((one) => seesSilence(cluster, one));
 
 /** Silences an alert until a time. A time in the past ends the silence. */
@@ -96,5 +96,5 @@ export function silence(cluster: ClusterSettings, wanted: Silence): Silence[] {
   db.prepare('INSERT OR REPLACE INTO silences (cluster, kind, member, until) VALUES (?, ?, ?, ?)').run(
     ...[cluster.id, kind, member ?? '', until],
   );
-  return seenSilences(cluster);
+  return visibleSilences(cluster);
 }

@@ -11,7 +11,7 @@ import { jobs } from '@/lib/services/bulk/jobs/registry';
 const emergencyMs = 10 * 60_000;
 const listedMax = 5;
 
-function whatOf({ id, path }: JobRecord): string {
+function summaryOf({ id, path }: JobRecord): string {
   const { store } = jobs();
   const first = store.items.sample(id, listedMax).map(({ op, path: at }) => `${op} ${at}`);
   const { items } = store.counts(id);
@@ -32,11 +32,11 @@ function conditionOf(job: JobRecord, now: number): Condition[] {
   const why = asked.note === null ? '' : ` Reason: ${asked.note}.`;
   const name = asked.name ?? 'Somebody';
   if (job.state === 'waiting') {
-    const text = `${name} asks for approval: ${whatOf(job)}.${why}${linkOf(job)}`;
+    const text = `${name} asks for approval: ${summaryOf(job)}.${why}${linkOf(job)}`;
     return [{ ...common, kind: `approval-${job.id.slice(0, 8)}`, tone: 'warn', text }];
   }
   if (decided?.how !== 'emergency' || now - decided.at > emergencyMs) return [];
-  const text = `${name} changed without approval, as an emergency: ${whatOf(job)}.${why}${linkOf(job)}`;
+  const text = `${name} changed without approval, as an emergency: ${summaryOf(job)}.${why}${linkOf(job)}`;
   return [{ ...common, kind: `emergency-${job.id.slice(0, 8)}`, tone: 'danger', text }];
 }
 

@@ -2,30 +2,30 @@ import { type Notice } from './rounds';
 
 /** Retries failed deliveries with exponential backoff, or at once if there is a new notice. Pure. */
 
-const firstAfterMs = 10_000;
-const afterMaxMs = 10 * 60_000;
+const firstRetryMs = 10_000;
+const retryMaxMs = 10 * 60_000;
 
 const nameOf = ({ status, condition: { cluster, kind, member } }: Notice): string =>
   JSON.stringify([status, cluster, kind, member]);
 
 export class Attempts {
   private failures = 0;
-  private againAt = 0;
+  private retryAt = 0;
   private tried: ReadonlySet<string> = new Set();
 
   isDue(notices: readonly Notice[], now: number): boolean {
-    return now >= this.againAt || notices.some((notice) => !this.tried.has(nameOf(notice)));
+    return now >= this.retryAt || notices.some((notice) => !this.tried.has(nameOf(notice)));
   }
 
   failed(notices: readonly Notice[], now: number): void {
-    this.againAt = now + Math.min(afterMaxMs, firstAfterMs * 2 ** this.failures);
+    this.retryAt = now + Math.min(retryMaxMs, firstRetryMs * 2 ** this.failures);
     this.failures += 1;
     this.tried = new Set(notices.map(nameOf));
   }
 
   succeeded(): void {
     this.failures = 0;
-    this.againAt = 0;
+    this.retryAt = 0;
     this.tried = new Set();
   }
 }

@@ -10,7 +10,7 @@ import { nextStepOf, sentenceOf } from './sentences';
 export const moreConditions = () =>
   processSingleton('moreConditions', () => new Map<string, (cluster: ClusterSettings) => Condition[]>());
 
-export function alertedOf(cluster: ClusterSettings): Condition[] {
+export function allConditions(cluster: ClusterSettings): Condition[] {
   return [...conditionsOf(cluster), ...[...moreConditions().values()].flatMap((of) => of(cluster))];
 }
 

@@ -13,7 +13,7 @@ import { saveSentAlerts, type Receiver, receiversOf, loadSentAlerts } from './se
 /** The limit for one message. The rest follow in the next. */
 const noticesMax = 100;
 
-interface Part {
+interface Channel {
   readonly receiver: Receiver;
   readonly rounds: AlertRounds;
   readonly attempts: Attempts;
@@ -21,12 +21,12 @@ interface Part {
 
 interface Message {
   readonly notices: readonly Notice[];
-  readonly parts: Part[];
+  readonly channels: Channel[];
 }
 
 export class Delivery {
   private readonly labels: ReadonlyMap<string, string>;
-  private readonly parts: readonly Part[];
+  private readonly channels: readonly Channel[];
   private isSending = false;
 
   constructor(
@@ -36,7 +36,7 @@ export class Delivery {
   ) {
     const wanted = clusters.filter(({ id }) => target.clusters?.includes(id) ?? true);
     this.labels = new Map(wanted.map(({ id, label }) => [id, label]));
-    this.parts = receiversOf(target).map((receiver) => ({
+    this.channels = receiversOf(target).map((receiver) => ({
       receiver,
       rounds: new AlertRounds(loadSentAlerts(receiver.key, [...this.labels.keys()]), now),
       attempts: new Attempts(),
@@ -49,11 +49,11 @@ export class Delivery {
     now: number,
     isSilenced: (condition: Condition) => boolean,
   ): Promise<void> {
-    const { target, labels, parts } = this;
+    const { target, labels, channels } = this;
     const isMinor = ({ tone }: Condition): boolean => target.least === 'danger' && tone !== 'danger';
     const wanted = conditions.filter(({ cluster }) => labels.has(cluster));
     const isHeldBack = (condition: Condition): boolean => isMinor(condition) || isSilenced(condition);
-    for (const { rounds } of parts) rounds.update(wanted, now, isHeldBack);
+    for (const { rounds } of channels) rounds.update(wanted, now, isHeldBack);
     if (this.isSending) return;
     this.isSending = true;
     try {
@@ -66,26 +66,26 @@ export class Delivery {
   /** Recipients with the same pending notices share a message. */
   private messages(now: number): Message[] {
     const messages = new Map<string, Message>();
-    for (const part of this.parts) {
-      const notices = part.rounds.waiting().slice(0, noticesMax);
-      if (notices.length === 0 || !part.attempts.isDue(notices, now)) continue;
+    for (const channel of this.channels) {
+      const notices = channel.rounds.waiting().slice(0, noticesMax);
+      if (notices.length === 0 || !channel.attempts.isDue(notices, now)) continue;
       const text = JSON.stringify(notices);
-      const message = messages.get(text) ?? { notices, parts: [] };
-      message.parts.push(part);
+      const message = messages.get(text) ?? { notices, channels: [] };
+      message.channels.push(channel);
       messages.set(text, message);
     }
     return [...messages.values()];
   }
 
-  private async send({ notices, parts }: Message, now: number): Promise<void> {
+  private async send({ notices, channels }: Message, now: number): Promise<void> {
     const { target, labels } = this;
     const addressed = notices.map((notice) => ({ ...notice, label: labels.get(notice.condition.cluster)! }));
-    const recipients = parts.flatMap(({ receiver }) => receiver.recipient ?? []);
+    const recipients = channels.flatMap(({ receiver }) => receiver.recipient ?? []);
     const refusals = await send(target, addressed, recipients).catch((error: unknown) => {
       this.warn(reasonText(error));
       return null;
     });
-    for (const { receiver, rounds, attempts } of parts) {
+    for (const { receiver, rounds, attempts } of channels) {
       const refusal = refusals?.find(({ recipient }) => recipient.toLowerCase() === receiver.address);
       if (refusals === null || refusal !== undefined) {
         attempts.failed(notices, now);
@@ -94,7 +94,7 @@ export class Delivery {
       }
       attempts.succeeded();
       rounds.markSent(notices);
-      this.keep(receiver, rounds);
+      this.save(receiver, rounds);
     }
   }
 
@@ -103,7 +103,7 @@ export class Delivery {
     consoleHost().log.warn(fields, 'alerts could not be sent, and will be sent again');
   }
 
-  private keep({ key }: Receiver, rounds: AlertRounds): void {
+  private save({ key }: Receiver, rounds: AlertRounds): void {
     try {
       saveSentAlerts(key, [...this.labels.keys()], rounds.sentConditions());
     } catch (error) {

@@ -14,14 +14,14 @@ export interface Notice {
   readonly condition: Condition;
 }
 
-interface Known {
+interface AlertState {
   readonly condition: Condition;
   readonly firstAt: number;
   readonly lastAt: number;
   /** It has lasted long enough to fire. From then on it is sent, even if it ends before the target accepts it. */
   readonly isDue: boolean;
   readonly isSent: boolean;
-  readonly isOver: boolean;
+  readonly isResolved: boolean;
 }
 
 /** A problem that ends within this time sends no alert. */
@@ -33,11 +33,11 @@ const keyOf = (condition: Condition): string =>
   JSON.stringify([condition.cluster, condition.kind, subjectOf(condition)]);
 
 export class AlertRounds {
-  private readonly known = new Map<string, Known>();
+  private readonly known = new Map<string, AlertState>();
 
   /** `sent` are the problems that the target accepted before the console restarted. */
   constructor(sent: readonly Condition[], now: number) {
-    const state = { firstAt: now, lastAt: now, isDue: true, isSent: true, isOver: false };
+    const state = { firstAt: now, lastAt: now, isDue: true, isSent: true, isResolved: false };
     for (const condition of sent) this.known.set(keyOf(condition), { condition, ...state });
   }
 
@@ -51,21 +51,21 @@ export class AlertRounds {
         firstAt,
         lastAt: now,
         isSent,
-        isOver: false,
+        isResolved: false,
         isDue: isDue || (now - firstAt >= firesAfterMs && !isHeldBack(condition)),
       });
     }
     for (const [key, one] of this.known) {
       if (now - one.lastAt < endsAfterMs) continue;
-      if (one.isDue) this.known.set(key, { ...one, isOver: true });
+      if (one.isDue) this.known.set(key, { ...one, isResolved: true });
       else this.known.delete(key);
     }
   }
 
   waiting(): Notice[] {
-    return [...this.known.values()].flatMap(({ condition, isDue, isSent, isOver }): Notice[] => [
+    return [...this.known.values()].flatMap(({ condition, isDue, isSent, isResolved }): Notice[] => [
       ...(isDue && !isSent ? [{ status: 'firing' as const, condition }] : []),
-      ...(isOver ? [{ status: 'resolved' as const, condition }] : []),
+      ...(isResolved ? [{ status: 'resolved' as const, condition }] : []),
     ]);
   }
 
@@ -75,7 +75,7 @@ export class AlertRounds {
       const one = this.known.get(key);
       if (one === undefined) continue;
       if (status === 'firing') this.known.set(key, { ...one, isSent: true });
-      else if (one.isOver) this.known.delete(key);
+      else if (one.isResolved) this.known.delete(key);
       // It came back while its resolution was being sent, so it starts over.
       else this.known.set(key, { ...one, firstAt: one.lastAt, isDue: false, isSent: false });
     }

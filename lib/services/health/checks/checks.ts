@@ -38,14 +38,14 @@ const viewOf = ({ last, ...known }: KnownCheck, locale: string): CheckView => ({
   result: last && resultOf(last, locale),
 });
 
-function seenChecks(cluster: ClusterSettings): KnownCheck[] {
+function visibleChecks(cluster: ClusterSettings): KnownCheck[] {
   const viewer = currentViewer(cluster.id);
   return clusterChecks(cluster).checks.filter(({ check }) => seesCheck(viewer, check));
 }
 
 export function listChecks(cluster: ClusterSettings, locale: string): ChecksResponse {
   const { everyMs, isStale } = clusterChecks(cluster);
-  const ordered = seenChecks(cluster).sort(
+  const ordered = visibleChecks(cluster).sort(
     (left, right) =>
       Number(left.since === null) - Number(right.since === null) ||
       left.check.name.localeCompare(right.check.name, locale),
@@ -71,8 +71,8 @@ export async function previewCheck(
   }
 }
 
-function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
-  const known = seenChecks(cluster).find((one) => one.id === id);
+function editableCheck(cluster: ClusterSettings, id = ''): KnownCheck {
+  const known = visibleChecks(cluster).find((one) => one.id === id);
   if (known === undefined)
     throw new ApiError('UNKNOWN_CHECK', `The cluster ${cluster.id} has no such check.`);
   requirePermission(cluster, 'edit', checkScopeOf(known.check));
@@ -83,7 +83,7 @@ function changeable(cluster: ClusterSettings, id = ''): KnownCheck {
   );
 }
 
-function note(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check: Check): void {
+function audit(act: 'saveCheck' | 'removeCheck', cluster: ClusterSettings, check: Check): void {
   const [other] = otherSources(check);
   const details = { name: check.name, ...(other && { otherCluster: other.cluster, otherPath: other.path }) };
   recordAuditEvent({ act, cluster: cluster.id, paths: [rootOf(check.path)], details });
@@ -96,7 +96,7 @@ export async function saveCheck(
   check: Check,
   locale: string,
 ): Promise<CheckView> {
-  const before = id === undefined ? null : changeable(cluster, id);
+  const before = id === undefined ? null : editableCheck(cluster, id);
   requireOtherSide(check);
   const all = clusterChecks(cluster);
   const others = all.checks.filter((one) => one !== before);
@@ -113,16 +113,16 @@ export async function saveCheck(
   };
   journalFirst(() => putCheck(cluster.id, known.id, check));
   all.checks = [...others, known];
-  note('saveCheck', cluster, check);
+  audit('saveCheck', cluster, check);
   await all.run(known);
   return viewOf(known, locale);
 }
 
 export function removeCheck(cluster: ClusterSettings, id: string | undefined, locale: string): CheckView {
-  const known = changeable(cluster, id);
+  const known = editableCheck(cluster, id);
   journalFirst(() => dropCheck(cluster.id, known.id));
   const all = clusterChecks(cluster);
   all.checks = all.checks.filter((one) => one !== known);
-  note('removeCheck', cluster, known.check);
+  audit('removeCheck', cluster, known.check);
   return viewOf(known, locale);
 }

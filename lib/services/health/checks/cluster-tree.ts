@@ -54,7 +54,7 @@ export interface CheckUsage {
 }
 
 export class ClusterTree implements CheckedTree {
-  private readonly turn = new TimeSlice();
+  private readonly slice = new TimeSlice();
   private isLost = false;
   private readonly gate: ValueGate;
   private schemas: ReturnType<typeof schemasByPath> | undefined;
@@ -62,7 +62,7 @@ export class ClusterTree implements CheckedTree {
   /** `isOther`: the cluster of `sameAs`. Its outage is a finding, but that of the check's own cluster ends the run. */
   constructor(
     private readonly cluster: ClusterSettings,
-    private readonly spent: CheckUsage,
+    private readonly usage: CheckUsage,
     private readonly isOther: boolean,
   ) {
     // All users who see the check share its result.
@@ -71,30 +71,32 @@ export class ClusterTree implements CheckedTree {
 
   async stat(path: string): Promise<Stat | null> {
     this.spend(path, 0);
-    return this.ask(path, async (client) => (await readStat(client, path)).value);
+    return this.request(path, async (client) => (await readStat(client, path)).value);
   }
 
   async children(path: string, { numChildren: count }: Stat): Promise<readonly string[]> {
     if (count === 0) return [];
-    if (count > listMax) throw this.unread(path, localize('checks.why.childLimit', { count, max: listMax }));
+    if (count > listMax)
+      throw this.unreadable(path, localize('checks.why.childLimit', { count, max: listMax }));
     this.spend(path, 0);
     return (
-      (await this.ask(path, async (client) => (await client.getChildren(path)).value.children.sort())) ?? []
+      (await this.request(path, async (client) => (await client.getChildren(path)).value.children.sort())) ??
+      []
     );
   }
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
     // Otherwise, a user who can write checks could guess a secret.
-    if (await this.gate.hides(path)) throw this.unread(path, localize('checks.why.masked'));
+    if (await this.gate.hides(path)) throw this.unreadable(path, localize('checks.why.masked'));
     this.spend(path, stat.dataLength);
     const { set, messageAt } = await (this.schemas ??= schemasByPath(this.cluster));
     const message = messageAt(path);
     const keyOf = ({ mzxid, mtime, aversion }: Stat): string =>
       [this.cluster.id, mzxid, mtime, aversion, message, path].join(' ');
-    await this.turn.yieldIfDue();
+    await this.slice.yieldIfDue();
     const known = valueCache().get(keyOf(stat));
     if (known !== undefined) return known;
-    const answer = await this.ask(path, async (client) => (await client.getData(path)).value);
+    const answer = await this.request(path, async (client) => (await client.getData(path)).value);
     if (answer === null) return null;
     const data = answer.data ?? Buffer.alloc(0);
     const decoded = await parseOne('decode', set, { data, path, message, bytesMax: unpackedBytesMax });
@@ -114,32 +116,33 @@ export class ClusterTree implements CheckedTree {
   }
 
   /** Names in the other cluster stay hidden from the check's readers. */
-  private unread(path: string, why: LocalizedText | string): UnreadableError {
+  private unreadable(path: string, why: LocalizedText | string): UnreadableError {
     return new UnreadableError(this.isOther ? `${this.cluster.id}:…` : path, why);
   }
 
   private spend(path: string, bytes: number): void {
-    const { spent } = this;
-    if (spent.steps >= readsMax) throw this.unread(path, localize('checks.why.readLimit', { max: readsMax }));
-    if (spent.bytes + bytes > valueMiBMax << 20)
-      throw this.unread(path, localize('checks.why.byteLimit', { max: valueMiBMax }));
-    spent.steps += 1;
-    spent.bytes += bytes;
+    const { usage } = this;
+    if (usage.steps >= readsMax)
+      throw this.unreadable(path, localize('checks.why.readLimit', { max: readsMax }));
+    if (usage.bytes + bytes > valueMiBMax << 20)
+      throw this.unreadable(path, localize('checks.why.byteLimit', { max: valueMiBMax }));
+    usage.steps += 1;
+    usage.bytes += bytes;
   }
 
   /** Returns null if the znode does not exist. */
-  private async ask<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
-    const lost = (): UnreadableError => this.unread(path, localize('checks.why.disconnected'));
+  private async request<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
+    const lost = (): UnreadableError => this.unreadable(path, localize('checks.why.disconnected'));
     if (this.isLost) throw lost();
-    this.spent.reads += 1;
+    this.usage.reads += 1;
     await paceOf(this.cluster).wait(1);
     await pacesOf(this.cluster).reads.wait(1);
     try {
       return await read(clusterSession(this.cluster).use());
     } catch (error) {
       if (isKeeperError(error, 'NONODE')) return null;
-      if (isKeeperError(error, 'NOAUTH')) throw this.unread(path, localize('checks.why.acl'));
-      if (!isConnectionFault(error)) throw this.unread(path, (error as Error).message);
+      if (isKeeperError(error, 'NOAUTH')) throw this.unreadable(path, localize('checks.why.acl'));
+      if (!isConnectionFault(error)) throw this.unreadable(path, (error as Error).message);
       if (!this.isOther) throw error;
       this.isLost = true;
       throw lost();

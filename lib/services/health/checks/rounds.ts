@@ -15,7 +15,7 @@ import { ClusterTree } from './cluster-tree';
 
 /** Runs the checks of a cluster every 10 s. The more a round reads, the later the next one begins. */
 
-const usualEveryMs = 10_000;
+const baseEveryMs = 10_000;
 const readsPerSecond = 200;
 
 export interface CheckRun extends CheckVerdict {
@@ -34,25 +34,25 @@ export interface KnownCheck {
 
 /** Rejects if the cluster cannot be reached. */
 export async function runCheck(cluster: ClusterSettings, check: Check): Promise<CheckRun> {
-  const spent = { reads: 0, steps: 0, bytes: 0 };
+  const usage = { reads: 0, steps: 0, bytes: 0 };
   let other: ClusterTree | undefined;
   const treeOf = (id: string): ClusterTree => {
     const found = consoleHost().settings.clusters.find((one) => one.id === id);
     if (found === undefined) throw new UnreadableError(id, localize('checks.why.unknownCluster'));
-    return (other ??= new ClusterTree(found, spent, true));
+    return (other ??= new ClusterTree(found, usage, true));
   };
   const now = clock.now();
-  const tree = new ClusterTree(cluster, spent, false);
+  const tree = new ClusterTree(cluster, usage, false);
   const verdict = await asPurpose(cluster.id, 'probe', () => evaluateCheck(check, { tree, treeOf, now }));
-  return { ...verdict, at: now, reads: spent.reads };
+  return { ...verdict, at: now, reads: usage.reads };
 }
 
 class ClusterChecks {
   checks: readonly KnownCheck[];
-  everyMs = usualEveryMs;
+  everyMs = baseEveryMs;
   /** The cluster is unreachable. The last results remain: the outage is reported separately, and resolves no finding. */
   isStale = false;
-  private pauseMs = usualEveryMs;
+  private pauseMs = baseEveryMs;
   private readonly loop = every(
     'checks',
     () => this.pauseMs,
@@ -85,7 +85,7 @@ class ClusterChecks {
       reads += known.last?.reads ?? 0;
       if (this.isStale) break;
     }
-    this.everyMs = Math.max(usualEveryMs, (1000 * reads) / readsPerSecond);
+    this.everyMs = Math.max(baseEveryMs, (1000 * reads) / readsPerSecond);
     this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
   }
 

@@ -16,7 +16,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { queryMember, type MemberQuery } from '@/lib/services/core/probes/query-member';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
-import { sessionsWithin, growthTreeReader } from './find-origin';
+import { sessionsIfCheap, growthTreeReader } from './find-origin';
 import { clientHints, keysOf, type ClientHints } from './client-hints';
 import type { ClientsSnapshot } from './client-hosts';
 import type { ClientFacts } from './facts';
@@ -29,23 +29,23 @@ import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } f
  */
 
 const everyMs = 4_000;
-const closelyForMs = 90_000;
-const laterEveryMs = 60_000;
+const fastPhaseMs = 90_000;
+const slowEveryMs = 60_000;
 /** Results are kept for this long after the last hint, because hints can be intermittent. */
 const keptMs = 60_000;
-const looksMax = 8;
+const snapshotsMax = 8;
 /** A top-level znode is searched if a reply from below it reached this share of the size limit. */
 const nearShare = 0.9;
 /** The search for large znodes is repeated after this time. */
 const walkEveryMs = 600_000;
 
-const readsQuestion: MemberQuery<NamespaceReads> = {
+const readsQuery: MemberQuery<NamespaceReads> = {
   words: [{ word: 'mntr', read: parseNamespaceReads }],
   admin: { command: 'monitor', read: namespaceReadsFromJson },
 };
 
 class ClientWatch {
-  private looks: readonly ClientsSnapshot[] = [];
+  private snapshots: readonly ClientsSnapshot[] = [];
   private namespaces: readonly NamespaceSnapshot[] = [];
   private readonly large = new Map<string, LargeBelow>();
   private readonly walkedAt = new Map<string, number>();
@@ -64,9 +64,9 @@ class ClientWatch {
   }
 
   facts(): ClientFacts {
-    const { looks, namespaces, large } = this;
+    const { snapshots, namespaces, large } = this;
     const own = clusterSession(this.cluster).view().sessionId;
-    return { snapshots: looks, namespaces, large, ownSession: own === null ? null : parseSessionId(own) };
+    return { snapshots, namespaces, large, ownSession: own === null ? null : parseSessionId(own) };
   }
 
   follow(hints: ClientHints, now: number): void {
@@ -78,10 +78,10 @@ class ClientWatch {
     if (keys.some((key) => !this.hinted.has(key))) this.hintedSince = now;
     for (const key of keys) this.hinted.add(key);
     this.hintedAt = now;
-    const wait = now - this.hintedSince < closelyForMs ? everyMs : laterEveryMs;
+    const wait = now - this.hintedSince < fastPhaseMs ? everyMs : slowEveryMs;
     if (this.reads.isBusy || now - this.queriedAt < wait) return;
     this.queriedAt = now;
-    this.reads.begin(() => this.ask(hints));
+    this.reads.begin(() => this.query(hints));
   }
 
   /** The session records every large znode that it sees, so reading the Stats is enough. */
@@ -90,7 +90,7 @@ class ClientWatch {
     if (fresh === undefined || this.reads.isBusy) return;
     this.explained.set(fresh.member, fresh.bytes);
     this.reads.begin(async () => {
-      const reads = await this.askReads(fresh.member);
+      const reads = await this.queryReads(fresh.member);
       for (const [name, { most }] of reads ?? []) if (most >= limit * nearShare) await this.findLarge(name);
     });
   }
@@ -98,40 +98,40 @@ class ClientWatch {
   private forget(): void {
     if (this.hinted.size === 0) return;
     this.hinted.clear();
-    this.looks = this.namespaces = [];
+    this.snapshots = this.namespaces = [];
     this.large.clear();
     this.walkedAt.clear();
   }
 
-  private async ask({ heavy, passing, returning }: ClientHints): Promise<void> {
+  private async query({ heavy, shortLived, reconnecting }: ClientHints): Promise<void> {
     const read = await Promise.all(heavy.map(({ member }) => this.readNamespaces(member)));
     // Many small replies are not a problem.
     const names = read.filter((name) => name !== null);
-    if (names.length + passing.length + returning.length === 0) return;
+    if (names.length + shortLived.length + reconnecting.length === 0) return;
     await this.readSessions();
     for (const name of new Set(names)) await this.findLarge(name);
   }
 
-  private async askReads(name: string): Promise<NamespaceReads | null> {
+  private async queryReads(name: string): Promise<NamespaceReads | null> {
     const member = this.cluster.members.find((one) => memberName(one) === name);
-    return member === undefined ? null : (await queryMember(this.cluster, member, readsQuestion)).answer;
+    return member === undefined ? null : (await queryMember(this.cluster, member, readsQuery)).answer;
   }
 
   /** Returns the top-level znode below which large values or child lists are read. */
   private async readNamespaces(name: string): Promise<string | null> {
     const at = clock.now();
-    const answer = await this.askReads(name);
+    const answer = await this.queryReads(name);
     if (answer === null) return null;
-    const others = this.namespaces.filter((look) => look.member !== name);
-    const own = this.namespaces.filter((look) => look.member === name).slice(-1);
+    const others = this.namespaces.filter((sample) => sample.member !== name);
+    const own = this.namespaces.filter((sample) => sample.member === name).slice(-1);
     this.namespaces = [...others, ...own, { at, member: name, reads: answer }];
     return heavyNamespace(this.namespaces, name)?.name ?? null;
   }
 
   private async readSessions(): Promise<void> {
-    const reading = await sessionsWithin(this.cluster);
-    if (reading === null || reading.at === this.looks.at(-1)?.at) return;
-    this.looks = [...this.looks, reading].slice(-looksMax);
+    const reading = await sessionsIfCheap(this.cluster);
+    if (reading === null || reading.at === this.snapshots.at(-1)?.at) return;
+    this.snapshots = [...this.snapshots, reading].slice(-snapshotsMax);
   }
 
   private async findLarge(name: string): Promise<void> {

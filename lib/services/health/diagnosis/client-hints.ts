@@ -13,9 +13,9 @@ export interface ClientHints {
   /** Members that send a lot of data. The value is bytes per second. */
   readonly heavy: readonly Hint[];
   /** Members with many short-lived sessions. The value is sessions per second. */
-  readonly passing: readonly Hint[];
+  readonly shortLived: readonly Hint[];
   /** Members to which sessions keep reconnecting. The value is the count in the last minute. */
-  readonly returning: readonly Hint[];
+  readonly reconnecting: readonly Hint[];
   /** Members at which TLS handshakes keep failing, counted over the last minute. No details are available. */
   readonly unencrypted: readonly Hint[];
   /** The same for failed logins. */
@@ -23,9 +23,9 @@ export interface ClientHints {
 }
 
 const heavyBytesPerSecond = 3_000_000;
-const passingPerSecond = 5;
+const shortPerSecond = 5;
 /** The clients of a restarting member reconnect in less time than this. */
-const returnsForMs = 25_000;
+const reconnectMs = 25_000;
 
 function rise(before: ProbeReading, after: ProbeReading, figure: keyof ClientCounts): number | null {
   const [was, is] = [before[figure], after[figure]];
@@ -39,13 +39,13 @@ const sent = (readings: readonly ProbeReading[]): Interval[] =>
   intervalsBetween(readings, (before, after) => perSecond(before, after, rise(before, after, 'answerBytes')));
 
 /** Sessions that stay open belong to clients that are starting, and do not count. */
-const passing = (readings: readonly ProbeReading[]): Interval[] =>
+const shortLived = (readings: readonly ProbeReading[]): Interval[] =>
   intervalsBetween(readings, (before, after) => {
     const opened = rise(before, after, 'connects');
     if (opened === null) return null;
     const stay = Math.max(0, (after.connections ?? 0) - (before.connections ?? 0));
-    const came = opened - (rise(before, after, 'reconnects') ?? 0) - stay;
-    return perSecond(before, after, Math.max(0, came));
+    const brief = opened - (rise(before, after, 'reconnects') ?? 0) - stay;
+    return perSecond(before, after, Math.max(0, brief));
   });
 
 /** A rate below this share of the threshold counts as a pause. */
@@ -70,7 +70,7 @@ function keepsHappening(intervals: readonly Interval[], now: number): OngoingCon
   const recent = intervals.filter(({ from }) => now - from <= minuteMs);
   const quiet = recent.findLastIndex(({ value }, index) => value === 0 && recent[index - 1]?.value === 0);
   const [first, ...rest] = recent.slice(quiet + 1);
-  if (first === undefined || (rest.at(-1) ?? first).to - first.from < returnsForMs) return null;
+  if (first === undefined || (rest.at(-1) ?? first).to - first.from < reconnectMs) return null;
   return { since: first.from, value: [first, ...rest].reduce((sum, { value }) => sum + value, 0) };
 }
 
@@ -91,15 +91,15 @@ export function clientHints(trails: readonly MemberTrail[], now: number): Client
     });
   return {
     heavy: hints((readings) => sustained(sent(readings), heavyBytesPerSecond, now)),
-    passing: hints((readings) => sustained(passing(readings), passingPerSecond, now)),
-    returning: hints((readings) => keepsHappening(counted(readings, 'reconnects'), now)),
+    shortLived: hints((readings) => sustained(shortLived(readings), shortPerSecond, now)),
+    reconnecting: hints((readings) => keepsHappening(counted(readings, 'reconnects'), now)),
     refused: hints((readings) => keepsHappening(logins(readings), now)),
     unencrypted: hints((readings) => keepsHappening(counted(readings, 'failedHandshakes'), now)),
   };
 }
 
 /** Returns the keys of the hints that members can give details about. */
-export const keysOf = ({ heavy, passing: come, returning }: ClientHints): string[] =>
-  Object.entries({ heavy, come, returning }).flatMap(([kind, hints]) =>
+export const keysOf = ({ heavy, shortLived: come, reconnecting }: ClientHints): string[] =>
+  Object.entries({ heavy, come, returning: reconnecting }).flatMap(([kind, hints]) =>
     hints.map(({ member }) => `${kind} ${member}`),
   );

@@ -19,12 +19,12 @@ const hostFor = (own: bigint | null, session: bigint, address: string): string =
 
 /** Requests per second of each host at a member, between the last two readings. */
 export function requestRates(
-  looks: readonly ClientsSnapshot[],
+  snapshots: readonly ClientsSnapshot[],
   member: string,
   own: bigint | null,
 ): Map<string, number> {
   const rates = new Map<string, number>();
-  const [before, after] = looks.slice(-2);
+  const [before, after] = snapshots.slice(-2);
   if (before === undefined || after === undefined || after.at <= before.at) return rates;
   for (const [id, { connection, member: at }] of after.sessions) {
     if (connection === null || at !== member) continue;
@@ -43,13 +43,13 @@ const fewRequests = 3;
 
 /** Returns the host with most of the sessions that appear in only one reading. Other sessions are not short-lived. */
 export function shortSessionHost(
-  looks: readonly ClientsSnapshot[],
+  snapshots: readonly ClientsSnapshot[],
   member: string,
   own: bigint | null,
 ): string | null {
   const seen = new Map<string, number>();
-  looks.slice(0, -1).forEach(({ sessions }, index) => {
-    const [before, after] = [looks[index - 1], looks[index + 1]!];
+  snapshots.slice(0, -1).forEach(({ sessions }, index) => {
+    const [before, after] = [snapshots[index - 1], snapshots[index + 1]!];
     for (const [id, { connection, member: at }] of sessions) {
       if (connection === null || at !== member || id === own) continue;
       const isNew =
@@ -66,12 +66,12 @@ export function shortSessionHost(
  * How many successive connections a session needs before member restarts cannot explain them: at one member, or at all
  * members together.
  */
-const connectionsLeast = { atOne: 3, atAll: 4 };
+const connectionsMin = { atOne: 3, atAll: 4 };
 
 /** Returns the hosts whose sessions keep reconnecting, ordered by the number of such sessions. */
-export function reconnectingHosts(looks: readonly ClientsSnapshot[]): string[] {
+export function reconnectingHosts(snapshots: readonly ClientsSnapshot[]): string[] {
   const addresses = new Map<bigint, Map<string, string>>();
-  for (const { sessions } of looks)
+  for (const { sessions } of snapshots)
     for (const [id, { connection, member }] of sessions) {
       if (connection === null) continue;
       const known = addresses.get(id) ?? new Map<string, string>();
@@ -81,7 +81,7 @@ export function reconnectingHosts(looks: readonly ClientsSnapshot[]): string[] {
   for (const known of addresses.values()) {
     const members = [...known.values()];
     const atOne = Math.max(...members.map((member) => members.filter((other) => other === member).length));
-    if (atOne < connectionsLeast.atOne && known.size < connectionsLeast.atAll) continue;
+    if (atOne < connectionsMin.atOne && known.size < connectionsMin.atAll) continue;
     const host = hostOf([...known.keys()].at(-1)!);
     counts.set(host, (counts.get(host) ?? 0) + 1);
   }

@@ -27,10 +27,10 @@ const readerShare = 0.6;
 
 /** Returns the only host that sends enough requests to explain the reads, or null if none or several do. */
 function readerOf({ clients }: Facts, member: string, readsPerSecond: number): string | null {
-  const able = [...requestRates(clients.snapshots, member, clients.ownSession)].filter(
+  const candidates = [...requestRates(clients.snapshots, member, clients.ownSession)].filter(
     ([, rate]) => rate >= readsPerSecond * readerShare,
   );
-  return able.length === 1 ? able[0]![0] : null;
+  return candidates.length === 1 ? candidates[0]![0] : null;
 }
 
 const clientView = (host: string | null, count: number): NonNullable<Problem['origin']>['client'] =>
@@ -73,15 +73,15 @@ const heavyReads: FromHints = (facts, { heavy: hints }) =>
   });
 
 /** Many clients that start at once may briefly cause short-lived sessions. */
-const passingMs = 15_000;
+const shortLivedMs = 15_000;
 /** Sessions per second that justify an alert. Each session costs two writes. */
-const passingAlert = 20;
+const warnRate = 20;
 
-const passingSessions: FromHints = (facts, { passing: hints }) =>
+const passingSessions: FromHints = (facts, { shortLived: hints }) =>
   hints.flatMap(({ member, since, value }): Problem[] => {
-    if (facts.now - since < passingMs) return [];
-    const { snapshots: looks, ownSession: own } = facts.clients;
-    const host = shortSessionHost(looks, member, own);
+    if (facts.now - since < shortLivedMs) return [];
+    const { snapshots, ownSession: own } = facts.clients;
+    const host = shortSessionHost(snapshots, member, own);
     return [
       {
         kind: 'passingSessions',
@@ -90,7 +90,7 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
         value,
         against: null,
         isCertain: true,
-        tone: value >= passingAlert ? 'warn' : toneAt(facts, member),
+        tone: value >= warnRate ? 'warn' : toneAt(facts, member),
         words: { who: whoIs(host) },
         origin: { place: null, client: clientView(host, value) },
       },
@@ -98,17 +98,17 @@ const passingSessions: FromHints = (facts, { passing: hints }) =>
   });
 
 /** Only reports a session that was seen to reconnect repeatedly. The clients of a restarting member reconnect once. */
-const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { returning }) => {
-  const [host] = returning.length === 0 ? [] : reconnectingHosts(clients.snapshots);
+const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { reconnecting }) => {
+  const [host] = reconnecting.length === 0 ? [] : reconnectingHosts(clients.snapshots);
   if (host === undefined) return [];
   const isLarge = trails.some(({ readings }) => (readings.at(-1)?.largestAnswer ?? 0) >= answerLimit);
-  const value = returning.reduce((sum, hint) => sum + hint.value, 0);
+  const value = reconnecting.reduce((sum, hint) => sum + hint.value, 0);
   return [
     {
       kind: 'breakingConnections',
       tone: 'warn',
       member: null,
-      since: Math.min(...returning.map(({ since }) => since)),
+      since: Math.min(...reconnecting.map(({ since }) => since)),
       value,
       against: null,
       isCertain: true,
@@ -119,11 +119,11 @@ const breakingConnections: FromHints = ({ trails, clients, answerLimit }, { retu
 };
 
 /** Per minute. Health checks that only open a connection fail less often. */
-const handshakesLeast = 20;
+const handshakesMin = 20;
 
 const failedHandshakes: FromHints = (_, { unencrypted }) =>
   unencrypted.flatMap(({ member, since, value }): Problem[] => {
-    if (value < handshakesLeast) return [];
+    if (value < handshakesMin) return [];
     const problem = { kind: 'failedHandshakes', tone: 'note', member, since, value } as const;
     return [{ ...problem, against: null, isCertain: true }];
   });
@@ -137,7 +137,7 @@ const refusedLogins: FromHints = (_, { refused }) =>
 export const clientProblems: ProblemDetector = (facts) => {
   const hints = clientHints(facts.trails, facts.now);
   const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes, refusedLogins];
-  return found.flatMap((judge) => judge(facts, hints));
+  return found.flatMap((detect) => detect(facts, hints));
 };
 
 /** Adds the client that keeps reading a znode to the problem that reports its size. */

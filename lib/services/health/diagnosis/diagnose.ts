@@ -30,7 +30,7 @@ import { systemProblems } from './systems';
 const slowMs = 100;
 const verySlowMs = 1_000;
 /** A member is the cause if it is this many times slower than the others. */
-const slowTimes = 3;
+const slowFactor = 3;
 const filesShare = 0.85;
 const notificationsPerSecond = 2_000;
 
@@ -49,7 +49,7 @@ function slowDisks(trails: readonly MemberTrail[]): Problem[] {
     const others = median(
       latest.flatMap((one) => (one.name === name ? [] : (one.writes.at(-1)?.value ?? []))),
     );
-    if (others !== null && found.value < others * slowTimes) return [];
+    if (others !== null && found.value < others * slowFactor) return [];
     const { since, value } = found;
     return [
       {
@@ -187,7 +187,7 @@ const effects: Readonly<Partial<Record<ProblemKind, readonly ProblemKind[]>>> = 
 };
 
 const tones = { danger: 0, warn: 1, note: 2 } as const;
-const rankOf = new Map(problemKindNames.map((kind, place) => [kind, place]));
+const rankOf = new Map(problemKindNames.map((kind, index) => [kind, index]));
 
 /** Sorts by severity, then causes before effects (the order of the kinds), then by age. */
 function byUrgency(left: Problem, right: Problem): number {
@@ -199,12 +199,12 @@ function byUrgency(left: Problem, right: Problem): number {
 }
 
 /** Sorts problems for display, and drops those that only follow from another one. */
-export function ranked(judged: readonly Problem[]): Problem[] {
-  const found = withReaders(judged);
+export function ranked(problems: readonly Problem[]): Problem[] {
+  const found = withReaders(problems);
   const isEffect = ({ kind, member }: Problem) =>
     member !== null &&
     found.some((other) => other.member === member && effects[other.kind]?.includes(kind) === true);
   return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
 }
 
-export const diagnose = (facts: Facts): Problem[] => ranked(detectors.flatMap((judge) => judge(facts)));
+export const diagnose = (facts: Facts): Problem[] => ranked(detectors.flatMap((detect) => detect(facts)));

@@ -39,12 +39,12 @@ const baselineAges = [3_600_000, 86_400_000];
 const aroundMs = 300_000;
 const baselinesKeptMs = 300_000;
 
-interface Kept {
+interface BaselineCache {
   at: number;
   baselines: readonly Baseline[];
 }
 
-const keptBaselines = perCluster('baselines', (): Kept => ({ at: -Infinity, baselines: [] }));
+const baselineCache = perCluster('baselines', (): BaselineCache => ({ at: -Infinity, baselines: [] }));
 
 function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
   const store = new SampleStore(metricsDatabase());
@@ -62,19 +62,19 @@ function readBaselines({ id }: ClusterSettings, now: number): Baseline[] {
 
 /** The metrics of an hour and a day ago change slowly, so they are cached. */
 function baselinesOf(cluster: ClusterSettings, now: number): readonly Baseline[] {
-  const kept = keptBaselines(cluster);
-  if (now - kept.at > baselinesKeptMs) {
-    kept.at = now;
-    kept.baselines = [];
+  const cache = baselineCache(cluster);
+  if (now - cache.at > baselinesKeptMs) {
+    cache.at = now;
+    cache.baselines = [];
     try {
-      kept.baselines = readBaselines(cluster, now);
+      cache.baselines = readBaselines(cluster, now);
     } catch (error) {
       // A database failure only disables the comparison with the past, not the whole page.
       const fields = { event: 'baselinesFailed', cluster: cluster.id, err: error };
       consoleHost().log.warn(fields, 'older samples could not be read');
     }
   }
-  return kept.baselines;
+  return cache.baselines;
 }
 
 const originsOf = perCluster(
@@ -82,8 +82,8 @@ const originsOf = perCluster(
   (cluster: ClusterSettings) =>
     new Origins(
       (problem) => {
-        const ask = origins[problem.kind];
-        return ask === undefined ? null : () => asPurpose(cluster.id, 'holds', () => ask(cluster, problem));
+        const find = origins[problem.kind];
+        return find === undefined ? null : () => asPurpose(cluster.id, 'holds', () => find(cluster, problem));
       },
       ({ kind }, error) => {
         const fields = { event: 'originNotFound', cluster: cluster.id, kind, err: error };
@@ -129,7 +129,7 @@ export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleVie
   const now = clock.now();
   const found = diagnose(factsWithin(factsOf(cluster, now), viewer));
   const known = originsOf(cluster);
-  const explained = seesAllProblems(viewer.reach) ? known.explain(found, now) : known.recall(found);
+  const explained = seesAllProblems(viewer.reach) ? known.explain(found, now) : known.explainCached(found);
   return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);
 }
 

@@ -6,8 +6,8 @@ import type { Baseline } from './facts';
 /** Finds the metrics that differ greatly from their baselines. Pure. */
 
 /** A change is reported if it reaches both this factor and the minimum below. */
-const times = 1.5;
-const least: readonly (readonly [Difference['name'], number])[] = [
+const factor = 1.5;
+const minChanges: readonly (readonly [Difference['name'], number])[] = [
   ['connections', 20],
   ['watches', 1_000],
   ['znodes', 1_000],
@@ -16,7 +16,7 @@ const least: readonly (readonly [Difference['name'], number])[] = [
 ];
 
 export function differences(trails: readonly MemberTrail[], baselines: readonly Baseline[]): Difference[] {
-  return least.flatMap(([name, by]) => {
+  return minChanges.flatMap(([name, by]) => {
     const now = figureOf(trails, name);
     if (now === null) return [];
     const before = baselines.flatMap(({ at, figures }) => {
@@ -25,7 +25,7 @@ export function differences(trails: readonly MemberTrail[], baselines: readonly 
     });
     const differs = before.some(({ value }) => {
       const [low, high] = value < now ? [value, now] : [now, value];
-      return high - low >= by && high >= low * times;
+      return high - low >= by && high >= low * factor;
     });
     return differs ? [{ name, now, before }] : [];
   });

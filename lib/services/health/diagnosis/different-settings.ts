@@ -40,9 +40,10 @@ export const differentSettings: ProblemDetector = ({ settings, rows, now }) => {
     const startedAt = rows.find((row) => row.name === name)?.starts.at(-1) ?? 0;
     return now - startedAt >= settledMs;
   });
-  const odd = new Map<string | null, Difference[]>();
-  const byPlace = (left: DriftRow, right: DriftRow) => shared.indexOf(left.name) - shared.indexOf(right.name);
-  for (const row of [...settings.rows].sort(byPlace)) {
+  const outliers = new Map<string | null, Difference[]>();
+  const byPriority = (left: DriftRow, right: DriftRow) =>
+    shared.indexOf(left.name) - shared.indexOf(right.name);
+  for (const row of [...settings.rows].sort(byPriority)) {
     const values = valuesOf(row);
     if (values === null || new Set(values.filter((value, at) => value !== null && isSettled[at])).size < 2)
       continue;
@@ -54,9 +55,9 @@ export const differentSettings: ProblemDetector = ({ settings, rows, now }) => {
     // Without a majority, no single member is the outlier.
     const reported = found.map(({ member, own }) => `${member} ${own}`).join(', ');
     for (const { member, own } of others === null ? [{ member: null, own: reported }] : found)
-      odd.set(member, [...(odd.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);
+      outliers.set(member, [...(outliers.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);
   }
-  return [...odd].map(([member, differences]): Problem => {
+  return [...outliers].map(([member, differences]): Problem => {
     const [first, ...rest] = differences;
     const { name, own, others } = first!;
     const what = member === null ? 'all' : !/^(server|group|weight)\./.test(name) ? 'value' : 'line';

@@ -38,7 +38,7 @@ const watchedMax = 50;
 const concurrentReads = 32;
 
 /** Returns the sessions, or null if reading them would be too expensive for the members. */
-export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionReading | null> {
+export async function sessionsIfCheap(cluster: ClusterSettings): Promise<SessionReading | null> {
   const figures = clusterProber(cluster)
     .list()
     .map(({ reading }) => ({
@@ -49,7 +49,7 @@ export async function sessionsWithin(cluster: ClusterSettings): Promise<SessionR
   return clusterSessions(cluster).fresh(clock.now());
 }
 
-async function watchesWithin(cluster: ClusterSettings): Promise<WatchReading | null> {
+async function watchesIfCheap(cluster: ClusterSettings): Promise<WatchReading | null> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   return watchesBytes(counts) > ownReadBytesMax ? null : clusterWatches(cluster).fresh(clock.now());
 }
@@ -69,7 +69,7 @@ const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 interface WriterSamples {
   /** The transactions that changed each znode or its children. */
   readonly zxids: ReadonlyMap<string, ReadonlySet<bigint>>;
-  readonly looks: readonly ConnectionsSnapshot[];
+  readonly snapshots: readonly ConnectionsSnapshot[];
   readonly first: ReadonlyMap<string, Version>;
   readonly last: ReadonlyMap<string, Version>;
 }
@@ -84,7 +84,7 @@ async function watchWriters(
   changeOf: (stat: Stat) => { readonly zxid: bigint; readonly version: number },
 ): Promise<WriterSamples> {
   const zxids = new Map<string, Set<bigint>>(paths.map((path) => [path, new Set()]));
-  const note = async (some = paths) => {
+  const sample = async (some = paths) => {
     const at = clock.now();
     const stats = await readStats(cluster, some);
     return new Map(
@@ -97,41 +97,41 @@ async function watchWriters(
       }),
     );
   };
-  const looks: ConnectionsSnapshot[] = [];
-  const look = async () => {
+  const snapshots: ConnectionsSnapshot[] = [];
+  const takeSnapshot = async () => {
     let isOver = false;
-    const reading = sessionsWithin(cluster).finally(() => (isOver = true));
+    const reading = sessionsIfCheap(cluster).finally(() => (isOver = true));
     for (let count = 0; !isOver && count < statSamples.most; count += 1) {
-      await note(paths.slice(0, statSamples.znodes));
+      await sample(paths.slice(0, statSamples.znodes));
       await Promise.race([reading, pause(statSamples.everyMs)]);
     }
     const sessions = await reading;
-    if (sessions !== null && sessions.at !== looks.at(-1)?.at) looks.push(sessions);
+    if (sessions !== null && sessions.at !== snapshots.at(-1)?.at) snapshots.push(sessions);
   };
-  const first = await note();
-  await look();
-  await note();
+  const first = await sample();
+  await takeSnapshot();
+  await sample();
   // Readings are cached, so an earlier request would return the same one.
   await pause(readingEveryMs + 100);
-  await note();
-  await look();
-  return { zxids, looks, first, last: await note() };
+  await sample();
+  await takeSnapshot();
+  return { zxids, snapshots, first, last: await sample() };
 }
 
 function writerView(
   cluster: ClusterSettings,
-  { looks, zxids }: WriterSamples,
+  { snapshots, zxids }: WriterSamples,
   path: string,
 ): ProblemOrigin['client'] {
   const own = clusterSession(cluster).view().sessionId;
-  const writer = writerOf(looks, zxids.get(path) ?? new Set(), own === null ? null : parseSessionId(own));
+  const writer = writerOf(snapshots, zxids.get(path) ?? new Set(), own === null ? null : parseSessionId(own));
   if (writer === null) return null;
   const { address, session, perSecond, isCertain } = writer;
   return { address, session: formatSessionId(session), count: perSecond, isCertain };
 }
 
 async function stormOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
-  const reading = await watchesWithin(cluster);
+  const reading = await watchesIfCheap(cluster);
   const counts = new Map(
     [...(reading?.byPath ?? [])].flatMap(([serverPath, sessions]): [string, number][] => {
       const path = belowChroot(cluster, serverPath);
@@ -225,7 +225,7 @@ function holderView(counts: ReadonlyMap<string, number>): ProblemOrigin['client'
   return main === null ? null : { address: main.of, session: null, count: main.count, isCertain: true };
 }
 
-function placeView(
+function subtreeView(
   cluster: ClusterSettings,
   weights: Iterable<readonly [string, number]>,
 ): ProblemOrigin['place'] {
@@ -242,7 +242,7 @@ async function connectionsOrigin(
   cluster: ClusterSettings,
   { kind, member, since }: Problem,
 ): Promise<ProblemOrigin> {
-  const reading = await sessionsWithin(cluster);
+  const reading = await sessionsIfCheap(cluster);
   if (reading === null) return { place: null, client: null };
   const counts = byHost(reading, (id) => {
     const { connection, member: at } = reading.sessions.get(id)!;
@@ -253,12 +253,12 @@ async function connectionsOrigin(
 }
 
 async function ephemeralsOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
-  const reading = await sessionsWithin(cluster);
+  const reading = await sessionsIfCheap(cluster);
   const ephemerals = reading?.ephemerals ?? null;
   if (reading === null || ephemerals === null) return { place: null, client: null };
   const paths = [...ephemerals.values()].flat();
   return {
-    place: placeView(
+    place: subtreeView(
       cluster,
       paths.map((path) => [parentPath(path), 1]),
     ),
@@ -267,11 +267,11 @@ async function ephemeralsOrigin(cluster: ClusterSettings): Promise<ProblemOrigin
 }
 
 async function watchesOrigin(cluster: ClusterSettings): Promise<ProblemOrigin> {
-  const watches = await watchesWithin(cluster);
+  const watches = await watchesIfCheap(cluster);
   if (watches === null) return { place: null, client: null };
-  const sessions = await sessionsWithin(cluster);
+  const sessions = await sessionsIfCheap(cluster);
   return {
-    place: placeView(
+    place: subtreeView(
       cluster,
       [...watches.byPath].map(([path, watchers]) => [path, watchers.length]),
     ),

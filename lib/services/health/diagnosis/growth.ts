@@ -19,7 +19,7 @@ export function figureOf(trails: readonly MemberTrail[], name: GaugeName): numbe
   return values.length === 0 ? null : Math.max(...values);
 }
 
-const sinceBefore: ProblemDetector = ({ trails, baselines }) =>
+const sinceBaseline: ProblemDetector = ({ trails, baselines }) =>
   growths.flatMap(([kind, name, times, least]) => {
     const value = figureOf(trails, name);
     // The most recent baseline comes first, because growth within an hour is more significant than within a day.
@@ -42,28 +42,28 @@ const sinceBefore: ProblemDetector = ({ trails, baselines }) =>
   });
 
 /** Bulk imports are normal, so growth within this time is only a note. */
-const soonMs = 600_000;
-const soonLeast = 10_000;
-const soonShare = 0.1;
+const recentMs = 600_000;
+const recentMin = 10_000;
+const recentShare = 0.1;
 
 /** Finds growth within the last minutes, at the member with the most znodes. */
-const justNow: ProblemDetector = ({ trails, now }) => {
+const recentGrowth: ProblemDetector = ({ trails, now }) => {
   const most = figureOf(trails, 'znodes');
   const busiest = trails.find(({ readings }) => readings.at(-1)?.znodes === most);
   if (most === null || busiest === undefined) return [];
   const counts = busiest.readings.flatMap(({ at, znodes }) =>
-    znodes !== null && now - at <= soonMs ? [{ at, znodes }] : [],
+    znodes !== null && now - at <= recentMs ? [{ at, znodes }] : [],
   );
   const least = Math.min(...counts.map(({ znodes }) => znodes));
   // The growth began after the last reading that was close to the minimum.
   const before = counts.findLast(({ znodes }) => znodes - least <= (most - least) * 0.01);
-  if (before === undefined || most - before.znodes < Math.max(soonLeast, most * soonShare)) return [];
+  if (before === undefined || most - before.znodes < Math.max(recentMin, most * recentShare)) return [];
   const problem = { kind: 'newZnodes', tone: 'note', member: null, isCertain: true } as const;
   return [{ ...problem, since: before.at, value: most, against: before.znodes }];
 };
 
 /** Growth over an hour or a day takes precedence over growth within minutes. */
 export const growth: ProblemDetector = (facts) => {
-  const found = sinceBefore(facts);
-  return found.some(({ kind }) => kind === 'moreZnodes') ? found : [...found, ...justNow(facts)];
+  const found = sinceBaseline(facts);
+  return found.some(({ kind }) => kind === 'moreZnodes') ? found : [...found, ...recentGrowth(facts)];
 };

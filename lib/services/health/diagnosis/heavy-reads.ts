@@ -21,8 +21,11 @@ export interface HeavyNamespace {
 export const largeBytes = 10_000;
 
 /** Compares a member's last two samples. Returns null if its clients read nothing large. */
-export function heavyNamespace(looks: readonly NamespaceSnapshot[], member: string): HeavyNamespace | null {
-  const [before, after] = looks.filter((reader) => reader.member === member).slice(-2);
+export function heavyNamespace(
+  snapshots: readonly NamespaceSnapshot[],
+  member: string,
+): HeavyNamespace | null {
+  const [before, after] = snapshots.filter((reader) => reader.member === member).slice(-2);
   if (before === undefined || after === undefined) return null;
   const seconds = Math.max(1, after.at - before.at) / 1_000;
   let top: HeavyNamespace | null = null;

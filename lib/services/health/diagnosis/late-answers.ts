@@ -21,19 +21,19 @@ import {
 const lateMs = 100;
 const veryLateMs = 1_000;
 /** How many times slower than the others a member must be. Higher on a busy host, where times vary more. */
-const lateTimes = 3;
-const lateTimesBusy = 6;
+const lateFactor = 3;
+const lateFactorBusy = 6;
 /** The number of probes to compare, about half a minute. */
-const answersCompared = 6;
-const answersLeast = 3;
+const probesCompared = 6;
+const probesMin = 3;
 /** A network delay is about the same for each probe. */
-const steadyTimes = 1.5;
+const steadyFactor = 1.5;
 /** The member's own processing time may be at most this share of a network delay. */
 const ownShareMax = 0.25;
 /** The console's host is busy from this load per CPU, or from this event loop delay. */
 const busy = { load: 1.5, loopMs: 50 };
 
-interface Answers {
+interface ProbeTimes {
   readonly name: string;
   readonly readings: readonly ProbeReading[];
   /** The probe times of the last half minute, fastest first. */
@@ -45,15 +45,15 @@ interface Answers {
 
 const sorted = (values: readonly number[]) => [...values].sort((left, right) => left - right);
 
-function answersOf({ name, readings }: MemberTrail): Answers {
+function probeTimesOf({ name, readings }: MemberTrail): ProbeTimes {
   const readAt = readings.at(-1)!.at;
   const times = intervalsBetween(readings, (_, { probeMs, lateMs: own = 0 }) => Math.max(0, probeMs - own));
   const minute = times.filter(({ to }) => readAt - to <= minuteMs).map(({ value }) => value);
   return {
     name,
     readings,
-    last: sorted(minute.slice(-answersCompared)),
-    often: sorted(minute).at(-answersLeast) ?? 0,
+    last: sorted(minute.slice(-probesCompared)),
+    often: sorted(minute).at(-probesMin) ?? 0,
     late: recurringCondition(times, (value) => value >= lateMs, readAt),
   };
 }
@@ -66,27 +66,27 @@ function ownMs(readings: readonly ProbeReading[]): number | null {
 }
 
 /** Whether the delay is constant and not caused by the member itself. */
-function hasSlowNetwork({ last, readings }: Answers, others: readonly Answers[]): boolean {
+function hasSlowNetwork({ last, readings }: ProbeTimes, others: readonly ProbeTimes[]): boolean {
   const least = last[0] ?? 0;
   const own = ownMs(readings);
   const near = median(others.flatMap((other) => other.last[0] ?? []));
   // An unanswered probe also takes a constant time: its timeout.
-  const isAnswered = readings.slice(-answersCompared).every(({ silence }) => silence === undefined);
+  const isAnswered = readings.slice(-probesCompared).every(({ silence }) => silence === undefined);
   return (
     isAnswered &&
-    last.length >= answersLeast &&
+    last.length >= probesMin &&
     least >= lateMs &&
-    median(last)! <= least * steadyTimes &&
+    median(last)! <= least * steadyFactor &&
     own !== null &&
     own <= least * ownShareMax &&
-    (near === null || least >= near * lateTimes)
+    (near === null || least >= near * lateFactor)
   );
 }
 
 const isBusy = ({ host }: Facts): boolean =>
   host.load >= busy.load * host.cores || host.loopMs >= busy.loopMs;
 
-function slowConsole(all: readonly Answers[], facts: Facts): Problem[] {
+function slowConsole(all: readonly ProbeTimes[], facts: Facts): Problem[] {
   const { host } = facts;
   const late = all.flatMap((one) => (median(one.last)! >= lateMs ? (one.late ?? []) : []));
   // With a single member, blame the console only if it is busy.
@@ -107,7 +107,7 @@ const leads = (readings: readonly ProbeReading[]) => ({
   leads: readings.at(-1)!.role === 'leader' ? 'yes' : 'no',
 });
 
-function ofMember(one: Answers, others: readonly Answers[], times: number): Problem[] {
+function hangingMember(one: ProbeTimes, others: readonly ProbeTimes[], times: number): Problem[] {
   const { name: member, late, often, readings } = one;
   const against = median(others.map((other) => other.often));
   if (late === null || (against !== null && often < against * times)) return [];
@@ -116,7 +116,10 @@ function ofMember(one: Answers, others: readonly Answers[], times: number): Prob
   return [{ kind: 'hangs', tone, member, since, value, against, isCertain: false, words: leads(readings) }];
 }
 
-function ofNetwork({ name: member, late, last, readings }: Answers, others: readonly Answers[]): Problem {
+function slowNetwork(
+  { name: member, late, last, readings }: ProbeTimes,
+  others: readonly ProbeTimes[],
+): Problem {
   const against = median(others.flatMap((other) => median(other.last) ?? []));
   // Observers are far away by design.
   const tone = readings.at(-1)!.role === 'observer' ? 'note' : 'warn';
@@ -128,14 +131,14 @@ export const lateAnswers: ProblemDetector = (facts) => {
   // A member that does not answer at all is a different problem.
   const answers = ({ readings }: MemberTrail) =>
     readings.at(-1)?.up === true && !isUnconnectable(readings.at(-1)!);
-  const all = facts.trails.filter(answers).map(answersOf);
-  const othersOf = (one: Answers) => all.filter((other) => other !== one);
+  const all = facts.trails.filter(answers).map(probeTimesOf);
+  const othersOf = (one: ProbeTimes) => all.filter((other) => other !== one);
   const far = all.filter((one) => one.late !== null && hasSlowNetwork(one, othersOf(one)));
   const near = all.filter((one) => !far.includes(one));
   const ofConsole = slowConsole(near, facts);
-  const times = isBusy(facts) ? lateTimesBusy : lateTimes;
+  const times = isBusy(facts) ? lateFactorBusy : lateFactor;
   return [
-    ...far.map((one) => ofNetwork(one, othersOf(one))),
-    ...(ofConsole.length > 0 ? ofConsole : near.flatMap((one) => ofMember(one, othersOf(one), times))),
+    ...far.map((one) => slowNetwork(one, othersOf(one))),
+    ...(ofConsole.length > 0 ? ofConsole : near.flatMap((one) => hangingMember(one, othersOf(one), times))),
   ];
 };

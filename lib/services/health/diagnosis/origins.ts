@@ -3,7 +3,7 @@ import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 /** Caches the origin of each problem. Members are queried when a problem appears, for one problem at a time. */
 
 /** A lasting problem is investigated again after this time, because its cause may have changed. */
-const againMs = 600_000;
+const refreshMs = 600_000;
 /** A problem whose value doubled is investigated sooner, because most of its cause is new. */
 const doubledMs = 30_000;
 /** A writer is identified only if a reading catches it right after a write. Otherwise the search is repeated. */
@@ -18,7 +18,7 @@ interface Known {
   readonly value: number;
   /** Searches in a row that have not proven the writer. */
   readonly attempts: number;
-  askedAt: number;
+  searchedAt: number;
   seenAt: number;
 }
 
@@ -33,11 +33,11 @@ const keyOf = ({ kind, member }: Problem): string => (kind === 'watchStorm' ? ki
 
 export class Origins {
   private readonly known = new Map<string, Known>();
-  private isAsking = false;
+  private isSearching = false;
 
   constructor(
     /** Returns null if members have no details for this kind of problem. */
-    private readonly askerOf: (problem: Problem) => (() => Promise<ProblemOrigin>) | null,
+    private readonly finderOf: (problem: Problem) => (() => Promise<ProblemOrigin>) | null,
     private readonly onFault: (problem: Problem, error: unknown) => void,
   ) {}
 
@@ -51,21 +51,21 @@ export class Origins {
     return problems.map((problem) => {
       const key = keyOf(problem);
       const known = this.known.get(key);
-      const waitMs = problem.value >= 2 * (known?.value ?? Infinity) ? doubledMs : againMs;
-      if (known === undefined || now - known.askedAt > waitMs) this.ask(key, problem, now, 1);
+      const waitMs = problem.value >= 2 * (known?.value ?? Infinity) ? doubledMs : refreshMs;
+      if (known === undefined || now - known.searchedAt > waitMs) this.search(key, problem, now, 1);
       else if (
-        now - known.askedAt > retryMs &&
+        now - known.searchedAt > retryMs &&
         known.attempts < attemptsMax &&
         isWriterUnproven(problem, known.origin)
       )
-        this.ask(key, problem, now, known.attempts + 1);
+        this.search(key, problem, now, known.attempts + 1);
       const origin = this.known.get(key)?.origin ?? null;
       return origin === null ? problem : { ...problem, origin };
     });
   }
 
   /** Adds known origins without searching, for a user who sees only some problems, possibly at other paths. */
-  recall(problems: readonly Problem[]): Problem[] {
+  explainCached(problems: readonly Problem[]): Problem[] {
     return problems.map((problem) => {
       const origin = this.known.get(keyOf(problem))?.origin ?? null;
       const own = problem.origin?.place?.path;
@@ -74,15 +74,15 @@ export class Origins {
     });
   }
 
-  private ask(key: string, problem: Problem, now: number, attempts: number): void {
-    const ask = this.isAsking ? null : this.askerOf(problem);
-    if (ask === null) return;
-    this.isAsking = true;
+  private search(key: string, problem: Problem, now: number, attempts: number): void {
+    const search = this.isSearching ? null : this.finderOf(problem);
+    if (search === null) return;
+    this.isSearching = true;
     const { value } = problem;
     const origin = this.known.get(key)?.origin ?? null;
-    const known: Known = { origin, value, attempts, askedAt: now, seenAt: now };
+    const known: Known = { origin, value, attempts, searchedAt: now, seenAt: now };
     this.known.set(key, known);
-    ask()
+    search()
       .then(
         (found) => {
           const isEmpty = found.place === null && found.client === null;
@@ -91,6 +91,6 @@ export class Origins {
         },
         (error: unknown) => this.onFault(problem, error),
       )
-      .finally(() => (this.isAsking = false));
+      .finally(() => (this.isSearching = false));
   }
 }

@@ -11,7 +11,7 @@ import type { Facts } from './facts';
 
 const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer', 'standalone']);
 /** During an election, two members can briefly both be read as leaders. */
-const ledByTwoMs = 10_000;
+const twoLeadersMs = 10_000;
 
 interface Outage {
   readonly kind: ProblemKind;
@@ -52,23 +52,23 @@ function separateEnsembles({ rows, trails }: Facts): readonly string[] {
   const hasLed = (name: string): boolean => {
     const readings = trails.find((trail) => trail.name === name)?.readings ?? [];
     const began = readings.findLastIndex(({ role }) => role !== 'leader') + 1;
-    return readings.at(-1)!.at - readings[began]!.at >= ledByTwoMs;
+    return readings.at(-1)!.at - readings[began]!.at >= twoLeadersMs;
   };
   return leaders.length > 1 && leaders.every(hasLed) ? leaders : [];
 }
 
-const howOf = ({ reading }: MemberRow): string => reading?.silence ?? 'other';
+const silenceOf = ({ reading }: MemberRow): string => reading?.silence ?? 'other';
 
 /** Describes how a member fails to answer. If its host name now resolves differently, includes both addresses. */
 function wordsOf(row: MemberRow): Record<string, string> {
   const { from, to } = row.reading?.moved ?? {};
-  const how = howOf(row);
+  const how = silenceOf(row);
   if (from === undefined || to === undefined) return { how };
   return { how, host: row.name.replace(/:\d+$/, ''), from, to };
 }
 
 /** Whether the console's session proves that a member runs, although new connections do not reach it. */
-const isHeldOnly = ({ reading }: MemberRow): boolean => reading?.up === true && isUnconnectable(reading);
+const isSessionOnly = ({ reading }: MemberRow): boolean => reading?.up === true && isUnconnectable(reading);
 
 /** Returns since when new connections have failed to reach a member. */
 function silentSince({ name, reading }: MemberRow, trails: readonly MemberTrail[]): number {
@@ -81,7 +81,7 @@ function silentMembers({ rows, trails, now }: Facts): Problem[] {
   const reached = new Set(unreachableParticipants(rows));
   return rows.flatMap((row) => {
     const { name: member, reading } = row;
-    if (reading === null || reading.silence === 'hop' || (reading.up && !isHeldOnly(row))) return [];
+    if (reading === null || reading.silence === 'hop' || (reading.up && !isSessionOnly(row))) return [];
     const words = wordsOf(row);
     const since = reading.moved?.since ?? (reading.up ? silentSince(row, trails) : row.since);
     if (!reached.has(member) && !reading.up)
@@ -114,9 +114,9 @@ export function outages(facts: Facts): Problem[] {
   }
   if (rows.every(({ reading }) => reading?.up === false)) {
     if (rows.length === 1) return silent;
-    const hows = new Set(rows.map(howOf));
+    const silences = new Set(rows.map(silenceOf));
     const since = Math.max(...rows.map((row) => row.since));
-    const words = { how: hows.size === 1 ? [...hows][0]! : 'other' };
+    const words = { how: silences.size === 1 ? [...silences][0]! : 'other' };
     return [problem(now, { kind: 'noneAnswers', since, value: rows.length, words }), ...silent];
   }
   if (hasLeader(rows) || !rows.some(({ reading }) => reading?.role === 'looking')) return silent;

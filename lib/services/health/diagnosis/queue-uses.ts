@@ -21,7 +21,7 @@ export interface QueueUse {
 }
 
 /** The minimum number of new znodes that counts as a backlog. */
-export const backlogLeast = 20;
+export const backlogMin = 20;
 
 export function newQueueUse(path: string, stat: Stat, oldestSince: number, at: number): QueueUse {
   const added = nextSequence(stat);
@@ -47,7 +47,7 @@ export function backlogSince(trails: readonly MemberTrail[], now: number): numbe
     );
     const least = counts.reduce((low, one) => (one.count <= low.count ? one : low), counts[0]!);
     const last = counts.at(-1);
-    if (last !== undefined && last.count - least.count >= backlogLeast) return least.at;
+    if (last !== undefined && last.count - least.count >= backlogMin) return least.at;
   }
   return null;
 }

@@ -10,7 +10,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { growthTreeReader } from './find-origin';
-import { backlogLeast, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from './queue-uses';
+import { backlogMin, backlogSince, newQueueUse, updateQueueUse, type QueueUse } from './queue-uses';
 import { treeGrowth } from './tree-growth';
 
 /**
@@ -67,7 +67,7 @@ class QueueWatch {
     const { znodes } = await treeGrowth(growthTreeReader(this.cluster), figures);
     const known = new Set(this.uses.map(({ path }) => path));
     const parents = [...znodes]
-      .filter(([path, count]) => count >= backlogLeast / 2 && !known.has(path))
+      .filter(([path, count]) => count >= backlogMin / 2 && !known.has(path))
       .sort(([, left], [, right]) => right - left)
       .slice(0, queuesMax);
     const found = await pMap(parents, ([path]) => this.queueAt(path), { concurrency: 1 });

@@ -51,8 +51,8 @@ function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLo
 }
 
 /** The oldest deadlock represents all. */
-function deadlocks(circles: readonly StuckDeadlock[]): Problem[] {
-  const [first] = [...circles].sort((left, right) => left.since - right.since);
+function deadlocks(cycles: readonly StuckDeadlock[]): Problem[] {
+  const [first] = [...cycles].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];
   const { since, paths, clients } = first;
   const words = { clients: clients.join(', '), paths: [...new Set(paths)].map(visibleName).join(', ') };
@@ -72,8 +72,8 @@ function deadlocks(circles: readonly StuckDeadlock[]): Problem[] {
 }
 
 /** A session that is about to expire releases its lock, so nobody has to act. */
-export const stuckLocks: ProblemDetector = ({ locks, deadlocks: circles }) => [
-  ...deadlocks(circles),
+export const stuckLocks: ProblemDetector = ({ locks, deadlocks: cycles }) => [
+  ...deadlocks(cycles),
   ...problemOf(
     'ownerlessLock',
     locks.filter(({ wait }) => wait.isOwnerless),

@@ -5,8 +5,8 @@ import type { QueueUse } from './queue-uses';
 
 /** Finds queues of persistent sequential znodes that have producers but no consumers. Pure. */
 
-const seenLeastMs = 15_000;
-const waitsLeastMs = 60_000;
+const observedMinMs = 15_000;
+const waitMinMs = 60_000;
 /** Many jobs take minutes, and some programs consume their queue on a schedule. */
 const warnsAfterMs = 600_000;
 const stillAddsMs = 600_000;
@@ -17,8 +17,8 @@ const isStuck = (
 ) =>
   !isEmptied &&
   added > addedFirst &&
-  at - firstAt >= seenLeastMs &&
-  now - oldestSince >= waitsLeastMs &&
+  at - firstAt >= observedMinMs &&
+  now - oldestSince >= waitMinMs &&
   now - addedAt < stillAddsMs;
 
 export const stuckQueues: ProblemDetector = ({ queues, now }) => {

@@ -33,7 +33,7 @@ export interface Growth {
   readonly bytes: ReadonlyMap<string, number>;
 }
 
-const statsMaxUsual = 2_000;
+const defaultStatsMax = 2_000;
 const nameBytes = 25;
 /** Up to this many siblings are all read. More are sampled. */
 const siblingsMax = 500;
@@ -48,7 +48,7 @@ interface Parent {
   readonly children: number;
 }
 
-function someOf(names: readonly string[], count: number): string[] {
+function sampleOf(names: readonly string[], count: number): string[] {
   return Array.from({ length: count }, (_, index) => names[Math.floor((index * names.length) / count)]!);
 }
 
@@ -61,7 +61,7 @@ function takeLargest(parents: Parent[]): Parent {
 }
 
 export async function treeGrowth(reader: GrowthTreeReader, figures: TreeFigures): Promise<Growth> {
-  const { since, newShare, bytesEach, statsMax = statsMaxUsual } = figures;
+  const { since, newShare, bytesEach, statsMax = defaultStatsMax } = figures;
   const growth = { znodes: new Map<string, number>(), bytes: new Map<string, number>() };
   const add = (home: string, znodes: number, bytes: number) => {
     growth.znodes.set(home, (growth.znodes.get(home) ?? 0) + znodes);
@@ -80,10 +80,10 @@ export async function treeGrowth(reader: GrowthTreeReader, figures: TreeFigures)
     const names = await reader.children(path);
     namesLeft -= names.length;
     const isWhole = names.length <= Math.min(siblingsMax, statsLeft);
-    const some = isWhole ? names : someOf(names, Math.min(sampledSiblings, statsLeft));
-    statsLeft -= some.length;
-    const paths = some.map((name) => joinPath(path, name));
-    const each = (weight * names.length) / Math.max(1, some.length);
+    const sample = isWhole ? names : sampleOf(names, Math.min(sampledSiblings, statsLeft));
+    statsLeft -= sample.length;
+    const paths = sample.map((name) => joinPath(path, name));
+    const each = (weight * names.length) / Math.max(1, sample.length);
     (await reader.stats(paths)).forEach((stat, index) => {
       if (stat === null) return;
       add(home, stat.ctime >= since ? each : 0, stat.mtime >= since ? each * stat.dataLength : 0);

@@ -21,10 +21,10 @@ export interface Writer {
 /** The names of write operations in Apache's and the bundled server (four letters), and in ClickHouse Keeper. */
 const writes = /^(CREA|DELE|SETD|SETA|MULT|Create|Remove|Set|Multi)/;
 /** Without a matching zxid, the top writer must send this many times more than the next one. */
-const clearlyTimes = 2;
+const leadFactor = 2;
 
-function perSecondOf(looks: readonly ConnectionsSnapshot[], session: bigint): number | null {
-  const seen = looks.flatMap(({ at, sessions }) => {
+function perSecondOf(snapshots: readonly ConnectionsSnapshot[], session: bigint): number | null {
+  const seen = snapshots.flatMap(({ at, sessions }) => {
     const connection = sessions.get(session)?.connection ?? null;
     const received = connection?.received ?? null;
     return connection === null || received === null ? [] : [{ at, connection, received }];
@@ -38,12 +38,12 @@ function perSecondOf(looks: readonly ConnectionsSnapshot[], session: bigint): nu
 
 /** `zxids` are the znode's transactions, and `own` is the console's session. */
 export function writerOf(
-  looks: readonly ConnectionsSnapshot[],
+  snapshots: readonly ConnectionsSnapshot[],
   zxids: ReadonlySet<bigint>,
   own: bigint | null,
 ): Writer | null {
   const found = new Map<bigint, Writer>();
-  for (const { sessions } of looks) {
+  for (const { sessions } of snapshots) {
     for (const [session, { connection }] of sessions) {
       if (session === own || connection === null || !writes.test(connection.lastOp ?? '')) continue;
       const isCertain =
@@ -53,7 +53,7 @@ export function writerOf(
         session,
         address: connection.address,
         isCertain,
-        perSecond: perSecondOf(looks, session),
+        perSecond: perSecondOf(snapshots, session),
       });
     }
   }
@@ -62,5 +62,5 @@ export function writerOf(
   if (certain !== undefined) return certain;
   const [most, next] = all;
   if (most === undefined || (most.perSecond ?? 0) === 0) return null;
-  return (next?.perSecond ?? 0) * clearlyTimes > most.perSecond! ? null : most;
+  return (next?.perSecond ?? 0) * leadFactor > most.perSecond! ? null : most;
 }

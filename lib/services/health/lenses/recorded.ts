@@ -33,7 +33,7 @@ export class RecordedChanges {
 
   private async between(before: number): Promise<readonly string[] | null> {
     const paths = new Set<string>();
-    const turn = new TimeSlice();
+    const slice = new TimeSlice();
     let count = 0;
     for (const changes of recordedHistoryOf(this.cluster).find({})) {
       for (const { id, kind, path } of changes) {
@@ -43,7 +43,7 @@ export class RecordedChanges {
         const own = belowChroot(this.cluster, path);
         if (own !== null) paths.add(own);
       }
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
     }
     return [...paths];
   }

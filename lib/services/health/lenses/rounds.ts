@@ -37,7 +37,7 @@ export const rootsMax = 1_000;
 const concurrency = 4;
 const sessionsBytesMax = 200_000;
 /** A false match is not read again for this long. */
-const mistakenMs = 120_000;
+const falseMatchMs = 120_000;
 /** Watched znodes are read again at this interval, in case a member missed an event. */
 const watchedMs = 1_800_000;
 
@@ -69,8 +69,8 @@ export class ClusterLenses {
   private seen = new Map<string, SeenRoot>();
   private roots: readonly LensRoot[] = [];
   /** The number of roots of each system that has more than `rootsMax`. */
-  readonly uncounted = new Map<string, number>();
-  private readonly mistaken = new Map<string, number>();
+  readonly overLimit = new Map<string, number>();
+  private readonly falseMatches = new Map<string, number>();
   private readonly firstSeen = new Map<string, { readonly at: number; readonly isNew: boolean }>();
   /** Roots with a transient finding that has been seen only once. */
   private readonly pending = new Set<string>();
@@ -90,7 +90,7 @@ export class ClusterLenses {
   private rounds = 0;
   private searchAt = 0;
   private watchedAt = 0;
-  private lastFault = '';
+  private lastError = '';
 
   constructor(readonly cluster: ClusterSettings) {
     this.znodes = new LensZnodeCache(cluster, () => this.isStopped);
@@ -135,12 +135,12 @@ export class ClusterLenses {
       if (began >= this.searchAt) await this.search(began);
       await this.readAll(began);
       isRead = true;
-      this.lastFault = '';
+      this.lastError = '';
     } catch (error) {
       const fields = { event: 'systemsNotRead', cluster: this.cluster.id, err: error };
-      if (String(error) !== this.lastFault && !this.isStopped)
+      if (String(error) !== this.lastError && !this.isStopped)
         consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
-      this.lastFault = String(error);
+      this.lastError = String(error);
     }
     // Without any system, the session may close when the last viewer leaves.
     if (this.roots.length === 0) {
@@ -173,13 +173,13 @@ export class ClusterLenses {
     const before = this.znodes.requests;
     const { roots } = await findRoots(this.readerFor(Infinity, true), lenses);
     const bySystem = new Map<string, LensRoot[]>();
-    for (const root of [...roots, ...(await this.stillThere(roots))]) {
+    for (const root of [...roots, ...(await this.stillExisting(roots))]) {
       const { system } = root.lens;
       bySystem.set(system, [...(bySystem.get(system) ?? []), root]);
     }
-    this.uncounted.clear();
+    this.overLimit.clear();
     this.roots = [...bySystem].flatMap(([system, all]) => {
-      if (all.length > rootsMax) this.uncounted.set(system, all.length);
+      if (all.length > rootsMax) this.overLimit.set(system, all.length);
       return all.slice(0, rootsMax);
     });
     const cost = (this.znodes.requests - before) * msPerRead;
@@ -187,7 +187,7 @@ export class ClusterLenses {
   }
 
   /** Keeps known roots that still exist. A system without servers may no longer match, just when users need it. */
-  private async stillThere(found: readonly LensRoot[]): Promise<LensRoot[]> {
+  private async stillExisting(found: readonly LensRoot[]): Promise<LensRoot[]> {
     const keys = new Set(found.map(keyOf));
     const others = [...this.seen.values()].filter((root) => !keys.has(keyOf(root)));
     const stats = await this.readerFor(Infinity, true).stats(others.map(({ path }) => path));
@@ -200,13 +200,13 @@ export class ClusterLenses {
     if (this.roots.length === 0) return void (this.seen = new Map());
     await this.readSessions(now);
     const wanted = this.roots.filter(
-      (root) => now - (this.mistaken.get(keyOf(root)) ?? -Infinity) > mistakenMs,
+      (root) => now - (this.falseMatches.get(keyOf(root)) ?? -Infinity) > falseMatchMs,
     );
     // The second round follows quickly, and reads only the roots with transient findings.
     const isDue = (root: LensRoot): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
-    const again = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
+    const refresh = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
       (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
-    const read = await pMap(wanted, again, { concurrency });
+    const read = await pMap(wanted, refresh, { concurrency });
     const next = new Map(read.flatMap((one) => (one === null ? [] : [[keyOf(one), one] as const])));
     this.forgetFindings(next);
     this.seen = next;
@@ -223,10 +223,10 @@ export class ClusterLenses {
         this.seen.has(keyOf(root)),
       );
       if (report === null) {
-        this.mistaken.set(keyOf(root), now);
+        this.falseMatches.set(keyOf(root), now);
         return null;
       }
-      const findings = report.findings.flatMap((finding) => this.settled(root, finding, now) ?? []);
+      const findings = report.findings.flatMap((finding) => this.confirm(root, finding, now) ?? []);
       return { lens, path, report, findings, fault: null, at: now };
     } catch (error) {
       if (this.isStopped) return null;
@@ -235,7 +235,7 @@ export class ClusterLenses {
   }
 
   /** Returns null for a transient finding that is seen for the first time. */
-  private settled(root: LensRoot, finding: Finding, now: number): SeenFinding | null {
+  private confirm(root: LensRoot, finding: Finding, now: number): SeenFinding | null {
     const key = `${keyOf(root)} ${finding.kind}`;
     const known = this.firstSeen.get(key);
     if (known === undefined) this.firstSeen.set(key, { at: now, isNew: this.seen.has(keyOf(root)) });
@@ -272,7 +272,7 @@ export class ClusterLenses {
 
   private readerFor(readsMax: number, isLenient: boolean): LensReader {
     const { znodes } = this;
-    const turn = new TimeSlice();
+    const slice = new TimeSlice();
     let left = readsMax;
     const spend = (count: number): void => {
       left -= count;
@@ -300,10 +300,10 @@ export class ClusterLenses {
         const outcome = await parseOne('decode', null, { data, path, message: null });
         return 'value' in outcome ? outcome.value.text : null;
       },
-      timeOfZxid: (zxid) => znodes.moments.of(zxid, clock.now()),
+      timeOfZxid: (zxid) => znodes.zxidTimes.of(zxid, clock.now()),
       isConnected: (session) => this.isConnected(session),
       follow: (path) => this.follow(path),
-      yieldIfDue: () => turn.yieldIfDue(),
+      yieldIfDue: () => slice.yieldIfDue(),
     };
   }
 

@@ -43,10 +43,10 @@ const tones = { danger: 0, warn: 1, note: 2 } as const;
 export const worstFirst = (left: SeenFinding, right: SeenFinding): number =>
   tones[left.tone] - tones[right.tone];
 
-export const seenRoots = (cluster: ClusterSettings, reach: ClusterPermissions): SeenRoot[] =>
+export const visibleRoots = (cluster: ClusterSettings, access: ClusterPermissions): SeenRoot[] =>
   clusterLenses(cluster)
     .list()
-    .filter(({ path }) => reach.below('read', path));
+    .filter(({ path }) => access.below('read', path));
 
 const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
   command: command?.line ?? null,
@@ -70,11 +70,11 @@ function findingsOf({ findings, fault, path }: SeenRoot, locale: Locale): LensRe
 /** Adds one note for each system that has too many roots to read. */
 function unread(
   cluster: ClusterSettings,
-  reach: ClusterPermissions,
+  access: ClusterPermissions,
   locale: Locale,
 ): LensesResponse['lenses'] {
-  if (!reach.hasAll('read')) return [];
-  return [...clusterLenses(cluster).uncounted].map(([system, total]) => {
+  if (!access.hasAll('read')) return [];
+  return [...clusterLenses(cluster).overLimit].map(([system, total]) => {
     const text = textIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
     return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
   });
@@ -82,8 +82,8 @@ function unread(
 
 export async function listLenses(cluster: ClusterSettings, locale: Locale): Promise<LensesResponse> {
   await requireRead(cluster);
-  const reach = currentPermissions(cluster.id);
-  const known = seenRoots(cluster, reach).map((root) => ({
+  const access = currentPermissions(cluster.id);
+  const known = visibleRoots(cluster, access).map((root) => ({
     system: root.lens.system,
     root: root.path,
     facts: (root.report?.facts ?? []).map(({ name, label, value, since }) => ({
@@ -94,7 +94,7 @@ export async function listLenses(cluster: ClusterSettings, locale: Locale): Prom
     })),
     findings: findingsOf(root, locale),
   }));
-  return { lenses: [...known, ...unread(cluster, reach, locale)] };
+  return { lenses: [...known, ...unread(cluster, access, locale)] };
 }
 
 export async function lensReportOf(
@@ -103,18 +103,18 @@ export async function lensReportOf(
   locale: Locale,
 ): Promise<LensReport> {
   await requireRead(cluster);
-  const reach = currentPermissions(cluster.id);
-  const seen = seenRoots(cluster, reach).find(
+  const access = currentPermissions(cluster.id);
+  const seen = visibleRoots(cluster, access).find(
     ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
   );
   if (seen === undefined)
     throw new ApiError('NO_NODE', `No such system was recognised at ${root}.`, { path: root });
   const { lens, path, report, at } = seen;
-  const isOpen = reach.below('clients', path);
+  const seesClients = access.below('clients', path);
   const cellOf = ({ text, session, ...rest }: Cell): LensCell => ({
     ...rest,
     text: textIn(locale, text),
-    session: isOpen && session !== undefined && session !== 0n ? formatSessionId(session) : undefined,
+    session: seesClients && session !== undefined && session !== 0n ? formatSessionId(session) : undefined,
   });
   return {
     system: lens.system,
@@ -141,13 +141,13 @@ export async function lensReportOf(
 }
 
 export function lensNamesOf(cluster: ClusterSettings): LensNames {
-  const roots = seenRoots(cluster, currentPermissions(cluster.id));
+  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
   const names = roots.flatMap(({ report }) => [...(report?.names ?? [])]);
   return { names: Object.fromEntries(names.slice(0, namesMax)) };
 }
 
 const patterns = new WeakMap<Warning, ReturnType<typeof pathPattern>>();
-function concerns(warning: Warning, path: string): boolean {
+function appliesTo(warning: Warning, path: string): boolean {
   const pattern = patterns.get(warning) ?? pathPattern(warning.at);
   patterns.set(warning, pattern);
   return patternMatchesPath(pattern, path);
@@ -157,9 +157,9 @@ const isAbove = (path: string, root: string): boolean => path === '/' || root.st
 
 /** Returns each system's most specific warning for the path, and a warning for each system below the path. */
 export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
-  const roots = seenRoots(cluster, currentPermissions(cluster.id));
+  const roots = visibleRoots(cluster, currentPermissions(cluster.id));
   const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {
-    const own = report?.warnings.find((warning) => concerns(warning, path));
+    const own = report?.warnings.find((warning) => appliesTo(warning, path));
     const { system, name } = lens;
     if (own !== undefined)
       return [

@@ -30,7 +30,7 @@ const isBelow = (path: string, top: string): boolean =>
 export class LensZnodeCache {
   /** Requests since the console started. */
   requests = 0;
-  moments = new ZxidTimes();
+  zxidTimes = new ZxidTimes();
   private readonly values: PathCache<Znode | null> = new Map();
   private readonly statCache: PathCache<Stat | null> = new Map();
   private readonly lists: PathCache<readonly string[]> = new Map();
@@ -56,7 +56,7 @@ export class LensZnodeCache {
   /** Evicts everything outside these subtrees. */
   keepOnly(tops: readonly string[]): void {
     if (tops.length === 0 || this.values.size + this.statCache.size > cachedMax) {
-      this.moments = new ZxidTimes();
+      this.zxidTimes = new ZxidTimes();
       for (const cache of [this.values, this.statCache, this.lists]) cache.clear();
       return;
     }
@@ -69,7 +69,7 @@ export class LensZnodeCache {
       if (isMaskedByUser(this.cluster.id, path)) throw new HiddenZnodeError(path);
       try {
         const { data, stat } = (await client.getData(path)).value;
-        this.moments.see(stat);
+        this.zxidTimes.record(stat);
         return { path, data: data ?? new Uint8Array(0), stat };
       } catch (error) {
         if (isKeeperError(error, 'NONODE')) return null;
@@ -82,7 +82,7 @@ export class LensZnodeCache {
     return this.read(paths, this.statCache, async (client, path) => {
       const stat = await shownStat(client, path);
       if (stat === 'hidden') throw new HiddenZnodeError(path);
-      if (stat !== null) this.moments.see(stat);
+      if (stat !== null) this.zxidTimes.record(stat);
       return stat;
     });
   }
@@ -123,11 +123,11 @@ export class LensZnodeCache {
       });
       await Promise.allSettled(answers);
     }
-    return Promise.all(paths.map((path) => cache.get(path) ?? this.again(path, cache, one)));
+    return Promise.all(paths.map((path) => cache.get(path) ?? this.reread(path, cache, one)));
   }
 
   /** Reads a path whose read has just failed, or whose entry was evicted in the meantime. */
-  private again<T>(
+  private reread<T>(
     path: string,
     cache: PathCache<T>,
     one: (client: ZooKeeperClient, path: string) => Promise<T>,

@@ -31,8 +31,8 @@ function clusterHealth(settings: ClusterSettings): ClusterHealth | null {
 const changing = ['edit', 'delete', 'acl', 'jobs', 'members', 'clients'] as const;
 
 function mayChange(cluster: string): boolean {
-  const reach = currentPermissions(cluster);
-  return changing.some((right) => reach.has(right));
+  const access = currentPermissions(cluster);
+  return changing.some((right) => access.has(right));
 }
 
 /** Hides the latest zxid from a user who sees only part of the tree, because it reveals when others write. */

@@ -2,7 +2,7 @@ import 'server-only';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentViewer } from '@/lib/services/core/access/viewer';
-import { seenSilences, sendsAlerts } from '../alerts/alerts';
+import { visibleSilences, sendsAlerts } from '../alerts/alerts';
 import { backupProblems } from '@/lib/services/bulk/backups/views';
 import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
 import { watchNearLimits } from '../diagnosis/limit-facts';
@@ -16,7 +16,7 @@ const withoutZxid = (member: MemberView): MemberView => ({
   lastSeen: { ...member.lastSeen, zxid: null },
 });
 
-export async function seenOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
+export async function visibleOverview(cluster: ClusterSettings): Promise<OverviewResponse> {
   const current = await overview(cluster, consoleCost(cluster).browsers);
   watchNearLimits(cluster);
   const viewer = currentViewer(cluster.id);
@@ -32,7 +32,7 @@ export async function seenOverview(cluster: ClusterSettings): Promise<OverviewRe
     problems: findings.filter(({ tone }) => tone !== 'note'),
     notes: findings.filter(({ tone }) => tone === 'note'),
     differences: differencesOf(cluster),
-    silences: sendsAlerts() && reach.hasAll('members') ? seenSilences(cluster) : null,
+    silences: sendsAlerts() && reach.hasAll('members') ? visibleSilences(cluster) : null,
     backups: backupProblems(cluster),
   };
 }

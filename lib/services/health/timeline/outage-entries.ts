@@ -11,16 +11,16 @@ const instant = (at: number) => ({ at, until: null, lasts: false });
 /** `events` must be oldest first. An outage without an end is ongoing. */
 export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[] {
   const entries: TimelineEntry[] = [];
-  const away = new Map<string, { readonly at: number; readonly role: string | null }>();
+  const down = new Map<string, { readonly at: number; readonly role: string | null }>();
   let sessionless: { readonly at: number; readonly fault: string | null } | null = null;
   for (const { at, kind, member, from, to } of events) {
     const key = member ?? '';
     const entry = (what: 'back' | 'restarted' | 'role' | 'setBack', role: string | null) =>
       entries.push({ ...instant(at), kind: 'member', what, member, role });
-    if (kind === 'memberDown') away.set(key, { at, role: from });
+    if (kind === 'memberDown') down.set(key, { at, role: from });
     else if (kind === 'memberUp') {
-      const since = away.get(key);
-      away.delete(key);
+      const since = down.get(key);
+      down.delete(key);
       if (since === undefined) entry('back', to);
       else entries.push({ kind: 'member', what: 'away', member, ...since, until: at, lasts: false });
     } else if (kind === 'memberRestarted') entry('restarted', to);
@@ -34,7 +34,7 @@ export function outageEntriesOf(events: readonly ClusterEvent[]): TimelineEntry[
     }
   }
   const open = { until: null, lasts: true };
-  for (const [member, since] of away)
+  for (const [member, since] of down)
     entries.push({ kind: 'member', what: 'away', member, ...since, ...open });
   if (sessionless !== null) entries.push({ kind: 'console', ...sessionless, ...open });
   return entries;

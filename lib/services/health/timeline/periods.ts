@@ -25,17 +25,19 @@ function worse(kept: Problem, found: Problem): Problem {
 }
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
-export function followPeriods(followed: readonly Period[], found: readonly Problem[], now: number): Period[] {
-  const mayGoOn = ({ seen }: Period) => now - seen <= periodGapMaxMs;
-  const known = new Map(followed.filter(mayGoOn).map((period) => [keyOf(period.problem), period]));
-  const held = found.map((problem): Period => {
+export function trackPeriods(tracked: readonly Period[], found: readonly Problem[], now: number): Period[] {
+  const mayContinue = ({ seen }: Period) => now - seen <= periodGapMaxMs;
+  const known = new Map(tracked.filter(mayContinue).map((period) => [keyOf(period.problem), period]));
+  const ongoing = found.map((problem): Period => {
     const before = known.get(keyOf(problem));
     if (before !== undefined)
       return { ...before, problem: worse(before.problem, problem), seen: now, ended: null };
     const began = now - problem.since > comparedMs ? now : Math.min(now, problem.since);
     return { problem, began, seen: now, ended: null };
   });
-  const goesOn = new Set(found.map((problem) => known.get(keyOf(problem))));
-  const away = followed.filter((period) => !goesOn.has(period) && (period.ended === null || mayGoOn(period)));
-  return [...held, ...away.map((period) => ({ ...period, ended: period.seen }))];
+  const continued = new Set(found.map((problem) => known.get(keyOf(problem))));
+  const absent = tracked.filter(
+    (period) => !continued.has(period) && (period.ended === null || mayContinue(period)),
+  );
+  return [...ongoing, ...absent.map((period) => ({ ...period, ended: period.seen }))];
 }

@@ -6,7 +6,7 @@ import { problemsOf } from '../diagnosis/diagnosis';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from './period-store';
-import { followPeriods, type Period } from './periods';
+import { trackPeriods, type Period } from './periods';
 
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
 /** How often an ongoing problem is saved. */
@@ -14,7 +14,7 @@ const writeEveryMs = 30_000;
 const pruneEveryMs = 3_600_000;
 
 class ProblemRecorder {
-  private readonly followed = new Map<string, readonly Period[]>();
+  private readonly tracked = new Map<string, readonly Period[]>();
   private readonly writtenAt = new Map<string, number>();
   private prunedAt = 0;
   private readonly loop: Loop;
@@ -29,17 +29,17 @@ class ProblemRecorder {
   }
 
   private record(now: number): void {
-    for (const cluster of this.clusters) this.follow(cluster, now);
+    for (const cluster of this.clusters) this.track(cluster, now);
     if (now - this.prunedAt < pruneEveryMs) return;
     this.prunedAt = now;
     this.store.prune(now);
   }
 
-  private follow(cluster: ClusterSettings, now: number): void {
+  private track(cluster: ClusterSettings, now: number): void {
     const { id } = cluster;
-    const before = this.followed.get(id) ?? this.store.open(id);
-    const periods = followPeriods(before, problemsOf(cluster), now);
-    this.followed.set(id, periods);
+    const before = this.tracked.get(id) ?? this.store.open(id);
+    const periods = trackPeriods(before, problemsOf(cluster), now);
+    this.tracked.set(id, periods);
     const isKnown = ({ began, ended }: Period) =>
       before.some((period) => period.began === began && (period.ended === null) === (ended === null));
     const isDue =

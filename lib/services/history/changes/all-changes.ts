@@ -42,20 +42,20 @@ async function* recorded(
   const below = path === undefined || query.below === '1';
   const filter = { path, session, client, from, to, kinds, below, ...(before < Infinity && { before }) };
   const { sees } = currentVisibility(cluster.id);
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find(historyQuery(cluster, filter))) {
-    await turn.yieldIfDue();
-    if (some.isDamaged) damaged();
-    for (const change of some) {
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find(historyQuery(cluster, filter))) {
+    await slice.yieldIfDue();
+    if (batch.isDamaged) damaged();
+    for (const change of batch) {
       if (change.kind === 'gap' || (wanted !== null && change.zxid !== wanted)) {
         if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return;
         continue;
       }
       const row = own.rowOf(change);
       if (row !== null && sees(row.path)) yield row;
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
     }
-    yield some.from;
+    yield batch.from;
   }
 }
 
@@ -66,21 +66,21 @@ async function* gaps(
   { overlaps }: Completeness,
 ): Steps {
   const query = { fromMs: from, kinds: ['gap'], ...(before !== undefined && { before }) } as const;
-  for (const some of recordedHistoryOf(cluster).find(query)) {
-    for (const change of some) {
+  for (const batch of recordedHistoryOf(cluster).find(query)) {
+    for (const change of batch) {
       const row = rowOf(cluster, change);
       if (row !== null && overlaps(change)) yield row;
     }
-    yield some.from;
+    yield batch.from;
   }
 }
 
 async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: OwnRows): Steps {
   const { from = 0, to } = query;
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let before = Math.min(query.before ?? Infinity, to === undefined ? Infinity : firstIdAt(to + slackMs));
   for (;;) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     const page = journal().list(cluster.id, {
       ...query,
       before: before < Infinity ? before : undefined,
@@ -88,9 +88,9 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
     });
     for (const row of page.changes) {
       const seen = visibleChange(cluster.id, row);
-      const placed = seen === null ? null : own.placed(seen);
-      if (placed !== null && own.has(placed)) yield placed;
-      await turn.yieldIfDue();
+      const full = seen === null ? null : own.withTransaction(seen);
+      if (full !== null && own.has(full)) yield full;
+      await slice.yieldIfDue();
     }
     const last = page.changes.at(-1);
     if (!page.more || last === undefined || last.at < from - slackMs) return;
@@ -101,25 +101,25 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
 
 export async function listAllChanges(
   cluster: ClusterSettings,
-  asked: ChangesQuery,
+  request: ChangesQuery,
 ): Promise<ChangesResponse> {
-  if (asked.by === undefined || asked.job !== undefined) return listChanges(cluster, asked);
+  if (request.by === undefined || request.job !== undefined) return listChanges(cluster, request);
   const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   const durable = journalIsDurable();
-  if (asked.path !== undefined && !shows(asked.path))
+  if (request.path !== undefined && !shows(request.path))
     return { changes: [], more: false, next: null, kept: null, durable };
-  const zxid = asked.zxid === undefined ? undefined : formatZxid(parseZxid(asked.zxid) ?? 0n);
-  const query = { ...asked, zxid };
+  const zxid = request.zxid === undefined ? undefined : formatZxid(parseZxid(request.zxid) ?? 0n);
+  const query = { ...request, zxid };
   const own = new OwnRows(cluster, query);
-  const whole = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
+  const completeness = await completenessOf(cluster, historyQuery(cluster, { ...query, below: true }));
   // A list without a start time obviously begins where the history does, so that is not a doubt.
-  const isOpen = [query.session, query.client, query.from].every((one) => one === undefined);
-  const doubts = [...whole.doubts].filter((one) => !(isOpen && one === 'beforeHistory'));
+  const isUnbounded = [query.session, query.client, query.from].every((one) => one === undefined);
+  const doubts = [...completeness.doubts].filter((one) => !(isUnbounded && one === 'beforeHistory'));
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
     ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own)]),
     recorded(cluster, query, own, () => doubts.push('damaged')),
-    ...(hasGaps ? [gaps(cluster, query, whole)] : []),
+    ...(hasGaps ? [gaps(cluster, query, completeness)] : []),
   ];
   const began = performance.now();
   const isLate = (found: number): boolean => performance.now() - began > (found === 0 ? emptyWorkMs : workMs);

@@ -57,11 +57,11 @@ export async function completenessOf(cluster: ClusterSettings, query: HistoryQue
   // If the trees before and after a gap were compared, its net effect is known, but not the authors or the times.
   const isSummed = ({ before, sinceMs, atMs }: ReadChange): boolean =>
     before === null && sessions === undefined && from <= (sinceMs ?? atMs) && atMs < to;
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let areGapsSummed = true;
-  for (const some of history.find({ kinds: ['gap'], fromMs: from })) {
-    await turn.yieldIfDue();
-    const gaps = some.filter(overlaps);
+  for (const batch of history.find({ kinds: ['gap'], fromMs: from })) {
+    await slice.yieldIfDue();
+    const gaps = batch.filter(overlaps);
     if (gaps.length > 0) doubts.add('gap');
     areGapsSummed &&= gaps.every(isSummed);
   }

@@ -34,7 +34,7 @@ const nearMs = 60_000;
 const singles: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete']);
 
 /** Hides the session and the client of a change from users without the `clients` permission for its znode. */
-export function withSeenClient(cluster: string, row: ChangeRow): ChangeRow {
+export function withVisibleClient(cluster: string, row: ChangeRow): ChangeRow {
   if (currentPermissions(cluster).at('clients', row.path)) return row;
   const recorded = row.recorded && { ...row.recorded, user: null };
   return { ...row, session: null, client: null, recorded };
@@ -45,8 +45,8 @@ export function journalEntryOf(
   cluster: ClusterSettings,
   { path, kind, at, session, zxid }: ChangeRow,
 ): MatchedChange | null {
-  const placed = changesInTransaction(cluster.id, zxid ?? '', path);
-  const own = placed.find(({ isHead }) => !isHead) ?? placed[0];
+  const matches = changesInTransaction(cluster.id, zxid ?? '', path);
+  const own = matches.find(({ isHead }) => !isHead) ?? matches[0];
   if (own !== undefined) return own;
   const lost = findChangeWithoutZxid(cluster.id, kind, path, at);
   if (lost !== null) setChangeTransaction(lost.row.id, session ?? null, zxid ?? null);
@@ -62,21 +62,21 @@ const isSame = (image: NodeImage | null, stat: Stat | undefined): boolean =>
   image.aversion === stat.aversion;
 
 /** Changes found by a watch or after a gap have no session. Recognizes the console's own by the state that they left. */
-function twinOf(
+function matchByState(
   cluster: ClusterSettings,
   change: ReadChange,
   { path, kind }: ChangeRow,
 ): MatchedChange | null {
   if (change.session !== 0n) return null;
   const range = { fromMs: change.sinceMs ?? change.atMs, toMs: change.atMs };
-  const isTwin = ({ row }: MatchedChange): boolean => {
+  const isMatch = ({ row }: MatchedChange): boolean => {
     const kept = journal().get(cluster.id, row.id);
     if (kept === null) return false;
     return change.after === null
       ? isSame(kept.before, change.before?.stat)
       : isSame(kept.after, change.after.stat);
   };
-  return ownChangesBetween(cluster.id, kind, path, range).find(isTwin) ?? null;
+  return ownChangesBetween(cluster.id, kind, path, range).find(isMatch) ?? null;
 }
 
 export class OwnRows {
@@ -87,7 +87,7 @@ export class OwnRows {
   /** The filter can exclude a job while it matches the job's changes. */
   private readonly isNarrow: boolean;
   /** The filter is for one znode, so the journal already lists the items of jobs. */
-  private readonly isOfOne: boolean;
+  private readonly isSinglePath: boolean;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -100,8 +100,8 @@ export class OwnRows {
       named === null
         ? ofClient && new Set(ofClient)
         : new Set(ofClient?.includes(named) === false ? [] : [named]);
-    this.isOfOne = path !== undefined && below === '0';
-    this.isNarrow = (path !== undefined && !this.isOfOne) || kinds !== undefined || zxid !== undefined;
+    this.isSinglePath = path !== undefined && below === '0';
+    this.isNarrow = (path !== undefined && !this.isSinglePath) || kinds !== undefined || zxid !== undefined;
   }
 
   has(row: ChangeRow): boolean {
@@ -115,20 +115,20 @@ export class OwnRows {
   }
 
   /** Adds the session, zxid and client to a journal row, as a recorded change has them. */
-  placed(row: ChangeRow): ChangeRow {
+  withTransaction(row: ChangeRow): ChangeRow {
     const known = journal().transactionOf(row.id);
-    const { session, zxid } = known.zxid === null ? (this.lost(row) ?? known) : known;
+    const { session, zxid } = known.zxid === null ? (this.findLost(row) ?? known) : known;
     const client = session === null ? null : (clientOf(this.cluster.id, session)?.address ?? null);
-    return withSeenClient(this.cluster.id, { ...row, session, zxid, client, recorded: null });
+    return withVisibleClient(this.cluster.id, { ...row, session, zxid, client, recorded: null });
   }
 
   /** Finds the transaction of a change whose reply was lost. */
-  private lost({ id, at, path, kind, outcome }: ChangeRow): { session: string; zxid: string } | null {
+  private findLost({ id, at, path, kind, outcome }: ChangeRow): { session: string; zxid: string } | null {
     if (outcome !== 'done' || !singles.has(kind)) return null;
     const { cluster } = this;
     const query = { path: fromChroot(cluster, path), fromMs: at - nearMs, untilMs: at + nearMs };
-    for (const some of recordedHistoryOf(cluster).find(query))
-      for (const change of some) {
+    for (const batch of recordedHistoryOf(cluster).find(query))
+      for (const change of batch) {
         if (change.kind !== kind || !isOwnSession(cluster.id, change.session)) continue;
         const zxid = formatZxid(change.zxid);
         if (changesInTransaction(cluster.id, zxid, path).length > 0) continue;
@@ -141,29 +141,31 @@ export class OwnRows {
 
   /** Returns the row of a recorded change, or null if it is filtered out or already listed from the journal. */
   rowOf(change: ReadChange): ChangeRow | null {
-    const found = this.found(change);
-    const row = found && withSeenClient(this.cluster.id, found);
+    const found = this.unfilteredRow(change);
+    const row = found && withVisibleClient(this.cluster.id, found);
     // A filter must not reveal a session that the user may not see.
     return this.sessions !== null && (row?.session ?? null) === null ? null : row;
   }
 
-  private found(change: ReadChange): ChangeRow | null {
+  private unfilteredRow(change: ReadChange): ChangeRow | null {
     const { cluster, query } = this;
     const row = rowOf(cluster, change);
     if (row === null) return null;
-    const twin = twinOf(cluster, change, row);
-    const isOwn = twin !== null || isOwnSession(cluster.id, change.session);
+    const match = matchByState(cluster, change, row);
+    const isOwn = match !== null || isOwnSession(cluster.id, change.session);
     if (query.by === (isOwn ? 'others' : 'console')) return null;
     // The journal does not have ephemerals that were deleted when the console's session ended.
     if (!isOwn || change.kind === 'sessionEnd')
       return { ...row, undoneBy: journal().undoneBy(cluster.id, row.id) };
-    const journaled = twin ?? journalEntryOf(cluster, row);
+    const journaled = match ?? journalEntryOf(cluster, row);
     if (journaled === null) {
       const isInHistory =
         isJournaledWrite(cluster.id, change.session, change.zxid) && change.id > this.oldest;
       return isInHistory && !this.isNarrow ? null : row;
     }
-    if (journaled.isHead ? this.isListed(journaled.row) : this.isOfOne || this.isJobListed(journaled.row))
+    if (
+      journaled.isHead ? this.isListed(journaled.row) : this.isSinglePath || this.isJobListed(journaled.row)
+    )
       return null;
     const { name, address, reason, job, undoes, undoneBy } = journaled.row;
     return { ...row, name, address, reason, job, undoes, undoneBy };

@@ -66,16 +66,16 @@ const namesFor =
   (path: string): boolean =>
     !sight.isWhole && sight.showsName(path);
 
-async function seenPast(
+async function visibleStat(
   session: ClusterSession,
   sight: Visibility,
-  moment: PointInTimeView,
+  view: PointInTimeView,
   path: string,
   stat: Stat,
 ): Promise<StatView> {
   if (sight.seesBelow(path)) return statView(stat);
   const now = await namedChildren(session.use(), sight, path);
-  return statView(partStat(stat, now === null ? stat.numChildren : moment.names(path, now).length));
+  return statView(partStat(stat, now === null ? stat.numChildren : view.names(path, now).length));
 }
 
 /** Sets `pzxid` to the last change of children before the point in time, or to `czxid` if the history has none. */
@@ -113,12 +113,12 @@ export function nodeAt(
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
     for (;;) {
-      const moment = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
-      const { stat: was, change, hasChangedChildren, certainty } = shownPast(moment.at(path), path, atMs);
+      const view = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed: namesFor(sight) });
+      const { stat: was, change, hasChangedChildren, certainty } = shownPast(view.at(path), path, atMs);
       if (was === null) throw new KeeperError('NONODE', { path });
       const stat = hasChangedChildren ? lastChildren(cluster, path, was, atMs) : was;
       const facts = {
-        stat: await seenPast(session, sight, moment, path, stat),
+        stat: await visibleStat(session, sight, view, path, stat),
         provenance: provenanceAt(atMs, was),
         certainty,
       };
@@ -184,17 +184,17 @@ async function listAt(
 ): Promise<PastList> {
   const isWhole = sight.seesBelow(path);
   const key = `${cluster.id} ${lineageOf(cluster.id).setBack?.at ?? 0} ${atMs} ${path}`;
-  const held = isWhole ? lists().get(key) : undefined;
-  if (held !== undefined) return held;
+  const cached = isWhole ? lists().get(key) : undefined;
+  if (cached !== undefined) return cached;
   await syncFor(cluster, atMs);
   const settledZxid = clusterSession(cluster).use().lastZxid;
   // Read this first, so that the history has every change that the list is missing.
   const now = await visibleChildNames(clusterSession(cluster), sight, path);
   const isNamed = (child: string): boolean => sight.showsName(child);
-  const moment = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
-  const names = await sortChildren(moment.names(path, now));
-  if (moment.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
-  const { stat: was, change, hasChangedChildren, certainty } = shownPast(moment.at(path), path, atMs);
+  const view = await PointInTimeView.of(cluster, atMs, { paths: [path], isNamed, settledZxid });
+  const names = await sortChildren(view.names(path, now));
+  if (view.isWay(path)) return { names, stat: null, change: null, certainty: certaintyOf(['notWatched']) };
+  const { stat: was, change, hasChangedChildren, certainty } = shownPast(view.at(path), path, atMs);
   const stat = was === null || !hasChangedChildren ? was : lastChildren(cluster, path, was, atMs);
   const list = { names: was === null ? [] : names, stat, change, certainty };
   if (isWhole && atMs < clock.now() - settledMs) lists().set(key, list);
@@ -253,7 +253,7 @@ export function statsAt(
     const paths = names.map((name) => joinPath(path, name));
     paths.forEach(requirePath);
     const seen = paths.filter((one) => sight.sees(one));
-    const moment = await PointInTimeView.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
+    const view = await PointInTimeView.of(cluster, atMs, { paths: seen, isNamed: namesFor(sight) });
     const gate = new ValueGate(cluster);
     const children = await pMap(
       names,
@@ -263,14 +263,14 @@ export function statsAt(
         const noNode = { code: 'NO_NODE', message: `There was no node ${child}.` };
         if (!sight.sees(child))
           return { name, stat: null, fault: sight.showsName(child) ? null : noNode, system };
-        const past = moment.at(child);
+        const past = view.at(child);
         if (past.level === 'unknown' || (past.level !== 'exact' && past.state.stat === null)) {
           const { code, message } = unknownPastError(child, atMs, past.reasons);
           const certainty = { ...certaintyOf(past.reasons), level: 'unknown' } as const;
           return {
             name,
             stat: null,
-            fault: moment.isWay(child) ? null : { code, message },
+            fault: view.isWay(child) ? null : { code, message },
             system,
             certainty,
           };
@@ -280,7 +280,7 @@ export function statsAt(
         if (was === null) return { ...row, stat: null, fault: noNode };
         const noAuth = { code: 'NO_AUTH', message: `READ is missing on ${child}.` };
         if (was === 'hidden') return { ...row, stat: null, fault: noAuth };
-        const stat = await seenPast(session, sight, moment, child, was);
+        const stat = await visibleStat(session, sight, view, child, was);
         if (change === null) return { ...row, stat, fault: await readAccessError(session.use(), child) };
         const image = change.images().before;
         const shown = image && (await gate.image(child, imageOf(image), { isRecorded: true, acls: [] }));

@@ -52,7 +52,7 @@ class Parent {
   }
 
   /** `stat` is the Stat before its oldest change, or the current one. `cversion` counts creations and deletions. */
-  statThen(stat: Stat): Stat {
+  pastStat(stat: Stat): Stat {
     const numChildren =
       this.now === 'hidden' ? stat.numChildren : Math.max(0, (this.now?.numChildren ?? 0) - this.added);
     const cversion = stat.cversion + stat.numChildren - 2 * this.created - numChildren;
@@ -103,11 +103,11 @@ export class PointInTimeView {
     const coverage = Coverage.of(history);
     const rewind = new Rewind({ coverage, fromMs: atMs, settledZxid });
     const parents = new Map(found.map(([path, parent]) => [fromChroot(cluster, path), parent]));
-    const turn = new TimeSlice();
-    for (const some of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
-      await turn.yieldIfDue();
-      rewind.isDamaged ||= some.isDamaged;
-      for (const change of some) {
+    const slice = new TimeSlice();
+    for (const batch of history.find({ znodes: new Set(parents.keys()), fromMs: rewind.readsFromMs })) {
+      await slice.yieldIfDue();
+      rewind.isDamaged ||= batch.isDamaged;
+      for (const change of batch) {
         const { path, kind } = change;
         if (kind === 'gap') continue;
         const own = parents.get(path);
@@ -133,10 +133,13 @@ export class PointInTimeView {
     const change = past.state && recordedHistoryOf(this.cluster).get(past.state.oldest);
     if (past.state !== null && change === null) return { level: 'unknown', reasons: ['damaged'] };
     const found = change === null ? parent.now : (change.before?.stat ?? null);
-    const stat = found === null || found === 'hidden' ? found : parent.statThen(found);
+    const stat = found === null || found === 'hidden' ? found : parent.pastStat(found);
     const doubts = [...past.reasons, ...(stat === null ? [] : parent.doubts)];
-    const lacks = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
-    if (lacks(full) || (full !== '/' && (change === null || stat === null) && lacks(parentPath(full))))
+    const isIncomplete = (of: string): boolean => this.coverage.lacksUnreadable(of, 'children', this.atMs);
+    if (
+      isIncomplete(full) ||
+      (full !== '/' && (change === null || stat === null) && isIncomplete(parentPath(full)))
+    )
       doubts.push('unreadable');
     return pastOf({ stat, change, hasChangedChildren: parent.hasChangedChildren }, doubts);
   }

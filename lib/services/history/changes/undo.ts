@@ -29,7 +29,7 @@ import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { busyPaths } from '../recorder/busy-paths';
 import { Coverage } from '../recorder/coverage';
 import { keptChangeOf } from '../recorder/recorded-rows';
-import { journalEntryOf, withSeenClient } from './own-rows';
+import { journalEntryOf, withVisibleClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { planUndo, type UndoTargetState, type UndoView } from './undo-plan';
 
@@ -72,7 +72,7 @@ async function currentStateOf(
 }
 
 /** These block an undo regardless of the current state, so the cluster is not queried. */
-const lastingBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
+const permanentBlocks: ReadonlySet<UndoBlock> = new Set<UndoBlock>([
   ...(['wholeJob', 'noWay', 'notDone', 'alreadyUndone'] as const),
   ...(['ephemeral', 'valueNotKept', 'aclNotKept', 'aclHidden'] as const),
 ]);
@@ -81,9 +81,9 @@ const permissionFor = { create: 'edit', set: 'edit', quota: 'edit', acl: 'acl', 
 
 /** An undo needs the permission for its own operation, no matter who made the change. */
 function isGranted(cluster: ClusterSettings, path: string, does: NonNullable<UndoView['does']>): boolean {
-  const reach = currentPermissions(cluster.id);
-  if (does === 'quota' && !reach.at('edit', parentPath(path))) return false;
-  return reach.at(permissionFor[does], path);
+  const access = currentPermissions(cluster.id);
+  if (does === 'quota' && !access.at('edit', parentPath(path))) return false;
+  return access.at(permissionFor[does], path);
 }
 
 /** Returns why the znode's state just before the change may differ from its `before`. */
@@ -106,7 +106,7 @@ export async function wouldDisclose(
 
 async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
   const offline = planUndo(change, null);
-  if (offline.block !== null && lastingBlocks.has(offline.block)) return offline;
+  if (offline.block !== null && permanentBlocks.has(offline.block)) return offline;
   const { kind, path } = change.row;
   if (offline.does !== null && !isGranted(cluster, path, offline.does))
     return { ...offline, block: 'notGranted' };
@@ -138,7 +138,7 @@ export function readChange(cluster: ClusterSettings, id: number): Promise<Change
     const gate = new ValueGate(cluster);
     const origin = { isRecorded: isRecorded(change) };
     return {
-      change: withSeenClient(cluster.id, row),
+      change: withVisibleClient(cluster.id, row),
       before: await gate.image(row.path, change.before, origin),
       after: await gate.image(row.path, change.after, origin),
       certainty: certaintyOf(doubtsOfChange(cluster, change)),

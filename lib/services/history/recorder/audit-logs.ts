@@ -37,9 +37,9 @@ async function filesOf(pattern: string): Promise<string[]> {
 export class AuditLogs {
   private readonly offsets = new Map<string, number>();
   private readonly knownUsers = new Map<string, string>();
-  private readonly refused = new Set<string>();
+  private readonly warned = new Set<string>();
   private timer: NodeJS.Timeout | undefined;
-  private isOver = false;
+  private isStopped = false;
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -52,18 +52,18 @@ export class AuditLogs {
     for (const pattern of this.cluster.history.auditLogs) {
       try {
         for (const file of await filesOf(pattern)) await this.read(file);
-        this.refused.delete(pattern);
+        this.warned.delete(pattern);
       } catch (error) {
         this.warnOnce(pattern, error);
       }
     }
-    if (!this.isOver) this.timer = setTimeout(() => void this.poll(), this.everyMs).unref();
+    if (!this.isStopped) this.timer = setTimeout(() => void this.poll(), this.everyMs).unref();
   }
 
   /** Logs the error once, until the file is readable again. */
   private warnOnce(pattern: string, error: unknown): void {
-    if (this.isOver || this.refused.has(pattern)) return;
-    this.refused.add(pattern);
+    if (this.isStopped || this.warned.has(pattern)) return;
+    this.warned.add(pattern);
     const fields = { event: 'auditLogNotRead', cluster: this.cluster.id, file: pattern, err: error };
     consoleHost().log.warn(fields, 'an audit log of the members cannot be read');
   }
@@ -93,14 +93,14 @@ export class AuditLogs {
       if (client !== null && this.knownUsers.get(client.session) !== client.user)
         found.set(client.session, client);
     }
-    if (found.size === 0 || this.isOver) return;
+    if (found.size === 0 || this.isStopped) return;
     if (this.knownUsers.size > 100_000) this.knownUsers.clear();
     for (const { session, user } of found.values()) this.knownUsers.set(session, user ?? '');
     noteClients(this.cluster.id, [...found.values()]);
   }
 
   stop(): void {
-    this.isOver = true;
+    this.isStopped = true;
     clearTimeout(this.timer);
   }
 }

@@ -28,7 +28,7 @@ export async function withAuthorSessions(
 ): Promise<readonly ChangeDraft[]> {
   const { writes: own, view } = ownSession(cluster);
   // A member sends the watch event before its reply to the writer.
-  await own.answered();
+  await own.whenSettled();
   const session = view === null ? 0n : (parseSessionId(view) ?? 0n);
   const isOpen = ({ session: known, zxid }: ChangeDraft): boolean => known === 0n && zxid !== 0n;
   const first = changes.map((change) =>

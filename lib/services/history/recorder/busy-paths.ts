@@ -21,13 +21,13 @@ export async function busyPaths(
   scope: 'own' | 'below',
 ): Promise<ReadonlySet<string>> {
   const writes = new Map<string, number>();
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   const began = performance.now();
   const fromMs = clock.now() - lookBackMs;
   const query = { path: fromChroot(cluster, path), scope, kinds: ['set'], fromMs } as const;
-  for (const some of recordedHistoryOf(cluster).find(query)) {
-    await turn.yieldIfDue();
-    for (const { path: of, thinned, session } of some)
+  for (const batch of recordedHistoryOf(cluster).find(query)) {
+    await slice.yieldIfDue();
+    for (const { path: of, thinned, session } of batch)
       if (!isOwnSession(cluster.id, session)) writes.set(of, (writes.get(of) ?? 0) + 1 + thinned);
     if (performance.now() - began > workMs) break;
   }

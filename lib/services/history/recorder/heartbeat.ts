@@ -13,14 +13,14 @@ export class Heartbeat {
 
   constructor(private readonly report: (status: RecorderStatus) => void) {}
 
-  heard(changed?: RecorderStatus): void {
+  beat(changed?: RecorderStatus): void {
     const wasSilent = this.silentSeconds > silentSecondsMax;
     this.silentSeconds = 0;
     this.status = changed ?? this.status;
     if (this.status !== null && (changed !== undefined || wasSilent)) this.report(this.status);
   }
 
-  secondPassed(): void {
+  tick(): void {
     if (this.status?.phase !== 'level') return;
     this.silentSeconds += 1;
     if (this.silentSeconds > silentSecondsMax)

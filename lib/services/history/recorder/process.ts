@@ -49,7 +49,7 @@ export class RecorderProcess {
   private readonly relay: Relay | null;
   private lastError = '';
   private isEnding = false;
-  private readonly gone: Promise<void>;
+  private readonly exited: Promise<void>;
   private readonly pendingWatches = new Map<number, (answer: Watched | null) => void>();
   private lastWatchId = 0;
   private readonly heartbeat = new Heartbeat((status) => !this.isEnding && this.events.status(status));
@@ -72,15 +72,15 @@ export class RecorderProcess {
       this.lastError = (this.lastError + text.toString()).slice(-lastErrorMax);
     });
     this.child.on('message', (message: FromRecorder) => this.onMessage(message));
-    this.gone = new Promise((resolve) => {
+    this.exited = new Promise((resolve) => {
       this.child.on('error', (error) => {
         this.lastError = error.message;
         resolve();
       });
       this.child.once('exit', () => resolve());
     });
-    const beats = setInterval(() => this.heartbeat.secondPassed(), 1_000).unref();
-    void this.gone.then(() => {
+    const beats = setInterval(() => this.heartbeat.tick(), 1_000).unref();
+    void this.exited.then(() => {
       clearInterval(beats);
       this.relay?.close();
       for (const answer of this.pendingWatches.values()) answer(null);
@@ -93,9 +93,9 @@ export class RecorderProcess {
     if (this.isEnding) return;
     switch (message.type) {
       case 'status':
-        return this.heartbeat.heard(message.status);
+        return this.heartbeat.beat(message.status);
       case 'alive':
-        return this.heartbeat.heard();
+        return this.heartbeat.beat();
       case 'sessions':
         return this.events.sessions();
       case 'changed':
@@ -142,7 +142,7 @@ export class RecorderProcess {
     this.isEnding = true;
     if (this.child.connected) this.child.disconnect();
     const timer = setTimeout(() => this.child.kill('SIGKILL'), endWaitMs);
-    await this.gone;
+    await this.exited;
     clearTimeout(timer);
   }
 }

@@ -56,14 +56,14 @@ function reachable(
   return member === undefined ? [] : [{ host: member.host, port: address.port }];
 }
 
-const askWithinMs = 3_000;
+const probeTimeoutMs = 3_000;
 
 /** Whether any of these addresses speaks TLS, with a trusted certificate or not. */
 export async function speakTls(cluster: ClusterSettings, addresses: readonly Member[]): Promise<boolean> {
   const answers = await Promise.all(
     addresses.map(async (address) => {
       try {
-        const stream = await clusterDialer(cluster).connect(address, { tls: true, withinMs: askWithinMs });
+        const stream = await clusterDialer(cluster).connect(address, { tls: true, withinMs: probeTimeoutMs });
         stream.destroy();
         return true;
       } catch (error) {

@@ -39,7 +39,7 @@ const writesEveryMs = 2_000;
 const restartMs = 5_000;
 /** How long to try a closed port before falling back to a watch, and when to try it again. */
 const closedMs = 10_000;
-const closedAgainMs = 600_000;
+const closedRetryMs = 600_000;
 /** The most znodes that a watch may cover, because all their Stats are compared after each connection. */
 const watchedMax = 100_000;
 /** A console that exits right after its start needs no recorder. */
@@ -97,13 +97,13 @@ export class ClusterRecorder {
     this.auditLogs = new AuditLogs(this.cluster);
     const failed = (error: Error): void => {
       this.endSources();
-      this.ended(error.message);
+      this.onEnded(error.message);
     };
     this.loop = every('recorder', checkEveryMs, () => this.checkSource().catch(failed));
-    this.checkIn(0);
+    this.scheduleCheck(0);
   }
 
-  private checkIn(delayMs: number): void {
+  private scheduleCheck(delayMs: number): void {
     this.loop?.runIn(delayMs);
   }
 
@@ -113,7 +113,7 @@ export class ClusterRecorder {
     await this.ending;
     if (!this.isOn) return;
     // While no member answers, keep the last known addresses.
-    if (quorum === null) return this.checkIn(checkSoonMs);
+    if (quorum === null) return this.scheduleCheck(checkSoonMs);
     if (quorum.fault !== null) this.fault = { fault: quorum.fault, reason: null };
     if (quorum.fault === null && !this.isClosed(performance.now())) this.follow(quorum.addresses);
     else this.watch();
@@ -124,7 +124,7 @@ export class ClusterRecorder {
   private follow(addresses: readonly Member[]): void {
     if (this.watcher !== null) {
       this.endSources();
-      return this.checkIn(0);
+      return this.scheduleCheck(0);
     }
     const isSame = addresses.map(memberName).join() === this.addresses.map(memberName).join();
     if (isSame && this.process !== null) return;
@@ -135,7 +135,7 @@ export class ClusterRecorder {
       sessions: () => noteSessions(this.cluster),
       changed: (changes, isMissed) =>
         changeFeed(this.cluster.id).publish(feedChanges(this.cluster, changes), isMissed),
-      ended: (reason) => this.ended(reason),
+      ended: (reason) => this.onEnded(reason),
     });
     this.process.follow(addresses);
   }
@@ -163,9 +163,9 @@ export class ClusterRecorder {
   }
 
   private handleStatus(status: RecorderStatus): void {
-    const wasLevel = this.isInSync;
+    const wasInSync = this.isInSync;
     this.status = status;
-    if (this.isInSync !== wasLevel) this.onSyncChanged();
+    if (this.isInSync !== wasInSync) this.onSyncChanged();
     if (this.process !== null) {
       if (status.phase === 'level') this.fault = this.explained = this.closedSince = null;
       else if (status.phase === 'paused' || status.phase === 'receiving' || status.phase === 'lagging')
@@ -199,10 +199,10 @@ export class ClusterRecorder {
 
   /** The live stream uses the recorder while it is in sync, and sets watches otherwise. */
   private onSyncChanged(): void {
-    const { cluster, process, isInSync: isLevel } = this;
-    changeFeed(cluster.id).set(isLevel && process !== null ? feedOf(cluster, process) : null);
+    const { cluster, process, isInSync: inSync } = this;
+    changeFeed(cluster.id).set(inSync && process !== null ? feedOf(cluster, process) : null);
     // Sessions that already exist were opened unobserved.
-    if (isLevel) noteSessions(cluster);
+    if (inSync) noteSessions(cluster);
   }
 
   /** Diagnoses each reason once. A leader that requires TLS drops a plain connection like any other disconnect. */
@@ -225,26 +225,26 @@ export class ClusterRecorder {
     this.fault = { fault: wantsTls ? 'tls' : isClosed ? 'closed' : 'refused', reason };
     if (this.fault.fault !== 'closed') return;
     this.closedSince ??= performance.now();
-    this.checkIn(closedMs);
+    this.scheduleCheck(closedMs);
   }
 
   /** No address answers during an election either, but not for this long. */
   private isClosed(now: number): boolean {
     if (this.closedSince !== null && now - this.closedSince >= closedMs) {
       this.closedSince = null;
-      this.watchUntil = now + closedAgainMs;
+      this.watchUntil = now + closedRetryMs;
     }
     return now < this.watchUntil;
   }
 
-  private ended(reason: string): void {
+  private onEnded(reason: string): void {
     if (!this.isOn) return;
     const { log } = consoleHost();
     log.warn({ event: 'recorderEnded', cluster: this.cluster.id, reason }, 'a recorder exited unexpectedly');
     this.fault = { fault: 'ended', reason };
     this.process = this.status = null;
     this.onSyncChanged();
-    this.checkIn(restartMs);
+    this.scheduleCheck(restartMs);
   }
 
   // --- a watch ----------------------------------------------------------------------------------------------------
@@ -253,7 +253,7 @@ export class ClusterRecorder {
     if (this.watcher !== null) return;
     if (this.process !== null) {
       this.endSources();
-      return this.checkIn(0);
+      return this.scheduleCheck(0);
     }
     const { cluster } = this;
     const subtrees = chosenSubtrees(cluster);
@@ -268,7 +268,7 @@ export class ClusterRecorder {
       failed: (fault, reason) => {
         this.endSources();
         this.fault = { fault, reason };
-        this.checkIn(closedAgainMs);
+        this.scheduleCheck(closedRetryMs);
       },
     });
   }
@@ -354,7 +354,7 @@ function withoutFigures(view: RecorderView): RecorderView {
   return { ...view, reason: null, addresses: [], subtrees: [], cost, kept };
 }
 
-export async function seenRecorder(cluster: ClusterSettings): Promise<RecorderView> {
+export async function visibleRecorder(cluster: ClusterSettings): Promise<RecorderView> {
   const view = await recorderView(cluster);
   return currentPermissions(cluster.id).hasAll('read') ? view : withoutFigures(view);
 }

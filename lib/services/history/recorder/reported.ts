@@ -56,7 +56,7 @@ export class ReportedZnodes {
     this.waiting.set(path, joined(this.waiting.get(path) ?? undefined, event));
   }
 
-  suspect(path: string): void {
+  forceRead(path: string): void {
     if (!this.waiting.has(path)) this.waiting.set(path, null);
   }
 

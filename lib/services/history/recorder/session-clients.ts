@@ -28,7 +28,7 @@ export interface KnownClient extends SessionClient {
 }
 
 /** The minimum interval between queries. It grows with the size of the members' replies. */
-const soonestMs = 500;
+const minIntervalMs = 500;
 const bytesPerMs = 50;
 /** Larger connection lists are not read in the background. */
 const readBytesMax = 1_000_000;
@@ -46,12 +46,12 @@ export function noteClients(cluster: string, clients: readonly KnownClient[], at
   })();
 }
 
-class SessionNotes {
+class SessionTracker {
   /** When each session was last stored. */
   private readonly written = new Map<bigint, number>();
   private timer: NodeJS.Timeout | null = null;
   private askedAt = -Infinity;
-  private forgotAt = 0;
+  private prunedAt = 0;
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -64,7 +64,7 @@ class SessionNotes {
         .map(({ reading }) => reading?.connections ?? null),
     );
     if (bytes > readBytesMax) return;
-    const waitMs = this.askedAt + Math.max(soonestMs, bytes / bytesPerMs) - performance.now();
+    const waitMs = this.askedAt + Math.max(minIntervalMs, bytes / bytesPerMs) - performance.now();
     this.timer = setTimeout(() => void this.read(), Math.max(0, waitMs)).unref();
   }
 
@@ -77,7 +77,7 @@ class SessionNotes {
       const reading = await asPurpose(cluster.id, 'probe', () =>
         clusterConnections(cluster).fresh(askedAtMs),
       );
-      if (this.isOver) return;
+      if (this.isStopped) return;
       this.note(reading);
       // The reading was cached, so it may lack the newest sessions.
       if (reading.at < askedAtMs) this.look();
@@ -104,35 +104,35 @@ class SessionNotes {
       })),
       at,
     );
-    this.forget(at);
+    this.prune(at);
   }
 
   /** Deletes old clients. They are kept as long as their changes. */
-  private forget(now: number): void {
-    if (now - this.forgotAt < dayMs) return;
-    this.forgotAt = now;
+  private prune(now: number): void {
+    if (now - this.prunedAt < dayMs) return;
+    this.prunedAt = now;
     const { id, history } = this.cluster;
     journalDatabase()
       .prepare('DELETE FROM sessionClients WHERE cluster = ? AND at < ?')
       .run(id, now - (history.days + 1) * dayMs);
   }
 
-  private isOver = false;
+  private isStopped = false;
 
   stop(): void {
-    this.isOver = true;
+    this.isStopped = true;
     if (this.timer !== null) clearTimeout(this.timer);
   }
 }
 
-const notesOf = perCluster(
+const trackerOf = perCluster(
   'sessionNotes',
-  (cluster: ClusterSettings) => new SessionNotes(cluster),
-  (notes) => notes.stop(),
+  (cluster: ClusterSettings) => new SessionTracker(cluster),
+  (tracker) => tracker.stop(),
 );
 
 /** Schedules a read of the connections, because sessions were opened or the recorder has just caught up. */
-export const noteSessions = (cluster: ClusterSettings): void => notesOf(cluster).look();
+export const noteSessions = (cluster: ClusterSettings): void => trackerOf(cluster).look();
 
 export function clientOf(cluster: string, session: string): SessionClient | null {
   const row = journalDatabase()

@@ -54,10 +54,10 @@ export function unknownPastError(path: string, atMs: number, reasons: readonly D
  */
 async function oldestOf(cluster: ClusterSettings): Promise<number | null> {
   const oldest = recordedHistoryOf(cluster).sinceMs;
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'] })) {
-    await turn.yieldIfDue();
-    const gap = some.find(({ before }) => before === undefined);
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({ kinds: ['gap'] })) {
+    await slice.yieldIfDue();
+    const gap = batch.find(({ before }) => before === undefined);
     if (gap !== undefined) return Math.max(oldest ?? 0, gap.atMs + 1);
   }
   return oldest;
@@ -70,10 +70,10 @@ export async function requirePointInTime(cluster: ClusterSettings, atMs: number)
   if (oldest === null) throw unknownTimeError(atMs, null, 'no recorder follows this cluster');
   if (atMs > clock.now() + aheadMs) throw unknownTimeError(atMs, oldest, 'it is in the future');
   if (atMs < oldest) throw unknownTimeError(atMs, oldest, 'the recorded history begins later');
-  const turn = new TimeSlice();
-  for (const some of recordedHistoryOf(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
-    await turn.yieldIfDue();
-    const gap = some.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
+  const slice = new TimeSlice();
+  for (const batch of recordedHistoryOf(cluster).find({ kinds: ['gap'], fromMs: atMs })) {
+    await slice.yieldIfDue();
+    const gap = batch.find(({ sinceMs, atMs: endMs }) => (sinceMs ?? endMs) < atMs && atMs <= endMs);
     if (gap === undefined) continue;
     const [from, to] = [gap.sinceMs ?? gap.atMs, gap.atMs];
     const times = `${new Date(from).toISOString()} to ${new Date(to).toISOString()}`;

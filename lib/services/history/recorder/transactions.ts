@@ -1,12 +1,12 @@
 import type { HistoryReader, ReadChange } from '@/lib/data/history/reader';
 
 /** The maximum number of ids per second. */
-const nearEnough = 2_048_000;
+const idsPerSecond = 2_048_000;
 
 /** Returns the newest block below an id that has zxids. Changes found after a gap have none. */
 function blockBelow(history: HistoryReader, before: number): readonly ReadChange[] {
-  for (const some of history.find({ before })) {
-    const known = some.filter(({ zxid }) => zxid !== 0n);
+  for (const batch of history.find({ before })) {
+    const known = batch.filter(({ zxid }) => zxid !== 0n);
     if (known.length > 0) return known;
   }
   return [];
@@ -18,7 +18,7 @@ function blockBelow(history: HistoryReader, before: number): readonly ReadChange
  */
 export function idAfter(history: HistoryReader, zxid: bigint): number {
   let [low, high, next] = [0, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER];
-  while (high - low > nearEnough) {
+  while (high - low > idsPerSecond) {
     const later = blockBelow(history, next).filter((change) => change.zxid > zxid);
     const block = later.at(-1);
     if (block === undefined) {

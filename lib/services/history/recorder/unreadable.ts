@@ -19,11 +19,11 @@ export class UnreadableZnodes {
     this.add(path === '/' ? path : parentPath(path));
   }
 
-  walked(path: string, { cversion }: Stat): void {
+  onWalked(path: string, { cversion }: Stat): void {
     if (cversion > 0) this.explained.set(path, Math.max(cversion, this.explained.get(path) ?? 0));
   }
 
-  reported({ type, path }: WatchEvent): void {
+  onEvent({ type, path }: WatchEvent): void {
     if ((type !== 'NodeCreated' && type !== 'NodeDeleted') || path === '/') return;
     if (type === 'NodeDeleted') this.explained.delete(path);
     const parent = parentPath(path);

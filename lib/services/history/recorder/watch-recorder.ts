@@ -71,7 +71,7 @@ export class WatchRecorder {
   /** Everything before this time is in the drafts or the history. */
   private completeMs = 0;
   private isFirstWalk = false;
-  private isOver = false;
+  private isStopped = false;
   private readonly timers: NodeJS.Timeout[];
 
   constructor(private readonly parts: WatchRecorderParts) {
@@ -87,7 +87,7 @@ export class WatchRecorder {
       client.onWatchesLost(() => void this.catchUp(client));
     });
     this.session.onChange(({ state }) => {
-      if (state !== 'connected') this.enter('connecting');
+      if (state !== 'connected') this.setPhase('connecting');
     });
     this.session.hold();
     this.timers = [
@@ -98,7 +98,7 @@ export class WatchRecorder {
 
   /** The disk may be full, or the history damaged. */
   private fail(error: unknown): void {
-    if (!this.isOver) this.parts.failed('ended', (error as Error).message);
+    if (!this.isStopped) this.parts.failed('ended', (error as Error).message);
   }
 
   private tidy(): void {
@@ -113,17 +113,17 @@ export class WatchRecorder {
     return this.parts.subtrees.length === 0 ? ['/'] : this.parts.subtrees;
   }
 
-  private full(node: string): string {
+  private fullPath(node: string): string {
     return fromChroot(this.parts.cluster, node);
   }
 
-  private enter(phase: RecorderPhase): void {
+  private setPhase(phase: RecorderPhase): void {
     this.phase = phase;
     this.reportStatus();
   }
 
   private reportStatus(): void {
-    if (this.isOver) return;
+    if (this.isStopped) return;
     const { position, newestId } = this.writer;
     this.parts.status({
       phase: this.phase,
@@ -139,17 +139,17 @@ export class WatchRecorder {
   private async catchUp(client: ZooKeeperClient): Promise<void> {
     this.round += 1;
     const { round } = this;
-    this.enter('receiving');
+    this.setPhase('receiving');
     this.writer.clock.disconnected();
     const { roots } = this;
     try {
       for (const root of roots) await client.addWatch(root, 'persistentRecursive');
-      await this.compare(client, roots, () => this.isOver || round !== this.round);
-      if (this.isOver || round !== this.round) return;
-      this.enter('level');
+      await this.compare(client, roots, () => this.isStopped || round !== this.round);
+      if (this.isStopped || round !== this.round) return;
+      this.setPhase('level');
       this.readSoon();
     } catch (error) {
-      if (this.isOver || isConnectionFault(error)) return;
+      if (this.isStopped || isConnectionFault(error)) return;
       const isOld = isKeeperError(error, 'UNIMPLEMENTED');
       this.parts.failed(isOld ? 'noWatches' : 'ended', (error as Error).message);
     }
@@ -159,10 +159,10 @@ export class WatchRecorder {
   private async compare(
     client: ZooKeeperClient,
     roots: readonly string[],
-    isOver: () => boolean,
+    isStopped: () => boolean,
   ): Promise<void> {
     const { known, writer } = this;
-    const watched = roots.map((root) => this.full(root));
+    const watched = roots.map((root) => this.fullPath(root));
     const isSame = (writer.watched ?? watched).join('\n') === watched.join('\n');
     if (isSame && known.position === writer.position && known.position !== null) await this.write();
     const isFirst = !isSame || known.position === null || known.position !== writer.position;
@@ -174,7 +174,7 @@ export class WatchRecorder {
     const from = client.lastZxid;
     const reader = {
       run: <T>(work: (client: ZooKeeperClient) => Promise<T>) =>
-        retryOnConnectionLoss(() => work(client), isOver),
+        retryOnConnectionLoss(() => work(client), isStopped),
       reads: pacesOf(this.parts.cluster).reads,
     };
     known.beginWalk();
@@ -184,28 +184,28 @@ export class WatchRecorder {
         found += await this.look(client, paths.slice(at, at + readBatchSize), isFirst ? 'first' : sinceMs);
     };
     for await (const nodes of walkTree(reader, roots, {})) {
-      if (isOver()) return;
-      const other: string[] = [];
+      if (isStopped()) return;
+      const changed: string[] = [];
       known.inTransaction(() => {
         for (const { path: node, stat } of nodes) {
           const before = known.markSeen(node);
-          if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) other.push(node);
+          if (before?.mzxid !== stat?.mzxid || before?.aversion !== stat?.aversion) changed.push(node);
           if (stat === null) this.unreadable.refused(node);
-          else this.unreadable.walked(node, stat);
+          else this.unreadable.onWalked(node, stat);
           // Children that were created and deleted again leave no other trace.
           if (stat !== null && stat.pzxid > position) found += 1;
         }
       });
-      await look(other);
+      await look(changed);
     }
     await look(known.unseen());
-    if (isOver()) return;
+    if (isStopped()) return;
     if (isFirst) this.takeOver(watched);
     this.noteUnreadable();
     this.completeMs = clock.now();
     if (sinceMs !== null && (isFirst || found > 0))
-      this.drafts.push(gapLine(sinceMs, isFirst ? undefined : null));
-    this.note(from);
+      this.drafts.push(gapChange(sinceMs, isFirst ? undefined : null));
+    this.noteZxid(from);
     await this.write();
   }
 
@@ -222,7 +222,7 @@ export class WatchRecorder {
   private onWatch(event: WatchEvent): void {
     if (event.type === 'NodeChildrenChanged') return;
     this.waiting.add(event, clock.now());
-    this.unreadable.reported(event);
+    this.unreadable.onEvent(event);
     if (this.waiting.size > waitingMax) {
       this.waiting.clear();
       return void this.catchUp(this.session.use());
@@ -231,18 +231,18 @@ export class WatchRecorder {
   }
 
   private readSoon(): void {
-    if (this.phase !== 'level' || this.waiting.size === 0 || this.isOver) return;
-    this.reading ??= this.readSome().then((goesOn) => {
+    if (this.phase !== 'level' || this.waiting.size === 0 || this.isStopped) return;
+    this.reading ??= this.readSome().then((isOk) => {
       this.reading = null;
-      if (goesOn) this.readSoon();
+      if (isOk) this.readSoon();
     });
   }
 
   private async readSome(): Promise<boolean> {
-    const some = this.waiting.next(readBatchSize);
+    const batch = this.waiting.next(readBatchSize);
     try {
-      await pacesOf(this.parts.cluster).reads.wait(some.length * 2);
-      await this.look(this.session.use(), some, null);
+      await pacesOf(this.parts.cluster).reads.wait(batch.length * 2);
+      await this.look(this.session.use(), batch, null);
       return true;
     } catch (error) {
       // After a lost connection, the whole tree is compared anyway.
@@ -261,7 +261,7 @@ export class WatchRecorder {
     const images = await asPurpose(this.parts.cluster.id, 'live', () =>
       Promise.all(nodes.map((node) => imageOf(client, node))),
     );
-    if (this.isOver) return 0;
+    if (this.isStopped) return 0;
     // A hidden znode exists, but the console may not read it.
     const read = nodes.flatMap((node, index) => {
       const after = images[index]!;
@@ -274,11 +274,11 @@ export class WatchRecorder {
       return 0;
     }
     const changes = read.flatMap(({ node, ...seen }) =>
-      this.changesOf({ path: this.full(node), before: this.known.get(node), ...seen, gapFromMs: since }),
+      this.changesOf({ path: this.fullPath(node), before: this.known.get(node), ...seen, gapFromMs: since }),
     );
-    const placed =
-      since === null ? await Promise.all(changes.map((one) => this.dated(client, one))) : changes;
-    this.drafts.push(...placed);
+    const drafts =
+      since === null ? await Promise.all(changes.map((one) => this.withDeleteZxid(client, one))) : changes;
+    this.drafts.push(...drafts);
     for (const { node, after } of read) this.known.stage(node, after);
     return changes.length;
   }
@@ -295,7 +295,7 @@ export class WatchRecorder {
   }
 
   /** Members before 3.9 omit the zxid of a deletion. The parent's `pzxid` has it until the next child change. */
-  private async dated(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
+  private async withDeleteZxid(client: ZooKeeperClient, change: ChangeDraft): Promise<ChangeDraft> {
     if (change.kind !== 'delete' || change.zxid !== 0n) return change;
     const { chroot } = this.parts.cluster;
     const parent = parentPath(change.path.slice(chroot.length) || '/');
@@ -303,7 +303,7 @@ export class WatchRecorder {
     return { ...change, zxid: stat?.value?.pzxid ?? 0n };
   }
 
-  private note(zxid: bigint): void {
+  private noteZxid(zxid: bigint): void {
     if (zxid > this.newestZxid) this.newestZxid = zxid;
   }
 
@@ -315,21 +315,21 @@ export class WatchRecorder {
     const { round } = this;
     if (client.lastZxid < seen) await client.exists('/').catch(() => undefined);
     const { lastZxid } = client;
-    if (round === this.round && this.waiting.size === 0 && this.reading === null) this.note(lastZxid);
+    if (round === this.round && this.waiting.size === 0 && this.reading === null) this.noteZxid(lastZxid);
   }
 
   private get isIdle(): boolean {
     return this.phase === 'level' && this.waiting.size === 0 && this.reading === null;
   }
 
-  private complete(untilMs: number): void {
+  private markComplete(untilMs: number): void {
     this.completeMs = Math.max(this.completeMs, untilMs);
   }
 
   /** Records everything up to now, including ACL changes of these znodes. Returns false if that is not possible. */
   async settle(checked: HistoryScope): Promise<boolean> {
     const { round } = this;
-    const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isOver;
+    const isOn = (): boolean => this.phase === 'level' && round === this.round && !this.isStopped;
     const beganMs = clock.now();
     try {
       if (!isOn()) return false;
@@ -352,7 +352,7 @@ export class WatchRecorder {
       await this.reading;
     }
     if (!isOn()) return false;
-    this.complete(beganMs);
+    this.markComplete(beganMs);
     this.noteUnreadable();
     await this.write();
     return isOn();
@@ -363,14 +363,14 @@ export class WatchRecorder {
     if (!this.roots.some((root) => root === node || isBelow(node, root))) return;
     this.unreadable.check(node, stat);
     const known = stat.aversion === 0 ? null : this.known.get(node);
-    if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.suspect(node);
+    if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.forceRead(node);
   }
 
   private noteUnreadable(): void {
     for (const parent of this.unreadable.parents)
       this.writer.note({
         kind: 'unreadable',
-        key: parent === everywhere ? parent : this.full(parent),
+        key: parent === everywhere ? parent : this.fullPath(parent),
         fromMs: null,
         toMs: clock.now(),
         detail: null,
@@ -387,16 +387,16 @@ export class WatchRecorder {
     await this.advance();
     // A connection that is silent for a whole session timeout is dropped, so older events cannot be missing.
     if (this.isIdle)
-      this.complete(Math.max(this.waiting.datedMs, clock.now() - this.parts.cluster.sessionTimeoutMs));
-    if (this.isOver || this.isFirstWalk || this.phase === 'connecting') return;
+      this.markComplete(Math.max(this.waiting.datedMs, clock.now() - this.parts.cluster.sessionTimeoutMs));
+    if (this.isStopped || this.isFirstWalk || this.phase === 'connecting') return;
     const drafts = this.drafts.splice(0);
     const commit = this.known.prepare();
     const { completeMs } = this;
     const changes = drafts.length === 0 ? drafts : await withAuthorSessions(this.parts.cluster, drafts);
-    if (this.isOver) return;
+    if (this.isStopped) return;
     for (const change of changes) {
       this.writer.add(change);
-      this.note(change.zxid);
+      this.noteZxid(change.zxid);
     }
     if (this.newestZxid === 0n) return;
     this.writer.flush(this.newestZxid, completeMs);
@@ -405,10 +405,10 @@ export class WatchRecorder {
   }
 
   async end(): Promise<void> {
-    if (this.isIdle) this.complete(clock.now() - toleranceMs);
+    if (this.isIdle) this.markComplete(clock.now() - toleranceMs);
     this.noteUnreadable();
     if (this.phase === 'level') await this.write();
-    this.isOver = true;
+    this.isStopped = true;
     for (const timer of this.timers) clearInterval(timer);
     this.session.end();
     await Promise.all([this.reading, this.writing]);
@@ -419,8 +419,8 @@ export class WatchRecorder {
 
 async function imageOf(client: ZooKeeperClient, node: string): Promise<ZnodeImage | null | 'hidden'> {
   try {
-    const [read, owned] = await Promise.all([client.getData(node), client.getACL(node)]);
-    return { data: read.value.data, stat: read.value.stat, acl: owned.value.acl };
+    const [read, acls] = await Promise.all([client.getData(node), client.getACL(node)]);
+    return { data: read.value.data, stat: read.value.stat, acl: acls.value.acl };
   } catch (error) {
     if (isKeeperError(error, 'NONODE')) return null;
     if (isKeeperError(error, 'NOAUTH')) return 'hidden';
@@ -428,7 +428,7 @@ async function imageOf(client: ZooKeeperClient, node: string): Promise<ZnodeImag
   }
 }
 
-function gapLine(sinceMs: number, before: null | undefined): ChangeDraft {
+function gapChange(sinceMs: number, before: null | undefined): ChangeDraft {
   const facts = { path: '/', atMs: clock.now(), sinceMs, zxid: 0n, session: 0n };
   return { kind: 'gap', ...facts, before, after: null };
 }

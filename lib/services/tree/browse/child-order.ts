@@ -41,10 +41,10 @@ const partNames = 5_000;
 
 /** Sorting a million names takes seconds, so this merge sort yields to the event loop between parts. */
 export async function sortChildren(names: readonly string[]): Promise<string[]> {
-  const turn = new TimeSlice();
+  const slice = new TimeSlice();
   let parts: Key[][] = [];
   for (let at = 0; at < names.length; at += partNames) {
-    await turn.yieldIfDue();
+    await slice.yieldIfDue();
     parts.push(
       names
         .slice(at, at + partNames)
@@ -55,13 +55,13 @@ export async function sortChildren(names: readonly string[]): Promise<string[]> 
   while (parts.length > 1) {
     const merged: Key[][] = [];
     for (let at = 0; at < parts.length; at += 2)
-      merged.push(await mergeParts(parts[at]!, parts[at + 1] ?? [], turn));
+      merged.push(await mergeParts(parts[at]!, parts[at + 1] ?? [], slice));
     parts = merged;
   }
   return (parts[0] ?? []).map((key) => key.name);
 }
 
-async function mergeParts(left: readonly Key[], right: readonly Key[], turn: TimeSlice): Promise<Key[]> {
+async function mergeParts(left: readonly Key[], right: readonly Key[], slice: TimeSlice): Promise<Key[]> {
   const merged: Key[] = [];
   let [fromLeft, fromRight] = [0, 0];
   while (fromLeft < left.length || fromRight < right.length) {
@@ -70,7 +70,7 @@ async function mergeParts(left: readonly Key[], right: readonly Key[], turn: Tim
     merged.push((isLeft ? one : other)!);
     if (isLeft) fromLeft += 1;
     else fromRight += 1;
-    if (merged.length % partNames === 0) await turn.yieldIfDue();
+    if (merged.length % partNames === 0) await slice.yieldIfDue();
   }
   return merged;
 }

@@ -101,14 +101,14 @@ async function currentList(
     return { ...found, value: { ...cached, stat: found.value } };
   }
   if (cached !== undefined && cached.askedAt >= since) return { ...found, value: cached };
-  const underway = fetching.get(key);
+  const pending = fetching.get(key);
   const pauseMs = (cached?.againAt ?? 0) - clock.now();
-  if (underway === undefined && pauseMs <= 0) {
+  if (pending === undefined && pauseMs <= 0) {
     const fetch = fetchList(client, key, path).finally(() => fetching.delete(key));
     fetching.set(key, fetch);
     return fetch;
   }
-  const read = await underway;
+  const read = await pending;
   if (read !== undefined && sameList(read.value.stat, found.value)) return read;
   if (read === undefined) await new Promise((resolve) => setTimeout(resolve, pauseMs));
   return currentList(session, path, since);

@@ -67,7 +67,7 @@ export interface CreatedWithParents {
   readonly stat: Stat | null;
 }
 
-interface Wanted {
+interface NewNode {
   readonly path: string;
   readonly mode: CreateNodeRequest['mode'];
   readonly data: Buffer | null;
@@ -76,7 +76,7 @@ interface Wanted {
   readonly birthplace: CreateContext;
 }
 
-function operationFor({ path, mode, data, acl, ttlMs }: Wanted): MultiOp {
+function operationFor({ path, mode, data, acl, ttlMs }: NewNode): MultiOp {
   const fields = { path, data, acl: [...acl], flags: createFlags[mode] };
   if (mode === 'persistentWithTtl' || mode === 'persistentSequentialWithTtl') {
     return { op: 'createTTL', ...fields, ttl: BigInt(ttlMs) };
@@ -139,19 +139,19 @@ function settleAll(ids: readonly number[], settlements: readonly Settlement[], s
 
 export async function createNodeWithParents(
   cluster: ClusterSettings,
-  wanted: Wanted,
+  wanted: NewNode,
 ): Promise<Answered<CreatedWithParents>> {
   const { path, birthplace } = wanted;
   const session = clusterSession(cluster);
   const parents = await parentsToMake(cluster, path);
-  const parent: Omit<Wanted, 'path'> = {
+  const parent: Omit<NewNode, 'path'> = {
     mode: 'persistent',
     data: null,
     acl: wanted.acl,
     ttlMs: 0,
     birthplace: { ...birthplace, isSequential: false, owner: null },
   };
-  const all: readonly Wanted[] = [...parents.map((at) => ({ ...parent, path: at })), wanted];
+  const all: readonly NewNode[] = [...parents.map((at) => ({ ...parent, path: at })), wanted];
   for (const one of all) requireNoApprovalNeeded(cluster, one.path, currentActor());
   const intended = all.map((one) => intendedOf(one.data, one.acl, one.birthplace));
   const job = randomUUID();

@@ -78,13 +78,13 @@ export function createNode(
         provenance: provenanceOf(created),
       };
     } catch (error) {
-      throw explained(cluster, error, path, mode);
+      throw mapError(cluster, error, path, mode);
     }
   });
 }
 
 /** Gives two of the member's errors a more specific message. */
-function explained(cluster: ClusterSettings, error: unknown, path: string, mode: string): unknown {
+function mapError(cluster: ClusterSettings, error: unknown, path: string, mode: string): unknown {
   if (isKeeperError(error, 'NONODE')) {
     const parent = parentPath(path);
     return new ApiError('NO_NODE', `There is no node ${parent} to create ${path} in.`, { path: parent });

@@ -32,10 +32,10 @@ class SubtreeFeed {
 
   push(entry: RingEntry): void {
     this.queue.push(entry);
-    if (this.timer === null) this.handOver();
+    if (this.timer === null) this.deliver();
   }
 
-  private handOver(): void {
+  private deliver(): void {
     for (let left = offersPerTurnMax; left > 0; left -= this.listeners.size) {
       const entry = this.queue.take();
       if (entry === null) break;
@@ -49,7 +49,7 @@ class SubtreeFeed {
     if (this.queue.size === 0) return;
     this.timer = setTimeout(() => {
       this.timer = null;
-      this.handOver();
+      this.deliver();
     }, paceMs);
     this.timer.unref();
   }

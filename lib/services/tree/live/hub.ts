@@ -90,7 +90,7 @@ export class LiveHub {
       onStates: () => void this.offerStates(),
     });
     changeFeed(session.settings.id).listen({
-      feed: (feed) => void this.upstream.follow(feed),
+      feed: (feed) => void this.upstream.setFeed(feed),
       changed: (changes, isMissed) => this.upstream.recordedChanges(changes, isMissed),
     });
     session.onChange((view) => {
@@ -111,7 +111,7 @@ export class LiveHub {
   /** Watches a subtree for background work. The caller must hold the session. False if members cannot watch it. */
   async follow(path: string, follower: Follower): Promise<boolean> {
     this.followers.add(follower);
-    return (await this.upstream.want({ path, mode: 'subtree' }).state).active;
+    return (await this.upstream.subscribe({ path, mode: 'subtree' }).state).active;
   }
 
   private async readStat(path: string): Promise<Stat | null> {
@@ -127,14 +127,14 @@ export class LiveHub {
   private publishCoalesced(event: CoalescedEvent): void {
     // A Stat read returns after earlier writes. Without one (a deletion, a recorder), wait for pending writes.
     const isRead = event.kind !== 'deleted' && !this.upstream.isRecorded;
-    const answered = isRead ? null : this.session.writes.answered();
+    const answered = isRead ? null : this.session.writes.whenSettled();
     if (answered === null) this.publishKnown(event);
     else void answered.then(() => this.publishKnown(event));
   }
 
   /** The replies to the console's own writes must have arrived by now. */
   private publishKnown({ path, kind, zxids, stat }: CoalescedEvent): void {
-    if (kind === 'deleted' || stat !== null) this.upstream.seen(path, stat);
+    if (kind === 'deleted' || stat !== null) this.upstream.recordStat(path, stat);
     const zxid = zxids.at(-1) ?? zxidOf(kind, stat);
     this.publish({
       kind,
@@ -162,7 +162,7 @@ export class LiveHub {
   // --- streams ----------------------------------------------------------------------------------------------------
 
   get browsers(): number {
-    return [...this.streams.values()].filter((stream) => stream.isRead).length;
+    return [...this.streams.values()].filter((stream) => stream.hasReader).length;
   }
 
   /** Includes disconnected streams that can still be resumed. */
@@ -214,8 +214,8 @@ export class LiveHub {
     const { added, removed } = stream.retarget(targets);
     this.audience.join(stream, added);
     this.audience.leave(stream, removed);
-    const wanted = added.map((target) => this.want(stream, target));
-    for (const target of removed) this.unwant(stream, target);
+    const wanted = added.map((target) => this.subscribe(stream, target));
+    for (const target of removed) this.unsubscribe(stream, target);
     const states = await Promise.all(wanted);
     // Upstream has no record of targets that it rejected (invalid path, limit reached), so add their states here.
     const refused = new Map(
@@ -229,9 +229,9 @@ export class LiveHub {
 
   /** Yields to the event loop, because a thousand streams may have two hundred watches each. */
   private async offerStates(): Promise<void> {
-    const turn = new TimeSlice();
+    const slice = new TimeSlice();
     for (const stream of this.streams.values()) {
-      await turn.yieldIfDue();
+      await slice.yieldIfDue();
       stream.offerWatches(this.watchesOf(stream));
     }
   }
@@ -246,14 +246,14 @@ export class LiveHub {
     };
   }
 
-  private want(stream: LiveStream, target: WatchTarget): Promise<WatchState> {
-    const { counted, state } = this.upstream.want(target);
+  private subscribe(stream: LiveStream, target: WatchTarget): Promise<WatchState> {
+    const { counted, state } = this.upstream.subscribe(target);
     if (counted) stream.counted.set(targetKey(target), target);
     return state;
   }
 
-  private unwant(stream: LiveStream, target: WatchTarget): void {
-    if (stream.counted.delete(targetKey(target))) this.upstream.unwant(target);
+  private unsubscribe(stream: LiveStream, target: WatchTarget): void {
+    if (stream.counted.delete(targetKey(target))) this.upstream.unsubscribe(target);
   }
 
   /** Drops streams that were not resumed, and releases the session when none is left. */
@@ -262,7 +262,7 @@ export class LiveHub {
       if (stream.detachedAt === null || now - stream.detachedAt < resumableMs) continue;
       this.streams.delete(id);
       this.audience.leave(stream, stream.targets);
-      for (const target of stream.counted.values()) this.unwant(stream, target);
+      for (const target of stream.counted.values()) this.unsubscribe(stream, target);
     }
     if (this.streams.size > 0) return;
     this.releaseSession?.();

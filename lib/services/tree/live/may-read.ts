@@ -14,10 +14,10 @@ export class ReadableAcls {
   constructor(private readonly session: ClusterSession) {}
 
   /** A deleted znode cannot be checked, so it is allowed only if the same ACL was allowed before. */
-  allows(path: string, acl: readonly Acl[], isThere: boolean): Promise<boolean> {
+  allows(path: string, acl: readonly Acl[], exists: boolean): Promise<boolean> {
     const key = acl.map(({ perms, scheme, id }) => `${perms} ${scheme} ${id}`).join('\n');
     const known = this.answers.get(key);
-    if (known !== undefined || !isThere) return known ?? Promise.resolve(false);
+    if (known !== undefined || !exists) return known ?? Promise.resolve(false);
     const answer = asPurpose(this.session.settings.id, 'live', () => this.session.use().getACL(path)).then(
       () => true,
       () => {

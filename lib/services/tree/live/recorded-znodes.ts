@@ -30,11 +30,11 @@ export class RecordedZnodes {
   watch(feed: ChangeFeed, target: WatchTarget): Promise<Stat | null | undefined> {
     return new Promise((answer) => {
       this.pending.push({ target, answer });
-      if (this.pending.length === 1) setImmediate(() => void this.ask(feed));
+      if (this.pending.length === 1) setImmediate(() => void this.flush(feed));
     });
   }
 
-  private async ask(feed: ChangeFeed): Promise<void> {
+  private async flush(feed: ChangeFeed): Promise<void> {
     const pending = this.pending;
     this.pending = [];
     const result = await feed.watch(pending.map(({ target }) => target));
@@ -52,7 +52,7 @@ export class RecordedZnodes {
   }
 
   /** Calls `report` with each permitted change in order, and then `missed` if some were lost. */
-  pass(
+  deliver(
     changes: readonly FeedChange[],
     isNamed: (path: string) => boolean,
     report: (change: FeedChange) => void,

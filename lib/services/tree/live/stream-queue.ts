@@ -17,7 +17,7 @@ export class StreamQueue {
   private droppedCount = 0;
   private newest = 0;
   /** The lowest position that arrived out of order. */
-  private late = Infinity;
+  private outOfOrder = Infinity;
 
   constructor(private readonly now: () => number) {
     this.tokensAt = now();
@@ -30,12 +30,12 @@ export class StreamQueue {
   /** No queued event has a lower position. */
   get waitingFrom(): number {
     const next = this.waiting.values().next();
-    return next.done === true ? Infinity : Math.min(next.value.seq, this.late);
+    return next.done === true ? Infinity : Math.min(next.value.seq, this.outOfOrder);
   }
 
   push(entry: RingEntry): void {
-    if (this.waiting.size === 0) this.late = Infinity;
-    if (entry.seq < this.newest) this.late = Math.min(this.late, entry.seq);
+    if (this.waiting.size === 0) this.outOfOrder = Infinity;
+    if (entry.seq < this.newest) this.outOfOrder = Math.min(this.outOfOrder, entry.seq);
     else this.newest = entry.seq;
     const key = `${entry.event.kind} ${entry.event.path}`;
     const before = this.waiting.get(key);

@@ -56,11 +56,11 @@ function messageOf(name: string, json: string, id: string | null): string {
 }
 
 /** An event goes to many browsers but is serialized only once. */
-const written = new WeakMap<ZnodeEvent, string>();
+const jsonCache = new WeakMap<ZnodeEvent, string>();
 
 function jsonOf(event: ZnodeEvent): string {
-  const json = written.get(event) ?? JSON.stringify(event);
-  written.set(event, json);
+  const json = jsonCache.get(event) ?? JSON.stringify(event);
+  jsonCache.set(event, json);
   return json;
 }
 
@@ -110,7 +110,7 @@ export class LiveStream implements Listener {
   }
 
   /** Whether a browser is connected, or will soon request its next brief response. */
-  get isRead(): boolean {
+  get hasReader(): boolean {
     return this.sink !== null || (this.isBrief && clock.now() - (this.detachedAt ?? 0) < 2 * briefRetryMs);
   }
 
@@ -146,12 +146,12 @@ export class LiveStream implements Listener {
     if (lost) sink.write(message('dropped', lostResume, null));
     if (since !== null) this.replay(since);
     this.replayedTo = this.ring.lastSeq;
-    this.heartbeat = brief ? setTimeout(() => this.detach(sink), briefMs) : this.beat(sink);
+    this.heartbeat = brief ? setTimeout(() => this.detach(sink), briefMs) : this.startHeartbeat(sink);
     this.heartbeat.unref();
     this.drain();
   }
 
-  private beat(sink: StreamSink): NodeJS.Timeout {
+  private startHeartbeat(sink: StreamSink): NodeJS.Timeout {
     let missed = 0;
     return setInterval(() => {
       missed = sink.ready() ? 0 : missed + 1;
@@ -172,9 +172,9 @@ export class LiveStream implements Listener {
   }
 
   /** Disconnects the browser, and keeps the stream resumable. Does nothing if `expected` has already been replaced. */
-  detach(of?: StreamSink): void {
+  detach(expected?: StreamSink): void {
     const { sink } = this;
-    if (sink === null || (of !== undefined && of !== sink)) return;
+    if (sink === null || (expected !== undefined && expected !== sink)) return;
     this.sink = null;
     this.detachedAt = clock.now();
     if (this.heartbeat !== null) clearInterval(this.heartbeat);

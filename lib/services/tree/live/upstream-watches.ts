@@ -34,7 +34,7 @@ export interface WatchState {
 }
 
 /** A subscription is counted immediately, so that it can be cancelled while its watch is still being set. */
-export interface Want {
+export interface Subscription {
   /** False if there is nothing to cancel with `unsubscribe`. */
   readonly counted: boolean;
   readonly state: Promise<WatchState>;
@@ -89,7 +89,7 @@ export class UpstreamWatches {
   }
 
   /** Adds a subscription. Its state resolves when the watch is active or has failed. */
-  want(target: WatchTarget): Want {
+  subscribe(target: WatchTarget): Subscription {
     const refused = (reason: string) => ({
       counted: false,
       state: Promise.resolve({ active: false, reason }),
@@ -98,9 +98,9 @@ export class UpstreamWatches {
     if (fault !== null) return refused(`Not a path: ${fault}.`);
     let upstream = this.upstreams.get(target.path);
     if (upstream === undefined) {
-      const most = this.feed !== null || this.members.persistent ? wantedMax : upstreamWatchesMax;
-      if (this.upstreams.size >= most)
-        return refused(`The console already holds ${most} watches on this cluster.`);
+      const limit = this.feed !== null || this.members.persistent ? wantedMax : upstreamWatchesMax;
+      if (this.upstreams.size >= limit)
+        return refused(`The console already holds ${limit} watches on this cluster.`);
       upstream = newUpstream(target.path);
       this.upstreams.set(target.path, upstream);
     }
@@ -121,7 +121,7 @@ export class UpstreamWatches {
       : { active: true, reason: null };
   }
 
-  unwant(target: WatchTarget): void {
+  unsubscribe(target: WatchTarget): void {
     const upstream = this.upstreams.get(target.path);
     if (upstream === undefined || upstream.wants[target.mode] === 0) return;
     upstream.wants[target.mode] -= 1;
@@ -198,7 +198,7 @@ export class UpstreamWatches {
   // --- a recorder -------------------------------------------------------------------------------------------------
 
   /** Switches to a recorder that is in sync, or back to watches if `feed` is null. */
-  async follow(feed: ChangeFeed | null): Promise<void> {
+  async setFeed(feed: ChangeFeed | null): Promise<void> {
     this.feed = feed;
     this.isRecorded = false;
     const all = [...this.upstreams.values()];
@@ -223,7 +223,7 @@ export class UpstreamWatches {
   }
 
   recordedChanges(changes: readonly FeedChange[], isMissed: boolean): void {
-    this.recorded.pass(
+    this.recorded.deliver(
       changes,
       (path) => (this.upstreams.get(path)?.wants.node ?? 0) > 0,
       (change) => this.ports.onRecorded?.(change),
@@ -299,7 +299,7 @@ export class UpstreamWatches {
   }
 
   /** Records the Stat that was sent with an event, for later rereads to compare with. */
-  seen(path: string, stat: Stat | null): void {
+  recordStat(path: string, stat: Stat | null): void {
     const upstream = this.upstreams.get(path);
     if (upstream !== undefined) upstream.stat = stat;
   }

@@ -16,8 +16,8 @@ export function visibleEvent(visibility: Visibility, event: ZnodeEvent): ZnodeEv
       ? { ...event, stat: null, zxid: null }
       : null;
   if (visibility.sees(path)) return { ...event, stat: null };
-  const isOfName = kind === 'created' || kind === 'deleted';
-  return isOfName && visibility.showsName(path) ? { ...event, stat: null, zxid: null } : null;
+  const isNameEvent = kind === 'created' || kind === 'deleted';
+  return isNameEvent && visibility.showsName(path) ? { ...event, stat: null, zxid: null } : null;
 }
 
 /**

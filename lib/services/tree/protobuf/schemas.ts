@@ -27,7 +27,7 @@ interface LoadedSchemas {
   readonly files: readonly ProtoFile[];
 }
 
-async function make(cluster: ClusterSettings): Promise<LoadedSchemas> {
+async function load(cluster: ClusterSettings): Promise<LoadedSchemas> {
   const faults: ProtoFileError[] = [];
   const files = [...configuredFiles(cluster.protobuf, faults), ...storedFiles(cluster.id)];
   const outcome = await parseOne('protobufPool', null, files);
@@ -55,7 +55,7 @@ async function make(cluster: ClusterSettings): Promise<LoadedSchemas> {
 const loadedSchemas = perCluster(
   'protobuf',
   (cluster: ClusterSettings) => {
-    const made = make(cluster);
+    const made = load(cluster);
     made.catch(() => loadedSchemas.forget(cluster.id));
     return made;
   },
@@ -99,10 +99,10 @@ export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> 
 /** A user with partial access gets only the messages that may occur in their part of the tree. */
 export async function protobufOf(cluster: ClusterSettings): Promise<ProtobufResponse> {
   const all = await allProtobuf(cluster);
-  const reach = currentPermissions(cluster.id);
-  if (reach.hasAll('read')) return all;
+  const access = currentPermissions(cluster.id);
+  if (access.hasAll('read')) return all;
   const { matchesReadablePath: mayConcern } = await import('@/lib/data/protobuf/part');
-  const paths = all.paths.filter(({ path }) => mayConcern(reach, path));
+  const paths = all.paths.filter(({ path }) => mayConcern(access, path));
   const messages = new Set(paths.map(({ message }) => message));
   const part = await parseOne('protobufPart', (await loadedSchemas(cluster)).pool.set, [...messages]);
   return {

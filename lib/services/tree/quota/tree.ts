@@ -40,21 +40,21 @@ export async function quotaAbove(client: ZooKeeperClient, path: string): Promise
 export async function quotasBelow(
   cluster: ClusterSettings,
   path: string,
-  most = quotasBelowMax,
+  max = quotasBelowMax,
 ): Promise<string[]> {
   const below: string[] = [];
   const own = limitsPath(path);
   await walk(cluster, [path === '/' ? quotaRoot : `${quotaRoot}${path}`], {
-    nodesMax: most === Infinity ? Infinity : walkedMax,
+    nodesMax: max === Infinity ? Infinity : walkedMax,
     wants: {},
-    cancelled: () => below.length >= most,
+    cancelled: () => below.length >= max,
     visit(nodes) {
       for (const { path: at } of nodes) {
         if (at !== own && at.endsWith(limitsName)) below.push(at.slice(quotaRoot.length, -limitsName.length));
       }
     },
   });
-  return below.slice(0, most);
+  return below.slice(0, max);
 }
 
 /** Returns the missing parents that a new quota needs, topmost first. */

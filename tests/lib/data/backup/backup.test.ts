@@ -13,7 +13,7 @@ const stat = {
   ...{ version: 4, cversion: 5, aversion: 6, ephemeralOwner: 0n, dataLength: 2, numChildren: 0 },
 };
 const node = (path: string, more: Partial<WalkedZnode> = {}): WalkedZnode => ({
-  ...{ path, place: { path, above: null }, stat, readable: true, acl: openAcl, data: Buffer.from('hi') },
+  ...{ path, place: { path, parent: null }, stat, readable: true, acl: openAcl, data: Buffer.from('hi') },
   ...more,
 });
 

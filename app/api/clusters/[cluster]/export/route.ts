@@ -28,14 +28,14 @@ async function registeredExport(cluster: ClusterSettings, id: string): Promise<E
   return run;
 }
 
-const needs = {
+const options = {
   right: 'read',
   where: 'somewhere',
   query: exportQuery,
   type: 'application/octet-stream',
 } as const;
 
-export const GET = rawClusterRoute(needs, async (cluster, request) => {
+export const GET = rawClusterRoute(options, async (cluster, request) => {
   const { searchParams } = new URL(request.url);
   const rawQuery = { ...Object.fromEntries(searchParams), path: searchParams.getAll('path') };
   const { format, id, path } = parsed(exportQuery, rawQuery, 'query');
@@ -53,8 +53,8 @@ export const GET = rawClusterRoute(needs, async (cluster, request) => {
   // A download can take many minutes. Like all running work, it stops when the login ends.
   const mayRead = callerValidator(request);
   return downloadOf(
-    (emit, gone) =>
-      asPurpose(cluster.id, 'job', () => writeExport(run, format, emit, () => gone() || !mayRead())),
+    (emit, isClosed) =>
+      asPurpose(cluster.id, 'job', () => writeExport(run, format, emit, () => isClosed() || !mayRead())),
     { name: `${cluster.id}-${name.slice(-80)}${extension}`, type },
   );
 });

@@ -10,7 +10,7 @@ export const dynamic = 'force-dynamic';
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: exportRequest, reply: exportView },
   async (cluster, { body }) => {
-    const seen = await visibleSubtrees(cluster, topmost(body.paths));
-    return announceExport(cluster, seen).view;
+    const visible = await visibleSubtrees(cluster, topmost(body.paths));
+    return announceExport(cluster, visible).view;
   },
 );

@@ -1,7 +1,10 @@
 import { clusterGet } from '@/lib/services/http';
 import { overviewResponse } from '@/lib/api/overview';
-import { seenOverview } from '@/lib/services/health/overview/seen-overview';
+import { visibleOverview } from '@/lib/services/health/overview/seen-overview';
 
 export const dynamic = 'force-dynamic';
 
-export const GET = clusterGet({ right: 'read', where: 'somewhere', reply: overviewResponse }, seenOverview);
+export const GET = clusterGet(
+  { right: 'read', where: 'somewhere', reply: overviewResponse },
+  visibleOverview,
+);

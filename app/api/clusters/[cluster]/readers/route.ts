@@ -4,15 +4,15 @@ import { readersOf, readReaders } from '@/lib/services/history/recorder/readers'
 
 export const dynamic = 'force-dynamic';
 
-const ofPath = ({ query }: { readonly query: ReadersQuery }) => ({ at: [query.path] });
+const atPath = ({ query }: { readonly query: ReadersQuery }) => ({ at: [query.path] });
 
 export const GET = clusterGet(
-  { right: 'clients', where: ofPath, query: readersQuery, reply: readersResponse },
+  { right: 'clients', where: atPath, query: readersQuery, reply: readersResponse },
   (cluster, { query }) => readersOf(cluster, query),
 );
 
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
-  { right: 'clients', where: ofPath, act: 'read', query: readersQuery, reply: readersResponse },
+  { right: 'clients', where: atPath, act: 'read', query: readersQuery, reply: readersResponse },
   (cluster, { query }) => readReaders(cluster, query),
 );

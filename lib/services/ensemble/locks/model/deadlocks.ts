@@ -111,15 +111,15 @@ function cyclesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
   const done = new Set<bigint>();
   // Iterative, because a trail can be as long as a queue and would overflow the call stack.
   const trail: { readonly session: bigint; path: string; wait: number; next: number }[] = [];
-  const places = new Map<bigint, number>();
+  const depths = new Map<bigint, number>();
   const enter = (session: bigint): void => {
-    const at = places.get(session);
+    const at = depths.get(session);
     if (at !== undefined) {
       const cycle = startingSmallest(trail.slice(at).map(({ session, path }) => ({ session, path })));
       const key = cycle.map((step) => step.session).join();
       if (!found.has(key)) found.set(key, cycle);
     } else if (!done.has(session)) {
-      places.set(session, trail.length);
+      depths.set(session, trail.length);
       trail.push({ session, path: '', wait: 0, next: 0 });
     }
   };
@@ -131,7 +131,7 @@ function cyclesOf(waits: ReadonlyMap<bigint, readonly Wait[]>): WaitStep[][] {
       const wait = waits.get(last.session)?.[last.wait];
       if (wait === undefined) {
         trail.pop();
-        places.delete(last.session);
+        depths.delete(last.session);
         done.add(last.session);
         continue;
       }

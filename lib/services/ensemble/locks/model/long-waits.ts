@@ -16,14 +16,14 @@ export interface LongWait {
   readonly isSteady: boolean;
 }
 
-const crowdLeast = 5;
-const waitLeastMs = 50_000;
+const crowdMin = 5;
+const waitMinMs = 50_000;
 const steadyMs = 20_000;
-const usualTimes = 3;
+const usualFactor = 3;
 /** A higher average indicates a rarely used lock, and does not show how long it is held. */
 const averageMaxMs = 600_000;
-const turnsLeast = 3;
-const numbersLeast = 10;
+const turnsMin = 3;
+const sequenceMin = 10;
 /** If the usual hold time is unknown, clients that wait longer than this are assumed to be election standbys. */
 const standbyAfterMs = { few: 3_600_000, crowd: 12 * 3_600_000 };
 
@@ -51,24 +51,24 @@ export function isSemaphoreLock(path: string, uses: LockUses): boolean {
 
 /** Estimates the usual hold time from the last holders, or else from the sequence numbers. */
 function usualHoldMs({ turns, ages, queue }: LockUse): number | null {
-  if (turns.length >= turnsLeast) return median(turns);
+  if (turns.length >= turnsMin) return median(turns);
   const sequence = queue.entries[0]?.sequence ?? null;
   const { holderSince = null, parentSince = null } = ages ?? {};
   if (sequence === null || holderSince === null || parentSince === null) return null;
-  if (sequence < numbersLeast || sequence >= sequenceMax) return null;
+  if (sequence < sequenceMin || sequence >= sequenceMax) return null;
   const average = (holderSince - parentSince) / sequence;
   return average <= averageMaxMs ? average : null;
 }
 
 /** Whether the wait is unusually long for this number of waiters. */
 function isLong(use: LockUse, waiting: number, waitedMs: number, now: number): boolean {
-  if (waitedMs < waitLeastMs) return false;
+  if (waitedMs < waitMinMs) return false;
   const usual = usualHoldMs(use);
-  if (usual !== null) return waitedMs >= usual * usualTimes;
+  if (usual !== null) return waitedMs >= usual * usualFactor;
   if (waiting < 2) return false;
-  const inLineMs = now - (use.ages?.waitingSince ?? use.waitedAt ?? now);
-  const bound = waiting >= crowdLeast ? standbyAfterMs.crowd : standbyAfterMs.few;
-  return Math.max(use.longestMs, inLineMs) < bound;
+  const queuedMs = now - (use.ages?.waitingSince ?? use.waitedAt ?? now);
+  const bound = waiting >= crowdMin ? standbyAfterMs.crowd : standbyAfterMs.few;
+  return Math.max(use.longestMs, queuedMs) < bound;
 }
 
 /** Returns null if the wait is normal, or if that is not known yet. */
@@ -79,7 +79,7 @@ export function longWaitOf(use: LockUse, uses: LockUses, now: number): LongWait 
   if (holder === undefined || waiting === 0 || ages === null) return null;
   const since = waitedSince(use);
   const isSteady = at - heldAt >= steadyMs;
-  const wait = { since, waiting, isCrowd: waiting >= crowdLeast, isOwnerless: isOwnerless(holder), isSteady };
+  const wait = { since, waiting, isCrowd: waiting >= crowdMin, isOwnerless: isOwnerless(holder), isSteady };
   if (wait.isOwnerless) return isOrderedQueue(queue) ? { ...wait, isSteady: now - since >= steadyMs } : null;
   if (!isLock(use) || isSemaphoreLock(use.path, uses)) return null;
   return isLong(use, waiting, now - since, now) ? wait : null;
@@ -87,4 +87,4 @@ export function longWaitOf(use: LockUse, uses: LockUses, now: number): LongWait 
 
 /** With many waiters, it is urgent to find out whether the wait is normal. */
 export const isCrowded = (use: LockUse, uses: LockUses): boolean =>
-  waitingIn(use.queue).length >= crowdLeast && isLock(use) && !isSemaphoreLock(use.path, uses);
+  waitingIn(use.queue).length >= crowdMin && isLock(use) && !isSemaphoreLock(use.path, uses);

@@ -10,7 +10,7 @@ import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { alertedOf } from '@/lib/services/health/alerts/conditions';
+import { allConditions } from '@/lib/services/health/alerts/conditions';
 import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -111,7 +111,7 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
     mayDecide: false,
     approval: { asked: { name: 'ann', note: 'ticket 7' }, decided: null },
   });
-  expect(alertedOf(local()).map(({ text }) => text)).toContainEqual(
+  expect(allConditions(local()).map(({ text }) => text)).toContainEqual(
     expect.stringContaining('ann asks for approval: set /live. Reason: ticket 7.'),
   );
   expect((await decide('ann', plan.id, 'approve')).status).toBe(403);
@@ -180,7 +180,7 @@ test('an emergency needs a reason, runs at once and alerts the others', async ()
   const ended = await settled('eve', plan.id, ['running']);
   expect(ended).toMatchObject({ state: 'done', by: { reason: 'Emergency: all is down' } });
   expect(await value()).toBe('urgent');
-  expect(alertedOf(local()).map(({ tone, text }) => [tone, text])).toContainEqual([
+  expect(allConditions(local()).map(({ tone, text }) => [tone, text])).toContainEqual([
     'danger',
     expect.stringContaining('eve changed without approval, as an emergency: set /live.'),
   ]);

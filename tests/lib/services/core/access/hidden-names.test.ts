@@ -218,7 +218,7 @@ test('no plan shows it, before or after it runs', async () => {
   for (const [author, body] of plans) {
     const { id, state } = await author.start('jobs', body);
     expect(state, JSON.stringify(body)).toBe('planned');
-    for (const { data, args } of jobs().store.items.whole(id))
+    for (const { data, args } of jobs().store.items.all(id))
       planned += `${data?.toString()} ${JSON.stringify(args)}`;
     await callAll(ofJob, [own], id);
   }

@@ -5,8 +5,8 @@ const answer = (zxid: bigint) => Promise.resolve({ zxid });
 
 test('a change is this console’s own if each of its notifications has a zxid of its writes', async () => {
   const writes = new OwnWrites();
-  await Promise.all([writes.follow(answer(7n)), writes.follow(answer(8n))]);
-  await writes.answered();
+  await Promise.all([writes.track(answer(7n)), writes.track(answer(8n))]);
+  await writes.whenSettled();
   const made = (...zxids: (bigint | null)[]) => writes.made({ kind: 'dataChanged', path: '/a', zxids });
   expect([made(7n), made(7n, 8n), made(7n, 9n), made(9n), made(null)]).toEqual([
     true,
@@ -26,13 +26,13 @@ test('a deletion reported without a zxid is matched by its path, once', () => {
 
 test('an awaited answer is waited for, and a refused write is nobody’s', async () => {
   const writes = new OwnWrites();
-  expect(writes.answered()).toBeNull();
+  expect(writes.whenSettled()).toBeNull();
   let refuse: (error: Error) => void = () => undefined;
-  const refused = writes.follow(new Promise<{ zxid: bigint }>((_, reject) => (refuse = reject)));
-  const waiting = writes.answered();
+  const refused = writes.track(new Promise<{ zxid: bigint }>((_, reject) => (refuse = reject)));
+  const waiting = writes.whenSettled();
   expect(waiting).not.toBeNull();
   refuse(new Error('BADVERSION'));
   await expect(refused).rejects.toThrow('BADVERSION');
   await waiting;
-  expect(writes.answered()).toBeNull();
+  expect(writes.whenSettled()).toBeNull();
 });

@@ -140,8 +140,8 @@ describe('leaders', () => {
 describe('lag in time', () => {
   test('grows from when the ensemble passed the member’s zxid, taken as even between probes', () => {
     const clock = new ZxidClock();
-    clock.see(0x100000064n, 1_000);
-    clock.see(0x1000000c8n, 11_000);
+    clock.observe(0x100000064n, 1_000);
+    clock.observe(0x1000000c8n, 11_000);
     expect(clock.lag(0x100000096n, 12_000)).toEqual({ ms: 6_000, atLeast: false });
     expect(clock.lag(0x1000000c8n, 12_000)).toBeNull();
     expect(clock.lag(0x100000001n, 12_000)).toEqual({ ms: 11_000, atLeast: true });
@@ -149,17 +149,17 @@ describe('lag in time', () => {
 
   test('a new leader that has written nothing puts nobody behind; its first write does', () => {
     const clock = new ZxidClock();
-    clock.see(0x100000005n, 1_000);
-    clock.see(0x200000000n, 2_000);
+    clock.observe(0x100000005n, 1_000);
+    clock.observe(0x200000000n, 2_000);
     expect(clock.lag(0x100000005n, 60_000)).toBeNull();
-    clock.see(0x200000001n, 61_000);
+    clock.observe(0x200000001n, 61_000);
     expect(clock.lag(0x100000005n, 64_000)).toEqual({ ms: 3_000, atLeast: false });
   });
 
   test('is not known of what nobody saw, and remembers a bounded time', () => {
     const clock = new ZxidClock();
     expect(clock.lag(1n, 5)).toBeNull();
-    for (let index = 1; index <= 1_000; index += 1) clock.see(BigInt(index), index * 1_000);
+    for (let index = 1; index <= 1_000; index += 1) clock.observe(BigInt(index), index * 1_000);
     expect(clock.lag(1n, 1_000_000)).toMatchObject({ atLeast: true });
     expect(clock.lag(999n, 1_000_000)).toEqual({ ms: 1_000, atLeast: false });
   });

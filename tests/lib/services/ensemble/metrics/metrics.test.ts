@@ -390,13 +390,13 @@ describe('probing', () => {
       probe: () => Promise.resolve(reading({ znodes: (probes += 1) })),
       onEvents: () => undefined,
     });
-    prober.soon();
+    prober.probeIfViewed();
     await vi.advanceTimersByTimeAsync(1_100);
     expect(probes).toBe(0);
     await prober.listForViewer();
     expect(probes).toBe(1);
     for (let passedMs = 0; passedMs < 2_500; passedMs += 20) {
-      prober.soon();
+      prober.probeIfViewed();
       await vi.advanceTimersByTimeAsync(20);
     }
     expect(probes).toBe(3);

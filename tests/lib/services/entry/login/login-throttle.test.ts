@@ -48,13 +48,13 @@ test('one address that tries many names is slowed too, and a right password does
   const guesses = new LoginThrottle();
   const spray = (second: number): LoginAttempter => ({ ...attacker, name: `user${second}` });
   expect(tries(guesses, spray, 600)).toBeLessThan(50);
-  guesses.forgive({ ...attacker, name: 'own' }, 600_000);
+  guesses.refund({ ...attacker, name: 'own' }, 600_000);
   expect(guesses.take({ ...attacker, name: 'next' }, 600_000)).toBeGreaterThan(0);
 });
 
 test('a right password forgets the wrong ones before it', () => {
   const guesses = new LoginThrottle();
   for (let count = 0; count < 5; count += 1) guesses.take(attacker, 0);
-  guesses.forgive(attacker, 0);
+  guesses.refund(attacker, 0);
   expect(guesses.take(attacker, 0)).toBe(0);
 });

@@ -118,7 +118,7 @@ test('only a few passwords are checked at a time, and a bounded number waits', a
     inside -= 1;
     return true;
   };
-  const results = Array.from({ length: 6 }, () => turnstile.pass(work));
+  const results = Array.from({ length: 6 }, () => turnstile.run(work));
   expect(await results[5]).toBeNull();
   for (let left = 5; left > 0; left -= 1) {
     await expect.poll(() => releases.length).toBeGreaterThan(0);

@@ -16,7 +16,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from '@/lib/services/health/timeline/period-store';
-import { followPeriods } from '@/lib/services/health/timeline/periods';
+import { trackPeriods } from '@/lib/services/health/timeline/periods';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
@@ -167,7 +167,7 @@ test('each failing check is a problem, an alert and a period of its own, for tho
   for (const now of [0, 30_000]) alerts.update(conditions(), now, () => false);
   expect(alerts.waiting().map(({ condition }) => condition.check)).toEqual(['leaders', 'flag']);
   const store = new PeriodStore(metricsDatabase());
-  store.put('main', followPeriods([], problemsOf(main), 5));
+  store.put('main', trackPeriods([], problemsOf(main), 5));
   expect(
     store
       .open('main')

@@ -240,5 +240,5 @@ test.each([
     await new Promise((resolve) => setImmediate(resolve));
   }
   expect(count).toBe(searches);
-  expect(origins.recall([problem])[0]!.origin).toEqual(shown);
+  expect(origins.explainCached([problem])[0]!.origin).toEqual(shown);
 });

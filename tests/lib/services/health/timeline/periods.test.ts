@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { periodGapMaxMs, followPeriods, type Period } from '@/lib/services/health/timeline/periods';
+import { periodGapMaxMs, trackPeriods, type Period } from '@/lib/services/health/timeline/periods';
 
 /** From when to when problems held, told from what is wrong at each look. */
 
@@ -18,7 +18,7 @@ function follow(found: readonly boolean[], stepMs = 10_000): Period[] {
   found.forEach((holds, index) => {
     const now = start + index * stepMs;
     if (holds && found[index - 1] !== true) since = now;
-    followed = followPeriods(followed, holds ? [slow(since)] : [], now);
+    followed = trackPeriods(followed, holds ? [slow(since)] : [], now);
     for (const period of followed) all.set(period.began, period);
   });
   return [...all.values()].sort((left, right) => left.began - right.began);
@@ -38,26 +38,26 @@ test('its end is known at the first look that does not find it, and taken back w
 });
 
 test('it keeps its worst figures and its first begin, however far back the readings reach later', () => {
-  const first = followPeriods([], [slow(start - 20_000, 500)], start);
-  const worst = followPeriods(first, [slow(start - 10_000, 1_500)], start + 10_000);
-  const [period] = followPeriods(worst, [slow(start, 300)], start + 20_000);
+  const first = trackPeriods([], [slow(start - 20_000, 500)], start);
+  const worst = trackPeriods(first, [slow(start - 10_000, 1_500)], start + 10_000);
+  const [period] = trackPeriods(worst, [slow(start, 300)], start + 20_000);
   expect(period).toMatchObject({ began: start - 20_000, seen: start + 20_000, problem: { value: 1_500 } });
 });
 
 test('what is compared with a day ago begins when it is found', () => {
   const grown: Problem = { ...slow(start - 86_400_000), kind: 'moreZnodes', member: null };
-  expect(followPeriods([], [grown], start)[0]?.began).toBe(start);
+  expect(trackPeriods([], [grown], start)[0]?.began).toBe(start);
 });
 
 test('after a long pause of the console the old period ends where it was last seen, and another begins', () => {
-  const before = followPeriods([], [slow(start)], start);
+  const before = trackPeriods([], [slow(start)], start);
   const later = start + 3_600_000;
-  const after = followPeriods(before, [slow(later - 5_000)], later);
+  const after = trackPeriods(before, [slow(later - 5_000)], later);
   expect(spans(after)).toEqual([
     [3_595_000, null],
     [0, 0],
   ]);
-  expect(spans(followPeriods(after, [slow(later)], later + 10_000))).toEqual([[3_595_000, null]]);
+  expect(spans(trackPeriods(after, [slow(later)], later + 10_000))).toEqual([[3_595_000, null]]);
 });
 
 test('periods of one problem never overlap, and cover each look at which it held', () => {

@@ -7,12 +7,12 @@ test('a process that hangs does not count as up to date until it is heard again'
     reported.push(`${phase} ${behindSeconds}`),
   );
   const pass = (seconds: number): void => {
-    for (let second = 0; second < seconds; second += 1) heartbeat.secondPassed();
+    for (let second = 0; second < seconds; second += 1) heartbeat.tick();
   };
-  heartbeat.heard({ phase: 'level', reason: null, zxid: '0x1', znodes: 1, newestId: 0 });
+  heartbeat.beat({ phase: 'level', reason: null, zxid: '0x1', znodes: 1, newestId: 0 });
   pass(4);
-  heartbeat.heard();
+  heartbeat.beat();
   pass(6);
-  heartbeat.heard();
+  heartbeat.beat();
   expect(reported).toEqual(['level 0', 'lagging 5', 'lagging 6', 'level 0']);
 });

@@ -37,14 +37,14 @@ test('a browser that takes nothing any more is let go after a minute, and was se
   const stream = new LiveStream('s', new EventRing(10));
   stream.attach(sink, session, null, false);
   vi.advanceTimersByTime(heartbeatMs * 10);
-  expect(stream.isRead).toBe(true);
+  expect(stream.hasReader).toBe(true);
   expect(sent.filter((text) => text.startsWith(': heartbeat'))).toHaveLength(10);
   ready = false;
   const before = sent.length;
   vi.advanceTimersByTime(heartbeatMs * 3);
-  expect(stream.isRead).toBe(true);
+  expect(stream.hasReader).toBe(true);
   vi.advanceTimersByTime(heartbeatMs);
-  expect([stream.isRead, isClosed(), sent.length]).toEqual([false, true, before]);
+  expect([stream.hasReader, isClosed(), sent.length]).toEqual([false, true, before]);
 });
 
 test('a watch that could not be counted is tried again when it is asked for again', () => {
@@ -65,7 +65,7 @@ test('a brief answer ends with what there is, and the next one goes on from ther
   const first = sinkOf(() => true, true);
   stream.attach(first.sink, session, null, false);
   expect(first.sent.join('')).toContain('"brief":true');
-  expect([first.isClosed(), stream.isRead]).toEqual([true, true]);
+  expect([first.isClosed(), stream.hasReader]).toEqual([true, true]);
   stream.retarget([{ path: '/a', mode: 'node' }]);
   const seen = ring.lastSeq;
   stream.offer(ring.push(event('/a')));
@@ -75,7 +75,7 @@ test('a brief answer ends with what there is, and the next one goes on from ther
   expect(second.sent.join('')).toMatch(/event: overview[^]*event: znode\nid: s:1\ndata: .*"path":"\/a"/);
   expect(second.isClosed()).toBe(true);
   vi.advanceTimersByTime(10_000);
-  expect(stream.isRead).toBe(false);
+  expect(stream.hasReader).toBe(false);
 });
 
 test('a browser keeps three connections, and a program without a name as many as it likes', () => {

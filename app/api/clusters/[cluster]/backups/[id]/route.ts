@@ -20,7 +20,7 @@ export const PUT = clusterRoute(
 export const POST = clusterRoute(
   { right: 'backups', where: 'somewhere', act: 'arrange', body: z.strictObject({}), reply: backupsResponse },
   (cluster, { params }) => {
-    backupScheduler().ask(findSchedule(cluster, params.id ?? ''));
+    backupScheduler().request(findSchedule(cluster, params.id ?? ''));
     return backupsOf(cluster);
   },
 );

@@ -6,18 +6,18 @@ import { dropUpload, readUpload, writePart } from '@/lib/services/bulk/transfer/
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-const prepares = { right: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView } as const;
+const options = { right: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView } as const;
 
 export const GET = clusterGet(
   { right: 'jobs', where: 'somewhere', reply: uploadView },
   (cluster, { params }) => readUpload(cluster, params.id ?? ''),
 );
 
-export const PUT = clusterRoute({ ...prepares, query: uploadQuery }, (cluster, { params, query, request }) =>
+export const PUT = clusterRoute({ ...options, query: uploadQuery }, (cluster, { params, query, request }) =>
   writePart(cluster, requireBytes(request), { id: params.id ?? '', at: query.at }),
 );
 
-export const DELETE = clusterRoute(prepares, async (cluster, { params }) => {
+export const DELETE = clusterRoute(options, async (cluster, { params }) => {
   const id = params.id ?? '';
   const view = readUpload(cluster, id);
   await dropUpload(cluster, id);

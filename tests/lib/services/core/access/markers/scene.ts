@@ -5,7 +5,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from '@/lib/services/health/timeline/period-store';
-import { followPeriods } from '@/lib/services/health/timeline/periods';
+import { trackPeriods } from '@/lib/services/health/timeline/periods';
 import { kafkaOf } from '../../../../../support/lens-trees/kafka';
 import { asUser, rulesWith } from '../../../../../support/people';
 import { plant } from '../../../../../support/plant';
@@ -230,7 +230,7 @@ export async function useFeatures(operator: Caller, client: ZooKeeperClient): Pr
   operator.ids['tokens'] = tokens.map((token: { id: string }) => token.id);
   const problems = problemsOf(findCluster('main'));
   expect(problems.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['check', 'drift']));
-  new PeriodStore(metricsDatabase()).put('main', followPeriods([], problems, Date.now()));
+  new PeriodStore(metricsDatabase()).put('main', trackPeriods([], problems, Date.now()));
   return files;
 }
 

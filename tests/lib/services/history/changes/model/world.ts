@@ -159,13 +159,13 @@ export class World {
     await clusterRecorder(this.cluster).stop();
     const recorder = this.recording?.recorder;
     this.recording = null;
-    if (recorder !== undefined && isKilled) recorder.notes.flush = () => undefined;
+    if (recorder !== undefined && isKilled) recorder.applier.flush = () => undefined;
     await recorder?.stop();
   }
 
   /** Lets time pass once the recorder has what happened. */
   async pass(ms: number): Promise<void> {
-    const notes = this.recording?.recorder.notes;
+    const notes = this.recording?.recorder.applier;
     const last = this.server.database.lastApplied;
     while (notes !== undefined && BigInt.asUintN(32, last) > 0n && notes.lastApplied < last) await turn();
     if (ms > 1) await clusterRecorder(this.cluster).catchUp({ stats: [] });
@@ -175,7 +175,7 @@ export class World {
   /** The history has all that happened. */
   async recorded(): Promise<void> {
     await this.pass(2);
-    this.recording?.recorder.notes.flush();
+    this.recording?.recorder.applier.flush();
   }
 
   /** What a recorder does every ten seconds: it thins, packs and drops. */
