@@ -3,6 +3,8 @@ import { chmodSync, chownSync, mkdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { openAccounts } from '@/lib/access/accounts/database';
+import { Tokens } from '@/lib/access/accounts/tokens';
 import { startConsole, type RunningConsole } from '../support/console';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
@@ -55,6 +57,21 @@ test('users are added, changed, listed and removed', () => {
   expect(zoodeck('user remove ann')).toMatchObject({ status: 0, out: 'Removed ann.\n' });
   expect(zoodeck('user remove ann')).toMatchObject({ status: 1, out: '' });
   expect(statSync(path.join(home, 'data/console/access.db')).mode & 0o777).toBe(0o600);
+});
+
+test('removing a user removes that user’s tokens, and keeps a service token of the same name', () => {
+  const data = path.join(home, 'owned');
+  zoodeck('user add ann', 'correct horse', data);
+  const db = openAccounts(data);
+  try {
+    const tokens = new Tokens(db);
+    for (const owner of ['ann', null])
+      tokens.add({ name: 'deploy', owner, groups: [], limits: null, ends: null });
+    expect(zoodeck('user remove ann', '', data).status).toBe(0);
+    expect(tokens.list()).toMatchObject([{ name: 'deploy', owner: null }]);
+  } finally {
+    db.close();
+  }
 });
 
 test.each([
