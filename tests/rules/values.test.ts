@@ -6,7 +6,7 @@ import { sources } from '../support/sources';
 const reads = new RegExp(
   [
     /\.getData\(|\breadParts\(|\bpreviewItem\(|\bdata: true\b/, // From members
-    /\.images\(\)|\bkeptOf\(/, // From a recorder
+    /\.images\(\)|\bkeptChangeOf\(/, // From a recorder
     /journal\(\)\s*\.(get|findItem|jobItems)\(|\bitems\.(all|get|next)\(/, // From the journal and from plans
     /\bcreateReadStream\(|\bopenFileSide\(/, // From files
   ]
@@ -23,7 +23,6 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/jobs/apply',
     'bulk/jobs/job-run',
     'core/journal/image',
-    'core/journal/journal-store',
     'core/journal/observe',
     'history/recorder/watch-recorder',
   ],
