@@ -81,7 +81,7 @@ export const bugs = {
     file: 'lib/recipes/claim.ts',
     from: 'while (!guard.isOver) {',
     to: 'while (!guard.lost.aborted) {',
-    also: { file: 'lib/recipes/claim.ts', from: 'if (this.ending === null) {', to: '{' },
+    also: { file: 'lib/recipes/claim.ts', from: 'if (this.outcome === null) {', to: '{' },
   },
   'waits for a partner of a barrier that has left and come again': {
     story: 'barrier',
