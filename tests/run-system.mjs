@@ -69,7 +69,9 @@ if (files.length === 0 || !files.every(canRun)) {
   refuse(lines.join('\n'));
 }
 
-const ownNetwork = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
+// The programs in tests/field listen on fixed ports below 47,000, which outgoing connections must not take.
+const highPorts = 'echo 47000 65535 > /proc/sys/net/ipv4/ip_local_port_range';
+const ownNetwork = ['unshare', '--net', 'sh', '-c', `${highPorts}; ip link set lo up && exec "$@"`, 'sh'];
 const canUnshare = isRoot() && existsSync('/usr/bin/ip');
 
 /** The steps that have files to run. */
