@@ -121,6 +121,7 @@ export class Queue {
     });
     // An item that was deleted meanwhile has no czxid.
     const czxidOf = (name: string): bigint => this.czxids.get(name) ?? 0n;
+    // not wide: only the sign of the difference matters.
     return names.sort((a, b) => Number(czxidOf(a) - czxidOf(b)));
   }
 

@@ -54,7 +54,7 @@ describe('heavy reads', () => {
       reads: new Map([['reports', { count: times * count, bytes: times * bytes, most: 0 }]]),
     }));
   const value = { path: '/reports/all', what: 'value', bytes: 1_000_000 } as const;
-  const looks = [
+  const snapshots = [
     look(now - 10_000, { '10.0.0.1:1': 0, '10.0.0.1:2': 0, '10.0.0.2:3': 0 }),
     look(now, { '10.0.0.1:1': 150, '10.0.0.1:2': 150, '10.0.0.2:3': 20 }),
   ];
@@ -62,7 +62,7 @@ describe('heavy reads', () => {
     new Map([['reports', { top: '/reports', znodes, isWhole: true }]]);
 
   test('name the znode, and the host behind several connections', () => {
-    const known = { looks, namespaces: namespaces(150, 150_001_800), large: large(value) };
+    const known = { snapshots, namespaces: namespaces(150, 150_001_800), large: large(value) };
     expect(said([sends], known)).toEqual([
       'note: /reports/all has 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
     ]);
@@ -72,17 +72,21 @@ describe('heavy reads', () => {
 
   test('say less where two values are as large, and nothing while answers are many and small', () => {
     const twins = large(value, { ...value, path: '/reports/old' });
+    expect(said([sends], { snapshots, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
+      'note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports',
+    ]);
     expect(
-      said([sends], { snapshots: looks, namespaces: namespaces(150, 150_001_800), large: twins }),
-    ).toEqual(['note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports']);
-    expect(
-      said([sends], { snapshots: looks, namespaces: namespaces(300_000, 150_000_000), large: large(value) }),
+      said([sends], {
+        snapshots,
+        namespaces: namespaces(300_000, 150_000_000),
+        large: large(value),
+      }),
     ).toEqual([]);
   });
 
   test('name a list of children, and the console where it reads itself', () => {
     const list = large({ path: '/reports', what: 'children', bytes: 390_000 });
-    const known = { looks, namespaces: namespaces(150, 58_501_200), large: list };
+    const known = { snapshots, namespaces: namespaces(150, 58_501_200), large: list };
     expect(said([sends], { ...known, ownSession: 1n })[0]).toMatch(
       /^note: The list of children of \/reports has 381 KiB, and clients read it 30 times a second/,
     );
@@ -125,12 +129,12 @@ describe('sessions that come and go', () => {
   const loop = trail('zk1', { connects: 225 });
 
   test('are of the host whose sessions are there in one reading only', () => {
-    const looks = [
+    const snapshots = [
       look(now - 20_000, { '10.0.0.1:1': 900, '10.0.0.2:2': 1 }),
       look(now - 10_000, { '10.0.0.1:1': 950, '10.0.0.2:3': 1, '10.0.0.3:4': 1 }),
       look(now, { '10.0.0.1:1': 990, '10.0.0.3:4': 3 }),
     ];
-    expect(said([loop], { snapshots: looks })).toEqual([
+    expect(said([loop], { snapshots })).toEqual([
       'warn: 10.0.0.2 opens and closes 45 sessions a second at zk1',
     ]);
     expect(said([loop])).toEqual(['warn: Clients open and close 45 sessions a second at zk1']);
