@@ -29,7 +29,7 @@ const words = {
     submit: 'Log in',
     wrong: 'The name or the password is wrong',
     menu: 'Logged in as ann',
-    rights: 'My rights',
+    rights: 'My permissions',
     no: 'No, no role allows this',
     isOut: 'You are logged out',
   },
@@ -103,7 +103,7 @@ test('an operator asks about somebody else', async () => {
   await page.getByLabel('Groups').fill('sre');
   await page.getByLabel('Path').fill('/app/**');
   await press(page, 'Enter');
-  await page.getByRole('heading', { name: 'Rights of bob' }).waitFor();
+  await page.getByRole('heading', { name: 'Permissions of bob' }).waitFor();
   await page.getByText('Yes, this is allowed').waitFor();
   await page.getByText('through group:sre').waitFor();
   await close();

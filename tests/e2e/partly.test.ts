@@ -73,7 +73,7 @@ test('what roles do not grant says why, in its menu and on the way down', async 
   await page.keyboard.press('Escape');
   await page.getByRole('navigation', { name: 'Path' }).getByRole('button', { name: 'app' }).click();
   await page.getByText('You see only the way to what your roles grant').waitFor();
-  expect(await page.getByRole('link', { name: 'My rights' }).last().getAttribute('href')).toBe(
+  expect(await page.getByRole('link', { name: 'My permissions' }).last().getAttribute('href')).toBe(
     '/account/rights',
   );
   expect(await axeFaultsLightAndDark(page)).toEqual([]);

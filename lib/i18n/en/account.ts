@@ -34,14 +34,14 @@ export const account = {
   },
   menu: {
     label: 'Logged in as {name}',
-    rights: 'My rights',
+    rights: 'My permissions',
     tokens: 'Tokens',
     logOut: 'Log out',
     byProxy: 'at the proxy',
   },
   rights: {
-    title: 'My rights',
-    of: 'Rights of {name}',
+    title: 'My permissions',
+    of: 'Permissions of {name}',
     arrived: 'What arrived with the login',
     by: 'Logged in',
     ways: {
@@ -60,7 +60,7 @@ export const account = {
       'The provider sent no claim {claim}. What it sent is listed under claims. An operator can choose another one with login.oidc.groupsClaim.',
     question: 'May I do this?',
     questionOf: 'May {name} do this?',
-    right: 'Right',
+    right: 'Permission',
     cluster: 'Cluster',
     path: 'Path',
     pathHelp: 'Such as /app, or /app/** with everything below it. Empty for the whole cluster.',
@@ -72,7 +72,7 @@ export const account = {
     no: 'No, no role allows this',
     limited: 'The token allows less than the roles of its owner.',
     noNext:
-      'Ask an operator for a role with this right for this path, or to add you to a group that has one.',
+      'Ask an operator for a role with this permission for this path, or to add you to a group that has one.',
     roles: 'Roles',
     noRoles: 'No role applies to {name}',
     noRolesNext: 'An operator can add the name or a group to a role in the console’s configuration.',
@@ -84,7 +84,7 @@ export const account = {
       grants: 'Allows it',
       who: 'Does not apply to this person',
       cluster: 'Not for this cluster',
-      right: 'Does not have this right',
+      right: 'Does not have this permission',
       path: 'Not for this path',
     },
     names: {

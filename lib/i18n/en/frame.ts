@@ -22,7 +22,7 @@ export const frame = {
     api: 'API',
     login: 'Log in',
     loggedOut: 'Logged out',
-    rights: 'My rights',
+    rights: 'My permissions',
   },
   groups: { cluster: 'Cluster', data: 'Data', clients: 'Clients', tools: 'Tools' },
   /** Names of the pages that Changes replaced, separated by spaces. */

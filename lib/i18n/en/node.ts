@@ -51,7 +51,7 @@ export const node = {
     next: 'This znode leads to others that you may read. Its value and its other children are hidden.',
     hiddenTitle: 'Your roles do not show this path',
     hiddenNext: 'Check the path, or ask an operator for a role that has it.',
-    rights: 'My rights',
+    rights: 'My permissions',
   },
   gone: {
     title: 'This znode no longer exists',

@@ -11,6 +11,7 @@ import {
 } from '@/lib/api/measures';
 import { findingsOf } from './findings';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
+import { minuteMs } from '@/lib/base/duration';
 
 /**
  * Values by field. Unreported fields are absent. Counters are raw values, never rates. `countedAt` is when they were
@@ -78,8 +79,6 @@ export function mergeRows(rows: readonly SampleRow[]): Sample {
   }
   return merged;
 }
-
-export const minuteMs = 60_000;
 
 /** Merges rows, given in time order, to one per member and interval, dated at the interval's start. */
 export function mergeEvery(rows: readonly SampleRow[], everyMs: number): SampleRow[] {

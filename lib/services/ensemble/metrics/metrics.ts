@@ -9,7 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { groupBy } from '@/lib/base/group-by';
-import { minuteMs } from './fields';
+import { minuteMs } from '@/lib/base/duration';
 import { PrometheusHistoryError, prometheusHistory } from './prometheus-history';
 import { coarseMs, minutesKeptMs, SampleStore, samplesKeptMs } from './sample-store';
 import { sampledAt } from './sampler';

@@ -1,7 +1,8 @@
 import 'server-only';
 
 import { groupBy } from '@/lib/base/group-by';
-import { mergeEvery, mergeMinutes, minuteMs, type SampleRow } from './fields';
+import { minuteMs } from '@/lib/base/duration';
+import { mergeEvery, mergeMinutes, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
 import type { Db } from '@/lib/store/sqlite/open';
 

@@ -10,7 +10,8 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
-import { minuteMs, sampleOf } from './fields';
+import { minuteMs } from '@/lib/base/duration';
+import { sampleOf } from './fields';
 import { SampleStore } from './sample-store';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */

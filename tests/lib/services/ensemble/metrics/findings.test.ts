@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { mergeMinutes, minuteMs, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
+import { minuteMs } from '@/lib/base/duration';
+import { mergeMinutes, sampleOf, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { findingsOf } from '@/lib/services/ensemble/metrics/findings';
 import { seriesOf } from '@/lib/services/ensemble/metrics/series';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';

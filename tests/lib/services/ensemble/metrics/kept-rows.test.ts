@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { counterNames, findingNames, gaugeNames } from '@/lib/api/measures';
-import { minuteMs, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
+import { minuteMs } from '@/lib/base/duration';
+import type { Sample, SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { readMetrics } from '@/lib/services/ensemble/metrics/metrics';
 import { coarseMs, SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { SharedAnswers } from '@/lib/services/ensemble/metrics/shared-answers';
