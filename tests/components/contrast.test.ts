@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { tokenColors } from '@/components/node/value/reader/tokens';
 
 // The tokens of app/globals.css, read as they stand: every pair that carries text meets WCAG AA (4.5 to 1) in both
 // themes, and every mark that carries meaning by its colour meets 3 to 1.
@@ -59,6 +60,14 @@ describe.each(['light', 'dark'] as const)('%s', (theme) => {
       ...roles.map((role) => `role-${role}`),
     ].flatMap((ink) => ['surface', 'hover'].map((ground) => [ink, ground] as [string, string])),
   ])('%s reads on %s', (ink, ground) => expect(ratio(ink, ground)).toBeGreaterThanOrEqual(4.5));
+
+  test.each(
+    Object.values(tokenColors).flatMap((classes) =>
+      ['good-soft', 'danger-soft'].map((ground) => [/text-(\S+)/.exec(classes)![1]!, ground]),
+    ),
+  )('the syntax colour %s reads on a changed line, which is %s', (ink, ground) =>
+    expect(ratio(ink, ground)).toBeGreaterThanOrEqual(4.5),
+  );
 
   test.each([
     ...[1, 2, 3, 4, 5, 6].map((index) => `series-${index}`),

@@ -98,4 +98,6 @@ test('the tree shows a broker’s address, and its deletion names the consequenc
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Broker 1 is running.').waitFor();
     await dialog.getByText('kafka-server-stop.sh').waitFor();
+    // The diff loads on demand, and axe must see its colours.
+    await dialog.locator('.cm-changedText').first().waitFor();
   }));
