@@ -17,7 +17,11 @@ export function OpenNotice() {
       <span>
         {t('note')} <span className="hidden sm:inline">{t('next')}</span>
       </span>
-      <button type="button" className="shrink-0 font-medium underline" onClick={() => setHidden(true)}>
+      <button
+        type="button"
+        className="link shrink-0 font-medium !text-current"
+        onClick={() => setHidden(true)}
+      >
         {t('hide')}
       </button>
     </p>

@@ -4,7 +4,7 @@ import { Download } from 'lucide-react';
 import { memo, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ClockAge } from '@/components/ui/clock-age';
+import { Time } from '@/components/ui/time';
 import { Menu, MenuItem } from '@/components/ui/menu';
 import { useNow } from '@/components/ui/now';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
@@ -94,7 +94,7 @@ const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
     {
       key: 'at',
       head: t('columns.at'),
-      cell: ({ at }) => <ClockAge at={Date.parse(at)} ageClassName="text-ink-3" />,
+      cell: ({ at }) => <Time at={Date.parse(at)} ageClassName="text-ink-3" />,
     },
     { key: 'who', head: t('columns.who'), cell: (line) => <WhoCell line={line} onWho={onWho} /> },
     { key: 'act', head: t('columns.act'), cell: ({ act }) => nameOf(act) },
@@ -110,7 +110,7 @@ const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
       cell: (line) => (line.reason !== null || line.details !== null) && <DetailsCell line={line} />,
     },
   ];
-  return <Table stacks label={t('title')} columns={columns} rows={lines} rowKey={({ id }) => id} />;
+  return <Table label={t('title')} columns={columns} rows={lines} rowKey={({ id }) => id} />;
 });
 
 /** Downloads all entries that match the filters, not only those on the page. */

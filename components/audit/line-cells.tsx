@@ -44,7 +44,7 @@ export function WhoCell({ line, onWho }: LineCellProps & { readonly onWho: (who:
           type="button"
           title={t('onlyThis', { what: filter })}
           onClick={() => onWho(filter)}
-          className="max-w-52 truncate text-left font-medium hover:underline"
+          className="link max-w-52 truncate text-left font-medium"
         >
           {name === undefined ? (
             <span className="font-normal text-ink-3">{t('unknownPerson')}</span>
@@ -66,7 +66,7 @@ export function WhereCell({ line }: LineCellProps) {
     <span className="flex min-w-0 flex-col">
       <span className="text-xs text-ink-3">{cluster}</span>
       {path !== null && (
-        <Link href={pagePaths.tree(cluster, path)} className="font-mono text-xs break-all hover:underline">
+        <Link href={pagePaths.tree(cluster, path)} className="link font-mono text-xs break-all">
           <VisibleText text={path} />
         </Link>
       )}
@@ -100,12 +100,12 @@ export function DetailsCell({ line }: LineCellProps) {
           </span>
         ))}
         {typeof change === 'number' && line.cluster !== null && (
-          <Link href={pagePaths.change(line.cluster, change)} className="text-accent-text hover:underline">
+          <Link href={pagePaths.change(line.cluster, change)} className="link">
             {t('history')}
           </Link>
         )}
         {job !== null && line.cluster !== null && (
-          <Link href={pagePaths.jobs(line.cluster, job)} className="text-accent-text hover:underline">
+          <Link href={pagePaths.jobs(line.cluster, job)} className="link">
             {t('plan')}
           </Link>
         )}

@@ -11,7 +11,8 @@ import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Tooltip } from '@/components/ui/tooltip';
-import { AbsoluteTime, Bytes, Num } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Bytes, Num } from '@/components/ui/values';
 import type { BackupFileView, BackupSchedule } from '@/lib/api/backups';
 import { backupFileUrl, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
 import { useDownloads, type Downloads } from '@/lib/queries/download';
@@ -83,7 +84,7 @@ interface FileActions {
 function useColumns({ linkOf, comparisonOf, onDelete, onRestore }: FileActions): Column<BackupFileView>[] {
   const t = useTranslations('backups.files');
   return [
-    { key: 'at', head: t('at'), cell: ({ at }) => <AbsoluteTime at={at} toSecond /> },
+    { key: 'at', head: t('at'), cell: ({ at }) => <Time at={at} /> },
     { key: 'size', head: t('size'), numeric: true, cell: ({ bytes }) => <Bytes value={bytes} /> },
     { key: 'nodes', head: t('nodes'), numeric: true, cell: ({ nodes }) => <Num value={nodes} /> },
     {

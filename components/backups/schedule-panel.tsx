@@ -10,7 +10,7 @@ import { formatNumber } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
@@ -122,7 +122,7 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
       </Fact>
       {nextAt !== null && running === null && !asked && (
         <Fact name={t('next')}>
-          <AbsoluteTime at={nextAt} toSecond />
+          <Time at={nextAt} />
         </Fact>
       )}
       <Fact name={t('keep')}>{t('keepCount', { count: keep })}</Fact>
@@ -143,7 +143,7 @@ function LastRun({ schedule }: { readonly schedule: BackupSchedule }) {
   if (last === null) return t('never');
   return (
     <>
-      <RelativeTime at={last.at} />
+      <Time at={last.at} />
       {last.fault === null && last.unread > 0 && (
         <span className="text-warn-text"> {t('unread', { count: last.unread })}</span>
       )}

@@ -6,7 +6,8 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { Link } from '@/components/ui/link';
 import { WhoCell } from '@/components/ui/record-cells';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { AbsoluteTime, CopyButton, CopyId, RelativeTime, Unknown } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyButton, CopyId, Unknown } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
@@ -70,18 +71,12 @@ function Fact({ name, children }: { readonly name: string; readonly children: Re
 function When({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('journal.recorded');
   const since = change.recorded?.since ?? null;
-  if (since === null)
-    return (
-      <>
-        <AbsoluteTime at={change.at} />
-        <RelativeTime at={change.at} className="text-ink-2" />
-      </>
-    );
+  if (since === null) return <Time at={change.at} precise />;
   return (
     <span>
       {t.rich('between', {
-        from: () => <AbsoluteTime at={since} toSecond />,
-        to: () => <AbsoluteTime at={change.at} toSecond />,
+        from: () => <Time at={since} />,
+        to: () => <Time at={change.at} />,
       })}
     </span>
   );
@@ -130,10 +125,7 @@ function Client({ cluster, change }: { readonly cluster: string; readonly change
         {typeof session === 'string' ? (
           <>
             <CopyId id={session} what={t('session')} />
-            <Link
-              href={pagePaths.sessions(cluster, { id: session })}
-              className="text-accent-text hover:underline"
-            >
+            <Link href={pagePaths.sessions(cluster, { id: session })} className="link">
               {t('openSession')}
             </Link>
           </>

@@ -4,9 +4,9 @@ import { Cable, TriangleAlert, Undo2, UserRound } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { ClockAge } from '@/components/ui/clock-age';
 import { CopyRoute } from '@/components/ui/copy-route';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
+import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeKind, ChangeRow } from '@/lib/api/changes';
@@ -37,7 +37,7 @@ export function ChangeGrid({ cluster, items, openId, onChange, onPath }: ChangeG
       key: 'at',
       head: t('at'),
       width: 'clamp(64px, 11vw, 150px)',
-      cell: ({ at }) => <ClockAge at={at} className="text-xs" ageClassName="hidden text-ink-3 lg:inline" />,
+      cell: ({ at }) => <Time at={at} className="text-xs" ageClassName="hidden text-ink-3 lg:inline" />,
     },
     {
       key: 'what',

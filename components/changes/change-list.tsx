@@ -8,7 +8,7 @@ import type { ChangesResponse } from '@/lib/api/changes';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
 import { useRecorder } from '@/lib/queries/recorder';
 import { ChangeTable } from './change-table';
@@ -40,7 +40,7 @@ export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProp
             t('emptyNext')
           ) : (
             <>
-              {t('emptySince')} <AbsoluteTime at={since} toSecond />
+              {t('emptySince')} <Time at={since} />
             </>
           )}
         </EmptyState>
@@ -57,7 +57,7 @@ export function ChangeList({ cluster, filter, withPath, onOpen }: ChangeListProp
         {since === null && <JournalRetention kept={pages[0]?.kept} durable={pages[0]?.durable ?? true} />}
         {since !== null && (
           <span className="text-xs text-ink-3">
-            {tRecorder('oldest')} <AbsoluteTime at={since} toSecond />
+            {tRecorder('oldest')} <Time at={since} />
           </span>
         )}
         {query.hasNextPage && (

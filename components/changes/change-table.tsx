@@ -6,7 +6,7 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { CopyRoute } from '@/components/ui/copy-route';
 import { OpenCell, PathCell, ReasonCell, WhoCell } from '@/components/ui/record-cells';
 import { Table, type Column } from '@/components/ui/table';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ChangeOutcome, ChangeRow } from '@/lib/api/changes';
 import { useClusters } from '@/lib/queries/clusters';
 import { recordedAuthor, useRecordedDetails } from './recorded-text';
@@ -31,7 +31,7 @@ export function ChangeTable({ cluster, label, changes, withPath, onOpen }: Chang
   const clusters = useClusters().data?.clusters ?? [];
   const recordedDetails = useRecordedDetails();
   const columns: Column<ChangeRow>[] = [
-    { key: 'at', head: t('at'), cell: ({ at }) => <RelativeTime at={at} /> },
+    { key: 'at', head: t('at'), cell: ({ at }) => <Time at={at} /> },
     {
       key: 'kind',
       head: t('kind'),

@@ -10,7 +10,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { RecorderView } from '@/lib/api/recorder';
 import { formatNumber } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
@@ -214,7 +214,7 @@ function Footer({ cluster, list, recorder }: FooterProps) {
       </span>
       {recorder !== null && recorder.kept !== null ? (
         <span className="text-xs text-ink-3">
-          {tRecorder('oldest')} <AbsoluteTime at={recorder.kept.since} toSecond />
+          {tRecorder('oldest')} <Time at={recorder.kept.since} />
         </span>
       ) : (
         kept !== undefined && <JournalRetention kept={kept.kept} durable={kept.durable} />

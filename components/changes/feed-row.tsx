@@ -49,7 +49,7 @@ export function FeedEventRow({ row, pinned, onPin, onOpen }: FeedEventRowProps) 
         type="button"
         onClick={() => onOpen(event.path)}
         title={`${event.path} ${details}`}
-        className="block min-w-0 truncate text-left font-mono text-xs hover:underline"
+        className="link block min-w-0 truncate text-left font-mono text-xs"
         aria-label={t('openPath', { path: event.path })}
       >
         <VisibleText text={event.path} />

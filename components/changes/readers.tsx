@@ -6,7 +6,7 @@ import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
 import { pagePaths } from '@/lib/queries/paths';
@@ -65,7 +65,7 @@ function ReadersReport({ cluster, data }: { readonly cluster: string; readonly d
         {before !== null && (
           <span className="text-xs text-ink-3">
             {' '}
-            {t('compared')} <AbsoluteTime at={before} toSecond />
+            {t('compared')} <Time at={before} />
           </span>
         )}
       </p>
@@ -73,10 +73,7 @@ function ReadersReport({ cluster, data }: { readonly cluster: string; readonly d
         <ul className="max-h-48 divide-y divide-line overflow-y-auto rounded-base border border-line">
           {readers.map(({ session, client, state }) => (
             <li key={session} className="flex min-h-7 flex-wrap items-center gap-x-3 px-2 text-xs">
-              <Link
-                href={pagePaths.sessions(cluster, { id: session })}
-                className="font-mono text-accent-text hover:underline"
-              >
+              <Link href={pagePaths.sessions(cluster, { id: session })} className="link font-mono">
                 {session}
               </Link>
               <span className="grow font-mono text-ink-2">{client}</span>

@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Popover } from '@/components/ui/popover';
 import { ErrorNote } from '@/components/ui/states';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { RecorderView } from '@/lib/api/recorder';
 import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { useSetRecorder } from '@/lib/queries/recorder';
@@ -55,7 +55,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
         <>
           <p>{t(`pauses.${pause.cause}`)}</p>
           <p>
-            {t('resumes')} <AbsoluteTime at={pause.until} toSecond className="text-ink" />
+            {t('resumes')} <Time at={pause.until} className="text-ink" />
           </p>
         </>
       )}
@@ -65,7 +65,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
       {kept !== null && (
         <>
           <p>
-            {t('reaches')} <AbsoluteTime at={kept.since} toSecond className="text-ink" />
+            {t('reaches')} <Time at={kept.since} className="text-ink" />
           </p>
           {/* The size is hidden from users who see only part of the tree. */}
           {kept.bytes > 0 && (

@@ -4,7 +4,8 @@ import { Pencil, Trash2 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { IconButton } from '@/components/ui/button';
-import { AbsoluteTime, CopyButton, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { CheckView } from '@/lib/api/checks';
 import { rootOf } from '@/lib/api/check-grammar';
@@ -40,11 +41,11 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
         <h3 className="min-w-0 text-sm font-semibold wrap-anywhere">{name}</h3>
         {since !== null && (
           <span className="text-xs text-ink-2">
-            {t('since')} <AbsoluteTime at={since} toSecond />
+            {t('since')} <Time at={since} />
           </span>
         )}
         <span className="ml-auto flex items-center gap-1 text-xs text-ink-3">
-          {result !== null && <RelativeTime at={result.at} className="mr-1" />}
+          {result !== null && <Time at={result.at} className="mr-1" />}
           {isConfigured ? (
             <Badge>{t('configured')}</Badge>
           ) : (

@@ -30,7 +30,7 @@ export function CheckResultSummary({ cluster, result, isPreview = false }: Check
               {isPreview ? (
                 text
               ) : (
-                <Link href={pagePaths.tree(cluster, path)} className="inline-block underline">
+                <Link href={pagePaths.tree(cluster, path)} className="link inline-block">
                   {text}
                 </Link>
               )}

@@ -8,7 +8,7 @@ import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { useToast } from '@/components/ui/toast';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { SavedView } from '@/lib/api/saved-comparisons';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 import { SideName } from './side-name';
@@ -34,7 +34,7 @@ export function SavedList({ cluster, onOpen }: SavedListProps) {
         <button
           type="button"
           aria-label={t('open', { name: saved.name })}
-          className="text-left text-accent-text hover:underline"
+          className="link text-left"
           onClick={() => onOpen(saved)}
         >
           {saved.name}
@@ -45,7 +45,7 @@ export function SavedList({ cluster, onOpen }: SavedListProps) {
     {
       key: 'ran',
       head: t('columns.ran'),
-      cell: ({ last }) => (last === null ? null : <RelativeTime at={last.at} />),
+      cell: ({ last }) => (last === null ? null : <Time at={last.at} />),
       className: 'whitespace-nowrap',
     },
     {
@@ -80,7 +80,7 @@ export function SavedList({ cluster, onOpen }: SavedListProps) {
   return (
     <Panel flush title={t('title')} className="mt-3">
       {step.error !== null && <ErrorNote error={step.error} className="m-3" />}
-      <Table stacks label={t('title')} columns={columns} rows={data.comparisons} rowKey={({ id }) => id} />
+      <Table label={t('title')} columns={columns} rows={data.comparisons} rowKey={({ id }) => id} />
     </Panel>
   );
 }

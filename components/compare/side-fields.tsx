@@ -9,7 +9,7 @@ import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { TimeField } from '@/components/ui/time-field';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { dayMs } from '@/lib/base/duration';
 import { pathError } from '@/lib/protocol/path';
@@ -170,7 +170,7 @@ function BackupFields({
                 { value: '', label: t('newest') },
                 ...schedule.files.map(({ name, at }) => ({
                   value: name,
-                  label: <AbsoluteTime at={at} toSecond />,
+                  label: <Time at={at} />,
                 })),
               ]}
             />

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { ClusterPathLabel } from '@/components/ui/copy-route';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { useClusters } from '@/lib/queries/clusters';
 
@@ -18,7 +18,7 @@ export function SideName({ side }: { readonly side: ComparedSide }) {
   return (
     <span className="inline-flex flex-wrap items-center gap-x-2">
       <ClusterPathLabel cluster={side.cluster} path={side.path} clusters={clusters} />
-      {side.kind === 'tree' && side.at !== undefined && <AbsoluteTime at={side.at} toSecond />}
+      {side.kind === 'tree' && side.at !== undefined && <Time at={side.at} />}
       {side.kind === 'backup' && (
         <span className="text-xs text-ink-2">{side.file ?? `${t('kinds.backup')}: ${t('newest')}`}</span>
       )}

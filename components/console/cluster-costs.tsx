@@ -6,7 +6,8 @@ import { useDisplay } from '@/components/ui/display';
 import { formatMeasure } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
-import { Num, RelativeTime, Unknown } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Num, Unknown } from '@/components/ui/values';
 import type { ConsoleResponse } from '@/lib/api/console';
 
 type Cost = ConsoleResponse['clusters'][number];
@@ -61,7 +62,7 @@ export function ClusterCosts({ report, current }: ClusterCostsProps) {
         key: 'sampled',
         head: t('columns.sampled'),
         numeric: true,
-        cell: ({ sampledAt }) => (sampledAt === null ? <Unknown /> : <RelativeTime at={sampledAt} />),
+        cell: ({ sampledAt }) => (sampledAt === null ? <Unknown /> : <Time at={sampledAt} />),
       },
     ];
   }, [t, session, limits]);

@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ApprovalView, JobView } from '@/lib/api/jobs';
 import { useDecision } from '@/lib/queries/jobs';
 
@@ -47,7 +47,7 @@ export function JobProposal({ view: { proposal } }: { readonly view: JobView }) 
 function ApprovalEntry({ words, entry }: { readonly words: string; readonly entry: ApprovalView['asked'] }) {
   return (
     <p className="wrap-anywhere">
-      {words} <RelativeTime at={entry.at} />
+      {words} <Time at={entry.at} />
       {entry.note !== null && <span className="block text-ink-2">{entry.note}</span>}
     </p>
   );

@@ -24,7 +24,7 @@ export function JobBrief({ view }: { readonly view: JobView }) {
           {view.items > view.sample.length && t('more', { count: view.items - view.sample.length })}
         </div>
       )}
-      <Link href={pagePaths.jobs(view.cluster, view.id)} className="w-fit text-accent-text underline">
+      <Link href={pagePaths.jobs(view.cluster, view.id)} className="link w-fit">
         {t('openPlan')}
       </Link>
     </div>

@@ -19,7 +19,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { OpenCell, PathCell, ReasonCell, WhoCell } from '@/components/ui/record-cells';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { JobState, JobView } from '@/lib/api/jobs';
 import { useClusters } from '@/lib/queries/clusters';
 import { useJobs } from '@/lib/queries/jobs';
@@ -58,7 +58,7 @@ function useColumns(onOpen: (id: string) => void): Column<JobView>[] {
   const kinds = useTranslations('journal.kinds');
   const clusters = useClusters().data?.clusters ?? [];
   return [
-    { key: 'when', head: t('when'), cell: ({ plannedAt }) => <RelativeTime at={plannedAt} /> },
+    { key: 'when', head: t('when'), cell: ({ plannedAt }) => <Time at={plannedAt} /> },
     {
       key: 'what',
       head: t('what'),

@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { JobRequest } from '@/lib/api/jobs';
 
 /** Shows which changes an undo covers, because the dialog hides the filter or point in time that selected them. */
@@ -12,7 +12,7 @@ export function UndoScope({ request }: { readonly request: JobRequest & { kind: 
   const { session, client, zxid, from, to, kinds } = request;
   const id = (text: string | undefined) =>
     text && <span className="font-mono text-xs break-all">{text}</span>;
-  const time = (at: number | undefined) => at !== undefined && <AbsoluteTime at={at} />;
+  const time = (at: number | undefined) => at !== undefined && <Time at={at} />;
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t('session'), id(session)],
     [t('client'), id(client)],

@@ -82,7 +82,7 @@ export const pageGroups: readonly { readonly name: PageGroupName; readonly pages
         href: (cluster) => pagePaths.changes(cluster),
       },
       { name: 'compare', icon: GitCompareArrows, key: 'p', href: (cluster) => pagePaths.compare(cluster) },
-      { name: 'checks', icon: ListChecks, key: 'x', href: pagePaths.checks },
+      { name: 'checks', icon: ListChecks, key: 'x', href: (cluster) => pagePaths.checks(cluster) },
       {
         name: 'backups',
         right: 'backups',

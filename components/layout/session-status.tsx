@@ -16,7 +16,8 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useNow } from '@/components/ui/now';
 import { Popover } from '@/components/ui/popover';
-import { CopyId, Duration, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyId, Duration } from '@/components/ui/values';
 import type { ClusterView, SessionState, SessionView } from '@/lib/api/clusters';
 
 const styles: Record<SessionState | 'offline', { readonly icon: LucideIcon; readonly color: string }> = {
@@ -106,7 +107,7 @@ function SessionFacts({
           </Fact>
         )}
         <Fact name={t('since')}>
-          <RelativeTime at={session.since} />
+          <Time at={session.since} />
         </Fact>
         <Fact name={t('zxid')}>
           <CopyId id={session.zxid} what={common('zxid')} />

@@ -4,7 +4,7 @@ import { CircleCheck, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'luci
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
-import { AbsoluteTime, Since } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { LensView } from '@/lib/api/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { CommandLine } from './command-line';
@@ -30,7 +30,7 @@ export function SinceTime({ at }: { readonly at: number }) {
   const t = useTranslations('lenses');
   return (
     <span className="block text-xs text-ink-2">
-      {t('since')} <AbsoluteTime at={at} toSecond /> (<Since at={at} />)
+      {t('since')} <Time at={at} />
     </span>
   );
 }
@@ -56,11 +56,7 @@ export function FindingList({ cluster, findings }: FindingListProps) {
             <p className="flex flex-wrap items-baseline gap-x-3">
               {since !== null && <SinceTime at={since} />}
               {path !== undefined && (
-                <Link
-                  href={pagePaths.tree(cluster, path)}
-                  title={path}
-                  className="py-1 text-xs text-ink-2 underline"
-                >
+                <Link href={pagePaths.tree(cluster, path)} title={path} className="link py-1 text-xs">
                   {t('znode')}
                 </Link>
               )}

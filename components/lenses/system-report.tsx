@@ -7,7 +7,7 @@ import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensCell, LensReport } from '@/lib/api/lenses';
 import { useLensReport } from '@/lib/queries/lenses';
@@ -39,7 +39,7 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
         }
         note={
           <>
-            {t('read')} <AbsoluteTime at={data.readAt} toSecond />
+            {t('read')} <Time at={data.readAt} />
           </>
         }
         actions={
@@ -96,7 +96,7 @@ function Facts({ cluster, facts }: { readonly cluster: string; readonly facts: L
 
 function ZnodeLink(props: { readonly cluster: string; readonly path: string; readonly text: string }) {
   return (
-    <Link href={pagePaths.tree(props.cluster, props.path)} title={props.path} className="underline">
+    <Link href={pagePaths.tree(props.cluster, props.path)} title={props.path} className="link">
       <VisibleText text={props.text} />
     </Link>
   );
@@ -122,7 +122,6 @@ function ReportTable({ cluster, table }: ReportTableProps) {
         rows={rows}
         rowKey={(_, index) => String(index)}
         className="max-h-120"
-        stacks
       />
     </Panel>
   );
@@ -146,15 +145,11 @@ function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell
       ) : (
         <ZnodeLink cluster={cluster} path={path} text={text} />
       )}
-      {at !== undefined && <AbsoluteTime at={at} toSecond />}
+      {at !== undefined && <Time at={at} />}
       {session !== undefined && (
         <>
           {' '}
-          <Link
-            href={pagePaths.sessions(cluster, { id: session })}
-            title={session}
-            className="text-xs text-ink-2 underline"
-          >
+          <Link href={pagePaths.sessions(cluster, { id: session })} title={session} className="link text-xs">
             {t('session')}
           </Link>
         </>

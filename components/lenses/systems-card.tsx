@@ -53,10 +53,7 @@ function SystemRow({ cluster, lens }: { readonly cluster: string; readonly lens:
     <li data-system={system} className="flex items-start gap-2 px-3 py-2">
       <ToneIcon tone={state === 'good' ? (worst?.tone ?? state) : state} />
       <div className="min-w-0">
-        <Link
-          href={pagePaths.systems(cluster, { system, root })}
-          className="font-medium wrap-anywhere underline"
-        >
+        <Link href={pagePaths.systems(cluster, { system, root })} className="link font-medium wrap-anywhere">
           {systemName(system)} <VisibleText text={root} />
         </Link>
         <p className="text-sm wrap-anywhere text-ink-2">

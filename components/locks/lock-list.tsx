@@ -60,7 +60,7 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
             {t('noLocksNext')}
           </EmptyState>
         ) : (
-          <Table stacks label={t('locks')} columns={lockColumns} rows={locks} rowKey={rowKey} />
+          <Table label={t('locks')} columns={lockColumns} rows={locks} rowKey={rowKey} />
         )}
         {list.locks.length < list.total && (
           <p className="border-t border-line px-3 py-1.5 text-xs text-ink-3">
@@ -94,7 +94,7 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
             type="button"
             aria-label={path}
             onClick={() => onOpen(path)}
-            className="block max-w-full text-accent-text hover:underline"
+            className="link block max-w-full"
           >
             {/* An election without a queue consists of a single znode. */}
             <NodeName name={kind === 'leader' ? joinPath(path, holder.name) : path} />

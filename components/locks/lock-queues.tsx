@@ -54,7 +54,7 @@ export function LockQueues(props: LockQueuesProps) {
           {t('all')}
         </Button>
         <h2 className="min-w-0 text-sm">
-          <Link href={pagePaths.tree(cluster, locks.path)} className="hover:underline">
+          <Link href={pagePaths.tree(cluster, locks.path)} className="link">
             <NodeName name={locks.path} />
           </Link>
         </h2>
@@ -141,7 +141,6 @@ function QueuePanel(props: QueueProps) {
         {t(`kindNotes.${queue.kind}`)}
       </p>
       <Table
-        stacks
         label={t(`kinds.${queue.kind}`)}
         columns={columns}
         rows={queue.entries}
@@ -231,10 +230,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
         head: t('columns.node'),
         className: 'max-w-72',
         cell: ({ name }) => (
-          <Link
-            href={pagePaths.tree(cluster, joinPath(path, name))}
-            className="block text-accent-text hover:underline"
-          >
+          <Link href={pagePaths.tree(cluster, joinPath(path, name))} className="link block">
             <NodeName name={name} />
           </Link>
         ),

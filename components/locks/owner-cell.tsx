@@ -6,7 +6,8 @@ import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatDuration } from '@/lib/base/format';
-import { Duration, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Duration } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LockOwner } from '@/lib/api/locks';
 import { pagePaths } from '@/lib/queries/paths';
@@ -47,7 +48,7 @@ export function OwnerCell({ cluster, owner, value, hidden = false }: OwnerCellPr
         <Link
           href={pagePaths.sessions(cluster, { id: session })}
           aria-label={`${common('sessionId')} ${session}`}
-          className="tnum font-mono text-accent-text hover:underline"
+          className="link tnum font-mono"
         >
           {session}
         </Link>
@@ -88,7 +89,7 @@ export function SessionEnd({ owner }: { readonly owner: LockOwner }) {
   const { locale } = useDisplay();
   const { client, expiresAt, timeoutMs, persists } = owner;
   if (persists) return <span className="text-ink-2">{t('never')}</span>;
-  if (client !== null && client !== 'live' && expiresAt !== null) return <RelativeTime at={expiresAt} />;
+  if (client !== null && client !== 'live' && expiresAt !== null) return <Time at={expiresAt} />;
   if (timeoutMs === null) return null;
   return <span className="text-ink-2">{t('endsAfter', { time: formatDuration(timeoutMs, locale) })}</span>;
 }

@@ -121,7 +121,7 @@ function useColumns(onOpen: (path: string) => void): readonly Column<Found>[] {
             type="button"
             aria-label={path}
             onClick={() => onOpen(path)}
-            className="block max-w-full text-accent-text hover:underline"
+            className="link block max-w-full"
           >
             <NodeName name={path} />
           </button>

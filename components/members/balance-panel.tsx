@@ -54,10 +54,7 @@ export function BalancePanel({
       title={t('title')}
       note={note}
       actions={
-        <Link
-          href={pagePaths.sessions(cluster, { view: 'hosts' })}
-          className="text-xs text-accent-text hover:underline"
-        >
+        <Link href={pagePaths.sessions(cluster, { view: 'hosts' })} className="link text-xs">
           {t('toHosts')}
         </Link>
       }

@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { KerberosStep } from '@/lib/api/kerberos';
 import { useKerberosTest } from '@/lib/queries/members';
 
@@ -18,7 +18,7 @@ export function KerberosPanel({ cluster }: { readonly cluster: string }) {
     <Panel
       flush
       title={t('title')}
-      note={data !== undefined && <RelativeTime at={data.at} />}
+      note={data !== undefined && <Time at={data.at} />}
       actions={
         <Button icon={KeyRound} disabled={isPending} onClick={() => mutate()}>
           {isPending ? t('running') : t('test')}

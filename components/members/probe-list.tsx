@@ -19,7 +19,7 @@ export function ProbeList({ cluster }: { readonly cluster: string }) {
       flush
       title={t('title')}
       actions={
-        <Link href={pagePaths.overview(cluster)} className="text-xs text-accent-text hover:underline">
+        <Link href={pagePaths.overview(cluster)} className="link text-xs">
           {t('leaders')}
         </Link>
       }

@@ -15,7 +15,8 @@ import { Skeleton } from '@/components/ui/panel';
 import { SiblingName, namesAround } from '@/components/ui/sibling-name';
 import type { Sort } from '@/components/ui/sort';
 import { EmptyState, ErrorState } from '@/components/ui/states';
-import { Bytes, Num, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Bytes, Num } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { nameHas } from '@/lib/base/readable-names';
@@ -201,11 +202,7 @@ function ChildCells({
         {row !== undefined && row.changes > 0 && (
           <span key={row.changes} data-glow aria-hidden className="absolute inset-0" />
         )}
-        <button
-          type="button"
-          onClick={onOpen}
-          className="relative block max-w-full text-accent-text hover:underline"
-        >
+        <button type="button" onClick={onOpen} className="link relative block max-w-full">
           <SiblingName name={name} around={around} />
         </button>
       </span>
@@ -235,7 +232,7 @@ function ChildCells({
             {stat !== null && <Num value={stat.version} />}
           </span>
           <span role="cell" className="text-right text-ink-2">
-            {stat !== null && stat.mtime > 0 && <RelativeTime at={stat.mtime} />}
+            {stat !== null && stat.mtime > 0 && <Time at={stat.mtime} />}
           </span>
         </>
       )}

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { Link } from '@/components/ui/link';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
@@ -36,11 +36,11 @@ export function LastChange({ cluster, path, mzxid }: LastChangeProps) {
   if (!isLatestChange(row, mzxid)) return null;
   const who = row.name ?? row.address ?? row.recorded?.user ?? row.client ?? row.session ?? null;
   return (
-    <Link href={pagePaths.change(cluster, row.id)} className="text-accent-text hover:underline">
+    <Link href={pagePaths.change(cluster, row.id)} className="link">
       {who === null
         ? t(mzxid === null ? 'deleted' : 'changed')
         : t(mzxid === null ? 'deletedBy' : 'changedBy', { who })}{' '}
-      <RelativeTime at={row.at} />
+      <Time at={row.at} />
     </Link>
   );
 }

@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { NodeResponse } from '@/lib/api/znodes';
 
 /** Explains why a past state may be inexact. A user who looks for the last good value must not copy a later one. */
@@ -13,9 +13,7 @@ export function PastNote({ node }: { readonly node: NodeResponse }) {
   return (
     <CertaintyNote certainty={certainty} className="border-b border-line">
       {isLater && (
-        <p className="font-medium text-ink">
-          {t.rich('later', { time: () => <AbsoluteTime at={stat.mtime} /> })}
-        </p>
+        <p className="font-medium text-ink">{t.rich('later', { time: () => <Time at={stat.mtime} /> })}</p>
       )}
     </CertaintyNote>
   );

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Skeleton } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
-import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 
@@ -25,7 +25,7 @@ export function ProvenanceLine({ node, pending, sync, onSync, children }: Proven
   if (past !== null)
     return (
       <p className="min-h-5 text-xs text-ink-3">
-        {t('asOf')} <AbsoluteTime at={past.at} />
+        {t('asOf')} <Time at={past.at} />
       </p>
     );
   return (
@@ -34,7 +34,7 @@ export function ProvenanceLine({ node, pending, sync, onSync, children }: Proven
         pending && <Skeleton className="h-3 w-48" />
       ) : (
         <span title={zxid === '0x0' ? undefined : t('provenance', { zxid })}>
-          {t('from', { member: node.provenance.member })} · <RelativeTime at={node.provenance.at} />
+          {t('from', { member: node.provenance.member })} · <Time at={node.provenance.at} />
         </span>
       )}
       {children}

@@ -26,7 +26,7 @@ const namesMax = 12;
 export function RestrictedState({ cluster, path, error, onGo }: RestrictedStateProps) {
   const t = useTranslations('node.way');
   const helpLink = (
-    <Link href={pagePaths.rights()} className="text-accent-text underline underline-offset-2">
+    <Link href={pagePaths.rights()} className="link">
       {t('rights')}
     </Link>
   );

@@ -5,7 +5,8 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { TermSummary, Term } from '@/components/terms/term';
-import { AbsoluteTime, Bytes, CopyButton, CopyId, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Bytes, CopyButton, CopyId } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { ReactNode } from 'react';
 
@@ -89,10 +90,7 @@ function FieldValue({ field, stat }: { readonly field: StatField; readonly stat:
       return stat[field] === 0 ? (
         <span className="text-ink-2">{t('never')}</span>
       ) : (
-        <span className="flex flex-wrap gap-x-3">
-          <RelativeTime at={stat[field]} />
-          <AbsoluteTime at={stat[field]} className="text-ink-2" />
-        </span>
+        <Time at={stat[field]} precise />
       );
     case 'ephemeralOwner':
       return <Owner owner={stat.ephemeralOwner} />;

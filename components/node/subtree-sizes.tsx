@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { ErrorNote } from '@/components/ui/states';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { SizesView } from '@/lib/api/sizes';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 import type { useSizes } from '@/lib/queries/sizes';
@@ -65,7 +65,7 @@ function Total({ view: { total, unreadable, startedAt } }: { readonly view: Size
       })}{' '}
       {unreadable > 0 && t('unreadable', { count: unreadable })}{' '}
       <span className="text-xs text-ink-3">
-        <RelativeTime at={startedAt} />
+        <Time at={startedAt} />
       </span>
     </p>
   );

@@ -4,7 +4,7 @@ import { DatabaseBackup } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { BackupProblem } from '@/lib/api/backups';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -31,7 +31,7 @@ export function BackupNotes({ cluster, problems }: BackupNotesProps) {
             t('noGood')
           ) : (
             <>
-              {t('lastGood')} <RelativeTime at={lastGoodAt} />
+              {t('lastGood')} <Time at={lastGoodAt} />
             </>
           )}
         </p>

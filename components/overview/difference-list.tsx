@@ -3,7 +3,7 @@
 import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { Difference } from '@/lib/api/problems';
 import { formatBytes, formatNumber } from '@/lib/base/format';
 
@@ -24,7 +24,7 @@ export function DifferenceList({ differences }: { readonly differences: readonly
             {before.map(({ at, value }) => (
               <Fragment key={at}>
                 {' · '}
-                {t('before', { value: format(name, value) })} <AbsoluteTime at={at} toSecond />
+                {t('before', { value: format(name, value) })} <Time at={at} />
               </Fragment>
             ))}
           </dd>

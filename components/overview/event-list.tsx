@@ -13,12 +13,12 @@ import {
 } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { Time } from '@/components/ui/time';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { CompactEmptyState } from '@/components/ui/states';
 import type { MemberRole, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { ClockAge } from '@/components/ui/clock-age';
 
 type ClusterEvent = OverviewResponse['events'][number];
 
@@ -46,10 +46,7 @@ export function EventList({ cluster, events }: EventListProps) {
       title={t('title')}
       note={events.length > 0 ? events.length : undefined}
       actions={
-        <Link
-          href={pagePaths.metrics(cluster, { view: 'timeline', range: '24h' })}
-          className="text-xs text-accent-text hover:underline"
-        >
+        <Link href={pagePaths.metrics(cluster, { view: 'timeline', range: '24h' })} className="link text-xs">
           {t('timeline')}
         </Link>
       }
@@ -88,11 +85,11 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
       </span>
       <Link
         href={pagePaths.metrics(cluster, { range: '15m', at: Math.round(event.at) + afterMs })}
-        className="text-xs whitespace-nowrap text-accent-text opacity-0 max-sm:hidden group-hover:opacity-100 hover:underline focus-visible:opacity-100"
+        className="link text-xs whitespace-nowrap opacity-0 max-sm:hidden group-hover:opacity-100 focus-visible:opacity-100"
       >
         {t('inMetrics')}
       </Link>
-      <ClockAge at={event.at} className="text-xs text-ink-3" />
+      <Time at={event.at} className="text-xs text-ink-3" />
     </li>
   );
 }

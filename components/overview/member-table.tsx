@@ -110,7 +110,7 @@ function identityColumns(t: Translate, cluster: string, members: readonly Member
       cell: (member) => (
         <Link
           href={pagePaths.metrics(cluster, { member: member.name })}
-          className="font-mono text-xs whitespace-nowrap hover:underline"
+          className="link font-mono text-xs whitespace-nowrap"
         >
           {member.name}
         </Link>

@@ -24,7 +24,7 @@ export function OwnCost({ cluster, cost }: OwnCostProps) {
     <Panel
       title={t('title')}
       actions={
-        <Link href={pagePaths.console(cluster)} className="text-sm text-accent-text hover:underline">
+        <Link href={pagePaths.console(cluster)} className="link text-sm">
           {t('more')}
         </Link>
       }

@@ -7,7 +7,8 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
-import { AbsoluteTime, CopyButton } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import { originSentences, type OriginSentence } from '@/lib/api/problem-figures';
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
@@ -66,7 +67,7 @@ export function ProblemDescription({ cluster, problem, isFirst = false }: Proble
       <p className={cx('font-semibold wrap-anywhere', isFirst && 'text-md')}>
         {is(problem)}{' '}
         <span className="text-sm font-normal text-ink-2">
-          {t(kind.startsWith('more') ? 'more' : 'since')} <AbsoluteTime at={since} toSecond />
+          {t(kind.startsWith('more') ? 'more' : 'since')} <Time at={since} />
         </span>
       </p>
       <Origin cluster={cluster} problem={problem} />
@@ -118,7 +119,7 @@ function Origin({ cluster, problem }: { readonly cluster: string; readonly probl
           {t.rich(key, {
             ...values,
             subject: () => (
-              <Link href={subjectPage(cluster, subject)} className="font-mono text-xs break-all underline">
+              <Link href={subjectPage(cluster, subject)} className="link font-mono text-xs break-all">
                 <VisibleText text={subject.text} />
               </Link>
             ),

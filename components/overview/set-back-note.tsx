@@ -2,7 +2,7 @@
 
 import { Replace } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { ZxidRegression } from '@/lib/api/overview';
 
 /** Warns that the cluster has been replaced or reset to older data. Hidden if `setBack` is null. */
@@ -20,7 +20,7 @@ export function SetBackNote({ setBack }: { readonly setBack: ZxidRegression | nu
         <p className="font-semibold">{t('title')}</p>
         <p className="text-ink-2">{t('next', { from, to })}</p>
       </div>
-      <RelativeTime at={at} className="shrink-0 text-xs text-ink-2" />
+      <Time at={at} className="shrink-0 text-xs text-ink-2" />
     </section>
   );
 }

@@ -9,9 +9,9 @@ import { formatSpan } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Term } from '@/components/terms/term';
 import { CompactEmptyState } from '@/components/ui/states';
+import { Time } from '@/components/ui/time';
 import { Duration, Since } from '@/components/ui/values';
 import type { LeaderTerm, MemberView } from '@/lib/api/overview';
-import { ClockAge } from '@/components/ui/clock-age';
 
 export interface TermListProps {
   readonly terms: readonly LeaderTerm[];
@@ -95,7 +95,7 @@ function TermRow({ term, before, current }: TermRowProps) {
       </p>
       <p className="flex flex-wrap gap-x-2.5 pl-6 text-xs text-ink-3">
         <span className="whitespace-nowrap" title={fromExact ? undefined : t('seenHint')}>
-          {fromExact ? t('from') : t('seenFrom')} <ClockAge at={from} />
+          {fromExact ? t('from') : t('seenFrom')} <Time at={from} />
         </span>
         {term.departure !== null && before !== null ? (
           <Departure departure={term.departure} before={before} />

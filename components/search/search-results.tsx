@@ -9,7 +9,8 @@ import { formatList } from '@/lib/base/format';
 import { EmptyState } from '@/components/ui/states';
 import { saveText } from '@/components/ui/save-text';
 import { Table, type Column } from '@/components/ui/table';
-import { Bytes, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Bytes } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { SearchResult, SearchView } from '@/lib/api/searches';
 import { csvLine, csvMark } from '@/lib/base/csv';
@@ -29,10 +30,7 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
       key: 'path',
       head: t('path'),
       cell: ({ path }) => (
-        <Link
-          href={pagePaths.tree(cluster, path)}
-          className="font-mono text-xs break-all text-accent-text hover:underline"
-        >
+        <Link href={pagePaths.tree(cluster, path)} className="link font-mono text-xs break-all">
           <VisibleText text={path} />
         </Link>
       ),
@@ -59,7 +57,7 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
       key: 'modified',
       head: t('modified'),
       numeric: true,
-      cell: ({ modifiedAt }) => (modifiedAt === 0 ? null : <RelativeTime at={modifiedAt} />),
+      cell: ({ modifiedAt }) => (modifiedAt === 0 ? null : <Time at={modifiedAt} />),
     },
   ];
   if (view.results.length === 0) {

@@ -7,7 +7,8 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
-import { CopyId, Duration, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyId, Duration } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { SessionResponse } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
@@ -40,7 +41,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
         <span className="text-ink-2">{t('ephemeralOf')}</span>
         <CopyId id={id} what={t('label')} />
         <span className="text-xs text-ink-3">
-          {t('created')} <RelativeTime at={stat.ctime} />
+          {t('created')} <Time at={stat.ctime} />
         </span>
         <span className="ml-auto flex flex-wrap gap-1">
           {(data?.session ?? null) !== null && (
@@ -74,10 +75,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
         >
           <SessionFacts cluster={cluster} details={data} />
           <p className="px-3 pb-2">
-            <Link
-              href={pagePaths.sessions(cluster, { id })}
-              className="text-sm text-accent-text hover:underline"
-            >
+            <Link href={pagePaths.sessions(cluster, { id })} className="link text-sm">
               {t('page')}
             </Link>
           </p>

@@ -8,15 +8,8 @@ import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatAbsolute, formatDuration, formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
-import {
-  AbsoluteTime,
-  CopyButton,
-  CopyId,
-  Duration,
-  Num,
-  RelativeTime,
-  Unknown,
-} from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { CopyButton, CopyId, Duration, Num, Unknown } from '@/components/ui/values';
 import type { SessionResponse, SessionRow, TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
@@ -94,7 +87,7 @@ function RowFacts({ session, readAt }: RowFactsProps) {
       </Fact>
       {session.connectedAt !== null && (
         <Fact name={t('connected')}>
-          <RelativeTime at={session.connectedAt} />
+          <Time at={session.connectedAt} />
         </Fact>
       )}
       {session.expiresAt !== null && (
@@ -105,7 +98,7 @@ function RowFacts({ session, readAt }: RowFactsProps) {
               {t('expiresIn', { time: formatDuration(session.expiresAt - readAt, locale) })}
             </span>
           ) : (
-            <AbsoluteTime at={session.expiresAt} />
+            <Time at={session.expiresAt} />
           )}
         </Fact>
       )}
@@ -192,10 +185,7 @@ function SessionPaths({ cluster, title, paths, empty, note, children }: SessionP
         <ul className="mt-1 flex flex-col gap-0.5">
           {paths.paths.map((path) => (
             <li key={path}>
-              <Link
-                href={pagePaths.tree(cluster, path)}
-                className="block max-w-full text-accent-text hover:underline"
-              >
+              <Link href={pagePaths.tree(cluster, path)} className="link block max-w-full">
                 <NodeName name={path} />
               </Link>
             </li>

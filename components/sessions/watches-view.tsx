@@ -312,7 +312,7 @@ function Watchers(props: { readonly cluster: string; readonly path: string; read
           <ul className="flex flex-col gap-0.5">
             {data.watchers.map(({ id, address }) => (
               <li key={id} className="flex flex-wrap gap-x-2 font-mono text-xs">
-                <Link href={pagePaths.sessions(cluster, { id })} className="text-accent-text hover:underline">
+                <Link href={pagePaths.sessions(cluster, { id })} className="link">
                   {id}
                 </Link>
                 <span className="text-ink-2">{address}</span>

@@ -18,7 +18,7 @@ const mono = 'font-mono whitespace-pre-wrap wrap-anywhere';
 
 function OutputLink({ href, text }: { readonly href: string; readonly text: string }) {
   return (
-    <Link href={href} className="text-accent-text underline">
+    <Link href={href} className="link">
       {text}
     </Link>
   );

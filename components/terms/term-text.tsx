@@ -112,10 +112,7 @@ function TermLink(props: {
     <button
       type="button"
       onClick={props.onClick}
-      className={cx(
-        'inline text-left wrap-anywhere text-accent-text hover:underline',
-        props.isCode && 'font-mono text-xs',
-      )}
+      className={cx('link inline text-left wrap-anywhere', props.isCode && 'font-mono text-xs')}
     >
       {props.children}
     </button>

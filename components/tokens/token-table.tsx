@@ -10,7 +10,7 @@ import { useNow } from '@/components/ui/now';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { useToast } from '@/components/ui/toast';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { TokensResponse, TokenView } from '@/lib/api/tokens';
 import { useTokenRemoval } from '@/lib/queries/tokens';
 
@@ -43,7 +43,7 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
   ];
   return (
     <>
-      <Table stacks label={t('title')} columns={columns} rows={tokens} rowKey={({ id }) => id} />
+      <Table label={t('title')} columns={columns} rows={tokens} rowKey={({ id }) => id} />
       {tokenToRemove !== null && (
         <RemovalDialog token={tokenToRemove} onClose={() => setTokenToRemove(null)} />
       )}
@@ -66,7 +66,7 @@ function Expiry({ token: { ends } }: { readonly token: TokenView }) {
   const t = useTranslations('tokens');
   const now = useNow();
   if (ends === null) return t('noEnd');
-  return ends <= now ? <Badge tone="warn">{t('ended')}</Badge> : <RelativeTime at={ends} />;
+  return ends <= now ? <Badge tone="warn">{t('ended')}</Badge> : <Time at={ends} />;
 }
 
 function LastUse({ token: { used, usedFrom } }: { readonly token: TokenView }) {
@@ -74,7 +74,7 @@ function LastUse({ token: { used, usedFrom } }: { readonly token: TokenView }) {
   if (used === null) return <span className="text-ink-3">{t('unused')}</span>;
   return (
     <span className="flex flex-col">
-      <RelativeTime at={used} />
+      <Time at={used} />
       {usedFrom !== null && (
         <span className="text-xs text-ink-3">{t('usedFrom', { address: usedFrom })}</span>
       )}

@@ -3,7 +3,7 @@
 import { FolderClock, History, Undo2, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
-import { AbsoluteTime, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import { useRecorder } from '@/lib/queries/recorder';
 import { PointInTimePicker } from './point-in-time-picker';
 
@@ -31,10 +31,8 @@ export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }
       <FolderClock aria-hidden size={15} className="shrink-0 text-warn-text" />
       <p className="min-w-0">
         <span className="font-medium text-warn-text">{t('title')}</span>{' '}
-        <AbsoluteTime at={at} toSecond={at % 1_000 === 0} className="font-medium" />{' '}
-        <span className="text-ink-2">
-          (<RelativeTime at={at} />) · {t('readOnly')}
-        </span>
+        <Time at={at} precise={at % 1_000 !== 0} className="font-medium" />{' '}
+        <span className="text-ink-2">· {t('readOnly')}</span>
       </p>
       <span className="ml-auto flex flex-wrap gap-2">
         {since !== null && (

@@ -6,7 +6,7 @@ import { Button } from '@/components/ui/button';
 import { useNow } from '@/components/ui/now';
 import { Popover } from '@/components/ui/popover';
 import { TimeField } from '@/components/ui/time-field';
-import { AbsoluteTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 
 const presetOffsetsMs = { minutes: 10 * minuteMs, hour: 60 * minuteMs, day: dayMs, week: 7 * dayMs } as const;
@@ -27,7 +27,7 @@ export function PointInTimePicker({ trigger, at, since, onChange }: PointInTimeP
     <Popover title={t('choose')} trigger={trigger} align="end">
       <Choice at={at} since={since} onChange={onChange} />
       <p className="mt-2 text-xs text-ink-3">
-        {t('oldest')} <AbsoluteTime at={since} toSecond />
+        {t('oldest')} <Time at={since} />
       </p>
     </Popover>
   );

@@ -6,13 +6,19 @@ import { X } from 'lucide-react';
 import { useRef, type RefObject, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from './button';
+import { ClusterName, type ClusterNameProps } from './cluster-name';
+import { ConfirmButton } from './confirm-button';
 import { cx } from './cx';
+
+type DialogCluster = ClusterNameProps['cluster'];
 
 export interface DialogProps {
   readonly open: boolean;
   readonly onOpenChange: (open: boolean) => void;
   readonly title: ReactNode;
   readonly description?: ReactNode;
+  /** The cluster that the dialog changes. The frame has its colour and name, and production is red. */
+  readonly cluster?: DialogCluster;
   readonly size?: 'small' | 'medium' | 'large' | 'wide';
   /** The buttons at the bottom, with the primary one last. */
   readonly footer?: ReactNode;
@@ -30,6 +36,8 @@ export interface AlertDialogProps {
   readonly title: ReactNode;
   /** A full description of what will happen. */
   readonly children?: ReactNode;
+  /** The cluster that the confirmation changes. */
+  readonly cluster?: DialogCluster;
   readonly confirm: string;
   readonly onConfirm: () => void;
   readonly danger?: boolean;
@@ -70,6 +78,7 @@ export function Dialog(props: DialogProps) {
           finalFocus={() => props.finalFocus?.() ?? true}
           className={cx('pop', position, sheet, widths[props.size ?? 'medium'])}
         >
+          <ClusterBand cluster={props.cluster} />
           <header className="flex items-start gap-3 border-b border-line px-4 py-3">
             <div className="min-w-0 grow pt-1">
               <Base.Title className="text-md break-words">{props.title}</Base.Title>
@@ -106,25 +115,42 @@ export function AlertDialog(props: AlertDialogProps) {
       <BaseAlert.Portal>
         <BaseAlert.Backdrop className={backdrop} />
         <BaseAlert.Popup className={cx('pop', position, sheet, widths.small)}>
+          <ClusterBand cluster={props.cluster} />
           <div className="min-h-0 overflow-y-auto px-4 pt-4 pb-3">
             <BaseAlert.Title className="text-md break-words">{props.title}</BaseAlert.Title>
             <BaseAlert.Description render={<div />} className="mt-2 text-sm text-ink-2">
               {props.children}
             </BaseAlert.Description>
           </div>
-          <footer className="flex justify-end gap-2 border-t border-line px-4 py-3">
+          <footer className="flex flex-wrap justify-end gap-2 border-t border-line px-4 py-3">
             <BaseAlert.Close render={<Button />}>{t('cancel')}</BaseAlert.Close>
-            <Button
-              tone={props.danger === true ? 'danger' : 'primary'}
+            <ConfirmButton
+              cluster={props.cluster}
+              danger={props.danger}
               busy={props.busy}
               disabled={props.ready === false}
               onClick={props.onConfirm}
             >
               {props.confirm}
-            </Button>
+            </ConfirmButton>
           </footer>
         </BaseAlert.Popup>
       </BaseAlert.Portal>
     </BaseAlert.Root>
+  );
+}
+
+function ClusterBand({ cluster }: { readonly cluster: DialogCluster | undefined }) {
+  if (cluster === undefined) return null;
+  return (
+    <p
+      data-cluster-color={cluster.color}
+      className={cx(
+        'shrink-0 rounded-t-base border-t-3 px-4 py-1 text-xs font-medium wrap-anywhere',
+        cluster.production ? 'border-t-danger bg-danger-soft' : 'border-t-cluster bg-sunken',
+      )}
+    >
+      <ClusterName cluster={cluster} />
+    </p>
   );
 }

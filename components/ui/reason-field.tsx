@@ -5,7 +5,7 @@ import { reasonLengthMax } from '@/lib/api/reason';
 import { Field, Input } from './input';
 
 export interface ReasonFieldProps {
-  /** Whether the cluster requires a reason. If not, the field is hidden. */
+  /** Whether the cluster requires a reason. */
   readonly required: boolean;
   readonly value: string;
   readonly onChange: (reason: string) => void;
@@ -13,11 +13,10 @@ export interface ReasonFieldProps {
 
 export function ReasonField({ required, value, onChange }: ReasonFieldProps) {
   const t = useTranslations('common');
-  if (!required) return null;
   return (
-    <Field label={t('reason')} help={t('reasonHelp')}>
+    <Field label={t(required ? 'reason' : 'reasonOptional')} help={required ? t('reasonHelp') : undefined}>
       <Input
-        required
+        required={required}
         maxLength={reasonLengthMax}
         value={value}
         onChange={(event) => onChange(event.target.value)}

@@ -12,12 +12,7 @@ export interface OpenCellProps {
 
 export function OpenCell({ children, label, onOpen }: OpenCellProps) {
   return (
-    <button
-      type="button"
-      aria-label={label}
-      onClick={onOpen}
-      className="font-medium text-accent-text hover:underline"
-    >
+    <button type="button" aria-label={label} onClick={onOpen} className="link font-medium">
       {children}
     </button>
   );

@@ -13,47 +13,57 @@ export interface RefreshControlProps {
   /** The time of the newest response in epoch ms. 0 or undefined before the first. */
   readonly at: number | undefined;
   readonly busy: boolean;
-  /** The page's default refresh interval. */
-  readonly everyMs: number;
   readonly onRefresh: () => void;
-  readonly choice: RefreshChoice;
-  readonly onChoice: (choice: RefreshChoice) => void;
+  /** Describes the load of a refresh, if it is considerable. */
+  readonly cost?: string;
+  /** The page's default interval. A page whose reads are too expensive to repeat has none of these three. */
+  readonly everyMs?: number;
+  readonly choice?: RefreshChoice;
+  readonly onChoice?: (choice: RefreshChoice) => void;
 }
 
+/** The one control that shows the age of a page's data, and refreshes it. */
 export function RefreshControl(props: RefreshControlProps) {
-  const { at, busy, everyMs, onRefresh, choice, onChoice } = props;
+  const { at, busy, cost, everyMs, onRefresh, choice, onChoice } = props;
   const t = useTranslations('common.refreshing');
   const common = useTranslations('common');
-  const labelOf = (of: RefreshChoice) => {
-    if (of === 'off') return t('off');
-    const seconds = of === 'auto' ? everyMs / 1000 : Number(of);
-    return t(of === 'auto' ? 'auto' : 'every', { seconds: String(seconds) });
-  };
+  const labelOf = (of: RefreshChoice) =>
+    of === 'off' || of === 'auto' ? t(of) : t('every', { seconds: of });
+  const optionOf = (value: RefreshChoice) => ({
+    value,
+    label:
+      value === 'auto' && everyMs !== undefined
+        ? t('autoEvery', { seconds: String(Math.round(everyMs / 1000)) })
+        : labelOf(value),
+  });
   return (
     <span className="flex items-center gap-1.5">
       {at !== undefined && at > 0 && <RefreshedAgo at={at} />}
       <IconButton
         icon={RotateCw}
         label={common('refresh')}
+        hint={cost}
         aria-busy={busy || undefined}
         onClick={onRefresh}
       />
-      <Menu
-        align="end"
-        trigger={
-          <Button aria-label={t('label', { choice: labelOf(choice) })}>
-            <span>{labelOf(choice)}</span>
-            <ChevronDown aria-hidden size={13} className="text-ink-3" />
-          </Button>
-        }
-      >
-        <MenuChoice
-          label={t('title')}
-          value={choice}
-          onChange={onChoice}
-          options={refreshChoices.map((value) => ({ value, label: labelOf(value) }))}
-        />
-      </Menu>
+      {choice !== undefined && onChoice !== undefined && (
+        <Menu
+          align="end"
+          trigger={
+            <Button aria-label={t('label', { choice: labelOf(choice) })}>
+              <span>{labelOf(choice)}</span>
+              <ChevronDown aria-hidden size={13} className="text-ink-3" />
+            </Button>
+          }
+        >
+          <MenuChoice
+            label={t('title')}
+            value={choice}
+            onChange={onChoice}
+            options={refreshChoices.map(optionOf)}
+          />
+        </Menu>
+      )}
     </span>
   );
 }
@@ -63,7 +73,7 @@ function RefreshedAgo({ at }: { readonly at: number }) {
   const { locale } = useDisplay();
   const now = useNow();
   return (
-    <span className="tnum hidden text-xs text-ink-3 sm:inline">
+    <span className="tnum text-xs whitespace-nowrap text-ink-3">
       {t('at', { ago: formatRelative(Math.min(at, now), now, locale) })}
     </span>
   );

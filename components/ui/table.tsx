@@ -4,6 +4,7 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import { cx } from './cx';
 import { useDisplay } from './display';
+import { phoneCellClass, PhoneLabel, phoneRowClass } from './phone-row';
 import { nextSort, sortRows, type Sort, type SortKey } from './sort';
 
 export interface Column<Row> {
@@ -17,6 +18,11 @@ export interface Column<Row> {
   /** Makes the column sortable. */
   readonly sortKey?: (row: Row) => SortKey;
   readonly className?: string;
+  /**
+   * The cell's place on a phone, where a row has two lines: `title` and `aside` share the first, and `hidden` is left
+   * out. Other cells follow on the second line, numbers with their header. The default title is the first column.
+   */
+  readonly phone?: 'title' | 'aside' | 'labelled' | 'hidden';
 }
 
 export interface TableProps<Row> {
@@ -30,24 +36,11 @@ export interface TableProps<Row> {
   readonly rowClassName?: (row: Row) => string | undefined;
   /** Can set a height, beyond which the body scrolls below the header. */
   readonly className?: string;
-  /** On a phone, stacks each row's cells vertically with their headers, instead of scrolling sideways. */
-  readonly stacks?: boolean;
 }
 
-/** The phone classes of a stacked table. Its elements lose their table display, so they need explicit ARIA roles. */
-const stacked = {
-  block: 'max-sm:block',
-  head: 'max-sm:sr-only',
-  row: 'max-sm:block max-sm:border-b max-sm:border-line max-sm:px-3 max-sm:py-2 max-sm:last:border-b-0',
-  cell: 'max-sm:flex max-sm:h-auto max-sm:max-w-none max-sm:items-baseline max-sm:gap-2 max-sm:border-b-0 max-sm:px-0 max-sm:py-0.5 max-sm:text-left max-sm:first:pl-0 max-sm:last:pr-0',
-} as const;
-
-/** A dense table with a sticky header and sortable columns. If too wide, it scrolls sideways, also by keyboard. */
+/** A dense table with a sticky header and sortable columns. Phone styles remove the table display, hence the roles. */
 export function Table<Row>(props: TableProps<Row>) {
   const { label, columns, rows, rowKey, sort = null, onSort, rowClassName, className } = props;
-  const { stacks = false } = props;
-  const part = (name: keyof typeof stacked): string | false => stacks && stacked[name];
-  const role = (name: string): string | undefined => (stacks ? name : undefined);
   const { locale } = useDisplay();
   const ordered = useMemo(() => {
     const column = columns.find(({ key }) => key === sort?.column);
@@ -62,42 +55,37 @@ export function Table<Row>(props: TableProps<Row>) {
       tabIndex={0}
       className={cx('relative overflow-auto focus-visible:-outline-offset-2', className)}
     >
-      <table
-        role={role('table')}
-        className={cx('w-full border-separate border-spacing-0 text-sm', part('block'))}
-      >
-        <thead role={role('rowgroup')} className={cx(part('head'))}>
-          <tr role={role('row')}>
+      <table role="table" className="w-full border-separate border-spacing-0 text-sm max-sm:block">
+        <thead role="rowgroup" className="max-sm:sr-only">
+          <tr role="row">
             {columns.map((column) => (
-              <HeadCell
-                key={column.key}
-                column={column}
-                sort={sort}
-                onSort={onSort}
-                role={role('columnheader')}
-              />
+              <HeadCell key={column.key} column={column} sort={sort} onSort={onSort} />
             ))}
           </tr>
         </thead>
-        <tbody role={role('rowgroup')} className={cx(part('block'))}>
+        <tbody role="rowgroup" className="max-sm:block">
           {ordered.map((row, index) => (
             <tr
               key={rowKey(row, index)}
-              role={role('row')}
-              className={cx('group hover:bg-hover', part('row'), rowClassName?.(row))}
+              role="row"
+              className={cx(
+                'group hover:bg-hover max-sm:border-b max-sm:border-line max-sm:px-3 max-sm:py-2 max-sm:last:border-b-0',
+                phoneRowClass,
+                rowClassName?.(row),
+              )}
             >
               {columns.map((column) => (
                 <td
                   key={column.key}
-                  role={role('cell')}
+                  role="cell"
                   className={cx(
-                    'h-8 border-b border-line px-1.5 py-1 align-middle leading-4 first:pl-3 last:pr-3 group-last:border-b-0',
-                    column.numeric === true && 'tnum text-right whitespace-nowrap',
+                    'align-middle leading-4 sm:h-8 sm:border-b sm:border-line sm:px-1.5 sm:py-1 sm:group-last:border-b-0 sm:first:pl-3 sm:last:pr-3',
+                    column.numeric === true && 'tnum whitespace-nowrap sm:text-right',
                     column.className,
-                    part('cell'),
+                    phoneCellClass(column, columns),
                   )}
                 >
-                  {stacks ? <Stacked head={column.head}>{column.cell(row)}</Stacked> : column.cell(row)}
+                  <PhoneLabel column={column}>{column.cell(row)}</PhoneLabel>
                 </td>
               ))}
             </tr>
@@ -108,24 +96,10 @@ export function Table<Row>(props: TableProps<Row>) {
   );
 }
 
-/** A cell that repeats its header on a phone, where the header row is hidden. */
-function Stacked({ head, children }: { readonly head: ReactNode; readonly children: ReactNode }) {
-  if (children === null || children === false) return null;
-  return (
-    <>
-      <span aria-hidden className="w-24 shrink-0 text-xs font-medium text-ink-3 sm:hidden">
-        {head}
-      </span>
-      <div className="min-w-0">{children}</div>
-    </>
-  );
-}
-
 function HeadCell<Row>(props: {
   readonly column: Column<Row>;
   readonly sort: Sort | null;
   readonly onSort: ((sort: Sort | null) => void) | undefined;
-  readonly role: string | undefined;
 }) {
   const { column, sort, onSort } = props;
   const sortable = column.sortKey !== undefined && onSort !== undefined;
@@ -134,7 +108,7 @@ function HeadCell<Row>(props: {
   return (
     <th
       scope="col"
-      role={props.role}
+      role="columnheader"
       aria-sort={active === null ? undefined : active.descending ? 'descending' : 'ascending'}
       className={cx(
         'sticky top-0 z-10 h-8 border-b border-line bg-sunken px-1.5 text-left align-middle text-xs first:pl-3 last:pr-3 font-medium whitespace-nowrap text-ink-2',

@@ -1,13 +1,12 @@
 'use client';
 
 import { Check, Copy } from 'lucide-react';
-import { useEffect, useState } from 'react';
+import { Fragment, useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from './cx';
 import { useDisplay } from './display';
 import {
   formatAbsolute,
-  formatAge,
   formatBytes,
   formatDuration,
   formatMeasure,
@@ -17,48 +16,6 @@ import {
 } from '../../lib/base/format';
 import { useNow } from './now';
 import { Tooltip } from './tooltip';
-
-/** A relative time. The tooltip shows the absolute time in the selected zone. */
-export function RelativeTime({ at, className }: { readonly at: number; readonly className?: string }) {
-  const { locale, zone } = useDisplay();
-  const now = useNow();
-  return (
-    <Tooltip content={<span className="tnum">{formatAbsolute(at, locale, zone)}</span>}>
-      <time
-        dateTime={new Date(at).toISOString()}
-        className={cx('tnum whitespace-nowrap', className)}
-        suppressHydrationWarning
-      >
-        {formatAge(at, now, locale)}
-      </time>
-    </Tooltip>
-  );
-}
-
-export interface AbsoluteTimeProps {
-  readonly at: number;
-  /** Omits the milliseconds, for events that took longer than that. */
-  readonly toSecond?: boolean;
-  readonly className?: string;
-}
-
-/** Absolute time in the chosen zone; relative on hover. */
-export function AbsoluteTime({ at, toSecond = false, className }: AbsoluteTimeProps) {
-  const { locale, zone } = useDisplay();
-  const now = useNow();
-  const text = formatAbsolute(at, locale, zone);
-  return (
-    <Tooltip content={formatRelative(at, now, locale)}>
-      <time
-        dateTime={new Date(at).toISOString()}
-        className={cx('tnum whitespace-nowrap', className)}
-        suppressHydrationWarning
-      >
-        {toSecond ? text.replace(/\.\d{3}(?!\d)/, '') : text}
-      </time>
-    </Tooltip>
-  );
-}
 
 /** Shows the time elapsed since `at`, and keeps updating. */
 export function Since({ at, className }: { readonly at: number; readonly className?: string }) {
@@ -186,10 +143,18 @@ export function CopyId({
   );
 }
 
+/** A command or a line of configuration. It wraps between words, so that no option is split. */
 export function CopyLine({ line, what }: { readonly line: string; readonly what: string }) {
   return (
     <span className="inline-flex max-w-full items-center gap-1 rounded-base bg-sunken py-0.5 pr-0.5 pl-2 ring-1 ring-line ring-inset">
-      <code className="min-w-0 font-mono text-xs break-all text-ink">{line}</code>
+      <code className="min-w-0 font-mono text-xs text-ink">
+        {line.split(' ').map((word, index) => (
+          <Fragment key={index}>
+            {index > 0 && ' '}
+            <span className="inline-block max-w-full wrap-anywhere">{word}</span>
+          </Fragment>
+        ))}
+      </code>
       <CopyButton text={line} what={what} />
     </span>
   );

@@ -2,12 +2,15 @@
 
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { ArrowDown, ArrowUp } from 'lucide-react';
-import { useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { cx } from './cx';
+import { phoneCellClass, PhoneLabel, phoneRowClass } from './phone-row';
 import { nextSort, type Sort } from './sort';
 import type { Column } from './table';
+import { usePhone } from './use-phone';
 
-const rowHeightPx = 30;
+const wideRowPx = 30;
+const phoneRowPx = 52;
 const pageRows = 15;
 
 export interface WideColumn<Row> extends Column<Row> {
@@ -39,6 +42,8 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
   const { label, columns, rows, rowKey, onOpen, openKey = null, glowKey = null } = props;
   const scroller = useRef<HTMLDivElement>(null);
   const id = useId();
+  const isPhone = usePhone();
+  const rowHeightPx = isPhone ? phoneRowPx : wideRowPx;
   const [active, setActive] = useState<number | null>(null);
   // eslint-disable-next-line react-hooks/incompatible-library -- its functions are called in this render only
   const virtualizer = useVirtualizer({
@@ -48,6 +53,7 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
     overscan: 12,
     scrollPaddingStart: rowHeightPx,
   });
+  useEffect(() => virtualizer.measure(), [virtualizer, rowHeightPx]);
   const items = virtualizer.getVirtualItems();
   const current = active === null ? null : Math.min(active, rows.length - 1);
   const onKey = (event: KeyboardEvent<HTMLDivElement>): void => {
@@ -74,7 +80,7 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
       onKeyDown={onKey}
       className={cx('group/grid relative overflow-auto', focusClass(current), props.className)}
     >
-      <div style={{ minWidth: props.minWidthPx }}>
+      <div style={{ minWidth: isPhone ? undefined : props.minWidthPx }}>
         <Head {...props} grid={grid} />
         <div role="rowgroup" className="relative" style={{ height: virtualizer.getTotalSize() }}>
           {items.map(({ index, start }) => {
@@ -96,6 +102,8 @@ export function VirtualTable<Row>(props: VirtualTableProps<Row>) {
                 style={{ ...grid, height: rowHeightPx, transform: `translateY(${String(start)}px)` }}
                 className={cx(
                   'absolute top-0 left-0 grid w-full cursor-pointer items-center gap-x-2 border-b border-line px-3 text-sm hover:bg-hover',
+                  phoneRowClass,
+                  'max-sm:content-start max-sm:overflow-hidden max-sm:pt-1.5 max-sm:*:leading-5',
                   key === openKey && '!bg-selected',
                   index === current &&
                     'group-focus-visible/grid:outline-2 group-focus-visible/grid:-outline-offset-2 group-focus-visible/grid:outline-accent-text',
@@ -128,9 +136,14 @@ function Cells<Row>({ columns, row, across }: CellsProps<Row>) {
     <span
       key={column.key}
       role="gridcell"
-      className={cx('min-w-0 truncate', column.numeric === true && 'tnum text-right', column.className)}
+      className={cx(
+        'min-w-0 truncate',
+        column.numeric === true && 'tnum sm:text-right',
+        column.className,
+        phoneCellClass(column, columns),
+      )}
     >
-      {column.cell(row)}
+      <PhoneLabel column={column}>{column.cell(row)}</PhoneLabel>
     </span>
   ));
 }
@@ -156,7 +169,7 @@ function Head<Row>(
 ) {
   const { columns, sort, onSort, grid } = props;
   return (
-    <div role="rowgroup" className="sticky top-0 z-10">
+    <div role="rowgroup" className="sticky top-0 z-10 max-sm:sr-only">
       <div
         role="row"
         aria-rowindex={1}

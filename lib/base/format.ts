@@ -209,3 +209,11 @@ export function formatClock(
   if (parts === 'seconds') return `${minutes}:${part('second')}`;
   return parts === 'days' ? `${part('month')}-${part('day')} ${minutes}` : minutes;
 }
+
+/** Formats a time for a page: `20:04:21` today, and `2026-11-22 20:04:21` on any other day of that zone. */
+export function formatTime(at: number, now: number, zone: Zone, precise = false): string {
+  const clock = clockOf(zone);
+  const [date, time] = clock(at).split(' ');
+  const fraction = precise ? `.${String(((at % secondMs) + secondMs) % secondMs).padStart(3, '0')}` : '';
+  return `${clock(now).startsWith(`${date} `) ? '' : `${date} `}${time}${fraction}`;
+}

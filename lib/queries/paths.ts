@@ -45,7 +45,12 @@ export const pagePaths = {
   tokens: () => '/account/tokens',
   overview: (cluster: string) => page(cluster, 'overview'),
   members: (cluster: string) => page(cluster, 'members'),
-  checks: (cluster: string) => page(cluster, 'checks'),
+  member: (cluster: string, member: string) => page(cluster, `members/${encode(member)}`),
+  /** A client is one session, or all sessions from one IP address. */
+  client: (cluster: string, client: { session: string } | { address: string }) =>
+    withQuery(page(cluster, 'sessions/client'), client),
+  /** `path` opens the form for a new check of that znode. */
+  checks: (cluster: string, path?: string) => withQuery(page(cluster, 'checks'), { path }),
   /** The data of other systems in the cluster. `system` and `root` select one of them. */
   systems: (cluster: string, options: { system?: string; root?: string } = {}) =>
     withQuery(page(cluster, 'systems'), options),
@@ -76,7 +81,8 @@ export const pagePaths = {
   /** `left` and `right` use the format of components/compare/side-text.ts. */
   compare: (cluster: string, options: { left?: string; right?: string } = {}) =>
     withQuery(page(cluster, 'compare'), options),
-  jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'changes'), { view: 'jobs', opened }),
+  jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'jobs'), { opened }),
+  watches: (cluster: string) => page(cluster, 'watches'),
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),
   api: () => '/api-docs',

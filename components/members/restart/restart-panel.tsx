@@ -8,7 +8,7 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import { useCluster } from '@/lib/queries/clusters';
 import { useRestartOrder } from '@/lib/queries/members';
 import { useNewestRestart, useRestartAction } from '@/lib/queries/restarts';
@@ -51,7 +51,7 @@ export function RestartPanel({ cluster, url }: RestartPanelProps) {
       note={
         since === null ? undefined : (
           <>
-            {t('begun')} <RelativeTime at={since} />
+            {t('begun')} <Time at={since} />
             {plan?.by && ` · ${plan.by}`}
           </>
         )
@@ -91,7 +91,7 @@ export function RestartPanel({ cluster, url }: RestartPanelProps) {
         ))}
       {newest?.state === 'done' && newest.endedAt !== null && (
         <p role="status" className="border-t border-line bg-good-soft px-3 py-2 text-good-text">
-          {t('last')} · <RelativeTime at={newest.endedAt} />
+          {t('last')} · <Time at={newest.endedAt} />
         </p>
       )}
       {isDialogOpen && view && (

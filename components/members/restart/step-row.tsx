@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { RoleBadge } from '@/components/ui/role-badge';
-import { RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
 import type { RestartStep } from '@/lib/api/members';
 
 const styles = {
@@ -33,7 +33,7 @@ export function StepRow({ step, state, children }: StepRowProps) {
         <span className="font-mono text-xs break-all">{step.member}</span>
         <RoleBadge role={step.role} className="text-xs" />
         <span className="ml-auto text-xs text-ink-2">
-          {t(state)} {step.doneAt !== null && <RelativeTime at={step.doneAt} />}
+          {t(state)} {step.doneAt !== null && <Time at={step.doneAt} />}
         </span>
       </div>
       {children}

@@ -6,7 +6,8 @@ import { buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
-import { Duration, RelativeTime } from '@/components/ui/values';
+import { Time } from '@/components/ui/time';
+import { Duration } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { formatAbsolute } from '@/lib/base/format';
@@ -44,7 +45,7 @@ export function EntryRow({ cluster, entry, isPinned, onCharts, onEdit, onRemove 
         </time>
       </span>
       <span className="tnum w-24 shrink-0 text-xs leading-5 text-ink-2 max-sm:order-last max-sm:w-full">
-        {lasts ? t('lasts') : until !== null ? <Duration ms={until - at} /> : <RelativeTime at={at} />}
+        {lasts ? t('lasts') : until !== null ? <Duration ms={until - at} /> : <Time at={at} />}
       </span>
       <span className="min-w-0 grow basis-64 wrap-anywhere">
         <span className="whitespace-pre-wrap">

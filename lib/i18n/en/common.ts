@@ -1,5 +1,9 @@
 export const common = {
   reason: 'Reason',
+  reasonOptional: 'Reason (optional)',
+  onCluster: '{action} on {cluster}',
+  showDetails: 'Show details',
+  hideDetails: 'Hide details',
   reasonHelp: 'This cluster requires a reason. The history shows it with the change.',
   close: 'Close',
   cancel: 'Cancel',
@@ -10,7 +14,8 @@ export const common = {
   refreshing: {
     title: 'Refresh automatically',
     label: 'Refreshing: {choice}',
-    auto: 'Auto ({seconds} s)',
+    auto: 'Auto',
+    autoEvery: 'Auto (every {seconds} s)',
     every: 'Every {seconds} s',
     off: 'Off',
     at: 'Refreshed {ago}',

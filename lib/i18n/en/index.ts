@@ -4,6 +4,9 @@ import { audit } from './audit';
 import { tokens } from './tokens';
 import { backups } from './backups';
 import { changes } from './changes';
+import { changeRow } from './change-row';
+import { clients } from './clients';
+import { watches } from './watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
@@ -60,6 +63,9 @@ export const en = {
   live,
   journal,
   changes,
+  changeRow,
+  clients,
+  watches,
   checks,
   backups,
   jobs,

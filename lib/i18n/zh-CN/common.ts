@@ -3,6 +3,10 @@ import type { Translation } from '../shape';
 
 export const common: Translation<typeof source> = {
   reason: '变更原因',
+  reasonOptional: '变更原因（可选）',
+  onCluster: '在 {cluster} 上{action}',
+  showDetails: '查看详情',
+  hideDetails: '收起详情',
   reasonHelp: '该集群要求说明原因，变更日志会一并保存。',
   close: '关闭',
   cancel: '取消',
@@ -11,9 +15,10 @@ export const common: Translation<typeof source> = {
   planForApproval: '制成计划',
   refresh: '刷新',
   refreshing: {
-    title: '自动重新读取',
+    title: '自动刷新',
     label: '刷新：{choice}',
-    auto: '自动（{seconds} 秒）',
+    auto: '自动',
+    autoEvery: '自动（每 {seconds} 秒）',
     every: '每 {seconds} 秒',
     off: '关闭',
     at: '{ago}刷新',

@@ -6,6 +6,9 @@ import { audit } from './audit';
 import { tokens } from './tokens';
 import { backups } from './backups';
 import { changes } from './changes';
+import { changeRow } from './change-row';
+import { clients } from './clients';
+import { watches } from './watches';
 import { checks } from './checks';
 import { commands } from './commands';
 import { compare } from './compare';
@@ -61,6 +64,9 @@ export const zhCN: Translation<typeof en> = {
   live,
   journal,
   changes,
+  changeRow,
+  clients,
+  watches,
   checks,
   backups,
   jobs,

@@ -1,0 +1,75 @@
+'use client';
+
+import {
+  ArchiveRestore,
+  CircleMinus,
+  CirclePlus,
+  Copy,
+  FileInput,
+  FolderInput,
+  Gauge,
+  GitCompareArrows,
+  KeyRound,
+  ListTree,
+  PencilLine,
+  RotateCw,
+  Server,
+  TriangleAlert,
+  Undo2,
+  type LucideIcon,
+} from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import type { ChangeKind } from '@/lib/api/changes';
+import type { ZnodeEventKind } from '@/lib/api/live';
+import type { Tone } from './badge';
+
+/** What happened, as every list of changes names and marks it. */
+export interface ChangeAction {
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly tone: Tone;
+}
+
+type ActionKind = ChangeKind | 'children' | 'restoreBackup';
+
+const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
+  create: [CirclePlus, 'good'],
+  createPath: [CirclePlus, 'good'],
+  set: [PencilLine, 'accent'],
+  change: [PencilLine, 'accent'],
+  acl: [KeyRound, 'warn'],
+  aclTree: [KeyRound, 'warn'],
+  delete: [CircleMinus, 'danger'],
+  deleteTree: [CircleMinus, 'danger'],
+  children: [ListTree, 'neutral'],
+  quota: [Gauge, 'neutral'],
+  reconfig: [Server, 'neutral'],
+  command: [Gauge, 'neutral'],
+  restart: [RotateCw, 'neutral'],
+  copyTree: [Copy, 'good'],
+  moveTree: [FolderInput, 'accent'],
+  import: [FileInput, 'accent'],
+  restoreBackup: [ArchiveRestore, 'accent'],
+  restore: [Undo2, 'neutral'],
+  undoChanges: [Undo2, 'neutral'],
+  bringOver: [GitCompareArrows, 'accent'],
+  gap: [TriangleAlert, 'warn'],
+};
+
+const eventKinds: Readonly<Record<ZnodeEventKind, ActionKind>> = {
+  created: 'create',
+  deleted: 'delete',
+  dataChanged: 'set',
+  childrenChanged: 'children',
+  aclChanged: 'acl',
+};
+
+/** Returns the action of a change, a job or a watch event. */
+export function useChangeAction(): (kind: ActionKind | ZnodeEventKind) => ChangeAction {
+  const t = useTranslations('changeRow.kinds');
+  return (given) => {
+    const kind = given in eventKinds ? eventKinds[given as ZnodeEventKind] : (given as ActionKind);
+    const [icon, tone] = marks[kind];
+    return { label: t(kind), icon, tone };
+  };
+}

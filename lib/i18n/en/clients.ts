@@ -1,0 +1,3 @@
+export const clients = {
+  unknown: 'Unknown client',
+} as const;
