@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { rolePermissions } from '@/lib/access/permissions';
 import { epochMs, hexId } from './common';
 import { problem } from './problems';
+import { restartProgress } from './restarts';
 
 /** GET /api/clusters: the configured clusters. The response never contains credentials. */
 export const sessionState = z.enum([
@@ -85,6 +86,8 @@ export const clusterView = z.object({
   session: sessionView,
   /** Null until every member was read once. */
   health: clusterHealth.nullable(),
+  /** Null unless a rolling restart is running. */
+  restart: restartProgress.nullable(),
   /** `interrupted` jobs wait to be resumed or abandoned, and `waiting` jobs wait for approval. */
   jobs: z.object({ running: z.int(), interrupted: z.int(), waiting: z.int().default(0) }),
 });

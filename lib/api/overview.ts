@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { backupProblem } from './backups';
 import { difference, problem, silence } from './problems';
 import { epochMs, hexId } from './common';
+import { restartProgress } from './restarts';
 
 /** GET /api/clusters/:cluster/overview: each member as last probed (bounded, shared by all browsers). */
 export const memberRole = z.enum([
@@ -45,7 +46,7 @@ export type BlindSpot = z.infer<typeof blindSpot>;
 export const memberView = z.object({
   /** `host:port` as configured; the member's name everywhere. */
   name: z.string(),
-  /** The N of `server.N`, or null if the member cannot be found in the ensemble's configuration. */
+  /** The N of `server.N`, from the ensemble's configuration or the member's own. Null if neither has it. */
   serverId: z.string().nullable(),
   role: memberRole,
   up: z.boolean(),
@@ -176,6 +177,8 @@ export const overviewResponse = z.object({
   events: z.array(clusterEvent),
   cost: ownCost,
   setBack: zxidRegression.nullable(),
+  /** Null unless a rolling restart is running. */
+  restart: restartProgress.nullable(),
   /** Most severe first. */
   problems: z.array(problem),
   /** Informational findings that need no action. */

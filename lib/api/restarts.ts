@@ -58,6 +58,22 @@ export const restartView = z.object({
 });
 export type RestartView = z.infer<typeof restartView>;
 
+/** A running restart, as the cluster list and the overview report it to all users. */
+export const restartProgress = z.object({
+  /** Null without a login, or if the caller lacks the permission `members`. */
+  by: z.string().nullable(),
+  startedAt: epochMs,
+  /** The members that have been restarted. */
+  done: z.array(z.string()),
+  steps: z.int(),
+  /** The member of the current step, and its role before the restart. */
+  member: z.string(),
+  role: plannedStep.shape.role,
+  /** The step has begun, so its member may be down. False while the restart waits for a healthy ensemble. */
+  isStepOpen: z.boolean(),
+});
+export type RestartProgress = z.infer<typeof restartProgress>;
+
 /** GET /restarts: the newest first. */
 export const restartsResponse = z.object({ restarts: z.array(restartView) });
 export type RestartsResponse = z.infer<typeof restartsResponse>;

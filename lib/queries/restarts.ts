@@ -43,6 +43,11 @@ export function useRestartAction(cluster: string) {
         ? request(url, { method: 'DELETE' })
         : request(`${url}/close`, { method: 'POST' });
     },
-    onSettled: () => client.invalidateQueries({ queryKey: ['restarts', cluster] }),
+    onSettled: () => {
+      // The top bar and the member table show the progress too.
+      void client.invalidateQueries({ queryKey: ['clusters'] });
+      void client.invalidateQueries({ queryKey: ['overview', cluster] });
+      return client.invalidateQueries({ queryKey: ['restarts', cluster] });
+    },
   });
 }

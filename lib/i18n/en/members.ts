@@ -6,6 +6,8 @@ export const members = {
   restart: {
     title: 'Rolling restart',
     order: 'Order',
+    progress: 'Rolling restart, step {number} of {all}',
+    progressBy: 'Rolling restart by {by}, step {number} of {all}',
     begin: 'Start a rolling restart…',
     continue: 'Continue…',
     stop: 'Stop',

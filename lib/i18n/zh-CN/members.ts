@@ -9,6 +9,8 @@ export const members: Translation<typeof source> = {
   restart: {
     title: '滚动重启',
     order: '顺序',
+    progress: '滚动重启：第 {number} 步，共 {all} 步',
+    progressBy: '{by} 发起的滚动重启：第 {number} 步，共 {all} 步',
     begin: '开始滚动重启…',
     continue: '继续…',
     stop: '停止',

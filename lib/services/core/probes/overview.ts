@@ -27,7 +27,9 @@ const treeWaitMs = 2_500;
 export async function overview(
   settings: ClusterSettings,
   browsers: number,
-): Promise<Omit<OverviewResponse, 'backups' | 'differences' | 'problems' | 'notes' | 'silences'>> {
+): Promise<
+  Omit<OverviewResponse, 'backups' | 'differences' | 'problems' | 'notes' | 'restart' | 'silences'>
+> {
   const prober = clusterProber(settings);
   const [rows, tree, { config }] = await Promise.all([
     prober.listForViewer(),

@@ -31,7 +31,21 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
   const members = reading.members.map((member, index) => {
     const now = seen.find(({ name }) => name === member.name);
     const myid = member.facts?.settings.get('serverId') ?? null;
-    return { ...member, now, myid, member: cluster.members[index]!, serverId: myid ?? now?.serverId ?? null };
+    // The probes notice a failure seconds later, so the reading itself must show that the member was there.
+    const wasReached =
+      member.monitor !== null ||
+      reading.sources.some(
+        (source) => source.member === member.name && (source.fault === null || source.enableWith !== null),
+      );
+    const isUp = wasReached && now?.up !== false && now?.role !== 'looking';
+    return {
+      ...member,
+      now,
+      isUp,
+      myid,
+      member: cluster.members[index]!,
+      serverId: myid ?? now?.serverId ?? null,
+    };
   });
   const sessions = clusterSessions(cluster).current();
   return {
@@ -42,17 +56,18 @@ async function view(cluster: ClusterSettings, reading: MembersReading): Promise<
     findings: findingsOf(members, config, quorum.unlisted),
     unjudged: uncheckedMembers(members, config),
     digests: compareDigests(
-      members.map(({ name, digests, now }) => ({ member: name, log: digests, up: now?.up ?? true })),
+      members.map(({ name, digests, isUp }) => ({ member: name, log: digests, up: isUp })),
       healthLine,
     ),
     pace: paceView(
-      members.map(({ name, serverId, now, monitor }) => ({
+      members.map(({ name, serverId, now, monitor, isUp }) => ({
         member: name,
-        serverId,
+        // The leader keeps its figures for a follower that is gone.
+        serverId: isUp ? serverId : null,
         role: now?.role ?? 'unknown',
-        monitor,
+        monitor: isUp ? monitor : null,
         before: recent ? (reading.before!.monitors.get(name) ?? null) : null,
-        behindMs: (now?.zxid ?? null) === null ? null : (now?.lag?.ms ?? 0),
+        behindMs: !isUp || (now?.zxid ?? null) === null ? null : (now?.lag?.ms ?? 0),
       })),
       recent ? windowMs : null,
     ),

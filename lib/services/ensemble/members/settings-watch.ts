@@ -67,6 +67,8 @@ class SettingsWatch {
   private last: SettingsRound | undefined;
   private seen = nothingSeen;
   private isReading = false;
+  /** Kept while a member is down. */
+  readonly serverIds = new Map<string, string>();
 
   constructor(private readonly cluster: ClusterSettings) {}
 
@@ -90,6 +92,12 @@ class SettingsWatch {
         }),
       ),
     );
+    for (const [index, member] of members.entries()) {
+      const serverId = facts[index]?.settings.get('serverId');
+      // A standalone server reports the id 0, but has no server line.
+      if (serverId !== undefined && rows[index]?.reading?.role !== 'standalone')
+        this.serverIds.set(memberName(member), serverId);
+    }
     const round = { at, asked, rows: driftRows(facts.map((one) => ({ version: null, facts: one }))) };
     const found = lastingRows(this.last, round);
     const isKnown =
@@ -104,3 +112,7 @@ const watches = perCluster('settingsWatch', (cluster: ClusterSettings) => new Se
 
 export const settingsSeen = (cluster: ClusterSettings, now: number): SettingsSeen =>
   watches(cluster).look(now);
+
+/** Returns the id that a member reported in `conf`. It identifies members whose server lines have no client address. */
+export const reportedServerId = (cluster: ClusterSettings, member: string): string | null =>
+  watches(cluster).serverIds.get(member) ?? null;

@@ -12,6 +12,7 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { runningRestart } from './running-restart';
 
 function clusterHealth(settings: ClusterSettings): ClusterHealth | null {
   const rows = clusterProber(settings).list();
@@ -65,6 +66,7 @@ export function clusterView(settings: ClusterSettings): ClusterView {
     usesKerberos: settings.kerberos !== null,
     session: sessionFor(settings),
     health: clusterHealth(settings),
+    restart: runningRestart(settings),
     jobs: jobsUnderWay(settings),
   };
 }

@@ -8,6 +8,8 @@ import { differencesOf, findingsOf } from '../diagnosis/diagnosis';
 import { watchNearLimits } from '../diagnosis/limit-facts';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
 import { overview } from '@/lib/services/core/probes/overview';
+import { reportedServerId } from '@/lib/services/ensemble/members/settings-watch';
+import { runningRestart } from './running-restart';
 
 /** The zxid would reveal to a user who sees only part of the tree when others write. */
 const withoutZxid = (member: MemberView): MemberView => ({
@@ -24,9 +26,14 @@ export async function visibleOverview(cluster: ClusterSettings): Promise<Overvie
   const findings = findingsOf(cluster, viewer);
   const seesTree = reach.hasAll('read');
   const offersSample = seesTree && reach.hasAll('members');
+  const members = current.members.map((member) => ({
+    ...member,
+    serverId: member.serverId ?? reportedServerId(cluster, member.name),
+  }));
   return {
     ...current,
-    members: seesTree ? current.members : current.members.map(withoutZxid),
+    members: seesTree ? members : members.map(withoutZxid),
+    restart: runningRestart(cluster),
     emptyTree: offersSample ? current.emptyTree : null,
     sampleLoaded: offersSample ? current.sampleLoaded : null,
     problems: findings.filter(({ tone }) => tone !== 'note'),
