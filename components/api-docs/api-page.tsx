@@ -1,19 +1,19 @@
 'use client';
 
-import { FileJson, KeyRound } from 'lucide-react';
+import { FileJson } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { useTranslations } from 'use-intl';
+import { useLocale, useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { SearchInput } from '@/components/ui/input';
-import { Link } from '@/components/ui/link';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { Select } from '@/components/ui/select';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { CopyLine } from '@/components/ui/values';
 import type { ApiDescription } from '@/lib/api/description';
+import type { Messages } from '@/lib/i18n/messages';
 import { useClusters } from '@/lib/queries/clusters';
 import { useDescription } from '@/lib/queries/description';
-import { apiPaths, basePath, pagePaths } from '@/lib/queries/paths';
+import { apiPaths, basePath } from '@/lib/queries/paths';
 import type { Call } from './code';
 import { RouteDetails } from './route-details';
 
@@ -27,19 +27,17 @@ function callsOf({ paths }: ApiDescription): Call[] {
   );
 }
 
-const isClusterCall = ({ path }: Call): boolean => path.includes('{cluster}');
+type Topic = keyof Messages['apiDocs']['topics'];
+
+const topicOf = ({ operation }: Call): Topic => operation['x-topic'] as Topic;
 
 export function ApiPage() {
   const t = useTranslations('apiDocs');
-  const { data, error, refetch } = useDescription();
+  const { data, error, refetch } = useDescription(useLocale());
   const calls = useMemo(() => (data === undefined ? [] : callsOf(data)), [data]);
   return (
     <Page>
       <PageHeader title={t('title')} note={t('about')}>
-        <Link href={pagePaths.tokens()} className={buttonClass()}>
-          <KeyRound aria-hidden size={14} />
-          {t('tokens')}
-        </Link>
         <a href={apiPaths.description()} className={buttonClass()}>
           <FileJson aria-hidden size={14} />
           {t('file')}
@@ -65,14 +63,15 @@ function Routes({ calls }: { readonly calls: readonly Call[] }) {
   const target = { origin: `${window.location.origin}${basePath}`, cluster };
   const words = filter.toLowerCase().split(/\s+/);
   const found = calls.filter(({ method, path, operation }) => {
-    const text = `${method} ${path} ${operation.summary}`.toLowerCase();
+    const text =
+      `${method} ${path} ${operation.summary} ${t(`topics.${operation['x-topic'] as Topic}`)}`.toLowerCase();
     return words.every((word) => text.includes(word));
   });
-  const clusterCalls = found.filter(isClusterCall);
-  const groups = [
-    { title: t('console'), calls: found.filter((call) => !isClusterCall(call)) },
-    { title: t('ofClusters'), calls: clusterCalls },
-  ].filter((group) => group.calls.length > 0);
+  const groups = [...new Set(found.map(topicOf))].map((topic) => ({
+    topic,
+    title: t(`topics.${topic}`),
+    calls: found.filter((call) => topicOf(call) === topic),
+  }));
   const needsToken = calls.some(({ operation }) => operation.security.length > 0);
   return (
     <div className="flex flex-col gap-3">
@@ -97,17 +96,34 @@ function Routes({ calls }: { readonly calls: readonly Call[] }) {
         )}
       </div>
       {found.length === 0 && <EmptyState title={t('none', { filter })} />}
-      {groups.map((group) => (
-        <Panel key={group.title} flush title={group.title} note={group.calls.length}>
-          <ul>
-            {group.calls.map((call) => (
-              <li key={call.operation.operationId} className="border-b border-line last:border-b-0">
-                <RouteDetails call={call} place={target} />
-              </li>
-            ))}
-          </ul>
-        </Panel>
-      ))}
+      <div className="flex items-start gap-4">
+        <nav aria-label={t('topicsLabel')} className="sticky top-3 hidden w-52 shrink-0 flex-col lg:flex">
+          {groups.map(({ topic, title }) => (
+            <a
+              key={topic}
+              href={`#${topic}`}
+              className="flex h-7 items-center rounded-base px-2 text-ink-2 hover:bg-hover hover:text-ink"
+            >
+              {title}
+            </a>
+          ))}
+        </nav>
+        <div className="flex min-w-0 grow flex-col gap-3">
+          {groups.map((group) => (
+            <div key={group.topic} id={group.topic} className="scroll-mt-3">
+              <Panel flush title={group.title} note={group.calls.length}>
+                <ul>
+                  {group.calls.map((call) => (
+                    <li key={call.operation.operationId} className="border-b border-line last:border-b-0">
+                      <RouteDetails call={call} place={target} />
+                    </li>
+                  ))}
+                </ul>
+              </Panel>
+            </div>
+          ))}
+        </div>
+      </div>
     </div>
   );
 }

@@ -60,6 +60,12 @@ export function typescriptOf(call: Call, target: ExampleTarget): string {
   return `const response = await fetch(${request});\nconsole.log(await response.${isJson ? 'json' : 'text'}());`;
 }
 
+/** Returns a field's description as a trailing comment. That of a nullable field or a list is one level down. */
+export function commentOf({ description, anyOf, items }: OpenApiSchema): string {
+  const text = description ?? anyOf?.[0]?.description ?? items?.description;
+  return text === undefined ? '' : ` // ${text}`;
+}
+
 /** Formats a JSON schema as a TypeScript type. */
 export function typeOf(schema: OpenApiSchema, indent = ''): string {
   if (schema.const !== undefined) return JSON.stringify(schema.const);
@@ -75,7 +81,8 @@ export function typeOf(schema: OpenApiSchema, indent = ''): string {
   const { properties = {}, required = [], additionalProperties } = schema;
   const inner = `${indent}  `;
   const lines = Object.entries(properties).map(
-    ([name, property]) => `${inner}${name}${required.includes(name) ? '' : '?'}: ${typeOf(property, inner)};`,
+    ([name, property]) =>
+      `${inner}${name}${required.includes(name) ? '' : '?'}: ${typeOf(property, inner)};${commentOf(property)}`,
   );
   if (lines.length > 0) return `{\n${lines.join('\n')}\n${indent}}`;
   const value = typeof additionalProperties === 'object' ? typeOf(additionalProperties, indent) : 'unknown';

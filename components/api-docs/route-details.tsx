@@ -4,7 +4,7 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { CopyButton } from '@/components/ui/values';
-import { curlOf, typeOf, typescriptOf, type Call, type ExampleTarget } from './code';
+import { commentOf, curlOf, typeOf, typescriptOf, type Call, type ExampleTarget } from './code';
 
 export interface RouteDetailsProps {
   readonly call: Call;
@@ -29,10 +29,12 @@ export function RouteDetails({ call, place }: RouteDetailsProps) {
           {method}
         </span>
         <span className="font-mono text-xs break-all">{path}</span>
-        <span lang="en" className="text-xs text-ink-2">
-          {operation.summary}
-        </span>
-        {right !== undefined && <span className="ml-auto text-xs text-ink-3">{t('right', { right })}</span>}
+        <span className="text-xs text-ink-2">{operation.summary}</span>
+        {right !== undefined && (
+          <span className="ml-auto text-xs text-ink-3">
+            {t.rich('right', { right, code: (name) => <code>{name}</code> })}
+          </span>
+        )}
       </summary>
       {isOpen && <Examples call={call} place={place} />}
     </details>
@@ -53,7 +55,10 @@ function Examples({ call, place }: RouteDetailsProps) {
         <Code
           title={t('parameters')}
           text={query
-            .map(({ name, required, schema }) => `${name}${required ? '' : '?'}: ${typeOf(schema)}`)
+            .map(
+              ({ name, required, schema }) =>
+                `${name}${required ? '' : '?'}: ${typeOf(schema)}${commentOf(schema)}`,
+            )
             .join('\n')}
         />
       )}

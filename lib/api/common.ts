@@ -2,25 +2,27 @@ import { z } from 'zod';
 
 /** Pieces that several resources share. Ids are hex text (`0x…`), times are epoch milliseconds, bytes are base64. */
 
-export const hexId = z.string().regex(/^0x[0-9a-f]{1,16}$/);
-export const epochMs = z.number();
-export const base64 = z.base64();
-export const znodePath = z.string().min(1).max(1_000_000);
-export const version = z.int().min(-1).max(2_147_483_647);
+export const hexId = z
+  .string()
+  .regex(/^0x[0-9a-f]{1,16}$/)
+  .describe('A 64-bit id in hex, such as 0x1a');
+export const epochMs = z.number().describe('Milliseconds since 1970');
+export const base64 = z.base64().describe('Bytes in base64');
+export const znodePath = z.string().min(1).max(1_000_000).describe('The absolute path of a znode');
+export const version = z.int().min(-1).max(2_147_483_647).describe('The expected version, or -1 for any');
 
 /** A Stat as clients of ZooKeeper see it. */
 export const statView = z.object({
-  czxid: hexId,
-  mzxid: hexId,
-  pzxid: hexId,
+  czxid: hexId.describe('The zxid that created the znode, in hex'),
+  mzxid: hexId.describe('The zxid that last changed the value, in hex'),
+  pzxid: hexId.describe('The zxid that last added or removed a child, in hex'),
   ctime: epochMs,
   mtime: epochMs,
-  version: z.int(),
-  cversion: z.int(),
-  aversion: z.int(),
-  /** `0x0` if the znode is not ephemeral. */
-  ephemeralOwner: hexId,
-  dataLength: z.int(),
+  version: z.int().describe('The number of changes of the value'),
+  cversion: z.int().describe('The number of changes of the children'),
+  aversion: z.int().describe('The number of changes of the ACL'),
+  ephemeralOwner: hexId.describe('The id of the owning session, or 0x0 if the znode is not ephemeral'),
+  dataLength: z.int().describe('The size of the value in bytes'),
   numChildren: z.int(),
 });
 export type StatView = z.infer<typeof statView>;
@@ -28,7 +30,7 @@ export type StatView = z.infer<typeof statView>;
 export const permissionNames = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] as const;
 export type PermissionName = (typeof permissionNames)[number];
 export const aclEntry = z.object({
-  scheme: z.string().min(1).max(255),
+  scheme: z.string().min(1).max(255).describe('Such as world, digest, sasl, ip or x509'),
   id: z.string().max(10_000),
   permissions: z.array(z.enum(permissionNames)),
 });

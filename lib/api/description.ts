@@ -10,6 +10,8 @@ export interface OpenApiSchema {
   readonly oneOf?: readonly OpenApiSchema[];
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
+  /** Always in English. */
+  readonly description?: string;
 }
 
 export interface OpenApiParameter {
@@ -24,8 +26,8 @@ type Content = Readonly<Record<string, { readonly schema?: OpenApiSchema; readon
 
 export interface OpenApiOperation {
   readonly operationId: string;
-  /** Always in English. */
   readonly summary: string;
+  readonly 'x-topic': string;
   readonly tags: readonly string[];
   readonly 'x-right'?: string;
   readonly security: readonly object[];

@@ -24,6 +24,11 @@ export function endWhenStalled(request: IncomingMessage, response: ServerRespons
     if (!response.headersSent) socket.write(timeoutAnswer);
     socket.destroySoon();
   }, stalledMs).unref();
-  request.once('close', () => clearInterval(timer));
-  socket.once('close', () => clearInterval(timer));
+  // The socket outlives the request, and would collect one listener for each.
+  const stop = (): void => {
+    clearInterval(timer);
+    socket.off('close', stop);
+  };
+  request.once('close', stop);
+  socket.once('close', stop);
 }

@@ -3,9 +3,9 @@ import type { ApiDescription } from '@/lib/api/description';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
-export const useDescription = () =>
+export const useDescription = (locale: string) =>
   useQuery({
-    queryKey: ['description'],
-    queryFn: ({ signal }) => request<ApiDescription>(apiPaths.description(), { signal }),
+    queryKey: ['description', locale],
+    queryFn: ({ signal }) => request<ApiDescription>(apiPaths.description(locale), { signal }),
     staleTime: Infinity,
   });

@@ -113,7 +113,7 @@ export const apiPaths = {
   audit: (query: Query) => withQuery(`${basePath}/api/audit`, query),
   tokens: () => `${basePath}/api/tokens`,
   token: (id: string) => `${basePath}/api/tokens/${encode(id)}`,
-  description: () => `${basePath}/api/openapi.json`,
+  description: (lang?: string) => withQuery(`${basePath}/api/openapi.json`, { lang }),
   commands: (cluster: string) => resource(cluster, 'commands'),
   sample: (cluster: string) => resource(cluster, 'sample'),
   /** Any other resource of a cluster, with its query. */

@@ -34,14 +34,22 @@ async function allRoutes(): Promise<DescribedRoute[]> {
   return routes;
 }
 
-export const GET = route({ door: 'people', reply: z.record(z.string(), z.unknown()) }, async () => {
-  const { settings, version } = consoleHost();
-  return {
-    ...openApiOf(await allRoutes(), {
-      version,
-      url: settings.access.publicUrl ?? settings.basePath,
-      needsLogin: needsLogin(),
-      cluster: knownClusters()[0]?.id,
-    }),
-  };
+const query = z.object({
+  lang: z.enum(['en', 'zh-CN']).catch('en').default('en').describe('The language of the summaries'),
 });
+
+export const GET = route(
+  { door: 'people', query, reply: z.record(z.string(), z.unknown()) },
+  async (input) => {
+    const { settings, version } = consoleHost();
+    return {
+      ...openApiOf(await allRoutes(), {
+        version,
+        locale: input.query.lang,
+        url: settings.access.publicUrl ?? settings.basePath,
+        needsLogin: needsLogin(),
+        cluster: knownClusters()[0]?.id,
+      }),
+    };
+  },
+);

@@ -123,3 +123,19 @@ test('a stop ends idle and unused connections at once, and others after their an
   expect(await answer).toContain('\r\nConnection: close\r\n');
   await closed;
 });
+
+test('requests with a body leave no listeners on a connection that is kept alive', async () => {
+  const counts: number[] = [];
+  const { open } = await listening((request, response) => {
+    request.resume().once('close', () => {
+      counts.push(request.socket.listenerCount('close'));
+      response.end('done');
+    });
+  });
+  const socket = await open();
+  for (let count = 0; count < 15; count += 1) {
+    socket.write('POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}');
+    await answerOn(socket);
+  }
+  expect(new Set(counts).size).toBe(1);
+});

@@ -1,8 +1,9 @@
 import { z } from 'zod';
 import { errorStatus } from '@/lib/api/errors';
+import type { Locale } from '@/lib/i18n/locale';
 import type { RouteSpec } from '@/lib/services/http';
 import { exampleOf, type JsonSchema } from './example';
-import { summaries } from './summaries';
+import { summariesIn, type RouteSummary } from './summaries';
 
 /** Generates the OpenAPI 3.1 document from the schemas that validate requests and responses. */
 
@@ -19,6 +20,8 @@ export interface OpenApiContext {
   readonly url: string;
   readonly needsLogin: boolean;
   readonly cluster: string | undefined;
+  /** The language of the summaries. The default is English. */
+  readonly locale?: Locale;
 }
 
 const errorBody = {
@@ -84,7 +87,11 @@ function permissionOf({ right }: RouteSpec): string | undefined {
   return typeof right === 'string' ? right : undefined;
 }
 
-function operationOf(route: DescribedRoute, context: OpenApiContext): object {
+function operationOf(
+  route: DescribedRoute,
+  about: RouteSummary | undefined,
+  context: OpenApiContext,
+): object {
   const { path, spec } = route;
   const right = permissionOf(spec);
   const needsAuth = spec.door === 'people' && context.needsLogin;
@@ -92,7 +99,9 @@ function operationOf(route: DescribedRoute, context: OpenApiContext): object {
   const refused = (description: string) => ({ description, $ref: '#/components/responses/failure' });
   return {
     operationId: idOf(route),
-    summary: summaries[`${route.method} ${path}`],
+    summary: about?.summary,
+    'x-topic': about?.topic,
+    // Generated clients name their classes after the tags, so these stay apart from the topics.
     tags: [path.startsWith('clusters/[cluster]/') ? (path.split('/')[2] ?? 'clusters') : 'console'],
     ...(right !== undefined && { description: `Requires the \`${right}\` permission.`, 'x-right': right }),
     security: needsAuth ? [{ token: [] }] : [],
@@ -122,10 +131,13 @@ function operationOf(route: DescribedRoute, context: OpenApiContext): object {
 
 export function openApiOf(routes: readonly DescribedRoute[], context: OpenApiContext): object {
   const paths: Record<string, Record<string, object>> = {};
-  for (const route of routes) {
+  const summaries = summariesIn(context.locale ?? 'en');
+  const summaryOf = ({ method, path }: DescribedRoute) => summaries.get(`${method} ${path}`);
+  const orderOf = (route: DescribedRoute) => summaryOf(route)?.order ?? summaries.size;
+  for (const route of routes.toSorted((left, right) => orderOf(left) - orderOf(right))) {
     const path = `/api/${route.path.replace(/\[(\w+)\]/g, '{$1}')}`;
     paths[path] ??= {};
-    paths[path][route.method.toLowerCase()] = operationOf(route, context);
+    paths[path][route.method.toLowerCase()] = operationOf(route, summaryOf(route), context);
   }
   return {
     openapi: '3.1.0',

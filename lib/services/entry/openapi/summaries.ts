@@ -1,164 +1,18 @@
-/** The summary of each route in the API description. A test checks that none is missing. */
-export const summaries: Readonly<Record<string, string>> = {
-  'GET access': 'Explains the permissions of a user',
-  'GET audit': 'Returns the audit log as JSON lines, JSON or CSV',
-  'GET clusters': 'Lists the clusters with their health',
-  'GET console': 'Reports the load of this console and its limits',
-  'GET health': 'Reports the health of the console',
-  'GET health/ready': 'Returns 200 if the console is ready for requests, otherwise 503',
-  'GET login/oidc': 'Redirects a browser to the login page of the OpenID provider',
-  'GET login/oidc/back': 'Handles the callback from the OpenID provider',
-  'POST login': 'Logs in with a name and a password',
-  'POST logout': 'Logs out this browser',
-  'POST mcp': 'Serves the Model Context Protocol (MCP) for AI assistants',
-  'GET me': 'Returns the current user and the available login methods',
-  'GET metrics': 'Returns metrics for Prometheus',
-  'GET openapi.json': 'Returns this OpenAPI document',
-  'GET tokens': 'Lists tokens',
-  'POST tokens': 'Creates a token and returns it once',
-  'DELETE tokens/[id]': 'Removes a token',
-  'POST zstd': 'Decompresses a Zstandard value',
+import { routes as english } from '@/lib/i18n/en/routes';
+import type { Locale } from '@/lib/i18n/locale';
+import { routes as chinese } from '@/lib/i18n/zh-CN/routes';
 
-  'GET clusters/[cluster]/overview': 'Returns the state of the members and the problems found',
-  'GET clusters/[cluster]/metrics': 'Returns the history of member metrics',
-  'GET clusters/[cluster]/timeline': 'Lists elections, restarts, problems, changes and notes',
-  'POST clusters/[cluster]/notes': 'Adds a note to the timeline',
-  'PUT clusters/[cluster]/notes/[id]': 'Changes a note',
-  'DELETE clusters/[cluster]/notes/[id]': 'Removes a note',
-  'POST clusters/[cluster]/notes/[id]': 'Restores a note that was removed',
-  'POST clusters/[cluster]/silences': 'Silences the alerts of a problem',
+export interface RouteSummary {
+  readonly topic: string;
+  readonly summary: string;
+  /** The route's position in the document. */
+  readonly order: number;
+}
 
-  'GET clusters/[cluster]/lenses': 'Lists the systems that use the cluster, with their state and problems',
-  'GET clusters/[cluster]/lenses/report': 'Returns the full report for one system',
-  'GET clusters/[cluster]/lenses/names': 'Returns readable names for ids in the tree',
-  'GET clusters/[cluster]/lenses/warnings': 'Returns warnings about changing a znode that a system uses',
-
-  'GET clusters/[cluster]/node': 'Reads a znode: value, Stat and ACL',
-  'POST clusters/[cluster]/node': 'Creates a znode',
-  'PUT clusters/[cluster]/data': 'Sets the value of a znode',
-  'PUT clusters/[cluster]/acl': 'Sets the ACL of a znode',
-  'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
-  'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
-  'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
-  'GET clusters/[cluster]/create-modes': 'Lists the kinds of znodes that can be created',
-  'GET clusters/[cluster]/missing-parents': 'Lists the missing parents of a new znode',
-  'GET clusters/[cluster]/quota': 'Reads the quota of a znode and its usage',
-  'PUT clusters/[cluster]/quota': 'Sets or removes a quota',
-
-  'POST clusters/[cluster]/searches': 'Starts a search by name, path or value',
-  'GET clusters/[cluster]/searches/[id]': 'Returns the results of a search',
-  'DELETE clusters/[cluster]/searches/[id]': 'Stops a search',
-  'POST clusters/[cluster]/sizes': 'Starts measuring the size of subtrees',
-  'GET clusters/[cluster]/sizes/[id]': 'Returns the sizes measured so far',
-  'DELETE clusters/[cluster]/sizes/[id]': 'Stops measuring',
-
-  'POST clusters/[cluster]/comparisons': 'Starts a comparison of subtrees, backups, files or points in time',
-  'GET clusters/[cluster]/comparisons/[id]':
-    'Returns the progress of a comparison, and how many znodes differ',
-  'PUT clusters/[cluster]/comparisons/[id]':
-    'Changes the rules of a comparison without reading the trees again',
-  'DELETE clusters/[cluster]/comparisons/[id]': 'Stops a comparison',
-  'GET clusters/[cluster]/comparisons/[id]/differences': 'Lists the differences, a page at a time',
-  'GET clusters/[cluster]/comparisons/[id]/difference': 'Returns one difference with both values',
-  'GET clusters/[cluster]/checks': 'Lists checks with their latest results',
-  'POST clusters/[cluster]/checks': 'Adds a check',
-  'POST clusters/[cluster]/checks/preview': 'Runs a check once, without saving it',
-  'PUT clusters/[cluster]/checks/[id]': 'Changes a check',
-  'DELETE clusters/[cluster]/checks/[id]': 'Removes a check',
-  'GET clusters/[cluster]/saved-comparisons': 'Lists saved comparisons with their latest results',
-  'POST clusters/[cluster]/saved-comparisons': 'Saves a comparison, which can run on a schedule',
-  'PUT clusters/[cluster]/saved-comparisons/[id]': 'Changes a saved comparison',
-  'POST clusters/[cluster]/saved-comparisons/[id]': 'Runs a saved comparison now',
-  'DELETE clusters/[cluster]/saved-comparisons/[id]': 'Removes a saved comparison',
-
-  'GET clusters/[cluster]/events': 'Streams changes of znodes and of the connection (server-sent events)',
-  'PUT clusters/[cluster]/events/[stream]': 'Sets which znodes a stream watches',
-
-  'GET clusters/[cluster]/readers':
-    'Lists the sessions that reread a znode after a change, from the last loaded watches',
-  'POST clusters/[cluster]/readers':
-    'Loads the watches, and lists the sessions that reread a znode after a change',
-  'GET clusters/[cluster]/recorder': 'Reports whether the changes of all clients are recorded',
-  'PUT clusters/[cluster]/recorder': 'Starts or stops recording the changes of all clients',
-  'GET clusters/[cluster]/changes': 'Lists the changes made in this console, or by all clients',
-  'GET clusters/[cluster]/changes/[id]': 'Returns a change with the znode before and after it',
-  'POST clusters/[cluster]/changes/[id]/undo': 'Undoes a change',
-
-  'GET clusters/[cluster]/jobs': 'Lists jobs',
-  'POST clusters/[cluster]/jobs': 'Plans a job: delete, copy, move, import, set ACLs, undo',
-  'GET clusters/[cluster]/jobs/[id]': 'Returns a job and its progress',
-  'POST clusters/[cluster]/jobs/[id]': 'Runs a planned job, or requests approval',
-  'DELETE clusters/[cluster]/jobs/[id]': 'Stops a job',
-  'POST clusters/[cluster]/jobs/[id]/approval': 'Approves or rejects another user’s job',
-  'GET clusters/[cluster]/jobs/[id]/commands': 'Returns a plan as zkCli commands',
-  'POST clusters/[cluster]/jobs/[id]/effects': 'Loads the watches and clients that a job affects',
-  'GET clusters/[cluster]/jobs/[id]/items': 'Lists the changes of a job',
-  'GET clusters/[cluster]/jobs/[id]/items/[seq]':
-    'Returns one change of a job, with the znode before and after',
-  'GET clusters/[cluster]/jobs/[id]/plan': 'Downloads a plan that has not run, to be imported and run later',
-  'GET clusters/[cluster]/jobs/[id]/report': 'Returns the result of each change of a job as CSV',
-
-  'POST clusters/[cluster]/uploads': 'Uploads a file for an import',
-  'GET clusters/[cluster]/uploads/[id]': 'Returns the progress of an upload',
-  'PUT clusters/[cluster]/uploads/[id]': 'Uploads the next part of a file',
-  'DELETE clusters/[cluster]/uploads/[id]': 'Removes an uploaded file',
-  'GET clusters/[cluster]/export': 'Downloads subtrees as a file',
-  'POST clusters/[cluster]/exports': 'Prepares an export with progress tracking',
-  'GET clusters/[cluster]/exports/[id]': 'Returns the progress of an export',
-  'DELETE clusters/[cluster]/exports/[id]': 'Stops an export',
-
-  'GET clusters/[cluster]/backups': 'Lists backup schedules and their files',
-  'POST clusters/[cluster]/backups': 'Adds a backup schedule',
-  'PUT clusters/[cluster]/backups/[id]': 'Changes a backup schedule',
-  'POST clusters/[cluster]/backups/[id]': 'Runs a backup now',
-  'DELETE clusters/[cluster]/backups/[id]': 'Removes a backup schedule',
-  'GET clusters/[cluster]/backups/[id]/files/[name]': 'Downloads a backup',
-  'POST clusters/[cluster]/backups/[id]/files/[name]': 'Uses a backup as the source of an import',
-  'DELETE clusters/[cluster]/backups/[id]/files/[name]': 'Deletes a backup',
-
-  'GET clusters/[cluster]/sessions': 'Returns the sessions that were loaded last',
-  'POST clusters/[cluster]/sessions': 'Loads the sessions from the members',
-  'GET clusters/[cluster]/sessions/[id]': 'Returns a session with its ephemerals and watches',
-  'GET clusters/[cluster]/watches': 'Returns the watches that were loaded last',
-  'POST clusters/[cluster]/watches': 'Loads the watches from the members',
-  'GET clusters/[cluster]/watchers': 'Lists the sessions that watch a znode',
-  'GET clusters/[cluster]/locks': 'Reads the lock queues at a znode',
-  'GET clusters/[cluster]/lock-list': 'Lists the locks that clients hold',
-  'POST clusters/[cluster]/lock-scans': 'Starts a scan for locks below a znode',
-  'GET clusters/[cluster]/lock-scans/[id]': 'Returns the locks found so far',
-  'DELETE clusters/[cluster]/lock-scans/[id]': 'Stops a lock scan',
-
-  'GET clusters/[cluster]/own-session/ephemerals': 'Lists the ephemerals of the console’s session',
-  'GET clusters/[cluster]/own-session/identities': 'Lists the identities of the console’s session',
-  'POST clusters/[cluster]/commands': 'Sends a four-letter word to a member',
-  'GET clusters/[cluster]/ensemble': 'Returns the last loaded settings of the members',
-  'POST clusters/[cluster]/ensemble': 'Reads the settings of the members',
-  'GET clusters/[cluster]/ensemble/restart': 'Returns the order in which to restart the members',
-  'POST clusters/[cluster]/kerberos': 'Tests Kerberos authentication with each member',
-  'GET clusters/[cluster]/restarts': 'Lists recent rolling restarts',
-  'POST clusters/[cluster]/restarts': 'Starts a rolling restart',
-  'GET clusters/[cluster]/restarts/plan': 'Previews a rolling restart',
-  'GET clusters/[cluster]/restarts/[id]':
-    'Returns the state and step of a rolling restart, and why it stopped',
-  'POST clusters/[cluster]/restarts/[id]': 'Resumes a stopped rolling restart',
-  'DELETE clusters/[cluster]/restarts/[id]': 'Stops a rolling restart',
-  'POST clusters/[cluster]/restarts/[id]/close': 'Closes a stopped rolling restart permanently',
-  'GET clusters/[cluster]/reconfig': 'Returns the current membership, for reconfiguration',
-  'POST clusters/[cluster]/reconfig': 'Adds, removes or changes members',
-
-  'GET clusters/[cluster]/protobuf': 'Returns the protobuf message types used to decode values',
-  'POST clusters/[cluster]/protobuf': 'Adds protobuf schema files',
-  'PUT clusters/[cluster]/protobuf': 'Sets the protobuf message type for the values at a path',
-  'DELETE clusters/[cluster]/protobuf': 'Removes a protobuf schema file',
-
-  'GET clusters/[cluster]/guide': 'Returns the guided scenes (bundled ensemble only)',
-  'POST clusters/[cluster]/guide': 'Starts a guided scene',
-  'PUT clusters/[cluster]/guide': 'Continues a guided scene',
-  'DELETE clusters/[cluster]/guide': 'Ends a guided scene',
-  'POST clusters/[cluster]/sample': 'Creates the sample znodes (bundled ensemble only)',
-  'DELETE clusters/[cluster]/sample': 'Removes the sample znodes',
-  'GET clusters/[cluster]/living': 'Returns the state of the sample clients',
-  'POST clusters/[cluster]/living': 'Starts the sample clients',
-  'DELETE clusters/[cluster]/living': 'Stops the sample clients and removes their znodes',
-  'GET clusters/[cluster]/living/source': 'Returns the source code of a sample client',
-};
+/** Returns the topic and summary of each route, by a key such as `GET clusters/[cluster]/node`. */
+export function summariesIn(locale: Locale): ReadonlyMap<string, RouteSummary> {
+  const rows = Object.entries(locale === 'zh-CN' ? chinese : english).flatMap(([topic, routes]) =>
+    Object.entries<string>(routes).map(([key, summary]) => ({ key, topic, summary })),
+  );
+  return new Map(rows.map(({ key, topic, summary }, order) => [key, { topic, summary, order }]));
+}

@@ -2,7 +2,8 @@ import { Validator } from '@seriousme/openapi-schema-validator';
 import { expect, test } from 'vitest';
 import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/document';
 import { exampleOf, type JsonSchema } from '@/lib/services/entry/openapi/example';
-import { summaries } from '@/lib/services/entry/openapi/summaries';
+import { summariesIn } from '@/lib/services/entry/openapi/summaries';
+import { apiDocs } from '@/lib/i18n/en/api-docs';
 import { z } from 'zod';
 import { routes } from '../../../../support/routes';
 
@@ -34,7 +35,18 @@ test('each route is in the description, which is valid OpenAPI 3.1', async () =>
 
 test('each route says what it does, and no other is described', () => {
   const onDisk = described.map(({ method, path }) => `${method} ${path}`);
-  expect(Object.keys(summaries).sort()).toEqual(onDisk.sort());
+  expect([...summariesIn('en').keys()].sort()).toEqual(onDisk.sort());
+});
+
+test('routes are grouped by topic, znodes first, and described in Chinese on request', () => {
+  const { paths } = openApiOf(described, { ...around, locale: 'zh-CN' }) as {
+    paths: Record<string, Record<string, { summary: string; 'x-topic': string }>>;
+  };
+  const operations = Object.values(paths).flatMap((path) => Object.values(path));
+  const topics = operations.map((one) => one['x-topic']).filter((topic, at, all) => topic !== all[at - 1]);
+  expect(topics[0]).toBe('znodes');
+  expect(topics).toEqual(Object.keys(apiDocs.topics));
+  expect(operations.filter(({ summary }) => !/\p{Script=Han}/u.test(summary))).toEqual([]);
 });
 
 test('functions of generated clients have names of their own', () => {
