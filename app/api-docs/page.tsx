@@ -1,6 +1,5 @@
 import type { Metadata } from 'next';
 import { ApiPage } from '@/components/api-docs/api-page';
-import { HomeBar } from '@/components/layout/home-bar';
 import { pageTitle } from '../c/page-title';
 
 export function generateMetadata(): Promise<Metadata> {
@@ -8,12 +7,5 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default function Page() {
-  return (
-    <>
-      <HomeBar />
-      <main>
-        <ApiPage />
-      </main>
-    </>
-  );
+  return <ApiPage />;
 }

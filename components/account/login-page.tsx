@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
+import { Logo } from '@/components/ui/logo';
 import { apiPaths, basePath } from '@/lib/queries/paths';
 import { LoginAlert, LoginForm } from './login-form';
 import { useVisitor } from './visitor';
@@ -19,7 +20,10 @@ export function LoginPage({ next, fault }: LoginPageProps) {
   const isProxyOnly = !ways.password && ways.providers.length === 0;
   return (
     <main className="mx-auto flex w-full max-w-90 flex-col gap-4 px-4 pt-[12vh] pb-8">
-      <h1 className="text-xl">{t('to')}</h1>
+      <div className="mb-2 flex flex-col items-center gap-4">
+        <Logo size={48} />
+        <h1 className="text-xl">{t('to')}</h1>
+      </div>
       {fault !== null && <LoginAlert title={t('failed')} next={fault} />}
       {isProxyOnly && <LoginAlert title={t('noWay')} next={t('noWayNext')} />}
       {ways.password && (

@@ -85,6 +85,7 @@ export function CommandRunner({ cluster, member, word }: CommandRunnerProps) {
         open={isConfirming}
         onOpenChange={setConfirming}
         title={t('confirmTitle', { word, member })}
+        cluster={cluster}
         confirm={t('run')}
         danger
         ready={!reasonMissing(cluster.requireReason, reason)}

@@ -82,6 +82,9 @@ export function ClusterCosts({ report, current }: ClusterCostsProps) {
             </p>
           ),
       )}
+      <p className="border-t border-line px-3 py-2 text-xs text-ink-2">
+        {t.rich('addCluster', { code: (text) => <code>{text}</code> })}
+      </p>
     </Panel>
   );
 }

@@ -1,14 +1,11 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { buttonClass } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ConsoleResponse } from '@/lib/api/console';
 import { consolePollMs, useConsoleReport } from '@/lib/queries/console';
-import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { ConsoleLimitsPanel } from './limits-panel';
 import { ClusterCosts } from './cluster-costs';
@@ -22,9 +19,6 @@ export function ConsolePage({ cluster }: { readonly cluster: string }) {
   return (
     <Page>
       <PageHeader title={t('title')} note={data && t('version', { version: data.version, node: data.node })}>
-        <Link href={pagePaths.api()} className={buttonClass('quiet')}>
-          {t('api')}
-        </Link>
         <RefreshControl
           at={dataUpdatedAt}
           busy={isFetching}

@@ -1,28 +1,32 @@
 'use client';
 
-import { useCallback, useRef, useState, type ReactNode } from 'react';
+import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { useClusters } from '@/lib/queries/clusters';
 import { ClusterList } from './cluster-list';
-import { railCookie, setCookie } from './cookies';
+import { clusterCookie, railCookie, setCookie } from './cookies';
 import { startKeyBuffer } from './key-buffer';
 import { PermissionGate } from './permission-gate';
 import { Rail } from './rail';
+import { SettingsTabs } from './settings-tabs';
 import { ShortcutSheet } from './shortcut-sheet';
 import { TopBar } from './top-bar';
 import { useShortcuts } from './use-shortcuts';
+import { useTabStatus } from './use-tab-status';
 
 const palettes = onDemand(() => import('./palette'));
 
 export interface FrameProps {
   readonly cluster: string;
   readonly railCollapsed: boolean;
+  /** Indicators of what is in progress, for the top bar. */
+  readonly activity: ReactNode;
   readonly children: ReactNode;
 }
 
 /** The top bar, the navigation rail and the page. Only the page scrolls. */
-export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProps) {
+export function Frame({ cluster: clusterId, railCollapsed, activity, children }: FrameProps) {
   const t = useTranslations('frame');
   const [collapsed, setCollapsed] = useState(railCollapsed);
   const [open, setOpen] = useState<'palette' | 'sheet' | null>(null);
@@ -38,6 +42,8 @@ export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProp
   const { data, isError } = useClusters();
   const clusters = data?.clusters ?? [];
   const cluster = clusters.find(({ id }) => id === clusterId);
+  useTabStatus(clusterId);
+  useEffect(() => setCookie(clusterCookie, clusterId), [clusterId]);
   const collapse = (next: boolean) => {
     setCookie(railCookie, next ? 'collapsed' : 'open');
     setCollapsed(next);
@@ -55,6 +61,7 @@ export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProp
         cluster={cluster}
         clusters={clusters}
         offline={isError}
+        activity={activity}
         onPalette={openPalette}
       />
       <div className="flex min-h-0 grow">
@@ -63,7 +70,10 @@ export function Frame({ cluster: clusterId, railCollapsed, children }: FrameProp
           {data !== undefined && cluster === undefined ? (
             <ClusterList unknown={clusterId} clusters={clusters} />
           ) : (
-            <PermissionGate cluster={clusterId}>{children}</PermissionGate>
+            <>
+              <SettingsTabs cluster={clusterId} />
+              <PermissionGate cluster={clusterId}>{children}</PermissionGate>
+            </>
           )}
         </main>
       </div>

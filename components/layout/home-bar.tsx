@@ -4,9 +4,9 @@ import { useTranslations } from 'use-intl';
 import { OpenNotice } from '@/components/account/open-notice';
 import { UserMenu } from '@/components/account/user-menu';
 import { Link } from '@/components/ui/link';
+import { Logo } from '@/components/ui/logo';
 import { pagePaths } from '@/lib/queries/paths';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
-import { Logo } from './logo';
 
 /** The top bar of pages that do not belong to a cluster. */
 export function HomeBar() {

@@ -1,16 +1,21 @@
 import {
   Boxes,
-  DatabaseBackup,
-  GitCompareArrows,
-  Gauge,
+  Braces,
   ChartLine,
+  DatabaseBackup,
+  Eye,
   FolderTree,
+  Gauge,
+  GitCompareArrows,
   History,
+  KeyRound,
   LayoutDashboard,
   ListChecks,
+  ListTodo,
   Lock,
-  Scale,
   ScrollText,
+  Server,
+  ShieldCheck,
   SquareTerminal,
   TextSearch,
   Users,
@@ -21,98 +26,103 @@ import { pagePaths } from '@/lib/queries/paths';
 
 export type PageName =
   | 'overview'
-  | 'members'
-  | 'systems'
   | 'tree'
+  | 'search'
+  | 'changes'
+  | 'watches'
+  | 'compare'
+  | 'metrics'
+  | 'checks'
+  | 'systems'
+  | 'members'
   | 'sessions'
   | 'locks'
-  | 'metrics'
-  | 'commands'
-  | 'changes'
-  | 'compare'
-  | 'checks'
+  | 'jobs'
   | 'backups'
-  | 'search'
-  | 'audit'
-  | 'console';
+  | 'commands'
+  | 'console'
+  | 'audit';
 
-export interface PageEntry {
-  readonly name: PageName;
+export interface Destination<Name extends string> {
+  readonly name: Name;
   readonly icon: LucideIcon;
-  /** The shortcut letter, pressed after `g`. */
-  readonly key: string;
-  /** A second shortcut letter, inherited from a page that this one replaced. */
-  readonly otherKey?: string;
-  /** The parent page, whose entry in the rail also covers this one. */
-  readonly within?: PageName;
-  /** The page is hidden from users who do not have this permission anywhere in the cluster. */
+  /** It is hidden from users who do not have this permission anywhere in the cluster. */
   readonly right?: Grant['can'][number];
   readonly href: (cluster: string) => string;
 }
 
-export type PageGroupName = 'cluster' | 'data' | 'clients' | 'tools';
+export interface PageEntry extends Destination<PageName> {
+  /** The shortcut letter, pressed after `g`. */
+  readonly key: string;
+}
 
-/** A cluster's pages, grouped as in the rail. */
-export const pageGroups: readonly { readonly name: PageGroupName; readonly pages: readonly PageEntry[] }[] = [
-  {
-    name: 'cluster',
-    pages: [
-      { name: 'overview', icon: LayoutDashboard, key: 'o', href: pagePaths.overview },
-      { name: 'members', right: 'members', icon: Scale, key: 'e', href: pagePaths.members },
-      { name: 'metrics', icon: ChartLine, key: 'm', href: (cluster) => pagePaths.metrics(cluster) },
-    ],
-  },
+export type PageGroupName = 'data' | 'monitor' | 'cluster' | 'operate';
+
+/** A cluster's pages, grouped as in the rail. The first group has no heading. */
+export const pageGroups: readonly {
+  readonly name: PageGroupName | null;
+  readonly pages: readonly PageEntry[];
+}[] = [
+  { name: null, pages: [{ name: 'overview', icon: LayoutDashboard, key: 'o', href: pagePaths.overview }] },
   {
     name: 'data',
     pages: [
-      { name: 'systems', icon: Boxes, key: 'y', href: (cluster) => pagePaths.systems(cluster) },
-      { name: 'tree', icon: FolderTree, key: 't', href: (cluster) => pagePaths.tree(cluster) },
-      {
-        name: 'search',
-        icon: TextSearch,
-        key: 'f',
-        within: 'tree',
-        href: (cluster) => pagePaths.search(cluster),
-      },
-      {
-        name: 'changes',
-        icon: History,
-        key: 'h',
-        otherKey: 'l',
-        href: (cluster) => pagePaths.changes(cluster),
-      },
-      { name: 'compare', icon: GitCompareArrows, key: 'p', href: (cluster) => pagePaths.compare(cluster) },
-      { name: 'checks', icon: ListChecks, key: 'x', href: (cluster) => pagePaths.checks(cluster) },
-      {
-        name: 'backups',
-        right: 'backups',
-        icon: DatabaseBackup,
-        key: 'b',
-        href: (cluster) => pagePaths.backups(cluster),
-      },
+      { name: 'tree', icon: FolderTree, key: 't', href: pagePaths.tree },
+      { name: 'search', icon: TextSearch, key: 'f', href: pagePaths.search },
+      { name: 'changes', icon: History, key: 'h', href: pagePaths.changes },
+      { name: 'watches', icon: Eye, key: 'l', href: pagePaths.watches },
+      { name: 'compare', icon: GitCompareArrows, key: 'p', href: pagePaths.compare },
     ],
   },
   {
-    name: 'clients',
+    name: 'monitor',
     pages: [
-      {
-        name: 'sessions',
-        right: 'clients',
-        icon: Users,
-        key: 's',
-        href: (cluster) => pagePaths.sessions(cluster),
-      },
-      { name: 'locks', right: 'clients', icon: Lock, key: 'k', href: (cluster) => pagePaths.locks(cluster) },
+      { name: 'metrics', icon: ChartLine, key: 'm', href: pagePaths.metrics },
+      { name: 'checks', icon: ListChecks, key: 'x', href: pagePaths.checks },
+      { name: 'systems', icon: Boxes, key: 'y', href: pagePaths.systems },
     ],
   },
   {
-    name: 'tools',
+    name: 'cluster',
     pages: [
-      { name: 'commands', icon: SquareTerminal, key: 'c', href: (cluster) => pagePaths.commands(cluster) },
-      { name: 'audit', icon: ScrollText, key: 'a', right: 'audit', href: pagePaths.audit },
-      { name: 'console', icon: Gauge, key: 'd', href: pagePaths.console },
+      { name: 'members', right: 'members', icon: Server, key: 'e', href: pagePaths.members },
+      { name: 'sessions', right: 'clients', icon: Users, key: 's', href: pagePaths.sessions },
+      { name: 'locks', right: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
+    ],
+  },
+  {
+    name: 'operate',
+    pages: [
+      { name: 'jobs', icon: ListTodo, key: 'j', href: pagePaths.jobs },
+      { name: 'backups', right: 'backups', icon: DatabaseBackup, key: 'b', href: pagePaths.backups },
+      { name: 'commands', icon: SquareTerminal, key: 'c', href: pagePaths.commands },
     ],
   },
 ];
 
-export const pages: readonly PageEntry[] = pageGroups.flatMap((group) => group.pages);
+const consolePages: readonly PageEntry[] = [
+  { name: 'console', icon: Gauge, key: 'd', href: pagePaths.console },
+  { name: 'audit', right: 'audit', icon: ScrollText, key: 'a', href: pagePaths.audit },
+];
+
+/** The pages whose addresses name a cluster. */
+export const pages: readonly PageEntry[] = [...pageGroups.flatMap((group) => group.pages), ...consolePages];
+
+/** The pages whose addresses name no cluster. */
+export const accountPages: readonly Destination<'rights' | 'tokens' | 'api'>[] = [
+  { name: 'rights', icon: ShieldCheck, href: () => pagePaths.rights() },
+  { name: 'tokens', icon: KeyRound, href: pagePaths.tokens },
+  { name: 'api', icon: Braces, href: pagePaths.api },
+];
+
+/** The tabs of Settings. */
+export const settingsPages = [...consolePages, ...accountPages];
+
+/** Returns the page that a URL path belongs to. A member's page belongs to Members, but Search not to Tree. */
+export function pageAt(cluster: string, path: string): (typeof settingsPages)[number] | undefined {
+  const all = [...pages, ...accountPages];
+  return (
+    all.find(({ href }) => href(cluster) === path) ??
+    all.find(({ href }) => path.startsWith(`${href(cluster)}/`))
+  );
+}

@@ -1,7 +1,7 @@
 import type { Action, ActionGroup } from '@/components/ui/actions';
 import type { SavedPaths } from '@/lib/base/saved-paths';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
-import type { PageName } from './pages';
+import type { DestinationName } from './palette-destinations';
 
 export type PaletteEntry =
   | { readonly kind: 'path'; readonly path: string }
@@ -10,14 +10,14 @@ export type PaletteEntry =
   | ({ readonly kind: 'page' } & PalettePage)
   | { readonly kind: 'action'; readonly action: Action; readonly subject: string }
   | { readonly kind: 'session'; readonly id: string }
-  | { readonly kind: 'memberCommands' | 'memberMetrics'; readonly member: string }
+  | { readonly kind: 'member' | 'memberCommands' | 'memberMetrics'; readonly member: string }
   | { readonly kind: 'cluster'; readonly id: string; readonly title: string };
 
 export interface PalettePage {
-  readonly page: PageName;
+  readonly page: DestinationName;
   readonly title: string;
-  /** The names of replaced pages, so that searching for them finds this one. */
-  readonly once?: string;
+  /** Other usual names of the page, and of what people do there. */
+  readonly keywords?: readonly string[];
 }
 
 export interface PaletteSources {
@@ -41,7 +41,7 @@ const savedMax = 5;
  * Returns the palette's entries for a text, in this order:
  * - For a path (it starts with a slash): the path without a trailing slash, the path without trailing spaces, bookmarks
  *   and recent paths that contain it, then known paths that start with it.
- * - For other text: matching actions, bookmarks, recent paths, pages, members and clusters (prefix matches first), then
+ * - For other text: matching actions, bookmarks, recent paths, pages, members and clusters (prefix matches first, keywords last), then
  *   the session with that hex or decimal ID, then the text as a path.
  * - For an empty text: all actions, the first bookmarks and recent paths, the pages and the other clusters.
  */
@@ -106,6 +106,7 @@ function actionsOf({ subject, actions }: ActionGroup): PaletteEntry[] {
 
 function pagesOfMember(member: string): PaletteEntry[] {
   return [
+    { kind: 'member', member },
     { kind: 'memberCommands', member },
     { kind: 'memberMetrics', member },
   ];
@@ -115,7 +116,11 @@ function matching(entries: readonly PaletteEntry[], typed: string): PaletteEntry
   const wanted = typed.toLowerCase();
   const found = entries.filter((entry) => namesOf(entry).some((name) => name.includes(wanted)));
   const begins = (entry: PaletteEntry): boolean => namesOf(entry).some((name) => name.startsWith(wanted));
-  return [...found.filter(begins), ...found.filter((entry) => !begins(entry))];
+  const isKeyword = (word: string): boolean => word.startsWith(wanted) || `${word}s` === wanted;
+  const related = entries.filter(
+    (entry) => entry.kind === 'page' && !found.includes(entry) && entry.keywords?.some(isKeyword) === true,
+  );
+  return [...found.filter(begins), ...found.filter((entry) => !begins(entry)), ...related];
 }
 
 function namesOf(entry: PaletteEntry): string[] {
@@ -124,9 +129,7 @@ function namesOf(entry: PaletteEntry): string[] {
       ? [entry.id, entry.title]
       : entry.kind === 'bookmark'
         ? [entry.name, entry.path]
-        : entry.kind === 'page' && entry.once !== undefined
-          ? [entry.title, ...entry.once.split(' ')]
-          : [paletteLabelOf(entry)];
+        : [paletteLabelOf(entry)];
   return names.map((name) => name.toLowerCase());
 }
 
@@ -141,6 +144,7 @@ export function paletteLabelOf(entry: PaletteEntry): string {
       return entry.path;
     case 'session':
       return entry.id;
+    case 'member':
     case 'memberCommands':
     case 'memberMetrics':
       return entry.member;

@@ -26,7 +26,7 @@ import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
-import { pages } from './pages';
+import { destinations } from './palette-destinations';
 import type { SheetProps } from './shortcut-sheet';
 import { useGlobalActions } from './use-global-actions';
 
@@ -164,12 +164,12 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
   const clusters = useQuery(clustersQuery).data?.clusters ?? [];
   const sources = {
-    pages: pages
+    pages: destinations
       .filter(({ right = 'read' }) => may.has(right))
       .map(({ name }) => ({
         page: name,
         title: t(`pages.${name}`),
-        ...(name === 'changes' && { once: t('changesOnce') }),
+        keywords: t(`keywords.${name}`).split(', '),
       })),
     offers: useRegisteredActions(),
     kept: useSavedPaths(cluster).places,
@@ -244,11 +244,12 @@ function EntryIcon({ entry }: { readonly entry: PaletteEntry }) {
   if (entry.kind === 'session') return <Users aria-hidden size={14} />;
   if (entry.kind === 'cluster') return <ArrowRightLeft aria-hidden size={14} />;
   if (entry.kind !== 'page') return <Server aria-hidden size={14} />;
-  const Icon = pages.find(({ name }) => name === entry.page)!.icon;
+  const Icon = destinations.find(({ name }) => name === entry.page)!.icon;
   return <Icon aria-hidden size={14} />;
 }
 
 function keyOf(cluster: string, entry: PaletteEntry): string {
+  if (entry.kind === 'page') return entry.page;
   return entry.kind === 'action' ? `${entry.action.id} ${entry.subject}` : hrefOf(cluster, entry);
 }
 
@@ -260,6 +261,8 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
       return pagePaths.tree(cluster, entry.path);
     case 'session':
       return pagePaths.sessions(cluster, { id: entry.id });
+    case 'member':
+      return pagePaths.member(cluster, entry.member);
     case 'memberCommands':
       return pagePaths.commands(cluster, { member: entry.member });
     case 'memberMetrics':
@@ -267,6 +270,6 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
     case 'cluster':
       return pagePaths.overview(entry.id);
     case 'page':
-      return pages.find(({ name }) => name === entry.page)!.href(cluster);
+      return destinations.find(({ name }) => name === entry.page)!.href(cluster);
   }
 }

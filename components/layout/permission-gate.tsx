@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { ErrorState } from '@/components/ui/states';
 import { ApiError } from '@/lib/api/errors';
 import { usePermissions } from '@/lib/queries/permissions';
-import { pages } from './pages';
+import { pageAt } from './pages';
 
 export interface PermissionGateProps {
   readonly cluster: string;
@@ -16,7 +16,7 @@ export interface PermissionGateProps {
 export function PermissionGate({ cluster, children }: PermissionGateProps) {
   const path = usePathname();
   const may = usePermissions(cluster);
-  const right = pages.find(({ href }) => href(cluster).split('?')[0] === path)?.right;
+  const right = pageAt(cluster, path)?.right;
   if (right === undefined || may.has(right)) return children;
   return <ErrorState error={new ApiError('FORBIDDEN', '', { right, cluster })} />;
 }

@@ -4,6 +4,7 @@ import { Dialog } from '@base-ui/react/dialog';
 import { X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
+import { Logo } from '@/components/ui/logo';
 import { RailLinks } from './rail';
 
 export interface RailSheetPanelProps {
@@ -15,7 +16,7 @@ export interface RailSheetPanelProps {
 const backdrop =
   'fixed inset-0 z-40 bg-scrim transition-opacity duration-150 data-ending-style:opacity-0 data-starting-style:opacity-0';
 const panel =
-  'fixed inset-y-0 left-0 z-40 w-60 bg-surface p-2 shadow-lift transition-transform duration-150 data-ending-style:-translate-x-full data-starting-style:-translate-x-full';
+  'fixed inset-y-0 left-0 z-40 flex w-60 flex-col bg-surface p-2 shadow-lift transition-transform duration-150 data-ending-style:-translate-x-full data-starting-style:-translate-x-full';
 
 export function RailSheetPanel({ cluster, open, onOpenChange }: RailSheetPanelProps) {
   const t = useTranslations('frame');
@@ -26,7 +27,10 @@ export function RailSheetPanel({ cluster, open, onOpenChange }: RailSheetPanelPr
         <Dialog.Backdrop className={backdrop} />
         <Dialog.Popup className={panel}>
           <div className="mb-2 flex items-center justify-between pl-2">
-            <Dialog.Title className="text-md font-semibold">{t('product')}</Dialog.Title>
+            <Dialog.Title className="flex items-center gap-2 text-md font-semibold">
+              <Logo />
+              {t('product')}
+            </Dialog.Title>
             <Dialog.Close aria-label={common('close')} className={buttonClass('quiet', 'w-7 !px-0')}>
               <X aria-hidden size={15} />
             </Dialog.Close>

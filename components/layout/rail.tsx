@@ -1,14 +1,17 @@
 'use client';
 
-import { Keyboard, PanelLeftClose, PanelLeftOpen } from 'lucide-react';
+import { Keyboard, PanelLeftClose, PanelLeftOpen, Settings, type LucideIcon } from 'lucide-react';
 import { usePathname } from 'next/navigation';
 import { Fragment, useId } from 'react';
 import { useTranslations } from 'use-intl';
+import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
+import { useCluster } from '@/lib/queries/clusters';
+import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
-import { pageGroups, type PageEntry } from './pages';
+import { pageAt, pageGroups, settingsPages } from './pages';
 
 export interface RailLinksProps {
   readonly cluster: string;
@@ -16,83 +19,109 @@ export interface RailLinksProps {
   readonly onFollow?: () => void;
 }
 
-const item =
-  'flex h-8 w-full items-center gap-2.5 rounded-base px-2 text-left text-sm text-ink-2 hover:bg-hover hover:text-ink';
-const tool = cx(item, '!text-xs whitespace-nowrap !text-ink-3 hover:!text-ink');
-
 /** The page links, in groups with headings. A collapsed rail shows dividers instead of the headings. */
-export function RailLinks({ cluster, collapsed = false, onFollow }: RailLinksProps) {
+export function RailLinks({ cluster, ...link }: RailLinksProps) {
   const t = useTranslations('frame');
   const id = useId();
   const may = usePermissions(cluster);
+  const view = useCluster(cluster);
+  const current = pageAt(cluster, usePathname());
   const groups = pageGroups
-    .map(({ name, pages }) => ({
-      name,
-      pages: pages.filter(({ within, right = 'read' }) => within === undefined && may.has(right)),
-    }))
+    .map(({ name, pages }) => ({ name, pages: pages.filter(({ right = 'read' }) => may.has(right)) }))
     .filter(({ pages }) => pages.length > 0);
   return (
-    <nav aria-label={t('pages.label')} className="min-h-0 overflow-y-auto">
-      {groups.map((group, index) => (
-        <Fragment key={group.name}>
-          {collapsed && index > 0 && <hr className="mx-1 my-1.5 border-line" />}
-          <p
-            id={`${id}-${group.name}`}
-            className={
-              collapsed
-                ? 'sr-only'
-                : cx('px-2 pb-1 text-xs font-medium text-ink-3', index === 0 ? 'pt-1' : 'pt-3')
-            }
+    <nav aria-label={t('pages.label')} className="flex min-h-0 grow flex-col overflow-y-auto">
+      {groups.map(({ name: group, pages }) => (
+        <Fragment key={group}>
+          {group !== null && link.collapsed === true && <hr className="mx-1 my-1.5 border-line" />}
+          {group !== null && (
+            <p
+              id={`${id}-${group}`}
+              className={
+                link.collapsed === true ? 'sr-only' : 'px-2 pt-3 pb-1 text-xs font-medium text-ink-3'
+              }
+            >
+              {t(`groups.${group}`)}
+            </p>
+          )}
+          <ul
+            aria-labelledby={group === null ? undefined : `${id}-${group}`}
+            className="flex flex-col gap-px"
           >
-            {t(`groups.${group.name}`)}
-          </p>
-          <ul aria-labelledby={`${id}-${group.name}`} className="flex flex-col gap-0.5">
-            {group.pages.map((page) => (
-              <PageLink
-                key={page.name}
-                page={page}
-                cluster={cluster}
-                collapsed={collapsed}
-                onFollow={onFollow}
-              />
+            {pages.map((page) => (
+              <li key={page.name}>
+                <PageLink
+                  {...link}
+                  label={t(`pages.${page.name}`)}
+                  icon={page.icon}
+                  href={page.href(cluster)}
+                  isCurrent={page === current}
+                  count={page.name === 'jobs' ? view?.jobs.waiting : undefined}
+                />
+              </li>
             ))}
           </ul>
         </Fragment>
       ))}
+      <div className="mt-auto pt-3">
+        <PageLink
+          {...link}
+          label={t('settings')}
+          icon={Settings}
+          href={pagePaths.console(cluster)}
+          isCurrent={current !== undefined && settingsPages.includes(current)}
+        />
+      </div>
     </nav>
   );
 }
 
-interface PageLinkProps extends RailLinksProps {
-  readonly page: PageEntry;
+interface PageLinkProps extends Omit<RailLinksProps, 'cluster'> {
+  readonly label: string;
+  readonly icon: LucideIcon;
+  readonly href: string;
+  readonly isCurrent: boolean;
+  /** The number of things that wait there. The top bar has them in words. */
+  readonly count?: number;
 }
 
-function PageLink({ page, cluster, collapsed = false, onFollow }: PageLinkProps) {
-  const t = useTranslations('frame.pages');
-  const { name, icon: Icon, href } = page;
-  const pathname = usePathname();
-  const current = pathname === href(cluster) || pathname.startsWith(`${href(cluster)}/`);
+function PageLink({
+  label,
+  icon: Icon,
+  href,
+  isCurrent,
+  count = 0,
+  collapsed = false,
+  onFollow,
+}: PageLinkProps) {
   const link = (
     <Link
-      href={href(cluster)}
+      href={href}
       onClick={onFollow}
-      aria-current={current ? 'page' : undefined}
-      className={cx(item, current && '!bg-selected font-medium !text-ink')}
+      aria-current={isCurrent ? 'page' : undefined}
+      className={cx(
+        'flex h-8 w-full items-center gap-2.5 rounded-base px-2 text-sm focus-visible:-outline-offset-2 md:h-7',
+        isCurrent ? 'bg-selected font-medium text-ink' : 'text-ink-2 hover:bg-hover hover:text-ink',
+      )}
     >
-      <Icon aria-hidden size={16} className={cx('shrink-0', current && 'text-accent-text')} />
-      <span className={collapsed ? 'sr-only' : undefined}>{t(name)}</span>
+      <Icon aria-hidden size={16} className={cx('shrink-0', isCurrent ? 'text-accent-text' : 'text-ink-3')} />
+      <span className={collapsed ? 'sr-only' : undefined}>{label}</span>
+      {count > 0 && !collapsed && (
+        <span
+          aria-hidden
+          className="tnum ml-auto rounded-full bg-warn-soft px-1.5 text-xs font-medium text-warn-text"
+        >
+          {count}
+        </span>
+      )}
     </Link>
   );
-  return (
-    <li>
-      {collapsed ? (
-        <Tooltip content={t(name)} side="right">
-          {link}
-        </Tooltip>
-      ) : (
-        link
-      )}
-    </li>
+  return collapsed ? (
+    <Tooltip content={label} side="right">
+      {link}
+    </Tooltip>
+  ) : (
+    link
   );
 }
 
@@ -106,29 +135,22 @@ export interface RailProps {
 /** The left rail on screens wide enough for it. */
 export function Rail({ cluster, collapsed, onCollapse, onShortcuts }: RailProps) {
   const t = useTranslations('frame');
-  const Toggle = collapsed ? PanelLeftOpen : PanelLeftClose;
   return (
     <div
       className={cx(
-        'hidden min-h-0 shrink-0 flex-col justify-between gap-2 border-r border-line bg-surface p-2 md:flex',
+        'hidden min-h-0 shrink-0 flex-col gap-1 border-r border-line bg-surface p-2 md:flex',
         collapsed ? 'w-[49px]' : 'w-44',
       )}
     >
       <RailLinks cluster={cluster} collapsed={collapsed} />
-      <div className="flex shrink-0 flex-col gap-0.5">
-        <button type="button" className={tool} onClick={onShortcuts}>
-          <Keyboard aria-hidden size={16} className="shrink-0" />
-          <span className={collapsed ? 'sr-only' : undefined}>{t('keys.open')}</span>
-        </button>
-        <button
-          type="button"
-          className={tool}
+      <div className={cx('flex shrink-0 justify-between px-0.5', collapsed && 'flex-col')}>
+        <IconButton icon={Keyboard} label={t('keys.open')} onClick={onShortcuts} />
+        <IconButton
+          icon={collapsed ? PanelLeftOpen : PanelLeftClose}
+          label={collapsed ? t('expand') : t('collapse')}
           aria-expanded={!collapsed}
           onClick={() => onCollapse(!collapsed)}
-        >
-          <Toggle aria-hidden size={16} className="shrink-0" />
-          <span className={collapsed ? 'sr-only' : undefined}>{collapsed ? t('expand') : t('collapse')}</span>
-        </button>
+        />
       </div>
     </div>
   );

@@ -36,7 +36,7 @@ export interface SessionStatusProps {
   readonly offline: boolean;
 }
 
-/** Shows the state of the console's own session, always with a text label. A click opens the details. */
+/** Shows the state of the console's own session, in words if it is not normal. A click opens the details. */
 export function SessionStatus({ cluster, offline }: SessionStatusProps) {
   const t = useTranslations('frame.session');
   const { session } = cluster;
@@ -49,7 +49,9 @@ export function SessionStatus({ cluster, offline }: SessionStatusProps) {
       trigger={
         <Button tone="quiet" className={cx('!px-2', color)}>
           <Icon aria-hidden size={14} />
-          <span role="status">{t(state)}</span>
+          <span role="status" className={color === '' ? 'max-sm:sr-only' : undefined}>
+            {t(state)}
+          </span>
           {state === 'disconnected' && <NextAttempt at={session.nextAttemptAt} />}
         </Button>
       }

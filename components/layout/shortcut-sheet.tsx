@@ -70,10 +70,9 @@ export function ShortcutSheet({ open, onOpenChange }: SheetProps) {
         <section className="break-inside-avoid">
           <h2 className="mb-1 text-xs text-ink-3">{t('pages.label')}</h2>
           <dl>
-            {pages.map(({ name, key, otherKey }) => (
+            {pages.map(({ name, key }) => (
               <Row key={name} label={t(`pages.${name}`)}>
                 <KeyHint keys={[pagePrefix, key]} />
-                {otherKey !== undefined && <KeyHint keys={[pagePrefix, otherKey]} />}
               </Row>
             ))}
           </dl>

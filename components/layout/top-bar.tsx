@@ -1,13 +1,17 @@
 'use client';
 
 import { Search } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { OpenNotice } from '@/components/account/open-notice';
 import { UserMenu } from '@/components/account/user-menu';
 import { Button, IconButton } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { Logo } from '@/components/ui/logo';
 import { Skeleton } from '@/components/ui/panel';
-import { CopyId, KeyHint } from '@/components/ui/values';
+import { KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
+import { pagePaths } from '@/lib/queries/paths';
 import { ClusterSwitcher, BadgeStrip } from './cluster-switcher';
 import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { ActiveJobsLink } from './active-jobs-link';
@@ -20,12 +24,12 @@ export interface TopBarProps {
   readonly cluster: ClusterView | undefined;
   readonly clusters: readonly ClusterView[];
   readonly offline: boolean;
+  readonly activity: ReactNode;
   readonly onPalette: () => void;
 }
 
-export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: TopBarProps) {
+export function TopBar({ clusterId, cluster, clusters, offline, activity, onPalette }: TopBarProps) {
   const t = useTranslations('frame');
-  const common = useTranslations('common');
   return (
     <header
       data-cluster-color={cluster?.color ?? 'grey'}
@@ -34,9 +38,17 @@ export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: Top
       <OpenNotice />
       {cluster !== undefined && <BadgeStrip cluster={cluster} />}
       {/* Both sides have the same width, so the middle does not move when the session state changes. */}
-      <div className="flex h-11 items-center gap-1.5 px-2 md:grid md:grid-cols-[minmax(0,1fr)_minmax(0,22rem)_minmax(max-content,1fr)] md:px-3">
+      <div className="flex h-11 items-center gap-1.5 px-2 md:grid md:grid-cols-[minmax(0,1fr)_minmax(0,12rem)_minmax(max-content,1fr)] xl:grid-cols-[minmax(0,1fr)_minmax(0,20rem)_minmax(max-content,1fr)] md:px-3">
         <span className="flex min-w-0 items-center gap-1.5">
           <RailSheet cluster={clusterId} />
+          <Link
+            href={pagePaths.home()}
+            className="hidden shrink-0 items-center gap-2 pl-0.5 text-md font-semibold sm:flex"
+          >
+            <Logo />
+            <span className="sr-only lg:not-sr-only">{t('product')}</span>
+          </Link>
+          <span aria-hidden className="mx-1.5 hidden h-4 w-px shrink-0 rotate-12 bg-line-strong sm:block" />
           {cluster === undefined ? (
             // If the clusters have loaded, this ID is not one of them.
             clusters.length === 0 ? (
@@ -53,22 +65,15 @@ export function TopBar({ clusterId, cluster, clusters, offline, onPalette }: Top
           icon={Search}
           className="!hidden w-full !justify-start !border-line !bg-sunken !font-normal !text-ink-3 md:!inline-flex"
         >
-          <span className="grow text-left">{t('palette.title')}</span>
+          <span className="grow truncate text-left">{t('palette.title')}</span>
           <KeyHint keys={['mod', 'K']} />
         </Button>
         <span className="ml-auto flex shrink-0 items-center gap-0.5">
           {cluster !== undefined && (
             <>
+              {activity}
               <ActiveJobsLink cluster={cluster} />
               <SessionStatus cluster={cluster} offline={offline} />
-              {cluster.session.zxid !== '0x0' && (
-                <span
-                  title={t('session.zxidHint')}
-                  className="hidden items-center gap-1 px-1 text-xs text-ink-3 lg:flex"
-                >
-                  zxid <CopyId id={cluster.session.zxid} what={common('zxid')} className="text-ink-2" />
-                </span>
-              )}
             </>
           )}
           <IconButton icon={Search} label={t('palette.title')} onClick={onPalette} className="md:hidden" />

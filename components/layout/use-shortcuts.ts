@@ -28,10 +28,7 @@ export function useShortcuts({ cluster, openPalette, openSheet }: ShortcutAction
       // In a tree, letters jump to names.
       if (isWithin(event.target, '[role="tree"]')) return;
       const letter = chord.current.press(event.key, event.timeStamp);
-      const page =
-        letter === null
-          ? undefined
-          : pages.find(({ key, otherKey }) => key === letter || otherKey === letter);
+      const page = letter === null ? undefined : pages.find(({ key }) => key === letter);
       if (page !== undefined) {
         event.preventDefault();
         event.stopPropagation();

@@ -26,12 +26,13 @@ export function TokenTable({ tokens: { tokens, seesAll } }: { readonly tokens: T
     { key: 'name', head: t('columns.name'), cell: ({ name }) => <span className="font-medium">{name}</span> },
     ...(seesAll ? [owner] : []),
     { key: 'limits', head: t('columns.limits'), cell: (token) => <Limits token={token} /> },
-    { key: 'ends', head: t('columns.ends'), cell: (token) => <Expiry token={token} /> },
-    { key: 'used', head: t('columns.used'), cell: (token) => <LastUse token={token} /> },
+    { key: 'ends', head: t('columns.ends'), phone: 'labelled', cell: (token) => <Expiry token={token} /> },
+    { key: 'used', head: t('columns.used'), phone: 'labelled', cell: (token) => <LastUse token={token} /> },
     {
       key: 'remove',
       head: <span className="sr-only">{t('columns.remove')}</span>,
       className: 'text-right',
+      phone: 'aside',
       cell: (token) => (
         <IconButton
           icon={Trash2}

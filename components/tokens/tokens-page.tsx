@@ -3,12 +3,10 @@
 import { KeyRound, Plus } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button, buttonClass } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
+import { Button } from '@/components/ui/button';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import type { NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
-import { pagePaths } from '@/lib/queries/paths';
 import { useTokens } from '@/lib/queries/tokens';
 import { TokenCreatedDialog } from './token-created-dialog';
 import { NewTokenDialog } from './new-token-dialog';
@@ -23,9 +21,6 @@ export function TokensPage() {
   return (
     <Page>
       <PageHeader title={t('title')} note={t('about')}>
-        <Link href={pagePaths.api()} className={buttonClass('quiet')}>
-          {t('api')}
-        </Link>
         {data?.block === null && (
           <Button tone="primary" icon={Plus} onClick={() => setCreating(true)}>
             {t('create')}

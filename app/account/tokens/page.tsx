@@ -1,5 +1,4 @@
 import type { Metadata } from 'next';
-import { HomeBar } from '@/components/layout/home-bar';
 import { TokensPage } from '@/components/tokens/tokens-page';
 import { pageTitle } from '../../c/page-title';
 
@@ -8,12 +7,5 @@ export function generateMetadata(): Promise<Metadata> {
 }
 
 export default function Page() {
-  return (
-    <>
-      <HomeBar />
-      <main>
-        <TokensPage />
-      </main>
-    </>
-  );
+  return <TokensPage />;
 }

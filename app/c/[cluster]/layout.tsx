@@ -1,10 +1,7 @@
 import { cookies } from 'next/headers';
 import type { ReactNode } from 'react';
 import { railCookie } from '@/components/layout/cookies';
-import { Frame } from '@/components/layout/frame';
-import { Guide } from '@/components/guide/guide';
-import { Exports } from '@/components/transfer/exports';
-import { LiveProvider } from '@/lib/queries/live';
+import { ClusterFrame } from '../../cluster-frame';
 
 export interface ClusterLayoutProps {
   readonly children: ReactNode;
@@ -15,16 +12,8 @@ export default async function ClusterLayout({ children, params }: ClusterLayoutP
   const cluster = decodeURIComponent((await params).cluster);
   const jar = await cookies();
   return (
-    <LiveProvider key={cluster} cluster={cluster}>
-      <div className="flex h-dvh flex-col md:flex-row">
-        <div className="min-h-0 min-w-0 grow *:!h-full">
-          <Frame cluster={cluster} railCollapsed={jar.get(railCookie)?.value === 'collapsed'}>
-            {children}
-          </Frame>
-        </div>
-        <Guide cluster={cluster} />
-      </div>
-      <Exports />
-    </LiveProvider>
+    <ClusterFrame cluster={cluster} railCollapsed={jar.get(railCookie)?.value === 'collapsed'}>
+      {children}
+    </ClusterFrame>
   );
 }

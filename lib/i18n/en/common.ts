@@ -9,7 +9,7 @@ export const common = {
   cancel: 'Cancel',
   to: 'to',
   retry: 'Try again',
-  planForApproval: 'Make a plan',
+  planForApproval: 'Request approval',
   refresh: 'Refresh',
   refreshing: {
     title: 'Refresh automatically',

@@ -22,14 +22,14 @@ export const errors = {
   },
   LOGIN_UNAVAILABLE: {
     title: 'Passwords cannot be checked at the moment',
-    next: 'The server that knows them does not answer. Try again later, or log in another way.',
+    next: 'The directory server does not respond. Try again later, or use another login method.',
   },
   FORBIDDEN: {
-    title: 'No role of yours allows this',
+    title: 'You don’t have permission to do this',
     next: 'Ask an operator for a role with this permission. Your account menu links to a list of your permissions.',
   },
   READ_ONLY_CLUSTER: {
-    title: 'This cluster is set read-only in the console',
+    title: 'This cluster is read-only in the console',
     next: 'Nothing was changed. To allow changes, remove readOnly from this cluster in the console’s configuration.',
   },
   REASON_REQUIRED: {
@@ -37,8 +37,8 @@ export const errors = {
     next: 'Nothing was changed. Enter a reason above the button and try again.',
   },
   APPROVAL_REQUIRED: {
-    title: 'A second person must approve this change',
-    next: 'Nothing was changed. Make a plan of it and ask for approval.',
+    title: 'This change needs approval',
+    next: 'Nothing was changed. Request approval from a second person.',
   },
   NO_AUTH: {
     title: 'The ACL does not allow this',
@@ -70,20 +70,20 @@ export const errors = {
   },
   UNKNOWN_TOKEN: {
     title: 'This token does not exist',
-    next: 'Somebody may have removed it. Load the page again.',
+    next: 'Somebody may have removed it. Reload the page.',
   },
   TOKEN_EXISTS: {
-    title: 'You have a token of this name',
+    title: 'You already have a token with this name',
     next: 'Choose another name.',
   },
   UNKNOWN_UPLOAD: {
     title: 'The uploaded file no longer exists',
     next: 'The console deletes uploaded files after an hour and when it restarts. Choose the file again.',
   },
-  UNKNOWN_CHECK: { title: 'The check no longer exists', next: 'Someone removed it. Load the page again.' },
+  UNKNOWN_CHECK: { title: 'The check no longer exists', next: 'Someone removed it. Reload the page.' },
   UNKNOWN_NOTE: {
     title: 'The note no longer exists',
-    next: 'Someone removed it. Load the page again.',
+    next: 'Someone removed it. Reload the page.',
   },
   TURNED_OFF: { title: 'This feature is off', next: 'Turn it on in the configuration of the console.' },
   NO_NODE: {
@@ -111,8 +111,8 @@ export const errors = {
     next: 'Nothing was changed. The znode was changed since, or the history does not have its old state.',
   },
   MOMENT_UNKNOWN: {
-    title: 'The recorded history does not have this moment',
-    next: 'Choose a later moment. The recorder knows the tree only from when it started, and not during gaps.',
+    title: 'The recorded history does not include this point in time',
+    next: 'Choose a later time. The recorder knows the tree only from when it started, and not during gaps.',
   },
   CLUSTER_REPLACED: {
     title: 'This belongs to an earlier cluster at this address',
@@ -140,7 +140,7 @@ export const errors = {
     next: 'Members limit the size of requests and answers by jute.maxbuffer.',
   },
   TOO_MANY: {
-    title: 'Too much at once',
+    title: 'Too many requests',
     next: 'Wait a few seconds, or choose a smaller subtree.',
   },
   UNSUPPORTED: {
@@ -168,8 +168,8 @@ export const errors = {
     next: 'The console sent the request but received no answer. Check the znode before you try again.',
   },
   TIMEOUT: {
-    title: 'No answer in time',
-    next: 'The member is slow or hangs. Try again, or check it on the overview.',
+    title: 'The request timed out',
+    next: 'The member is slow or unresponsive. Try again, or check it on the overview.',
   },
   WORD_REFUSED: {
     title: 'The member does not allow this command',

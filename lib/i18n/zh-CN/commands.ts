@@ -2,7 +2,7 @@ import type { commands as source } from '../en/commands';
 import type { Translation } from '../shape';
 
 export const commands: Translation<typeof source> = {
-  title: '命令',
+  title: '终端',
   member: '成员',
   word: '命令',
   words: '四字命令',
@@ -28,8 +28,8 @@ export const commands: Translation<typeof source> = {
     isro: '只读还是读写',
     lgif: '日志状态',
     mntr: '全部指标',
-    rqld: '请求成为 leader',
-    ruok: '是否无错运行',
+    rqld: '请求成为 Leader',
+    ruok: '健康检查',
     srst: '重置服务器统计',
     srvr: '服务器摘要',
     stat: '服务器摘要与客户端',
@@ -50,7 +50,6 @@ export const commands: Translation<typeof source> = {
   raw: '原文',
   notRun: '尚未在 {member} 上执行 {word}',
   took: '{bytes}，耗时 {ms} 毫秒',
-  ago: '{ago}读取',
   truncated: '应答超过 1 MiB，已截断。',
   rows: '共 {total} 行，显示 {shown} 行',
   rowsCut: '共 {total} 行匹配，显示前 {shown} 行；可用筛选查看其余',

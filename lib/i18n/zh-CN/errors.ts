@@ -27,7 +27,7 @@ export const errors: Translation<typeof source> = {
     next: '验证密码的服务器没有响应。请稍后重试，或使用其他登录方式。',
   },
   FORBIDDEN: {
-    title: '您的角色不允许此操作',
+    title: '您没有执行此操作的权限',
     next: '请向运维人员申请具有此权限的角色。“我的权限”页面列出了您已有的权限。',
   },
   READ_ONLY_CLUSTER: {
@@ -39,8 +39,8 @@ export const errors: Translation<typeof source> = {
     next: '未做任何更改。请在按钮上方填写原因后重试。',
   },
   APPROVAL_REQUIRED: {
-    title: '此更改须由另一人批准',
-    next: '未做任何更改。请将其制成计划并申请批准。',
+    title: '此变更需要审批',
+    next: '未做任何更改。请申请审批。',
   },
   NO_AUTH: {
     title: 'ACL 不允许此操作',
@@ -63,12 +63,12 @@ export const errors: Translation<typeof source> = {
     next: '控制台会删除较早的任务。请重新生成计划。',
   },
   UNKNOWN_CHANGE: {
-    title: '变更日志中没有这一条',
-    next: '日志容量有限，最早的记录会先被移除。',
+    title: '变更历史中没有此项',
+    next: '历史容量有限，最早的记录会先被移除。',
   },
   UNKNOWN_BACKUP: {
     title: '该备份已不存在',
-    next: '计划或文件已被删除。请重新加载页面查看当前内容。',
+    next: '定时备份或文件已被删除。请重新加载页面查看当前内容。',
   },
   UNKNOWN_TOKEN: {
     title: '该令牌不存在',
@@ -113,8 +113,8 @@ export const errors: Translation<typeof source> = {
     next: '未做任何更改。现状与该变更之后的状态不同，或变更之前的内容未保留。',
   },
   MOMENT_UNKNOWN: {
-    title: '记录的历史中没有这一时刻',
-    next: '请选择更晚的时刻。记录器只知道它启动之后的树，并且不包括中断期间。',
+    title: '记录的历史中没有这一时间点',
+    next: '请选择更晚的时间点。记录器只知道它启动之后的树，并且不包括中断期间。',
   },
   CLUSTER_REPLACED: {
     title: '这属于此前位于该地址的集群',
@@ -159,7 +159,7 @@ export const errors: Translation<typeof source> = {
   },
   OUTSIDE_CHROOT: {
     title: '它位于该集群的 chroot 之外',
-    next: '没有询问也没有更改任何内容。将同一集群再配置一次且不带 chroot，即可访问它。',
+    next: '未读取或更改任何内容。将同一集群再配置一次且不带 chroot，即可访问它。',
   },
   DISCONNECTED: {
     title: '控制台与集群之间没有会话',
@@ -170,7 +170,7 @@ export const errors: Translation<typeof source> = {
     next: '请求已发出但未收到应答。请先确认现状，再决定是否重试。',
   },
   TIMEOUT: {
-    title: '未在时限内应答',
+    title: '请求超时',
     next: '该成员响应缓慢或已挂起。请重试，或在概览中查看其状态。',
   },
   WORD_REFUSED: {

@@ -1,0 +1,53 @@
+'use client';
+
+import { useQuery } from '@tanstack/react-query';
+import { useEffect } from 'react';
+import { useTranslations } from 'use-intl';
+import { logoUrl } from '@/components/ui/logo';
+import { minuteMs } from '@/lib/base/duration';
+import { clustersQuery } from '@/lib/queries/clusters';
+
+const backgrounds = { danger: '#c3262c', warn: '#a86400', offline: '#6b7484' } as const;
+
+/** Shows in the favicon and the tab title that the cluster has a problem, or that the console does not answer. */
+export function useTabStatus(clusterId: string): void {
+  const t = useTranslations('frame');
+  // Other queries pause in a hidden tab, where this status is all that is visible.
+  const { data, isError } = useQuery({
+    ...clustersQuery,
+    refetchInterval: minuteMs,
+    refetchIntervalInBackground: true,
+  });
+  const cluster = data?.clusters.find(({ id }) => id === clusterId);
+  const tone = cluster?.health?.problem?.tone;
+  const status = isError ? 'offline' : tone === 'danger' || tone === 'warn' ? tone : null;
+  const prefix =
+    status === null
+      ? null
+      : `⚠ ${t(`tab.${status}`, { cluster: cluster?.label ?? clusterId })} · `.replace(/\s+/g, ' ');
+  useEffect(() => {
+    if (status === null || prefix === null) return;
+    return markTab(prefix, logoUrl(backgrounds[status]));
+  }, [status, prefix]);
+}
+
+/** Marks the tab again after each navigation, because Next then replaces the title and the icon. */
+function markTab(prefix: string, icon: string): () => void {
+  const originals = new Map<HTMLLinkElement, string>();
+  const mark = (): void => {
+    // Without a title element, setting the title would add one that hides the next page's.
+    if (document.title !== '' && !document.title.startsWith(prefix)) document.title = prefix + document.title;
+    for (const link of document.querySelectorAll<HTMLLinkElement>('link[rel=icon]')) {
+      if (link.href === icon) continue;
+      originals.set(link, link.href);
+      link.href = icon;
+    }
+  };
+  const timer = setInterval(mark, 1_000);
+  mark();
+  return () => {
+    clearInterval(timer);
+    if (document.title.startsWith(prefix)) document.title = document.title.slice(prefix.length);
+    for (const [link, href] of originals) link.href = href;
+  };
+}
