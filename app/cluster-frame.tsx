@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { Guide } from '@/components/guide/guide';
 import { Frame } from '@/components/layout/frame';
+import { RestartIndicator } from '@/components/members/restart/restart-indicator';
 import { Exports } from '@/components/transfer/exports';
 import { LiveProvider } from '@/lib/queries/live';
 
@@ -18,7 +19,11 @@ export function ClusterFrame({ cluster, railCollapsed, children }: ClusterFrameP
     <LiveProvider key={cluster} cluster={cluster}>
       <div className="flex h-dvh flex-col md:flex-row">
         <div className="min-h-0 min-w-0 grow *:!h-full">
-          <Frame cluster={cluster} railCollapsed={railCollapsed} activity={null}>
+          <Frame
+            cluster={cluster}
+            railCollapsed={railCollapsed}
+            activity={<RestartIndicator cluster={cluster} />}
+          >
             {children}
           </Frame>
         </div>

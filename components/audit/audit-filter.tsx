@@ -5,7 +5,7 @@ import { Button } from '@/components/ui/button';
 import { Input, SearchInput } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { useClusters } from '@/lib/queries/clusters';
-import { auditActionNames, useAuditActionLabel, type AuditActionName } from './action-names';
+import { useAuditActions } from './action-names';
 import { auditPeriods } from './periods';
 import type { AuditUrlState } from './use-audit-url-state';
 
@@ -14,10 +14,9 @@ const all = '*';
 
 export function AuditFilter({ query, isFiltered, set, clear }: AuditUrlState) {
   const t = useTranslations('audit');
-  const nameOf = useAuditActionLabel();
   const clusters = useClusters().data?.clusters ?? [];
   const optional = (value: string): string | null => (value === all ? null : value);
-  const acts = auditActionNames.map((act: AuditActionName) => ({ value: act as string, label: nameOf(act) }));
+  const acts = useAuditActions();
   return (
     <div role="search" aria-label={t('search')} className="mb-3 flex flex-wrap gap-2">
       <SearchInput

@@ -1,21 +1,20 @@
 'use client';
 
 import { Download } from 'lucide-react';
-import { memo, useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { Time } from '@/components/ui/time';
 import { Menu, MenuItem } from '@/components/ui/menu';
 import { useNow } from '@/components/ui/now';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
-import { Table, type Column } from '@/components/ui/table';
 import type { AuditLineView } from '@/lib/api/audit';
 import { useAudit, type AuditFilters } from '@/lib/queries/audit';
 import { apiPaths } from '@/lib/queries/paths';
-import { useAuditActionLabel } from './action-names';
 import { AuditFilter } from './audit-filter';
-import { DetailsCell, ResultCell, WhereCell, WhoCell } from './line-cells';
+import { withoutFinishedStarts } from './line-details';
+import { LineDialog } from './line-dialog';
+import { LineList } from './line-list';
 import { periodStartOf } from './periods';
 import { useAuditUrlState, type AuditUrlState } from './use-audit-url-state';
 
@@ -39,7 +38,8 @@ export function AuditPage() {
   const url = useAuditUrlState();
   const filters = filtersOf(url, useNow());
   const audit = useAudit(filters);
-  const lines = useMemo(() => audit.data?.pages.flat() ?? [], [audit.data]);
+  const lines = useMemo(() => withoutFinishedStarts(audit.data?.pages.flat() ?? []), [audit.data]);
+  const [opened, setOpened] = useState<AuditLineView | null>(null);
   return (
     <Page>
       <PageHeader title={t('title')} note={t('about')}>
@@ -63,7 +63,7 @@ export function AuditPage() {
               {url.isFiltered ? t('noMatchNext') : t('noneNext')}
             </EmptyState>
           ) : (
-            <LineTable lines={lines} onWho={url.setWho} />
+            <LineList lines={lines} onOpen={setOpened} />
           )}
           {lines.length > 0 && (
             <footer className="flex items-center justify-between border-t border-line px-3 py-2 text-xs text-ink-3">
@@ -77,41 +77,10 @@ export function AuditPage() {
           )}
         </Panel>
       )}
+      {opened !== null && <LineDialog line={opened} onWho={url.setWho} onClose={() => setOpened(null)} />}
     </Page>
   );
 }
-
-interface LineTableProps {
-  readonly lines: readonly AuditLineView[];
-  readonly onWho: (who: string) => void;
-}
-
-/** Memoized, because the page renders every second as the clock ticks. */
-const LineTable = memo(function LineTable({ lines, onWho }: LineTableProps) {
-  const t = useTranslations('audit');
-  const nameOf = useAuditActionLabel();
-  const columns: readonly Column<AuditLineView>[] = [
-    {
-      key: 'at',
-      head: t('columns.at'),
-      cell: ({ at }) => <Time at={Date.parse(at)} ageClassName="text-ink-3" />,
-    },
-    { key: 'who', head: t('columns.who'), cell: (line) => <WhoCell line={line} onWho={onWho} /> },
-    { key: 'act', head: t('columns.act'), cell: ({ act }) => nameOf(act) },
-    {
-      key: 'where',
-      head: t('columns.where'),
-      cell: (line) => line.cluster !== null && <WhereCell line={line} />,
-    },
-    { key: 'result', head: t('columns.result'), cell: (line) => <ResultCell line={line} /> },
-    {
-      key: 'more',
-      head: t('columns.more'),
-      cell: (line) => (line.reason !== null || line.details !== null) && <DetailsCell line={line} />,
-    },
-  ];
-  return <Table label={t('title')} columns={columns} rows={lines} rowKey={({ id }) => id} />;
-});
 
 /** Downloads all entries that match the filters, not only those on the page. */
 function DownloadMenu({ filters }: { readonly filters: AuditFilters }) {

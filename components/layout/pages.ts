@@ -85,7 +85,7 @@ export const pageGroups: readonly {
   {
     name: 'cluster',
     pages: [
-      { name: 'members', right: 'members', icon: Server, key: 'e', href: pagePaths.members },
+      { name: 'members', icon: Server, key: 'e', href: pagePaths.members },
       { name: 'sessions', right: 'clients', icon: Users, key: 's', href: pagePaths.sessions },
       { name: 'locks', right: 'clients', icon: Lock, key: 'k', href: pagePaths.locks },
     ],

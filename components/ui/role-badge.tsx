@@ -15,7 +15,7 @@ import { useTranslations } from 'use-intl';
 import type { MemberRole } from '@/lib/api/overview';
 import { cx } from './cx';
 
-const styles: Record<MemberRole, { readonly icon: LucideIcon; readonly color: string }> = {
+export const roleStyles: Record<MemberRole, { readonly icon: LucideIcon; readonly color: string }> = {
   leader: { icon: Crown, color: 'text-role-leader' },
   follower: { icon: Server, color: 'text-role-follower' },
   observer: { icon: Eye, color: 'text-role-observer' },
@@ -29,7 +29,7 @@ const styles: Record<MemberRole, { readonly icon: LucideIcon; readonly color: st
 /** Shows a member's role with the same icon, label and colour on all pages. */
 export function RoleBadge({ role, className }: { readonly role: MemberRole; readonly className?: string }) {
   const t = useTranslations('roles');
-  const { icon: Icon, color } = styles[role];
+  const { icon: Icon, color } = roleStyles[role];
   return (
     <span
       className={cx(

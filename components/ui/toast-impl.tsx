@@ -2,7 +2,7 @@
 
 import { Toast as Base } from '@base-ui/react/toast';
 import { CircleAlert, CircleCheck, Info, X } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from './button';
 import { cx } from './cx';
@@ -10,9 +10,11 @@ import { cx } from './cx';
 export type ToastTone = 'info' | 'good' | 'danger';
 
 export interface ToastOptions {
+  /** A toast replaces the visible one with the same id. */
+  readonly id?: string;
   readonly tone?: ToastTone;
   readonly title: string;
-  readonly detail?: string;
+  readonly detail?: ReactNode;
   readonly action?: { readonly label: string; readonly onClick: () => void };
 }
 
@@ -23,8 +25,9 @@ const toastsMax = 4;
 
 const manager = Base.createToastManager();
 
-export function show({ tone = 'info', title, detail, action }: ToastOptions): void {
+export function show({ id, tone = 'info', title, detail, action }: ToastOptions): void {
   manager.add({
+    id,
     title,
     description: detail,
     type: tone,

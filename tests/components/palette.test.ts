@@ -7,6 +7,9 @@ import {
   paletteEntries,
   type PaletteEntry,
 } from '@/components/layout/palette-entries';
+import { destinations } from '@/components/layout/palette-destinations';
+import { en } from '@/lib/i18n/en';
+import { zhCN } from '@/lib/i18n/zh-CN';
 import type { ActionGroup } from '@/components/ui/actions';
 import { noSavedPaths } from '@/lib/base/saved-paths';
 
@@ -53,6 +56,30 @@ describe('the palette', () => {
     const all = { ...places, offers: [offered('Search in tree', 'Read again')] };
     expect(labels(paletteEntries('tre', all, []))).toEqual(['Tree', 'Search in tree', '/tre']);
     expect(labels(paletteEntries('AGAIN', all, []))).toEqual(['Read again', '/AGAIN']);
+  });
+  test.each([
+    ...[
+      'terminal',
+      'restart',
+      'token',
+      'api',
+      'approval',
+      'approvals',
+      'jobs',
+      'timeline',
+      'latency',
+      'undo',
+    ],
+    ...['restore', 'alert', 'alerts', 'add cluster', 'live', 'history', 'watch', 'settings', 'charts'],
+  ])('“%s” finds a page, also in Chinese', (word) => {
+    for (const { frame } of [en, zhCN]) {
+      const all = destinations.map(({ name }) => ({
+        page: name,
+        title: frame.pages[name],
+        keywords: frame.keywords[name].split(', '),
+      }));
+      expect(paletteEntries(word, { ...places, pages: all }, [])[0]?.kind).toBe('page');
+    }
   });
   test('bookmarks are found by name and path, recent paths by path, each path once', () => {
     const kept = { bookmarks: [{ path: '/app/cfg', name: 'Orders' }], recent: ['/app/cfg', '/jobs/app'] };

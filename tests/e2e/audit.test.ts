@@ -32,13 +32,13 @@ test('a token is made, copied once, used from a terminal and removed', async () 
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await page.getByRole('button', { name: 'Create token' }).press('Enter');
   await page.getByLabel('Name').fill('deploy');
-  await page.getByLabel('Everything that I may do').uncheck();
+  await page.getByLabel('All my permissions').uncheck();
   await page.getByLabel('Read znodes').check();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await page.keyboard.press('Enter');
   const made = page.getByRole('dialog').filter({ hasText: 'Copy the token “deploy” now' });
   const command = (await made.locator('code').nth(1).textContent())!;
-  await made.getByRole('button', { name: 'I copied it' }).click();
+  await made.getByRole('button', { name: 'Done' }).click();
   expect(await runToEnd('/bin/sh', ['-c', `${command} --silent`])).toContain('"id":"local"');
   await page.reload();
   await page.getByText('from 127.0.0.1').waitFor();
@@ -57,28 +57,33 @@ test('the audit shows who did what, filters it by the address, and goes to stand
     .context()
     .request.get(`${running.url}/api/clusters/local/locks?path=/zookeeper`);
   expect(refused.status()).toBe(403);
-  await bob.page.goto(`${running.url}${pagePaths.overview('local')}`);
-  await bob.page.getByRole('link', { name: 'Commands' }).waitFor();
+  await bob.page.goto(`${running.url}${pagePaths.console('local')}`);
+  await bob.page.getByRole('link', { name: 'Tokens' }).waitFor();
   await until('the page knows his rights', async () =>
-    (await bob.page.getByRole('link', { name: 'Audit', exact: true }).count()) === 0 ? true : undefined,
+    (await bob.page.getByRole('link', { name: 'Audit log' }).count()) === 0 ? true : undefined,
   );
   await bob.close();
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}${pagePaths.overview('local')}`);
-  await page.getByRole('link', { name: 'Audit', exact: true }).click();
-  const lines = page.getByRole('region', { name: 'Audit' }).getByRole('row');
-  await lines.filter({ hasText: 'Token removed' }).waitFor();
+  await page.getByRole('link', { name: 'Settings' }).click();
+  await page.getByRole('link', { name: 'Audit log' }).click();
+  const lines = page.getByRole('list', { name: 'Audit log' }).getByRole('listitem');
+  await lines.filter({ hasText: 'Removed token' }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
-  await page.getByLabel('Name or address').fill('bob');
-  await lines.filter({ hasText: 'refused' }).filter({ hasText: '/zookeeper' }).waitFor();
+  await page.getByLabel('User or IP address').fill('bob');
+  await lines.filter({ hasText: 'Denied' }).filter({ hasText: '/zookeeper' }).waitFor();
   await until('only his lines', async () =>
     (await lines.filter({ hasText: 'Token' }).count()) === 0 ? true : undefined,
   );
+  await lines.getByRole('button', { name: /\/zookeeper$/ }).click();
+  await page.getByRole('dialog').getByText('You don’t have permission to do this').first().waitFor();
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  await page.keyboard.press('Escape');
   await page.waitForURL(/who=bob/);
   await page.reload();
-  expect(await page.getByLabel('Name or address').inputValue()).toBe('bob');
+  expect(await page.getByLabel('User or IP address').inputValue()).toBe('bob');
   await page.getByLabel('Search the audit log').last().fill('nothing like this');
-  await page.getByText('No line matches these filters').waitFor();
+  await page.getByText('No entry matches these filters').waitFor();
   expect(faults).toEqual([]);
   await close();
   await until('the lines on standard output', () =>

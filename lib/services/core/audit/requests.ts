@@ -26,12 +26,22 @@ export function noteRefusal({ act, cluster, paths }: AuditContext, error: unknow
 const routeOf = ({ method, url }: Request): string =>
   `${method} ${/\/api\/clusters\/[^/]+\/([a-z-]+)/.exec(new URL(url).pathname)?.[1] ?? ''}`;
 
+/** Returns the whole route, such as `POST backups/[id]`. In a cluster's URLs, every second segment is an id. */
+function routePatternOf({ method, url }: Request): string {
+  const segments = new URL(url).pathname.replace(/^.*?\/api\/clusters\/[^/]+\//, '').split('/');
+  return `${method} ${segments.map((name, index) => (index % 2 === 1 ? '[id]' : name)).join('/')}`;
+}
+
 /** The history logs cluster changes in more detail. This logs all other changes, such as settings. */
 export function noteEnd(context: AuditContext, act: ClusterAction, request: Request, error: unknown): void {
   if (context.isLogged || act === 'read' || act === 'prepare') return;
   if (isApiError(error, 'FORBIDDEN') || isApiError(error, 'BAD_REQUEST')) return;
   const { cluster, paths } = context;
-  const details = { request: routeOf(request), ...(error !== null && { code: codeOf(error) }) };
+  const details = {
+    request: routeOf(request),
+    route: routePatternOf(request),
+    ...(error !== null && { code: codeOf(error) }),
+  };
   const result = error === null ? 'done' : 'failed';
   recordAuditEvent({ act: act === 'arrange' ? 'settings' : context.act, result, cluster, paths, details });
 }

@@ -98,7 +98,7 @@ test('settings and downloads have lines, and reading has none', async () => {
   await file.text();
   const added = await lines(`?after=${last!.id}`);
   expect(added.map(({ act, path, details }) => [act, path, details])).toEqual([
-    ['settings', null, { request: 'POST notes' }],
+    ['settings', null, { request: 'POST notes', route: 'POST notes' }],
     ['download', '/orders', { file: 'one-orders.jsonl' }],
   ]);
 });

@@ -1,0 +1,24 @@
+import type { AuditLineView } from '@/lib/api/audit';
+
+/** Returns a detail only if it has the expected type, because a later version may have written the entry. */
+export function textOf(line: AuditLineView, name: string): string | null {
+  const value = line.details?.[name];
+  return typeof value === 'string' && value !== '' ? value : null;
+}
+
+export function numberOf(line: AuditLineView, name: string): number | null {
+  const value = line.details?.[name];
+  return typeof value === 'number' ? value : null;
+}
+
+/** A job has one entry when it starts and one when it ends. This drops the first if the list has the second. */
+export function withoutFinishedStarts(lines: readonly AuditLineView[]): AuditLineView[] {
+  const keyOf = (line: AuditLineView): string | null => {
+    const change = numberOf(line, 'change');
+    return change === null ? null : `${change} ${line.who} ${line.cluster}`;
+  };
+  const finished = new Set(lines.filter(({ result }) => result !== 'started').map(keyOf));
+  return lines.filter(
+    (line) => line.result !== 'started' || keyOf(line) === null || !finished.has(keyOf(line)),
+  );
+}

@@ -1,0 +1,91 @@
+'use client';
+
+import { Fragment, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button, buttonClass } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { Link } from '@/components/ui/link';
+import { Time } from '@/components/ui/time';
+import { CopyLine } from '@/components/ui/values';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { AuditLineView } from '@/lib/api/audit';
+import { pagePaths } from '@/lib/queries/paths';
+import { useAuditAction } from './action-names';
+import { numberOf, textOf } from './line-details';
+import { useLineTexts } from './use-line-texts';
+
+export interface LineDialogProps {
+  readonly line: AuditLineView;
+  readonly onWho: (who: string) => void;
+  readonly onClose: () => void;
+}
+
+/** Shows all of one entry, with links to its change or job. */
+export function LineDialog({ line, onWho, onClose }: LineDialogProps) {
+  const t = useTranslations('audit');
+  const { who, cluster, subject, facts } = useLineTexts()(line);
+  const { label } = useAuditAction()(line);
+  const [change, job, author] = [
+    numberOf(line, 'change'),
+    textOf(line, 'job'),
+    line.who ?? line.from,
+  ] as const;
+  const more = [...(line.path === null && subject !== null ? [subject] : []), ...facts];
+  const rows = {
+    at: <Time at={Date.parse(line.at)} precise />,
+    who: <VisibleText text={who} />,
+    from: line.from,
+    cluster,
+    path: line.cluster !== null && line.path !== null && (
+      <Link href={pagePaths.tree(line.cluster, line.path)} className="link font-mono text-xs">
+        <VisibleText text={line.path} />
+      </Link>
+    ),
+    result: t(`results.${line.result}`),
+    reason: line.reason !== null && <VisibleText text={line.reason} />,
+    more: more.length > 0 && <VisibleText text={more.join(' · ')} />,
+  } satisfies Record<string, ReactNode>;
+  const footer = (
+    <>
+      {author !== null && (
+        <Button
+          className="max-w-full"
+          onClick={() => {
+            onWho(author);
+            onClose();
+          }}
+        >
+          <span className="truncate">{t('onlyThis', { what: line.who === null ? author : who })}</span>
+        </Button>
+      )}
+      {line.cluster !== null && job !== null && (
+        <Link href={pagePaths.jobs(line.cluster, job)} className={buttonClass()}>
+          {t('plan')}
+        </Link>
+      )}
+      {line.cluster !== null && change !== null && (
+        <Link href={pagePaths.change(line.cluster, change)} className={buttonClass()}>
+          {t('history')}
+        </Link>
+      )}
+    </>
+  );
+  return (
+    <Dialog open onOpenChange={(open) => !open && onClose()} title={label} footer={footer}>
+      <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-4 gap-y-1.5">
+        {Object.entries(rows)
+          .filter(([, value]) => value !== null && value !== false)
+          .map(([name, value]) => (
+            <Fragment key={name}>
+              <dt className="text-ink-3">{t(`facts.${name as keyof typeof rows}`)}</dt>
+              <dd className="wrap-anywhere">{value}</dd>
+            </Fragment>
+          ))}
+      </dl>
+      <details className="mt-3 text-xs text-ink-2">
+        <summary className="cursor-pointer py-1">{t('recorded')}</summary>
+        <CopyLine line={JSON.stringify(line)} what={t('entry')} />
+      </details>
+    </Dialog>
+  );
+}

@@ -1,0 +1,57 @@
+'use client';
+
+import { useMessages, useTranslations } from 'use-intl';
+import type { AuditLineView } from '@/lib/api/audit';
+import type { ApiErrorCode } from '@/lib/api/errors';
+import { useClusters } from '@/lib/queries/clusters';
+import { numberOf, textOf } from './line-details';
+
+export interface LineTexts {
+  readonly who: string;
+  readonly cluster: string | null;
+  /** The path, or the name of what else the entry is about. */
+  readonly subject: string | null;
+  /** The remaining facts, without the reason. */
+  readonly facts: readonly string[];
+}
+
+/** Puts an entry of the audit log into words. */
+export function useLineTexts(): (line: AuditLineView) => LineTexts {
+  const t = useTranslations();
+  const { errors, account } = useMessages();
+  const clusters = useClusters().data?.clusters;
+  const whoOf = (line: AuditLineView): string => {
+    if (line.who !== null)
+      return line.who === 'console' ? t('audit.console') : line.who.replace(/^user:/, '');
+    if (line.act !== 'settings' || textOf(line, 'command') === null) return t('audit.unknownPerson');
+    const user = textOf(line, 'systemUser');
+    return user === null ? t('audit.commandLine') : t('audit.commandLineOf', { user });
+  };
+  return (line) => {
+    const text = (name: string): string | null => textOf(line, name);
+    const [items, code, way, token, requester] = [
+      numberOf(line, 'items'),
+      text('code'),
+      text('way'),
+      text('token'),
+      text('requester'),
+    ] as const;
+    const names = [line.path, text('name'), text('file'), line.act === 'settings' ? null : text('command')];
+    const [subject = null, ...others] = names.filter((name) => name !== null);
+    const facts = [
+      ...others,
+      items !== null && t('audit.items', { items }),
+      requester !== null && t('audit.requestedBy', { name: requester }),
+      token !== null && t('audit.byToken', { token }),
+      way !== null &&
+        (Object.hasOwn(account.rights.ways, way) ? t(`account.rights.ways.${way as 'password'}`) : way),
+      code !== null && (Object.hasOwn(errors, code) ? t(`errors.${code as ApiErrorCode}.title`) : code),
+      text('owner'),
+      text('why'),
+      // Entries of earlier releases name only the resource.
+      text('route') === null && text('request'),
+    ].filter((fact) => typeof fact === 'string');
+    const cluster = clusters?.find(({ id }) => id === line.cluster)?.label ?? line.cluster;
+    return { who: whoOf(line), cluster, subject, facts };
+  };
+}
