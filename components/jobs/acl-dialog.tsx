@@ -22,6 +22,7 @@ export interface AclDialogProps {
 export function AclDialog({ paths, source, onClose, onPlan }: AclDialogProps) {
   const t = useTranslations('jobs.acl');
   const create = useTranslations('node.create');
+  const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const [chosen, setChosen] = useState<PresetName | 'model'>(source === null ? 'open' : 'model');
   const acl = chosen === 'model' ? (source?.acl ?? []) : presets[chosen];
@@ -39,7 +40,7 @@ export function AclDialog({ paths, source, onClose, onPlan }: AclDialogProps) {
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
           <Button type="submit" form="acl-tree" tone="primary">
-            {t('plan')}
+            {jobs('review')}
           </Button>
         </>
       }

@@ -23,6 +23,7 @@ export interface CopyDialogProps {
 
 export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps) {
   const t = useTranslations('jobs.copy');
+  const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const [kind, setKind] = useState<'copyTree' | 'moveTree'>('copyTree');
   const [target, setTarget] = useState(cluster);
@@ -55,7 +56,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
           <Button type="submit" form="copy-tree" tone="primary" disabled={invalid}>
-            {t('plan')}
+            {jobs('review')}
           </Button>
         </>
       }

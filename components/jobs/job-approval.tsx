@@ -1,32 +1,44 @@
 'use client';
 
-import { useState } from 'react';
+import { Ban, Bot, CircleCheck, Hand, Hourglass, Siren, Undo2, type LucideIcon } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
-import { Field, Input } from '@/components/ui/input';
-import { ErrorNote } from '@/components/ui/states';
+import { cx } from '@/components/ui/cx';
 import { Time } from '@/components/ui/time';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { ApprovalView, JobView } from '@/lib/api/jobs';
-import { useDecision } from '@/lib/queries/jobs';
 
-/** Shows who requested approval and what was decided. Approvers approve or reject here. */
+const decisions = {
+  approved: { icon: CircleCheck, color: 'text-good-text' },
+  refused: { icon: Ban, color: 'text-danger-text' },
+  emergency: { icon: Siren, color: 'text-danger-text' },
+} as const;
+
+/** Shows who requested approval and why, and what was decided. */
 export function JobApproval({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs.approval');
-  const { approval, state } = view;
+  const { approval, state, mayDecide } = view;
   if (approval === null) return null;
+  const { asked, decided } = approval;
   return (
     <section aria-label={t('title')} className="flex flex-col gap-2 rounded-base bg-sunken px-3 py-2 text-sm">
-      <ApprovalEntry words={t('asked', { name: approval.asked.name ?? '?' })} entry={approval.asked} />
-      {approval.decided !== null && (
-        <ApprovalEntry
-          words={t(approval.decided.how, { name: approval.decided.name ?? '?' })}
-          // An emergency run has only one reason, which is already shown above.
-          entry={
-            approval.decided.how === 'emergency' ? { ...approval.decided, note: null } : approval.decided
-          }
-        />
+      {/* Nobody is asked in an emergency. */}
+      {decided?.how !== 'emergency' && (
+        <Step icon={Hand} entry={asked}>
+          {t('asked', { name: asked.name ?? t('someone') })}
+        </Step>
       )}
-      {state === 'waiting' && (view.mayDecide ? <Decision view={view} /> : <p>{t('waits')}</p>)}
+      {decided !== null && (
+        <Step {...decisions[decided.how]} entry={decided}>
+          {t(decided.how, { name: decided.name ?? t('someone') })}
+        </Step>
+      )}
+      {state === 'waiting' && !mayDecide && (
+        <Step icon={Hourglass} color="text-warn-text">
+          {t('waits')}
+        </Step>
+      )}
+      {state === 'cancelled' && decided === null && <Step icon={Undo2}>{t('withdrawn')}</Step>}
     </section>
   );
 }
@@ -38,42 +50,34 @@ export function JobProposal({ view: { proposal } }: { readonly view: JobView }) 
   const { name } = proposal;
   return (
     <div className="flex flex-col gap-1 rounded-base bg-warn-soft px-3 py-2 text-sm">
-      <ApprovalEntry words={name === null ? t('made') : t('madeAs', { name })} entry={proposal} />
-      <p>{t('check')}</p>
+      <Step icon={Bot} color="text-warn-text" entry={proposal}>
+        {name === null ? t('made') : t('madeAs', { name })}
+      </Step>
+      <p className="pl-5.5">{t('check')}</p>
     </div>
   );
 }
 
-function ApprovalEntry({ words, entry }: { readonly words: string; readonly entry: ApprovalView['asked'] }) {
-  return (
-    <p className="wrap-anywhere">
-      {words} <Time at={entry.at} />
-      {entry.note !== null && <span className="block text-ink-2">{entry.note}</span>}
-    </p>
-  );
+interface StepProps {
+  readonly icon: LucideIcon;
+  readonly color?: string;
+  readonly entry?: ApprovalView['asked'];
+  readonly children: ReactNode;
 }
 
-function Decision({ view }: { readonly view: JobView }) {
-  const t = useTranslations('jobs.approval');
-  const [note, setNote] = useState('');
-  const { mutate, isPending, error } = useDecision(view.cluster, view.id);
+function Step({ icon: Icon, color = 'text-ink-3', entry, children }: StepProps) {
   return (
-    <>
-      <Field label={t('note')} help={t('noteHelp')}>
-        <Input maxLength={1_000} value={note} onChange={(event) => setNote(event.target.value)} />
-      </Field>
-      {error !== null && <ErrorNote error={error} />}
-      <div className="flex flex-wrap gap-2">
-        <Button tone="primary" busy={isPending} onClick={() => mutate({ decision: 'approve', note })}>
-          {t('approve', { count: view.items })}
-        </Button>
-        <Button
-          disabled={isPending || note.trim() === ''}
-          onClick={() => mutate({ decision: 'refuse', note })}
-        >
-          {t('refuse')}
-        </Button>
-      </div>
-    </>
+    <div className="flex gap-2">
+      <Icon aria-hidden size={14} className={cx('mt-0.75 shrink-0', color)} />
+      <p className="min-w-0 wrap-anywhere">
+        <span className={cx('mr-1', entry !== undefined && 'font-medium')}>{children}</span>{' '}
+        {entry !== undefined && <Time at={entry.at} className="text-xs text-ink-2" />}
+        {typeof entry?.note === 'string' && (
+          <span className="block">
+            <VisibleText text={entry.note} />
+          </span>
+        )}
+      </p>
+    </div>
   );
 }

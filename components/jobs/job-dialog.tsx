@@ -1,14 +1,13 @@
 'use client';
 
 import type { ComponentType } from 'react';
-import { useTranslations } from 'use-intl';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import { usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import { subjectOfRequest } from './job-subject';
 import { JobWindow } from './job-window';
-import { UndoScope } from './undo-scope';
 import { useDoneToast } from './use-done-toast';
 
 const warnedMax = 3;
@@ -16,15 +15,15 @@ const warnedMax = 3;
 export interface JobDialogProps {
   readonly cluster: ClusterView;
   readonly request: JobRequest;
+  /** The time of the backup that the request restores, for the title until the plan arrives. */
+  readonly backupAt?: number;
   readonly onClose: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly onDone: (view: JobView) => void;
 }
 
 /** Shows the plan first. Nothing changes until the user confirms. */
-export function JobDialog({ cluster, request, onClose, onDone, valueChange }: JobDialogProps) {
-  const t = useTranslations('jobs');
-  const kinds = useTranslations('journal.kinds');
+export function JobDialog({ cluster, request, backupAt, onClose, onDone, valueChange }: JobDialogProps) {
   const showDoneToast = useDoneToast();
   const { view, step, error, plan, drop } = usePlannedJob(cluster.id, request, (done) => {
     showDoneToast(done);
@@ -37,12 +36,7 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
   return (
     <JobWindow
       cluster={cluster}
-      // The title is a question only until the job starts.
-      title={
-        view === undefined || view.state === 'planning' || view.state === 'planned'
-          ? t(`titles.${request.kind}`, { path: pathOf(request) })
-          : `${kinds(view.kind)} · ${view.path}`
-      }
+      subject={view ?? subjectOfRequest(request, backupAt)}
       view={view}
       step={step}
       error={error}
@@ -50,17 +44,11 @@ export function JobDialog({ cluster, request, onClose, onDone, valueChange }: Jo
       onClose={close}
       onPlan={() => plan(request)}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
-      onRestore={null}
+      onUndo={null}
       valueChange={valueChange}
-      warnings={
-        request.kind === 'undoChanges' ? (
-          <UndoScope request={request} />
-        ) : (
-          pathsToWarnAbout(request, cluster.id).map((path) => (
-            <SystemWarnings key={path} cluster={cluster.id} path={path} />
-          ))
-        )
-      }
+      warnings={pathsToWarnAbout(request, cluster.id).map((path) => (
+        <SystemWarnings key={path} cluster={cluster.id} path={path} />
+      ))}
     />
   );
 }
@@ -70,27 +58,4 @@ function pathsToWarnAbout(request: JobRequest, cluster: string): readonly string
   if (request.kind === 'deleteTree') return request.paths.slice(0, warnedMax);
   const isMoved = request.kind === 'moveTree' && request.from.cluster === cluster;
   return isMoved ? request.from.paths.slice(0, warnedMax) : [];
-}
-
-function pathOf(request: JobRequest): string {
-  switch (request.kind) {
-    case 'deleteTree':
-    case 'aclTree':
-      return oneOf(request.paths);
-    case 'copyTree':
-    case 'moveTree':
-      return oneOf(request.from.paths);
-    case 'import':
-    case 'undoChanges':
-    case 'bringOver':
-      return request.path;
-    case 'change':
-      return request.change.path;
-    case 'restore':
-      return '';
-  }
-}
-
-function oneOf(paths: readonly string[]): string {
-  return paths.length === 1 ? (paths[0] ?? '') : `(${paths.length})`;
 }

@@ -2,8 +2,10 @@
 
 import { Eye } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
-import { ReadAgo, ReadingNotes } from '@/components/ui/reading-notes';
+import { ReadingNotes } from '@/components/ui/reading-notes';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { JobEffects as Effects } from '@/lib/api/jobs';
 import { useJobEffects } from '@/lib/queries/jobs';
@@ -19,15 +21,22 @@ export function JobEffects({ cluster, id }: { readonly cluster: string; readonly
         <Button icon={Eye} busy={read.isPending} title={t('cost')} onClick={() => read.mutate()}>
           {t('read')}
         </Button>
-        <span className="text-xs text-ink-3">{read.data && <ReadAgo at={read.data.at} />}</span>
+        {read.data && (
+          <RefreshControl
+            at={read.data.at}
+            busy={read.isPending}
+            cost={t('cost')}
+            onRefresh={() => read.mutate()}
+          />
+        )}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
-      <div role="status">{read.data && <EffectsReport effects={read.data} />}</div>
+      <div role="status">{read.data && <EffectsReport cluster={cluster} effects={read.data} />}</div>
     </section>
   );
 }
 
-function EffectsReport({ effects }: { readonly effects: Effects }) {
+function EffectsReport({ cluster, effects }: { readonly cluster: string; readonly effects: Effects }) {
   const t = useTranslations('jobs.effects');
   const { watches, watchedPaths, sessions, paths, owners } = effects;
   return (
@@ -44,13 +53,12 @@ function EffectsReport({ effects }: { readonly effects: Effects }) {
       {owners.length > 0 && (
         <>
           <p>{t('owners')}</p>
-          <ul aria-label={t('owners')} className="font-mono text-xs">
+          <ul aria-label={t('owners')} className="text-xs">
             {owners.map(({ id, ephemerals, address, member }) => (
               <li key={id} className="flex flex-wrap gap-x-3">
-                <span>{id}</span>
-                <span>{address ?? t('noClient')}</span>
+                <ClientName cluster={cluster} session={id} address={address} />
                 {member !== null && <span className="text-ink-3">{member}</span>}
-                <span className="font-sans text-ink-2">{t('ephemerals', { count: ephemerals })}</span>
+                <span className="text-ink-2">{t('ephemerals', { count: ephemerals })}</span>
               </li>
             ))}
           </ul>

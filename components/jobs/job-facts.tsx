@@ -187,7 +187,7 @@ function Quotas({ quotas }: Pick<JobView, 'quotas'>) {
 function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut' {
   if (state === 'running') return 'now';
   if (state === 'done') return 'over';
-  return state === 'planned' || resumable ? 'ahead' : 'cut';
+  return state === 'planned' || state === 'waiting' || resumable ? 'ahead' : 'cut';
 }
 
 /** Returns what the job does with ephemerals. An import can delete them too; copies and moves leave them alone. */

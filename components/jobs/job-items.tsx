@@ -4,6 +4,7 @@ import { ChevronDown, ChevronRight } from 'lucide-react';
 import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
@@ -29,11 +30,13 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const [op, setOp] = useState<JobOp | 'all'>('all');
   /** The `seq` of each previous page's last item. */
   const [cursors, setCursors] = useState<readonly number[]>([]);
-  const [opened, setOpened] = useState<number | null>(null);
+  // An approver sees the first diff without a click.
+  const [chosen, setOpened] = useState<number | 'first' | null>(view.mayDecide ? 'first' : null);
   const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: cursors.at(-1) });
   const kinds = jobOpNames.filter((name) => view.ops[name] > 0);
   const total = op === 'all' ? view.items : view.ops[op];
   const items = query.data?.items ?? [];
+  const opened = chosen === 'first' ? items[0]?.seq : chosen;
   const first = cursors.length * itemsPerPage + 1;
   const number = (value: number): string => formatNumber(value, locale);
   const setPage = (next: readonly number[]): void => {
@@ -73,7 +76,10 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
       {items.length > 0 && (
         <ol
           aria-label={t('title')}
-          className="max-h-[30vh] overflow-auto rounded-base border border-line text-sm"
+          className={cx(
+            'rounded-base border border-line text-sm',
+            view.items > 1 && 'max-h-[36vh] overflow-auto',
+          )}
         >
           {items.map((item) => (
             <Item

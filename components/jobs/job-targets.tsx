@@ -2,26 +2,23 @@
 
 import { useTranslations } from 'use-intl';
 import { ClusterPathLabel } from '@/components/ui/copy-route';
+import type { CopyEndpoints } from '@/lib/api/changes';
 import type { ClusterView } from '@/lib/api/clusters';
-import type { JobView } from '@/lib/api/jobs';
 import { useClusters } from '@/lib/queries/clusters';
 
 export interface JobTargetsProps {
   readonly cluster: ClusterView;
-  readonly view: Pick<JobView, 'copy' | 'path'>;
+  readonly copy: CopyEndpoints;
 }
 
-/** Shows the cluster and path that a job changes. It stays visible from the plan to the report. */
-export function JobTargets({ cluster, view: { copy, path } }: JobTargetsProps) {
+/** Shows the source and the destination of a copy or move, each with its cluster. */
+export function JobTargets({ cluster, copy }: JobTargetsProps) {
   const t = useTranslations('jobs.places');
   const clusters = useClusters().data?.clusters ?? [cluster];
-  const targets =
-    copy === null
-      ? ([['in', cluster.id, path]] as const)
-      : ([
-          ['from', copy.from.cluster, copy.from.path],
-          [copy.into ? 'below' : 'to', cluster.id, copy.to],
-        ] as const);
+  const targets = [
+    ['from', copy.from.cluster, copy.from.path],
+    [copy.into ? 'below' : 'to', cluster.id, copy.to],
+  ] as const;
   return (
     <dl className="grid grid-cols-[max-content_minmax(0,1fr)] items-center gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2 text-sm">
       {targets.map(([name, id, at]) => (

@@ -1,7 +1,6 @@
 'use client';
 
 import type { ComponentType } from 'react';
-import { useTranslations } from 'use-intl';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
@@ -21,8 +20,6 @@ export interface OpenedJobProps {
 
 /** Shows an existing job, which the user can follow, stop, resume, abandon or undo. */
 export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: OpenedJobProps) {
-  const kinds = useTranslations('journal.kinds');
-  const t = useTranslations('journal');
   const job = useJob(cluster.id, id);
   const step = useJobStep(cluster.id);
   const view = job.data;
@@ -30,7 +27,7 @@ export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: Open
   return (
     <JobWindow
       cluster={cluster}
-      title={view === undefined ? t('one') : `${kinds(view.kind)} · ${view.path}`}
+      subject={view}
       view={view}
       step={step}
       error={job.error}
@@ -38,10 +35,10 @@ export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: Open
       onClose={onClose}
       onPlan={null}
       onStore={null}
-      onRestore={onRestore && (() => onRestore(id))}
+      onUndo={onRestore && (() => onRestore(id))}
       valueChange={valueChange}
       warnings={
-        view?.state === 'planned' &&
+        (view?.state === 'planned' || view?.state === 'waiting') &&
         view.roots === 1 &&
         ['deleteTree', 'change'].includes(view.kind) && (
           <SystemWarnings cluster={cluster.id} path={view.path} />

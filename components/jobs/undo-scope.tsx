@@ -2,24 +2,39 @@
 
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
+import { useChangeAction } from '@/components/ui/change-kinds';
 import { Time } from '@/components/ui/time';
-import type { JobRequest } from '@/lib/api/jobs';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { JobSubject } from './job-subject';
 
-/** Shows which changes an undo covers, because the dialog hides the filter or point in time that selected them. */
-export function UndoScope({ request }: { readonly request: JobRequest & { kind: 'undoChanges' } }) {
+/** Shows what an undo or a restore covers, because the dialog hides the filter or the backup that selected it. */
+export function UndoScope({ cluster, subject }: { readonly cluster: string; readonly subject: JobSubject }) {
   const t = useTranslations('jobs.scope');
-  const kindName = useTranslations('journal.kinds');
-  const { session, client, zxid, from, to, kinds } = request;
-  const id = (text: string | undefined) =>
-    text && <span className="font-mono text-xs break-all">{text}</span>;
+  const action = useChangeAction();
+  const { kind, path, restoredTo, undoes = {} } = subject;
+  const { session, client, address, zxid, from, to, kinds, entry } = undoes;
+  const code = (text: string | undefined) =>
+    text && (
+      <span className="font-mono text-xs break-all">
+        <VisibleText text={text} />
+      </span>
+    );
   const time = (at: number | undefined) => at !== undefined && <Time at={at} />;
+  const hasAuthor = (session ?? client) !== undefined;
   const facts: readonly (readonly [string, ReactNode])[] = [
-    [t('session'), id(session)],
-    [t('client'), id(client)],
-    [t('zxid'), id(zxid)],
+    [t(kind === 'import' ? 'backup' : 'pointInTime'), time(restoredTo)],
+    [t('made'), time(entry?.at)],
+    [
+      t('client'),
+      hasAuthor && <ClientName key="name" cluster={cluster} session={session} address={address ?? client} />,
+    ],
+    [t('session'), code(session)],
+    [t('zxid'), code(zxid)],
+    [t('under'), (hasAuthor || zxid !== undefined) && path !== '/' && code(path)],
     [t('from'), time(from)],
     [t('to'), time(to)],
-    [t('kinds'), kinds?.map((kind) => kindName(kind)).join(' · ')],
+    [t('kinds'), kinds?.map((one) => action(one).label).join(' · ')],
   ];
   const given = facts.filter(([, value]) => value);
   if (given.length === 0) return null;

@@ -3,10 +3,11 @@
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
 import type { JobView } from '@/lib/api/jobs';
+import { purposeOf } from './job-subject';
 
 export function useDoneToast(): (view: JobView) => void {
   const t = useTranslations('jobs');
   const toast = useToast();
-  return ({ kind, done, path }) =>
-    toast({ tone: 'good', title: t(`done.${kind}`, { count: done }), detail: path });
+  return (view) =>
+    toast({ tone: 'good', title: t(`done.${purposeOf(view)}`, { count: view.done }), detail: view.path });
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
 import { readingHead } from './reading';
-import { changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
+import { changeKinds, changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { comparisonLists, substitution } from './comparisons';
 import { syncPathsMax, jobRootsMax } from './limits';
@@ -191,6 +191,22 @@ export const approvalView = z.object({
 });
 export type ApprovalView = z.infer<typeof approvalView>;
 
+/** The changes that a job undoes. `session`, `client` and `address` need the `clients` permission. */
+export const undoScope = z.object({
+  /** The history entry of the undone job or single change. */
+  entry: z.object({ id: z.int(), kind: z.enum(changeKinds), at: epochMs }).optional(),
+  /** The filter of the request. */
+  session: hexId.optional(),
+  client: z.string().optional(),
+  zxid: hexId.optional(),
+  from: epochMs.optional(),
+  to: epochMs.optional(),
+  kinds: z.array(z.enum(shownKinds)).optional(),
+  /** The address of the session's client, if it is known. */
+  address: z.string().optional(),
+});
+export type UndoScope = z.infer<typeof undoScope>;
+
 export const jobView = z.object({
   id: z.string(),
   /** The cluster that the job changes. For a copy or move, this is the target. */
@@ -200,6 +216,11 @@ export const jobView = z.object({
   path: z.string(),
   roots: z.int(),
   copy: copyEndpoints.nullable().default(null),
+  undoes: undoScope.optional(),
+  /** For an import, the time of the backup that it restores. For `undoChanges`, the point in time. */
+  restoredTo: epochMs.optional(),
+  /** A later job undid this one. */
+  isUndone: z.boolean().default(false),
   state: jobState,
   plannedAt: epochMs,
   /** The user who last ran or planned the job, as recorded in the journal. */
@@ -286,6 +307,8 @@ export const jobView = z.object({
   proposal: userNote.optional(),
   /** The caller may approve or reject the job. */
   mayDecide: z.boolean().default(false),
+  /** The caller made the plan, or requested its approval. */
+  isOwn: z.boolean().default(false),
   done: z.int(),
   faultCount: z.int(),
   faults: z.array(z.object({ path: z.string(), code: z.string(), message: z.string() })),
@@ -365,6 +388,9 @@ export const jobRunRequest = z.strictObject({
 });
 export type JobRunRequest = z.input<typeof jobRunRequest>;
 
+/** GET /jobs: the recent jobs and all that need attention. With `path`, the approval requests for that znode or a new child. */
+export const jobsQuery = z.object({ path: znodePath.optional() });
+export type JobsQuery = z.output<typeof jobsQuery>;
 export const jobsResponse = z.object({ jobs: z.array(jobView) });
 export type JobsResponse = z.infer<typeof jobsResponse>;
 

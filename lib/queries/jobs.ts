@@ -1,6 +1,5 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import type {
-  ApprovalRequest,
   JobEffects,
   JobItemResponse,
   JobItemsResponse,
@@ -19,8 +18,10 @@ import type { WithReason } from './znodes';
 const pollMaxMs = 400;
 const listPollMs = 2_000;
 const idleListPollMs = 15_000;
+/** For a request on which somebody else may decide at any time. */
+export const waitingPollMs = 3_000;
 
-function isInProgress(view: JobView | undefined): boolean {
+export function isInProgress(view: JobView | undefined): boolean {
   return view?.state === 'planning' || view?.state === 'running';
 }
 
@@ -36,18 +37,25 @@ export function useJobs(cluster: string) {
   return useQuery({
     queryKey: ['jobs', cluster],
     queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs'), { signal }),
-    refetchInterval: ({ state }) => (state.data?.jobs.some(isInProgress) ? listPollMs : idleListPollMs),
+    staleTime: 0,
+    refetchInterval: ({ state }) =>
+      state.data?.jobs.some((view) => isInProgress(view) || view.state === 'waiting')
+        ? listPollMs
+        : idleListPollMs,
   });
 }
 
-/** Polls a job while it is being planned or is running. */
+/** Polls a job while it is being planned, waits for approval or is running. */
 export function useJob(cluster: string, id: string | undefined) {
   return useQuery({
     queryKey: ['job', cluster, id],
     queryFn: ({ signal }) => request<JobView>(apiPaths.of(cluster, `jobs/${id ?? ''}`), { signal }),
     enabled: id !== undefined,
     staleTime: 0,
-    refetchInterval: ({ state }) => isInProgress(state.data) && pollBackoffMs(pollMaxMs, state),
+    refetchInterval: ({ state }) =>
+      state.data?.state === 'waiting'
+        ? waitingPollMs
+        : isInProgress(state.data) && pollBackoffMs(pollMaxMs, state),
   });
 }
 
@@ -93,6 +101,16 @@ export type JobStep =
   | ({ readonly id: string; readonly step: 'run' } & JobRunRequest & WithReason)
   | { readonly id: string; readonly step: 'stop' };
 
+/** Updates everything that shows a job whose state has just changed. */
+export async function showJob(client: QueryClient, view: JobView): Promise<void> {
+  const { cluster, id } = view;
+  // A poll that is under way could bring back the earlier state.
+  await client.cancelQueries({ queryKey: ['job', cluster, id] });
+  client.setQueryData(['job', cluster, id], view);
+  for (const queryKey of [['jobs', cluster], ['jobItems', cluster], ['clusters']])
+    void client.invalidateQueries({ queryKey });
+}
+
 export function useJobStep(cluster: string) {
   const client = useQueryClient();
   return useMutation({
@@ -102,23 +120,7 @@ export function useJobStep(cluster: string) {
       const { confirm, allowLockout, without, reason } = step;
       return request<JobView>(url, { method: 'POST', body: { confirm, allowLockout, without }, reason });
     },
-    onSuccess: (view) => {
-      client.setQueryData(['job', cluster, view.id], view);
-      for (const queryKey of [['jobs', cluster], ['jobItems', cluster], ['clusters']])
-        void client.invalidateQueries({ queryKey });
-    },
-  });
-}
-
-export function useDecision(cluster: string, id: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (body: ApprovalRequest) =>
-      request<JobView>(apiPaths.of(cluster, `jobs/${id}/approval`), { method: 'POST', body }),
-    onSuccess: (view) => {
-      client.setQueryData(['job', cluster, id], view);
-      for (const queryKey of [['jobs', cluster], ['clusters']]) void client.invalidateQueries({ queryKey });
-    },
+    onSuccess: (view) => showJob(client, view),
   });
 }
 

@@ -33,12 +33,15 @@ const withApproval = (job: JobRecord, approval: ApprovalView): JobRecord => ({
 });
 
 /** The request and the decision each have an entry in the audit log, under the name of the person who made it. */
-export function noteApproval(act: 'requestApproval' | 'approve' | 'reject', job: JobRecord): void {
+export function noteApproval(
+  act: 'requestApproval' | 'withdrawApproval' | 'approve' | 'reject',
+  job: JobRecord,
+): void {
   const { asked, decided } = approvalOf(job)!;
   const { items } = jobs().store.counts(job.id);
   const details = { job: job.id, items, ...(decided !== null && { requester: asked.name }) };
-  const actor = { ...currentActor(), reason: (decided ?? asked).note };
-  recordAuditEvent({ act, cluster: job.cluster, paths: [job.path], details }, actor);
+  const reason = act === 'withdrawApproval' ? null : (decided ?? asked).note;
+  recordAuditEvent({ act, cluster: job.cluster, paths: [job.path], details }, { ...currentActor(), reason });
 }
 
 function submitForApproval(job: JobRecord, actor: Actor): JobRecord {
@@ -71,7 +74,7 @@ export function applyApprovalRule(
   if (run.without !== 'emergency') {
     throw new ApiError(
       'APPROVAL_REQUIRED',
-      'A second person must approve this plan. Ask for approval, or run it as an emergency.',
+      'A second person must approve this plan. Request approval, or run it as an emergency.',
       { job: job.id },
     );
   }
@@ -108,7 +111,5 @@ export function decide(
     noteApproval('reject', refused);
     return viewOf(refused);
   }
-  const words = [job.actor.reason, `approved by ${actor.name ?? actor.address ?? '?'}`, note.trim()];
-  const reason = words.filter((word) => word !== null && word !== '').join(' · ');
-  return { job: { ...decided, state: 'planned' }, actor: { ...job.actor, reason } };
+  return { job: { ...decided, state: 'planned' }, actor: job.actor };
 }

@@ -19,7 +19,7 @@ const jobsKeptMax = 30;
 const plansKeptMax = 30;
 /** How many recent jobs are searched for approval alerts. */
 const approvalsMax = 100;
-const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
+export const underWay: readonly JobState[] = ['planning', 'running', 'interrupted', 'waiting'];
 /** The limit on the items of finished jobs, across all clusters. The newest job is kept regardless. */
 const itemsKeptMax = 3_000_000;
 
@@ -49,6 +49,8 @@ export type JobFacts = Omit<
   | 'faults'
   | 'error'
   | 'mayDecide'
+  | 'isOwn'
+  | 'isUndone'
 > & {
   /** Decides who may see the job. Only stored if login is enabled. */
   readonly touched?: readonly Touched[];

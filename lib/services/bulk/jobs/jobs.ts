@@ -21,6 +21,7 @@ import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { decide, noteApproval, applyApprovalRule } from './approval';
 import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
+import { originOf, undoneEntryOf } from './job-origin';
 import { PlanBuilder } from './plan';
 import { readJob } from './read-jobs';
 import {
@@ -68,6 +69,7 @@ export async function planJob(
   const { store, busy } = jobs();
   const actor = currentActor();
   const id = randomUUID();
+  const origin = originOf(cluster, request);
   const active = takeSlot(id);
   const roots = rootsOf(request);
   const plan = new PlanBuilder(
@@ -83,6 +85,7 @@ export async function planJob(
   );
   plan.facts.roots = roots.length;
   plan.facts.copy = copyOf(request);
+  Object.assign(plan.facts, origin);
   if (proposal !== undefined) plan.facts.proposal = proposal;
   if (needsLogin()) plan.facts.touched = touched;
   const job: JobRecord = {
@@ -240,6 +243,8 @@ function openHead(job: JobRecord, actor: Actor): number {
     job: job.id,
     items,
     copy: job.facts.copy,
+    restoredTo: job.facts.restoredTo ?? null,
+    undoes: undoneEntryOf(job),
   };
   return journalFirst((journal) => journal.add({ ...entry, isJobHead: true, before: null, after: null }));
 }
@@ -298,6 +303,7 @@ export function stopJob(cluster: ClusterSettings, id: string): JobView {
     const cancelled: JobRecord = { ...job, state: 'cancelled' };
     store.put(cancelled);
     settleHead(store, cancelled);
+    if (job.state === 'waiting') noteApproval('withdrawApproval', cancelled);
   }
   return readJob(cluster, id);
 }

@@ -17,6 +17,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
+import { undoesEntry } from './job-origin';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { addCheckedItems, inverseOf, targetOf } from './plan-restore';
 
@@ -55,6 +56,7 @@ async function planUndo(
   if (change === null || change.row.path !== path || visibleChange(cluster.id, change.row) === null)
     throw new ApiError('UNKNOWN_CHANGE', `There is no change ${id} of ${path}.`);
   lineageOf(cluster.id).requireSame(change.row.at, 'The change');
+  plan.facts.undoes = undoesEntry(change.row);
   plan.addDoubts(doubtsOfChange(cluster, change));
   const { before } = change;
   if (isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'))) return plan.skip(path, 'ephemeral');

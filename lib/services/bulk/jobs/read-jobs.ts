@@ -3,18 +3,24 @@ import type {
   JobItemRow,
   JobItemsQuery,
   JobItemsResponse,
+  JobsQuery,
   JobsResponse,
   JobState,
   JobView,
 } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isBelow } from '@/lib/data/subtree/roots';
+import { parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { underWay, type JobRecord } from './job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
 import { seesJob } from './touched';
 
 const shownMax = 20;
 /** More than the store keeps. */
-const allMax = 200;
+const allMax = 500;
+/** Items have no index by path, so a larger plan is only found at its root. */
+const searchedItemsMax = 5_000;
 
 export function readJob(cluster: ClusterSettings, id: string): JobView {
   return viewOf(findJob(cluster, id));
@@ -33,13 +39,25 @@ export function jobsUnderWay(cluster: ClusterSettings): {
   return { running: count('running'), interrupted: count('interrupted'), waiting: count('waiting') };
 }
 
-export function listJobs(cluster: ClusterSettings): JobsResponse {
-  const seesAll = currentPermissions(cluster.id).hasAll('read');
+function changesZnode({ id, cluster, kind, path: root, facts }: JobRecord, path: string): boolean {
+  const { store } = jobs();
+  if (store.counts(id).items > searchedItemsMax) return path === root;
+  const [first] = kind === 'change' ? store.items.sample(id, 1) : [];
+  if (first?.op === 'create' && parentPath(first.path) === path) return true;
+  // A move has items outside its root, and a create may add parents above it.
+  const isNear = facts.copy !== null || path === root || isBelow(path, root) || isBelow(root, path);
+  return isNear && store.items.has(id, cluster, path);
+}
+
+/** A job that needs attention is listed however many newer ones there are. */
+export function listJobs(cluster: ClusterSettings, { path }: JobsQuery): JobsResponse {
   return {
     jobs: jobs()
-      .store.list(cluster.id, seesAll ? shownMax : allMax)
+      .store.list(cluster.id, allMax)
+      .filter((job) => path === undefined || job.facts.approval !== null)
       .filter(seesJob)
-      .slice(0, shownMax)
+      .filter((job) => path === undefined || changesZnode(job, path))
+      .filter((job, index) => index < shownMax || underWay.includes(job.state))
       .map((job) => viewOf(unsavedJobs().get(job.id) ?? job)),
   };
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { jobListedMax, type JobView } from '@/lib/api/jobs';
+import { jobListedMax, type JobView, type UndoScope } from '@/lib/api/jobs';
 import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, backgroundActor } from '@/lib/services/core/access/actor';
@@ -8,6 +8,7 @@ import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
 import { writesPerSecond } from '@/lib/services/core/clusters/paces';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import { journal } from '@/lib/services/core/journal/journal';
 import { deleteCost } from './job-run';
 import { JobStore, type JobRecord } from './job-store';
 import { hasJobPermission, seesJob } from './touched';
@@ -52,6 +53,13 @@ function leastSecondsOf(left: number, deletes: number): number {
   return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / writesPerSecond);
 }
 
+/** The author of the undone changes reveals which znodes that client uses. */
+function visibleScope(job: JobRecord, scope: UndoScope): UndoScope {
+  if (hasJobPermission(job, 'clients')) return scope;
+  const { session: _session, client: _client, address: _address, ...rest } = scope;
+  return rest;
+}
+
 export function viewOf(job: JobRecord): JobView {
   const { store } = jobs();
   const { items, done, faults } = store.counts(job.id);
@@ -61,6 +69,7 @@ export function viewOf(job: JobRecord): JobView {
     ...facts,
     // A quota above the caller's subtree also counts other users' znodes.
     quotas: facts.quotas.filter(({ path }) => access.below('read', path)),
+    ...(facts.undoes !== undefined && { undoes: visibleScope(job, facts.undoes) }),
     id: job.id,
     cluster: job.cluster,
     kind: job.kind,
@@ -74,6 +83,8 @@ export function viewOf(job: JobRecord): JobView {
     leastSeconds: leastSecondsOf(items - done - faults, facts.ops.delete),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
+    isOwn: isOwnJob(job),
+    isUndone: job.head !== null && journal().undoneBy(job.cluster, job.head) !== null,
     resumable: isResumable(job) && done + faults < items,
     sample: store.items.sample(job.id, jobListedMax),
     faults: store.items.faults(job.id, jobListedMax),

@@ -24,6 +24,8 @@ export const storedFacts = jobView
     faults: true,
     error: true,
     mayDecide: true,
+    isOwn: true,
+    isUndone: true,
   })
   .extend({
     // Before `kept` existed, a job that was too large kept all but its values.

@@ -36,6 +36,8 @@ interface Upload {
   readonly file: string;
   bytes: number;
   root: string | null;
+  /** Set for a copy of one of the console's backups: the time of that backup. */
+  backupAt: number | null;
   /** The part that is being written. A retry may arrive before the first attempt has failed. */
   writing: Promise<unknown>;
   timer: NodeJS.Timeout;
@@ -54,7 +56,16 @@ class Uploads {
     const file = path.join(this.folder, id);
     const timer = this.timerOf(id);
     const owner = callerKey();
-    this.all.set(id, { cluster, owner, file, bytes: 0, root: null, writing: Promise.resolve(), timer });
+    this.all.set(id, {
+      cluster,
+      owner,
+      file,
+      bytes: 0,
+      root: null,
+      backupAt: null,
+      writing: Promise.resolve(),
+      timer,
+    });
     return id;
   }
 
@@ -133,6 +144,7 @@ async function write(upload: Upload, at: number, body: AsyncIterable<Uint8Array>
   }
   // Everything from `at` on is overwritten. If that fails, the next part must not start later.
   upload.bytes = at;
+  upload.backupAt = null;
   const out = createWriteStream(file, at === 0 ? { flags: 'w' } : { flags: 'r+', start: at });
   try {
     await pipeline(Readable.from(whileThereIsSpace(body, path.dirname(file))), out);
@@ -174,6 +186,21 @@ export async function writePart(
     throw error;
   }
   return viewOf(id, all.find(cluster, id));
+}
+
+/** Copies a backup, and remembers that importing it is a restore. */
+export async function uploadBackup(
+  cluster: ClusterSettings,
+  body: AsyncIterable<Uint8Array>,
+  backupAt: number,
+): Promise<UploadView> {
+  const view = await writePart(cluster, body);
+  uploads().find(cluster, view.id).backupAt = backupAt;
+  return view;
+}
+
+export function backupTimeOf(cluster: ClusterSettings, id: string): number | null {
+  return uploads().find(cluster, id).backupAt;
 }
 
 export function readUpload(cluster: ClusterSettings, id: string): UploadView {

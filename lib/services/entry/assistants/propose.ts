@@ -123,7 +123,7 @@ export const proposeChange: Tool = clusterTool(
       },
       actor,
     );
-    const url = `${call.url}/c/${encodeURIComponent(cluster.id)}/changes?view=jobs&opened=${id}`;
+    const url = `${call.url}/c/${encodeURIComponent(cluster.id)}/jobs?opened=${id}`;
     return {
       data: { url, ops, first: sample.slice(0, 10), left, ephemeralCount, needsApproval },
       next: 'Nothing has changed. Give the url to the person, who reviews the plan and runs it.',

@@ -1,13 +1,14 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
-import { jobRequest, jobsResponse, jobView } from '@/lib/api/jobs';
+import { jobRequest, jobsQuery, jobsResponse, jobView } from '@/lib/api/jobs';
 import { planJob } from '@/lib/services/bulk/jobs/jobs';
 import { listJobs } from '@/lib/services/bulk/jobs/read-jobs';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
 
-export const GET = clusterGet({ right: 'read', where: 'somewhere', reply: jobsResponse }, (cluster) =>
-  listJobs(cluster),
+export const GET = clusterGet(
+  { right: 'read', where: 'somewhere', query: jobsQuery, reply: jobsResponse },
+  (cluster, { query }) => listJobs(cluster, query),
 );
 
 export const POST = clusterRoute(

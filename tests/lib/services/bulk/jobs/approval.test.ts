@@ -123,14 +123,14 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
   await decide('bob', plan.id, 'approve', 'looks right');
   expect(await settled('ann', plan.id, ['running'])).toMatchObject({
     state: 'done',
-    by: { name: 'ann', reason: 'ticket 7 · approved by bob · looks right' },
+    by: { name: 'ann', reason: 'ticket 7' },
     approval: { decided: { name: 'bob', how: 'approved' } },
   });
   expect(await value()).toBe('new');
   expect(auditOf({ result: 'done', who: 'user:bob' })).toEqual([['approve', 'user:bob', 'looks right']]);
   expect(auditOf({ result: 'done', who: 'user:ann' })).toEqual([
     ['requestApproval', 'user:ann', 'ticket 7'],
-    ['change', 'user:ann', 'ticket 7 · approved by bob · looks right'],
+    ['change', 'user:ann', 'ticket 7'],
   ]);
 });
 

@@ -7,7 +7,7 @@ import { allowedFile, downloadFile, openFile, removeFile } from '@/lib/services/
 import { findSchedule } from '@/lib/services/bulk/backups/schedules';
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 import { isDownloadCheck } from '@/lib/services/core/http/download';
-import { writePart } from '@/lib/services/bulk/transfer/uploads';
+import { uploadBackup } from '@/lib/services/bulk/transfer/uploads';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -27,8 +27,8 @@ export const POST = clusterRoute(
   { right: 'backups', where: 'somewhere', act: 'prepare', body: z.strictObject({}), reply: uploadView },
   async (cluster, { params }) => {
     const schedule = findSchedule(cluster, params.id ?? '');
-    const { stream } = await openFile(schedule, params.name ?? '');
-    return writePart(cluster, stream);
+    const { file, stream } = await openFile(schedule, params.name ?? '');
+    return uploadBackup(cluster, stream, file.at);
   },
 );
 

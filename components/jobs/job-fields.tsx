@@ -1,0 +1,72 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { Field, Input } from '@/components/ui/input';
+import { ReasonField } from '@/components/ui/reason-field';
+import { Switch } from '@/components/ui/switch';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { JobView } from '@/lib/api/jobs';
+import { reasonLengthMax } from '@/lib/api/reason';
+import type { JobForm } from './use-job-form';
+
+interface RunFieldsProps {
+  readonly view: JobView;
+  readonly form: JobForm;
+  readonly requireReason: boolean;
+}
+
+/** The confirmations and the reason that a plan needs before it runs or is submitted for approval. */
+export function RunFields({ view, form, requireReason }: RunFieldsProps) {
+  const t = useTranslations('jobs');
+  const common = useTranslations('common');
+  const { expected, enter } = form;
+  return (
+    <>
+      {view.lockout.length > 0 && (
+        <Switch checked={form.allowLockout} onChange={(allowLockout) => enter({ allowLockout })}>
+          {t('lockoutConfirm')}
+        </Switch>
+      )}
+      {expected !== null && (
+        <Field
+          label={
+            <span className="wrap-anywhere">
+              <VisibleText text={t('confirmLabel', { name: expected })} />
+            </span>
+          }
+          help={view.kind === 'deleteTree' ? undefined : t('confirmHelp', { count: view.ops.delete })}
+        >
+          <Input mono value={form.typed} onChange={(event) => enter({ typed: event.target.value })} />
+        </Field>
+      )}
+      {form.mustAsk ? (
+        <Field label={common('reason')} help={t('approval.needed')}>
+          <Input
+            required
+            maxLength={reasonLengthMax}
+            value={form.reason}
+            onChange={(event) => enter({ reason: event.target.value })}
+          />
+        </Field>
+      ) : (
+        <ReasonField required={requireReason} value={form.reason} onChange={(reason) => enter({ reason })} />
+      )}
+    </>
+  );
+}
+
+/** The approver's comment. */
+export function CommentField({ form }: { readonly form: JobForm }) {
+  const t = useTranslations('jobs.approval');
+  const { comment, commentRef, lacksComment, enter } = form;
+  return (
+    <Field label={t('note')} help={t('noteHelp')} error={lacksComment ? t('noteMissing') : undefined}>
+      <Input
+        ref={commentRef}
+        maxLength={1_000}
+        value={comment}
+        onChange={(event) => enter({ comment: event.target.value })}
+      />
+    </Field>
+  );
+}

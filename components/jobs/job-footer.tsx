@@ -1,0 +1,150 @@
+'use client';
+
+import { Download } from 'lucide-react';
+import type { RefObject } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button, buttonClass } from '@/components/ui/button';
+import { ConfirmButton } from '@/components/ui/confirm-button';
+import type { ClusterView } from '@/lib/api/clusters';
+import type { JobView } from '@/lib/api/jobs';
+import type { Downloads } from '@/lib/queries/download';
+import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
+import { isAhead, purposeOf } from './job-subject';
+import type { JobForm } from './use-job-form';
+
+export interface JobActions {
+  readonly onClose: () => void;
+  /** Plans again. Null if the original request is no longer known. */
+  readonly onPlan: (() => void) | null;
+  /** Plans to store a file that cannot be imported as the value of one znode. Null if the file is not available. */
+  readonly onStore: (() => void) | null;
+  /** Plans the undo of the whole job. Null if that is not offered. */
+  readonly onUndo: (() => void) | null;
+}
+
+interface JobFooterProps extends JobActions {
+  readonly cluster: ClusterView;
+  readonly view: JobView | undefined;
+  readonly form: JobForm;
+  readonly busy: boolean;
+  readonly cancelRef: RefObject<HTMLButtonElement | null>;
+  readonly linkTo: Downloads['linkTo'];
+}
+
+/** A shared key keeps this the same button across job states, so that it keeps the focus. */
+const cancelKey = 'cancel';
+
+export function JobFooter(props: JobFooterProps) {
+  const { view, form, busy, cancelRef, onClose, onPlan, onStore, onUndo } = props;
+  const t = useTranslations('jobs');
+  const common = useTranslations('common');
+  if (view?.state === 'planning' || view?.state === 'running') {
+    return (
+      <>
+        {view.state === 'running' && <Button onClick={onClose}>{t('hide')}</Button>}
+        <Button key={cancelKey} ref={cancelRef} onClick={form.stop}>
+          {t('stop')}
+        </Button>
+      </>
+    );
+  }
+  const ended = view !== undefined && ['done', 'failed', 'cancelled', 'refused'].includes(view.state);
+  const isStorable = view?.error?.storable === true && onStore !== null;
+  return (
+    <>
+      {view !== undefined && <FileLink view={view} linkTo={props.linkTo} />}
+      {ended && view.done > 0 && !view.isUndone && onUndo !== null && (
+        <Button onClick={onUndo}>{t('undoJob')}</Button>
+      )}
+      {(view?.state === 'interrupted' || (view?.state === 'waiting' && view.isOwn)) && (
+        <Button disabled={busy} onClick={form.stop}>
+          {t(view.state === 'waiting' ? 'approval.withdraw' : 'giveUp')}
+        </Button>
+      )}
+      <Button key={cancelKey} ref={cancelRef} onClick={onClose}>
+        {common(view === undefined || (view.state === 'planned' && view.items > 0) ? 'cancel' : 'close')}
+      </Button>
+      {ended && view.state !== 'done' && !form.canRun && onPlan !== null && (
+        <Button tone={isStorable ? 'default' : 'primary'} onClick={onPlan}>
+          {t('planAgain')}
+        </Button>
+      )}
+      {isStorable && (
+        <Button tone="primary" onClick={onStore}>
+          {t('storeAsItIs')}
+        </Button>
+      )}
+      {view !== undefined && <MainButtons {...props} view={view} />}
+    </>
+  );
+}
+
+/** Offers the plan before the job, and the report after it. */
+function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  const { cluster, id, kind, state, items } = view;
+  // Copies and moves read their values when they run, so a saved plan would not contain them.
+  const isSavable = state === 'planned' && kind !== 'copyTree' && kind !== 'moveTree';
+  const wasDeclined = view.approval !== null && (view.approval.decided?.how ?? 'refused') === 'refused';
+  if (items === 0 || !(isSavable || (!isAhead(view) && !wasDeclined))) return null;
+  const link = isSavable
+    ? linkTo(jobPlanUrl(cluster, id))
+    : { href: jobReportUrl(cluster, id), download: true };
+  return (
+    <a {...link} className={buttonClass('quiet', 'mr-auto')}>
+      <Download aria-hidden size={14} />
+      {t(isSavable ? 'savePlan' : 'report')}
+    </a>
+  );
+}
+
+function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly view: JobView }) {
+  const t = useTranslations('jobs');
+  const { ready, decision } = form;
+  if (view.mayDecide) {
+    const pending = decision.isPending ? decision.variables.decision : null;
+    return (
+      <>
+        <Button busy={pending === 'refuse'} disabled={pending !== null} onClick={form.reject}>
+          {t('approval.refuse')}
+        </Button>
+        <ConfirmButton
+          cluster={cluster}
+          busy={pending === 'approve'}
+          disabled={pending !== null}
+          onClick={form.approve}
+        >
+          {t('approval.approve')}
+        </ConfirmButton>
+      </>
+    );
+  }
+  if (!form.canRun) return null;
+  if (form.mustAsk) {
+    return (
+      <>
+        <Button
+          disabled={!ready || busy}
+          title={t('approval.runNowHint')}
+          onClick={() => form.run('emergency')}
+        >
+          {t('approval.runNow')}
+        </Button>
+        <Button tone="primary" busy={busy} disabled={!ready} onClick={() => form.run('ask')}>
+          {t('approval.ask')}
+        </Button>
+      </>
+    );
+  }
+  return (
+    <ConfirmButton
+      cluster={cluster}
+      danger={view.ops.delete > 0}
+      busy={busy}
+      disabled={!ready}
+      onClick={() => form.run()}
+    >
+      {view.resumable ? t('resume') : t(`run.${purposeOf(view)}`, { count: view.items })}
+    </ConfirmButton>
+  );
+}

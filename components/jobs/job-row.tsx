@@ -1,0 +1,108 @@
+'use client';
+
+import { LoaderCircle } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { Badge, type Tone } from '@/components/ui/badge';
+import { ChangeRow } from '@/components/ui/change-row';
+import { useDisplay } from '@/components/ui/display';
+import { useNow } from '@/components/ui/now';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { JobState, JobView } from '@/lib/api/jobs';
+import { formatTime } from '@/lib/base/format';
+import { useClusters } from '@/lib/queries/clusters';
+import { useJobAction, useUndoneText } from './use-job-words';
+
+const tones: Readonly<Record<Exclude<JobState, 'done'>, Tone>> = {
+  planning: 'neutral',
+  planned: 'neutral',
+  running: 'accent',
+  failed: 'danger',
+  cancelled: 'neutral',
+  interrupted: 'warn',
+  waiting: 'warn',
+  refused: 'neutral',
+};
+
+export function JobRow({ view, onOpen }: { readonly view: JobView; readonly onOpen: () => void }) {
+  const action = useJobAction();
+  const subject = useSubject(view);
+  const detail = useDetail(view);
+  return (
+    <ChangeRow
+      at={view.approval?.asked.at ?? view.plannedAt}
+      action={action(view)}
+      subject={subject}
+      detail={
+        <span title={detail}>
+          <VisibleText text={detail} />
+        </span>
+      }
+      who={<Who view={view} />}
+      status={<Status view={view} onOpen={onOpen} />}
+      isUndone={view.isUndone}
+      onOpen={onOpen}
+    />
+  );
+}
+
+/** A copy or move names its source too, with the cluster if that is another one. */
+function useSubject({ cluster, path, copy }: JobView): string {
+  const clusters = useClusters().data?.clusters;
+  if (copy === null) return path;
+  const { from, to, into } = copy;
+  const label = clusters?.find(({ id }) => id === from.cluster)?.label ?? from.cluster;
+  const source = from.cluster === cluster ? from.path : `${from.path} (${label})`;
+  return `${source} → ${into ? `${to === '/' ? '' : to}/…` : to}`;
+}
+
+function useDetail(view: JobView): string {
+  const t = useTranslations('jobs.list');
+  const undoneText = useUndoneText();
+  const { zone } = useDisplay();
+  const now = useNow();
+  const { kind, undoes, restoredTo, items, done, faultCount, approval, proposal, by } = view;
+  const isPartial = done > 0 && done < items;
+  return [
+    restoredTo !== undefined &&
+      t(kind === 'import' ? 'backupOf' : 'pointInTime', { time: formatTime(restoredTo, now, zone) }),
+    undoes !== undefined && undoneText(view),
+    isPartial
+      ? t('progress', { done, count: items })
+      : undoes === undefined && items > 1 && t('count', { count: items }),
+    faultCount > 0 && t('faults', { count: faultCount }),
+    approval?.asked.note ?? by.reason ?? proposal?.note,
+  ]
+    .filter(Boolean)
+    .join(' · ');
+}
+
+function Who({ view: { by, approval } }: { readonly view: JobView }) {
+  const t = useTranslations('jobs.list.decided');
+  const decided = approval?.decided ?? null;
+  return (
+    <span title={by.address ?? undefined}>
+      {by.name ?? by.address}
+      {decided !== null && (
+        <span className="text-ink-3"> · {t(decided.how, { name: decided.name ?? '?' })}</span>
+      )}
+    </span>
+  );
+}
+
+function Status({ view, onOpen }: { readonly view: JobView; readonly onOpen: () => void }) {
+  const t = useTranslations('jobs.list');
+  const { state, error, isUndone, mayDecide } = view;
+  if (mayDecide)
+    return (
+      <button type="button" className="link font-medium" onClick={onOpen}>
+        {t('review')}
+      </button>
+    );
+  if (isUndone) return <Badge>{t('undone')}</Badge>;
+  if (state === 'done') return <span className="text-ink-3">{t('states.done')}</span>;
+  return (
+    <Badge tone={tones[state]} icon={state === 'running' ? LoaderCircle : undefined} title={error?.message}>
+      {t(`states.${state}`)}
+    </Badge>
+  );
+}

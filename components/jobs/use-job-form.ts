@@ -1,0 +1,61 @@
+'use client';
+
+import { useRef, useState } from 'react';
+import { reasonMissing } from '@/components/ui/reason-field';
+import type { ClusterView } from '@/lib/api/clusters';
+import type { JobView } from '@/lib/api/jobs';
+import { nodeName } from '@/lib/protocol/path';
+import { useDecision } from '@/lib/queries/approvals';
+import type { useJobStep } from '@/lib/queries/jobs';
+
+/** Returns the text that confirms a deletion to the server: the znode's name, or the number of roots. */
+function confirmOf(view: JobView): string | null {
+  if (view.ops.delete === 0 || view.kind === 'restore') return null;
+  return view.roots === 1 ? nodeName(view.path) || '/' : String(view.roots);
+}
+
+export type JobForm = ReturnType<typeof useJobForm>;
+
+/** Holds what the user enters in a job's dialog, and runs, submits, approves or rejects the job with it. */
+export function useJobForm(
+  cluster: ClusterView,
+  view: JobView | undefined,
+  step: ReturnType<typeof useJobStep>,
+) {
+  const [entered, setEntered] = useState({ typed: '', reason: '', allowLockout: false, comment: '' });
+  const [lacksComment, setLacksComment] = useState(false);
+  const commentRef = useRef<HTMLInputElement>(null);
+  const decision = useDecision(cluster.id);
+  const { typed, reason, allowLockout, comment } = entered;
+  const confirm = view === undefined ? null : confirmOf(view);
+  // Typing "/" would not show that the user has noticed the deletions.
+  const expected = confirm === '/' ? String(view?.ops.delete) : confirm;
+  const isRunnable = view !== undefined && view.items > 0 && (view.state === 'planned' || view.resumable);
+  const mustAsk = view?.needsApproval === true && view.approval === null;
+  const id = view?.id ?? '';
+  return {
+    ...entered,
+    enter: (change: Partial<typeof entered>) => setEntered((before) => ({ ...before, ...change })),
+    /** The text that the user must type, or null. */
+    expected,
+    mustAsk,
+    canRun: isRunnable && cluster.refusesChanges === null,
+    /** Whether all required confirmations and the reason are given. */
+    ready:
+      (expected === null || typed === expected) &&
+      !reasonMissing(cluster.requireReason || mustAsk, reason) &&
+      (view?.lockout.length === 0 || allowLockout),
+    lacksComment: lacksComment && comment.trim() === '',
+    commentRef,
+    decision,
+    run: (without?: 'ask' | 'emergency') =>
+      step.mutate({ id, step: 'run', confirm: confirm ?? undefined, allowLockout, without, reason }),
+    stop: () => step.mutate({ id, step: 'stop' }),
+    approve: () => decision.mutate({ id, decision: 'approve', note: comment }),
+    reject: () => {
+      if (comment.trim() !== '') return decision.mutate({ id, decision: 'refuse', note: comment });
+      setLacksComment(true);
+      commentRef.current?.focus();
+    },
+  };
+}

@@ -1,0 +1,95 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { ApiError, errorStatus, type ApiErrorCode } from '@/lib/api/errors';
+import type { ApprovalRequest, JobRequest, JobsResponse, JobView } from '@/lib/api/jobs';
+import { nodeName } from '@/lib/protocol/path';
+import { request } from './fetcher';
+import { isInProgress, showJob, useInvalidateTree, waitingPollMs } from './jobs';
+import { apiPaths } from './paths';
+import { pollBackoffMs } from './poll-backoff';
+
+/** Requests approval for a change, follows the requests of a znode, and decides on them. */
+
+const planPollMaxMs = 400;
+const idlePollMs = 15_000;
+
+export interface ApprovalSubmission {
+  readonly request: JobRequest;
+  readonly reason: string;
+  readonly allowLockout?: boolean;
+  /** Runs the change at once and sends an alert, instead of waiting for approval. */
+  readonly emergency?: boolean;
+}
+
+/** Follows a job until it is neither being planned nor running. Throws its first error. */
+async function settled(first: JobView): Promise<JobView> {
+  let view = first;
+  for (let polls = 1; isInProgress(view); polls += 1) {
+    const waitMs = pollBackoffMs(planPollMaxMs, { dataUpdateCount: polls });
+    await new Promise((resolve) => setTimeout(resolve, waitMs));
+    view = await request<JobView>(apiPaths.of(view.cluster, `jobs/${view.id}`));
+  }
+  const failure = view.error ?? view.faults[0];
+  if (failure === undefined) return view;
+  const code = Object.hasOwn(errorStatus, failure.code) ? (failure.code as ApiErrorCode) : 'INTERNAL';
+  throw new ApiError(code, failure.message);
+}
+
+async function submit(
+  cluster: string,
+  { request: body, reason, allowLockout, emergency }: ApprovalSubmission,
+) {
+  const created = await request<JobView>(apiPaths.of(cluster, 'jobs'), { method: 'POST', body });
+  const url = apiPaths.of(cluster, `jobs/${created.id}`);
+  let submitted: JobView;
+  try {
+    const { state, needsApproval, left, roots, path } = await settled(created);
+    // Without this check, the next request would run a plan that needs no approval.
+    if (state !== 'planned' || !needsApproval) {
+      const why = left[0] === undefined ? '' : ` It skips ${left[0].path} (${left[0].why}).`;
+      throw new ApiError('BAD_REQUEST', `The plan has no change that needs approval.${why}`);
+    }
+    const confirm = roots === 1 ? nodeName(path) || '/' : String(roots);
+    const run = { without: emergency === true ? 'emergency' : 'ask', confirm, allowLockout };
+    submitted = await request<JobView>(url, { method: 'POST', body: run, reason });
+  } catch (error) {
+    // After a lost response the request may be waiting, and must not be withdrawn.
+    if (error instanceof ApiError && error.code !== 'OUTCOME_UNKNOWN')
+      await request(url, { method: 'DELETE' }).catch(() => undefined);
+    throw error;
+  }
+  return settled(submitted);
+}
+
+/** Plans a change that the user has already reviewed, and submits it for approval in one step. */
+export function useRequestApproval(cluster: string) {
+  const client = useQueryClient();
+  const invalidateTree = useInvalidateTree(cluster);
+  return useMutation({
+    mutationFn: (submission: ApprovalSubmission) => submit(cluster, submission),
+    onSuccess: (view) => showJob(client, view),
+    onSettled: (_view, _error, { emergency }) => emergency && invalidateTree(),
+  });
+}
+
+/** The approval requests that change a znode, newest first, including those that were decided. */
+export function useApprovalRequests(cluster: string, path: string, enabled = true) {
+  return useQuery({
+    queryKey: ['jobs', cluster, path],
+    queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs', { path }), { signal }),
+    enabled,
+    staleTime: 0,
+    refetchInterval: ({ state }) =>
+      state.data?.jobs.some((view) => view.state === 'waiting' || isInProgress(view))
+        ? waitingPollMs
+        : idlePollMs,
+  });
+}
+
+export function useDecision(cluster: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: ({ id, ...body }: ApprovalRequest & { readonly id: string }) =>
+      request<JobView>(apiPaths.of(cluster, `jobs/${id}/approval`), { method: 'POST', body }),
+    onSuccess: (view) => showJob(client, view),
+  });
+}
