@@ -1,6 +1,6 @@
 export const jobs = {
   one: 'Job',
-  subtrees: '{count} subtrees',
+  subtrees: '{count, number} subtrees',
   titles: {
     change: 'Change {path}?',
     create: 'Create {path}?',

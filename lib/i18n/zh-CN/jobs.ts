@@ -3,7 +3,7 @@ import type { Translation } from '../shape';
 
 export const jobs: Translation<typeof source> = {
   one: '任务',
-  subtrees: '{count} 棵子树',
+  subtrees: '{count, number} 棵子树',
   titles: {
     change: '变更 {path}？',
     create: '创建 {path}？',
