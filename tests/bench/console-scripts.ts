@@ -10,6 +10,7 @@ import type { PageName } from '@/components/layout/pages';
 
 const firstLoadKb = 250;
 const furtherKb = 100;
+const layoutShiftMax = 0.05;
 const atRestMs = 1_000;
 
 /** What stands on a page only once its largest part is there. */
@@ -30,7 +31,17 @@ interface Scripts {
   readonly all: ReadonlyMap<string, number>;
   /** What came on top once something was begun on the page. */
   readonly begun: ReadonlyMap<string, number>;
+  /** The sum of all layout shifts until the page was at rest. */
+  readonly shift: number;
 }
+
+const layoutShiftOf = (page: Page): Promise<number> =>
+  page.evaluate(() => {
+    const observer = new PerformanceObserver(() => undefined);
+    observer.observe({ type: 'layout-shift', buffered: true });
+    const shifts = observer.takeRecords() as unknown as { value: number }[];
+    return shifts.reduce((sum, { value }) => sum + value, 0);
+  });
 
 /** Bodies only: each response's headers, some 900 bytes with the policy in them, are no JavaScript. */
 async function scriptsOf(
@@ -62,12 +73,14 @@ async function scriptsOf(
   await page.locator(drawn).first().waitFor();
   await page.waitForTimeout(atRestMs);
   const all = new Map(bytes);
+  const shift = await layoutShiftOf(page);
   await begin(page);
   await page.waitForTimeout(atRestMs);
   await close();
   return {
     first: new Map([...all].filter(([script]) => early.has(script))),
     all,
+    shift,
     begun: new Map([...bytes].filter(([script]) => !all.has(script))),
   };
 }
@@ -97,6 +110,12 @@ export async function benchScripts(
       value: `${kb.toFixed(0)} kB`,
       limit: `${firstLoadKb} kB`,
       good: kb <= firstLoadKb,
+    });
+    further.push({
+      what: `layout shift of ${name}`,
+      value: scripts.shift.toFixed(3),
+      limit: String(layoutShiftMax),
+      good: scripts.shift < layoutShiftMax,
     });
     if (name === 'overview') continue;
     const more = kbOf([...scripts.all].filter(([url]) => !known.has(url)).map(([, bytes]) => bytes));

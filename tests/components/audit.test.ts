@@ -23,9 +23,9 @@ test('every action of the audit log has a name', () => {
 test('every route that changes something has a name in the audit log', () => {
   const routes = sources(/^app\/api\/clusters\/\[cluster\]\/.*route\.ts$/).flatMap(({ file, text }) => {
     const path = file.replace(/^.*?\[cluster\]\/|\/route\.ts$/g, '').replace(/\[\w+\]/g, '[id]');
-    const handlers = text.split(/^export const /m).slice(1);
+    const [shared, ...handlers] = text.split(/^export const (?=[A-Z])/m);
     return handlers
-      .filter((one) => /'(arrange|change)'/.test(one))
+      .filter((one) => /'(arrange|change)'/.test(shared + one))
       .map((one) => `${/^\w+/.exec(one)![0]} ${path}`);
   });
   expect(routes).toContain('POST backups/[id]');

@@ -113,7 +113,7 @@ describe('the palette', () => {
     ]);
   });
   test('a page is found by the name of one that it replaced', () => {
-    const changes = { page: 'changes', title: 'Changes', once: 'Live History' } as const;
+    const changes = { page: 'changes', title: 'Changes', keywords: ['live', 'history'] } as const;
     for (const text of ['chan', 'live', 'hist'])
       expect(labels(paletteEntries(text, { ...places, pages: [changes] }, []))[0]).toBe('Changes');
   });
@@ -126,6 +126,7 @@ describe('the palette', () => {
   });
   test('a member leads to its commands and metrics, a cluster is found by id and label', () => {
     expect(paletteEntries('ZK2', places, [])).toEqual([
+      { kind: 'member', member: 'zk2:2181' },
       { kind: 'memberCommands', member: 'zk2:2181' },
       { kind: 'memberMetrics', member: 'zk2:2181' },
       { kind: 'path', path: '/ZK2' },

@@ -21,10 +21,14 @@ export async function bundledCluster(console: string): Promise<string> {
 }
 
 /** Loads the sample tree through the console, as its button does. */
-export async function loadSample(console: string, cluster: string): Promise<void> {
+export async function loadSample(
+  console: string,
+  cluster: string,
+  headers: Record<string, string> = {},
+): Promise<void> {
   const response = await fetch(`${console}/api/clusters/${encodeURIComponent(cluster)}/sample`, {
     method: 'POST',
-    headers: { origin: console, 'content-type': 'application/json' },
+    headers: { ...headers, origin: console, 'content-type': 'application/json' },
     body: '{}',
   });
   if (!response.ok) throw new Error(`the sample tree: ${response.status} ${await response.text()}`);

@@ -1,49 +1,119 @@
+import { execFileSync } from 'node:child_process';
 import { mkdir } from 'node:fs/promises';
 import path from 'node:path';
-import type { BrowserContextOptions, Page } from 'playwright-core';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { BrowserContextOptions } from 'playwright-core';
+import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
-import { startConsole } from '../support/console';
-import { bundledCluster, loadSample, pageNames, pageUrl } from './pages';
+import { loadSample, pageNames, pageUrl } from './pages';
+import { openPageAs, passwordOf, startWithLogin } from './people';
 
-/** Takes screenshots of every page with the bundled ensemble and the sample tree. README shows `tree-light.png`. */
+/**
+ * Takes screenshots of every page with the bundled ensemble and its sample clients: first healthy, then with a hung
+ * member and a failing check. Files are named `PAGE-VARIANT.png` and `PAGE-VARIANT-trouble.png`; a second argument is a
+ * regular expression that selects among these names. public/tour has those that the documentation shows.
+ */
+const desktop = { width: 1440, height: 900 };
 const variants: Readonly<Record<string, BrowserContextOptions>> = {
-  light: { colorScheme: 'light' },
-  dark: { colorScheme: 'dark' },
+  light: { colorScheme: 'light', viewport: desktop },
+  dark: { colorScheme: 'dark', viewport: desktop },
   phone: { colorScheme: 'light', viewport: { width: 390, height: 844 } },
-  chinese: { colorScheme: 'light', locale: 'zh-CN' },
+  chinese: { colorScheme: 'light', viewport: desktop, locale: 'zh-CN' },
 };
-/** Metrics begin with the second sample; this is long enough for a few. */
-const samplesMs = 8_000;
+const cluster = 'local';
 const shownZnode = '/zoodeck-sample/config/features.json';
-
-async function shoot(page: Page, url: string, file: string): Promise<void> {
-  await page.goto(url);
-  await page.locator('main').waitFor();
-  // Live pages never fall silent; what is shown settles well within this time.
-  await page.waitForTimeout(1_500);
-  await page.screenshot({ path: file });
-}
+/** Long enough for the charts to have a few samples, and for the console to notice trouble. */
+const warmUpMs = 20_000;
+/** Live pages never fall silent, but what they show settles within this time. */
+const settleMs = 1_500;
 
 const folder = path.resolve(process.argv[2] ?? 'tests/.tmp/screenshots');
+const wanted = new RegExp(process.argv[3] ?? '');
 await mkdir(folder, { recursive: true });
-const running = await startConsole({ ensemble: true, env: { ZOODECK_SAMPLE_SECONDS: '2' } });
+const running = await startWithLogin({
+  ensemble: true,
+  users: { sam: ['sre'] },
+  env: { ZOODECK_SAMPLE_SECONDS: '2' },
+});
 const browser = await launchBrowser();
-try {
-  const cluster = await bundledCluster(running.url);
-  await loadSample(running.url, cluster);
-  await new Promise((resolve) => setTimeout(resolve, samplesMs));
+const login = await fetch(`${running.url}/api/login`, {
+  method: 'POST',
+  headers: { 'content-type': 'application/json' },
+  body: JSON.stringify({ name: 'sam', password: passwordOf('sam') }),
+});
+const cookie = login.headers.getSetCookie()[0]!.split(';')[0]!;
+
+async function send(method: string, route: string, body: object): Promise<void> {
+  const response = await fetch(`${running.url}/api/clusters/${cluster}/${route}`, {
+    method,
+    headers: { cookie, origin: running.url, 'content-type': 'application/json' },
+    body: JSON.stringify(body),
+  });
+  if (!response.ok) throw new Error(`${method} ${route}: ${response.status} ${await response.text()}`);
+}
+
+const urls: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(pageNames.map((name) => [name, pageUrl('', cluster, name, shownZnode)])),
+  watches: `${pagePaths.watches(cluster)}?watch=/zoodeck-sample`,
+  timeline: pagePaths.metrics(cluster, { view: 'timeline' }),
+  member: pagePaths.member(cluster, `127.0.0.1:${running.serverPort}`),
+  client: pagePaths.client(cluster, { address: '127.0.0.1' }),
+  permissions: pagePaths.rights(),
+  tokens: pagePaths.tokens(),
+  api: pagePaths.api(),
+  login: pagePaths.logIn(),
+};
+
+async function shootAll(suffix: string): Promise<void> {
   for (const [variant, options] of Object.entries(variants)) {
-    const { page, close, faults } = await openPage(browser, options);
-    for (const name of pageNames) {
-      await shoot(
-        page,
-        pageUrl(running.url, cluster, name, shownZnode),
-        path.join(folder, `${name}-${variant}.png`),
-      );
+    for (const [name, url] of Object.entries(urls)) {
+      const file = `${name}-${variant}${suffix}`;
+      if (!wanted.test(file)) continue;
+      const opening =
+        name === 'login' ? openPage(browser, options) : openPageAs(browser, running, 'sam', options);
+      const { page, close, faults } = await opening;
+      await page.goto(`${running.url}${url}`);
+      await page.locator('main').waitFor();
+      await sleep(settleMs);
+      // A page that cannot finish loading is worth a picture too.
+      await page
+        .waitForFunction(() => !document.querySelector('.skeleton'), null, { timeout: 10_000 })
+        .catch(() => undefined);
+      await page.screenshot({ path: path.join(folder, `${file}.png`) });
+      for (const fault of faults) console.error(`${file}: ${fault}`);
+      await close();
     }
-    for (const fault of faults) console.error(`${variant}: ${fault}`);
-    await close();
   }
+}
+
+async function shootTrouble(): Promise<void> {
+  const names = Object.keys(urls).flatMap((name) =>
+    Object.keys(variants).map((variant) => `${name}-${variant}-trouble`),
+  );
+  if (!names.some((name) => wanted.test(name))) return;
+  await send('POST', 'checks', {
+    name: 'Orders has a leader',
+    path: '/orders/leader',
+    expect: { exists: true },
+  });
+  const oldestMember = ['-o', '-P', String(running.child.pid), '-f', 'server/main'];
+  const pid = Number(execFileSync('pgrep', oldestMember, { encoding: 'utf8' }));
+  process.kill(pid, 'SIGSTOP');
+  try {
+    await sleep(warmUpMs);
+    await shootAll('-trouble');
+  } finally {
+    process.kill(pid, 'SIGCONT');
+  }
+}
+
+try {
+  await loadSample(running.url, cluster, { cookie });
+  await send('POST', 'living', {});
+  await send('POST', 'backups', { path: '/' }).catch((error: Error) => console.error(error.message));
+  await sleep(warmUpMs);
+  await shootAll('');
+  await shootTrouble();
   console.log(folder);
 } finally {
   await browser.close();

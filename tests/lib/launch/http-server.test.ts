@@ -136,6 +136,7 @@ test('requests with a body leave no listeners on a connection that is kept alive
   for (let count = 0; count < 15; count += 1) {
     socket.write('POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n\r\n{}');
     await answerOn(socket);
+    socket.removeAllListeners('data');
   }
   expect(new Set(counts).size).toBe(1);
 });
