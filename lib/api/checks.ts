@@ -117,5 +117,7 @@ export const checksResponse = z.object({
   everyMs: z.number(),
   /** The last round could not reach the cluster. */
   isStale: z.boolean(),
+  /** An alert target is configured for this cluster. */
+  sendsAlerts: z.boolean(),
 });
 export type ChecksResponse = z.infer<typeof checksResponse>;

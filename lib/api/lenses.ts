@@ -4,7 +4,8 @@ import { epochMs, hexId, znodePath } from './common';
 /**
  * Lenses explain the data that other systems store in ZooKeeper (docs/lenses.md). Texts are in the request's language.
  *
- * GET /lenses lists the systems. GET /lenses/report returns the tables of one. GET /lenses/names returns readable names
+ * GET /lenses lists the systems; with `scan=1` it first scans the tree for new ones.
+ * GET /lenses/report returns the tables of one. GET /lenses/names returns readable names
  * for ids in the tree. GET /lenses/warnings returns the warnings to show before a znode is changed or deleted.
  */
 
@@ -25,6 +26,8 @@ const finding = z.object({
   since: epochMs.nullable(),
   ...suggestedCommand.shape,
 });
+/** A finding that is normal for a short time was seen once. The next read decides whether it is reported. */
+const isPending = z.boolean();
 const fact = z.object({
   name: z.string(),
   label: z.string(),
@@ -32,6 +35,8 @@ const fact = z.object({
   /** When the fact got this value, if a znode shows that. */
   since: epochMs.optional(),
 });
+
+export const lensesQuery = z.object({ scan: z.enum(['0', '1']).default('0') });
 
 export const lensesResponse = z.object({
   lenses: z.array(
@@ -42,8 +47,13 @@ export const lensesResponse = z.object({
       facts: z.array(fact),
       /** Most severe first. */
       findings: z.array(finding),
+      isPending,
     }),
   ),
+  /** When the tree was last scanned for systems. */
+  scannedAt: epochMs.nullable(),
+  /** A scan is running, or was requested and waits because the last one read a lot. */
+  isScanning: z.boolean(),
 });
 export type LensesResponse = z.infer<typeof lensesResponse>;
 export type LensView = LensesResponse['lenses'][number];
@@ -65,6 +75,7 @@ export const lensReport = z.object({
   root: z.string(),
   title: z.string(),
   readAt: epochMs,
+  isPending,
   facts: z.array(z.object({ ...fact.shape, path: z.string().nullable() })),
   findings: z.array(z.object({ ...finding.shape, path: z.string() })),
   tables: z.array(

@@ -1,4 +1,5 @@
 import { problemKinds, type OriginMessageKey, type ProblemKind } from '@/lib/api/problem-kinds';
+import type { SuggestedCommand } from '@/lib/api/lenses';
 import type { Problem } from '@/lib/api/problems';
 import { formatBytes, formatDuration, formatNumber } from '@/lib/base/format';
 import { visibleName } from '@/lib/base/visible-name';
@@ -28,16 +29,24 @@ export const explainedWords = ({ is, next, line }: Explained): Record<string, st
   ...(line !== undefined && { line }),
 });
 
-export function problemFigures(problem: Problem, locale: string) {
+/** Returns the command that an application's problem suggests. Pages show it below the advice. */
+export function problemCommand({ words }: Problem, locale: string): SuggestedCommand {
+  const dataLoss = words?.[locale.startsWith('zh') ? 'dataLossZh' : 'dataLossEn'];
+  return { command: words?.['command'] ?? null, dataLoss: dataLoss ?? null };
+}
+
+/** As `plain` text, the advice includes the command. */
+export function problemFigures(problem: Problem, locale: string, as: 'page' | 'plain' = 'page') {
   const { kind, member, value, against, words, origin } = problem;
   const isChinese = locale.startsWith('zh');
+  const step = as === 'page' ? words?.[isChinese ? 'stepZh' : 'stepEn'] : undefined;
   return {
     path: visibleName(origin?.place?.path ?? ''),
     client: origin?.client?.address ?? '',
     times: count(origin?.client?.count ?? origin?.place?.count ?? 0, locale),
     ...words,
     finding: words?.[isChinese ? 'zh' : 'en'] ?? '',
-    advice: words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
+    advice: step ?? words?.[isChinese ? 'nextZh' : 'nextEn'] ?? '',
     member: member ?? '',
     value: formatterOf(kind)(value, locale),
     against: against === null ? '' : againstFormatterOf(kind)(against, locale),

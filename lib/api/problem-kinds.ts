@@ -48,6 +48,8 @@ const kinds = {
   outOfReach: { figure: 'duration', page: 'members' },
   /** The value is the number of members already restarted. */
   restartStopped: { figure: 'count', page: 'members' },
+  /** The console's own login fails. */
+  loginFailed: { figure: 'count', page: 'members' },
   /** All members respond slowly to the console at the same time. */
   slowConsole: { figure: 'millis', page: 'metrics' },
   /** One client repeatedly reads a large value or list. The value is bytes per second. */
@@ -124,6 +126,12 @@ const kinds = {
 export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, KindDefinition>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
+
+const applicationPages: readonly Page[] = ['systems', 'checks', 'compare'];
+
+/** Whether a problem is about the data of applications, and says nothing about ZooKeeper's own health. */
+export const isApplicationProblem = ({ kind }: { readonly kind: ProblemKind }): boolean =>
+  applicationPages.includes(problemKinds[kind].page);
 
 /** Distinguishes problems of the same kind: by their check, or else by their member. */
 export const subjectOf = (problem: {

@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { changeRow } from './changes';
-import { epochMs } from './common';
+import { epochMs, hexId } from './common';
 import { noteLengthMax } from './limits';
 import { metricsQuery } from './metrics';
 import { leaderTerm } from './overview';
 import { problem } from './problems';
+import { restartView } from './restarts';
 
 /**
  * GET /timeline?range=&to= : a cluster's events in a time range, newest first. POST /notes adds an operator's note. On
@@ -45,6 +46,8 @@ const when = {
   until: epochMs.nullable(),
   /** Whether the event is ongoing. */
   lasts: z.boolean(),
+  /** The id of the rolling restart that caused the event. Pages list such events below that restart. */
+  partOf: z.string().optional(),
 };
 
 export const timelineEntry = z.discriminatedUnion('kind', [
@@ -71,6 +74,27 @@ export const timelineEntry = z.discriminatedUnion('kind', [
       reason: true,
       items: true,
       undoes: true,
+    }),
+  }),
+  z.object({
+    ...when,
+    kind: z.literal('restart'),
+    /** `done` of `total` members were restarted. `by` needs the `members` permission. */
+    restart: restartView.pick({ id: true, state: true, by: true }).extend({ done: z.int(), total: z.int() }),
+  }),
+  /** Another client deleted a subtree. Only a recorder reports it. */
+  z.object({
+    ...when,
+    kind: z.literal('deletion'),
+    deletion: z.object({
+      /** The change that deleted the root. */
+      id: z.int(),
+      path: z.string(),
+      count: z.int(),
+      /** Null if unknown, or without the `clients` permission. */
+      session: hexId.nullable(),
+      client: z.string().nullable(),
+      user: z.string().nullable(),
     }),
   }),
   z.object({ ...when, kind: z.literal('backup'), name: z.string(), fault: z.string() }),

@@ -101,6 +101,8 @@ export interface Warning {
   readonly text: LocalizedText;
   /** The system's own command for the same purpose. */
   readonly command: Command | null;
+  /** A more exact command for one of the paths, such as one with the topic that the path names. */
+  readonly commandAt?: (path: string) => Command | null;
 }
 
 export interface Report {

@@ -1,5 +1,5 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { Note, NoteInput, TimelineResponse } from '@/lib/api/timeline';
+import type { Note, NoteInput, TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
 import { refreshEvery } from '@/lib/base/refresh';
 import { request } from './fetcher';
 import { metricsPollMs, type MetricsOptions } from './metrics';
@@ -9,11 +9,23 @@ import { apiPaths } from './paths';
 
 const pollMinMs = 10_000;
 
+export interface Timeline extends TimelineResponse {
+  /** The events that rolling restarts caused. They are not in `entries`. */
+  readonly parts: readonly TimelineEntry[];
+}
+
+function withRestartsFolded({ entries, ...rest }: TimelineResponse): Timeline {
+  const restarts = new Set(entries.flatMap((entry) => (entry.kind === 'restart' ? entry.restart.id : [])));
+  const isPart = ({ partOf }: TimelineEntry) => partOf !== undefined && restarts.has(partOf);
+  return { ...rest, entries: entries.filter((entry) => !isPart(entry)), parts: entries.filter(isPart) };
+}
+
 export function useTimeline(cluster: string, { range, to, refresh }: MetricsOptions) {
   return useQuery({
     queryKey: ['timeline', cluster, range, to],
     queryFn: ({ signal }) =>
       request<TimelineResponse>(apiPaths.of(cluster, 'timeline', { range, to: to ?? undefined }), { signal }),
+    select: withRestartsFolded,
     refetchInterval: to === null && refreshEvery(refresh, Math.max(pollMinMs, metricsPollMs[range])),
     refetchOnWindowFocus: refresh !== 'off',
     placeholderData: keepPreviousData,

@@ -26,6 +26,8 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     closed: [],
     drifts: [],
     restart: null,
+    restarts: [],
+    failedLogin: null,
     checks: [],
     answerLimit: 1_048_576,
     settings: { members: [], rows: [], since: known.now },

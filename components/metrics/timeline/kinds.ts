@@ -1,9 +1,11 @@
 import {
   ArrowLeftRight,
+  CircleMinus,
   Crown,
   DatabaseBackup,
   MessageSquareText,
   Pencil,
+  RotateCw,
   TriangleAlert,
   Unplug,
   type LucideIcon,
@@ -18,7 +20,9 @@ export const timelineKindStyles: Readonly<
   leader: { icon: Crown, text: 'text-role-leader', fill: 'bg-role-leader' },
   member: { icon: ArrowLeftRight, text: 'text-danger-text', fill: 'bg-danger' },
   console: { icon: Unplug, text: 'text-danger-text', fill: 'bg-danger' },
+  restart: { icon: RotateCw, text: 'text-accent-text', fill: 'bg-accent' },
   change: { icon: Pencil, text: 'text-ink-2', fill: 'bg-ink-3' },
+  deletion: { icon: CircleMinus, text: 'text-danger-text', fill: 'bg-danger' },
   backup: { icon: DatabaseBackup, text: 'text-danger-text', fill: 'bg-danger' },
   note: { icon: MessageSquareText, text: 'text-accent-text', fill: 'bg-accent' },
 };

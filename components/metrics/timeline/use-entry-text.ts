@@ -40,6 +40,18 @@ export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryT
         return textOf(is(entry.problem));
       case 'change':
         return changeText(entry.change);
+      case 'restart': {
+        const { state, done, total, by } = entry.restart;
+        return { what: t('labels.restart'), detail: t(`restart.${state}`, { done, total }), who: by };
+      }
+      case 'deletion': {
+        const { path, count, user, client, session } = entry.deletion;
+        return {
+          what: t('is.deletion', { path }),
+          detail: t('znodes', { count }),
+          who: user ?? client ?? session,
+        };
+      }
       case 'backup':
         return textOf(t('is.backup', { name: entry.name }), entry.fault);
       case 'console':

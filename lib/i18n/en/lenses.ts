@@ -22,5 +22,13 @@ export const lenses = {
   changes: 'Show changes',
   session: 'session',
   shown: '{shown, number} of {total, number}',
+  partial: {
+    problems: 'You can read only part of this cluster. Problems that involve other znodes are hidden.',
+    checks:
+      'You can read only part of this cluster. Checks that also read other znodes are hidden, and may be failing.',
+    applications:
+      'You can read only part of this cluster. An application is listed only if you can read all of its znodes.',
+    permissions: 'Show my permissions',
+  },
   tones: { danger: 'Problem', warn: 'Warning', note: 'Note', unread: 'Not read', good: 'No problem' },
 };

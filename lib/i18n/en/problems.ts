@@ -17,7 +17,7 @@ export const problems = {
   uncertain: 'Likely, but the figures allow other causes.',
   makers: 'Who made them',
   open: 'Show details',
-  silence: 'No alerts for {hours} h',
+  silence: 'Silence for {hours} h',
   unsilence: 'Send alerts again',
   /** Figures that differ greatly from an hour ago and a day ago. */
   differences: {
@@ -35,6 +35,8 @@ export const problems = {
       'The check {unread, select, yes {“{check}” cannot run} other {“{check}” fails}}{compared, select, yes { for {value} of {against} znodes} other {}}: {finding}',
     restartStopped:
       'A rolling restart stopped after {value} of {against} members{missing, select, no {} other {, and {missing} has not returned}}',
+    loginFailed:
+      '{method, select, kerberos {The console’s Kerberos login failed} other {The console’s login to the members failed}}{reason, select, no {} other {: {reason}}}',
     strangers:
       '{alone, select, yes {{members} runs standalone, so it is no ensemble with the other members} other {These members are not one ensemble: {members}}}',
     noneAnswers: `No member answers{how, select, refused {, because no process listens at their ports} hangs {: they accept connections and say nothing} noAddress {: their host names lead to no address} noRoute {: no route leads to their addresses} moved {: their host names lead to other addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: something else answers at their ports} other {}}`,
@@ -114,6 +116,8 @@ export const problems = {
     check:
       '{unread, select, yes {Let the console read these znodes} other {Correct the znodes}}, or change the check.',
     restartStopped: 'The Members page shows why. Continue or end the plan there.',
+    loginFailed:
+      'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',
     strangers:
       'A client that reconnects may see different data. Remove the wrong members from the connection string.',
     noneAnswers: `{how, select, refused {Start the members, and read the end of their logs.} noAddress {Check the host names in the connection string and in DNS.} moved {Check the host names in DNS.} ${ofTls} ${ofPort} other {Their hosts may be down, or the console may have no way to them. Check the network of both.}}`,

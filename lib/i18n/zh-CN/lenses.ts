@@ -23,5 +23,11 @@ export const lenses: Translation<typeof english> = {
   changes: '显示变更',
   session: '会话',
   shown: '{shown, number} / {total, number}',
+  partial: {
+    problems: '您只能读取此集群的一部分，涉及其他 znode 的问题不会显示。',
+    checks: '您只能读取此集群的一部分。同时读取其他 znode 的检查不会显示，其中可能有未通过的。',
+    applications: '您只能读取此集群的一部分。只有能读取某个应用的全部 znode 时，才会列出该应用。',
+    permissions: '查看我的权限',
+  },
   tones: { danger: '问题', warn: '警告', note: '提示', unread: '未读取', good: '无问题' },
 };

@@ -16,7 +16,7 @@ export const problems: Translation<typeof source> = {
   uncertain: '可能性较大，但这些数据也可能有其他原因。',
   makers: '由谁造成',
   open: '查看详情',
-  silence: '{hours} 小时内不告警',
+  silence: '静默 {hours} 小时',
   unsilence: '恢复告警',
   differences: {
     label: '与之前相比',
@@ -33,6 +33,8 @@ export const problems: Translation<typeof source> = {
       '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个节点中的 {value} 个）} other {}}：{finding}',
     restartStopped:
       '滚动重启已停止，{against} 个成员中完成了 {value} 个{missing, select, no {} other {，{missing} 尚未恢复}}',
+    loginFailed:
+      '{method, select, kerberos {控制台的 Kerberos 登录失败} other {控制台登录成员失败}}{reason, select, no {} other {：{reason}}}',
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，与其他成员不是同一个集群} other {这些成员不属于同一个集群：{members}}}',
     noneAnswers: `没有成员应答{how, select, refused {，它们的端口上没有进程监听} hangs {：它们接受连接但不应答} noAddress {：它们的主机名没有对应的地址} noRoute {：没有到它们地址的路由} moved {：它们的主机名指向的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
@@ -107,6 +109,8 @@ export const problems: Translation<typeof source> = {
     tunnel: '{advice}',
     check: '{unread, select, yes {请让控制台能够读取这些节点} other {请修正这些节点}}，或修改该检查。',
     restartStopped: '原因见成员页。请在那里继续或结束该计划。',
+    loginFailed:
+      '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
     strangers: '客户端换连成员时可能看到不同的数据。请从连接字符串中去掉不属于该集群的成员。',
     noneAnswers: `{how, select, refused {请启动这些成员，并查看其日志的末尾。} noAddress {请检查连接字符串和 DNS 中的主机名。} moved {请检查 DNS 中的主机名。} ${ofTls} ${ofPort} other {它们的主机可能已停机，也可能控制台无法访问它们。请检查两边的网络。}}`,
     noLeader:

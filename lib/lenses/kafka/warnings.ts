@@ -1,5 +1,5 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { destructive, harmless, shell } from '../command';
+import { destructive, harmless, shell, type Command } from '../command';
 import { say, type Warning } from '../lens';
 import { counted, figure } from '../phrases';
 import type { Controller } from './admin';
@@ -32,13 +32,45 @@ function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
   });
 }
 
+/** Returns the child of `parent` that the path leads through, if Kafka allows it as the name of a topic. */
+function nameBelow(parent: string, path: string): string | null {
+  const name = path.startsWith(`${parent}/`) ? path.slice(parent.length + 1).split('/')[0]! : '';
+  return /^[\w.-]{1,249}$/.test(name) ? name : null;
+}
+
+function deleteTopic(address: string, topic: string): Command {
+  // kafka-topics takes a regular expression, in which a dot would match other topics too.
+  const pattern = topic.replaceAll('.', '\\.');
+  return destructive(
+    shell`kafka-topics.sh --bootstrap-server ${address} --delete --topic ${pattern}`,
+    say('It deletes all messages of the topic.', '它会删除该 topic 的所有消息。'),
+  );
+}
+
+function alterConfig(address: string, type: string, name: string): Command {
+  const line = shell`kafka-configs.sh --bootstrap-server ${address} --alter --entity-type ${type} --entity-name ${name} --add-config KEY=VALUE`;
+  if (type === 'clients' || type === 'users') return harmless(line);
+  return destructive(
+    line,
+    say(
+      'A shorter retention or another cleanup policy deletes messages.',
+      '缩短保留期限或更改清理策略会删除消息。',
+    ),
+  );
+}
+
+function alterConfigAt(address: string, config: string, path: string): Command | null {
+  const type = nameBelow(config, path) ?? '';
+  const name = nameBelow(joinPath(config, type), path);
+  return name !== null && ['topics', 'brokers', 'clients', 'users'].includes(type)
+    ? alterConfig(address, type, name)
+    : null;
+}
+
 export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning[] {
   const { root, address, topics } = cluster;
   const at = (path: string) => joinPath(root, path);
-  const tool = (name: string, rest: string) => shell`${name}.sh --bootstrap-server ${address} ` + rest;
   const topic = topics.length === 1 ? nodeName(topics[0]!.path) : 'TOPIC';
-  // kafka-topics takes a regular expression, in which a dot would match other topics too.
-  const pattern = topic.replaceAll('.', '\\.');
   return [
     ...(kraft === null ? [] : [kraftWarning(root, kraft)]),
     ...brokerWarnings(cluster),
@@ -58,10 +90,8 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Kafka keeps replicas and leaders of its topics here. A deletion leaves the data on the brokers and breaks the topic. Delete a topic with:',
         'Kafka 在此保存 topic 的副本和 leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
       ),
-      command: destructive(
-        tool('kafka-topics', shell`--delete --topic ${pattern}`),
-        say('It deletes all messages of the topic.', '它会删除该 topic 的所有消息。'),
-      ),
+      command: deleteTopic(address, topic),
+      commandAt: (path) => deleteTopic(address, nameBelow(at('brokers/topics'), path) ?? topic),
     },
     {
       at: at('config/**'),
@@ -70,16 +100,8 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Brokers notice a change here only if Kafka’s tool makes it:',
         '只有通过 Kafka 的工具更改，broker 才会注意到：',
       ),
-      command: destructive(
-        tool(
-          'kafka-configs',
-          shell`--alter --entity-type topics --entity-name ${topic} --add-config KEY=VALUE`,
-        ),
-        say(
-          'A shorter retention or another cleanup policy deletes messages.',
-          '缩短保留期限或更改清理策略会删除消息。',
-        ),
-      ),
+      command: alterConfig(address, 'topics', topic),
+      commandAt: (path) => alterConfigAt(address, at('config'), path),
     },
     {
       at: at('kafka-acl/**'),
@@ -88,7 +110,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'These are the permissions of Kafka’s users. Change them with Kafka’s tool. This lists them:',
         '这些是 Kafka 用户的权限。请用 Kafka 的工具更改。此命令列出它们：',
       ),
-      command: harmless(tool('kafka-acls', '--list')),
+      command: harmless(shell`kafka-acls.sh --bootstrap-server ${address} --list`),
     },
     {
       at: at('controller_epoch'),

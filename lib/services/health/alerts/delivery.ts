@@ -3,6 +3,7 @@ import type { AlertTarget } from '@/lib/config/alert-targets';
 import { reasonText } from '@/lib/base/reason';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { withApprovalOutcome } from './approval-alerts';
 import { Attempts } from './attempts';
 import { AlertRounds, type Condition, type Notice } from './rounds';
 import { send } from './send';
@@ -79,7 +80,11 @@ export class Delivery {
 
   private async send({ notices, channels }: Message, now: number): Promise<void> {
     const { target, labels } = this;
-    const addressed = notices.map((notice) => ({ ...notice, label: labels.get(notice.condition.cluster)! }));
+    const addressed = notices.map(({ status, condition }) => ({
+      status,
+      condition: status === 'resolved' ? withApprovalOutcome(condition) : condition,
+      label: labels.get(condition.cluster)!,
+    }));
     const recipients = channels.flatMap(({ receiver }) => receiver.recipient ?? []);
     const refusals = await send(target, addressed, recipients).catch((error: unknown) => {
       this.warn(reasonText(error));

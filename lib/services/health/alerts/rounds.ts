@@ -7,6 +7,8 @@ export type Condition = Pick<Problem, 'tone' | 'member' | 'check' | 'since'> & {
   readonly cluster: string;
   readonly kind: string;
   readonly text: string;
+  /** The page with the evidence. Absent if the console does not know its public address. */
+  readonly link?: string;
 };
 
 export interface Notice {

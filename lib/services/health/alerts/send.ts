@@ -2,7 +2,7 @@ import 'server-only';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { type Refused, sendMail } from './mail';
 import { postJson } from './post';
-import type { Notice } from './rounds';
+import type { Condition, Notice } from './rounds';
 
 const timeoutMs = 10_000;
 
@@ -14,18 +14,25 @@ function lineOf({ status, label, condition }: Addressed): string {
   const since = new Date(condition.since).toISOString();
   return status === 'firing'
     ? `${label}: ${condition.text} (since ${since})`
-    : `${label}: over: ${condition.text}`;
+    : `${label}: Resolved: ${condition.text}`;
 }
+
+const withLink = (text: string, { link }: Condition, gap = ' '): string =>
+  link === undefined ? text : `${text}${gap}${link}`;
 
 /** Slack reads `<…>` as a link and `&` as an entity. */
 const slackText = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 function bodyFor(type: 'webhook' | 'slack', notices: readonly Addressed[]): unknown {
-  if (type === 'slack') return { text: slackText(notices.map(lineOf).join('\n')) };
+  if (type === 'slack')
+    return {
+      text: slackText(notices.map((notice) => withLink(lineOf(notice), notice.condition)).join('\n')),
+    };
   const alerts = notices.map(({ status, label, condition }) => ({
     status,
     ...condition,
+    text: withLink(condition.text, condition),
     label,
     since: new Date(condition.since).toISOString(),
   }));
@@ -47,6 +54,7 @@ export async function send(
   }
   const [first] = notices;
   const subject = notices.length === 1 ? lineOf(first!) : `${notices.length} ZooKeeper alerts`;
-  const mail = { subject, text: notices.map(lineOf).join('\n\n') };
+  const text = notices.map((notice) => withLink(lineOf(notice), notice.condition, '\n')).join('\n\n');
+  const mail = { subject, text };
   return sendMail(target, recipients ?? target.to, mail, timeoutMs);
 }

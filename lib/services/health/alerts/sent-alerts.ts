@@ -40,7 +40,7 @@ function keyOf(target: AlertTarget, to: readonly string[]): string {
 
 const storedCondition = problem
   .pick({ tone: true, member: true, check: true, since: true })
-  .extend({ kind: z.string(), text: z.string() })
+  .extend({ kind: z.string(), text: z.string(), link: z.string().optional() })
   .loose();
 
 interface Row {

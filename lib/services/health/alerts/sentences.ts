@@ -17,6 +17,6 @@ export function nextStepOf(problem: Problem, texts: Texts = problems): string {
   const origin = originSentences(problem, 'en').map(({ key, values, subject }) =>
     formatMessage(texts.origin[key], 'en', { ...values, subject: () => subject.text }),
   );
-  const advice = formatMessage(texts.next[problem.kind], 'en', problemFigures(problem, 'en'));
+  const advice = formatMessage(texts.next[problem.kind], 'en', problemFigures(problem, 'en', 'plain'));
   return [...origin, advice].join(' ');
 }

@@ -11,12 +11,14 @@ import { ApiError } from '@/lib/api/errors';
 import { inLanguage } from '@/lib/base/localized-text';
 import { rootOf } from '@/lib/api/check-grammar';
 import { isConnectionFault } from '@/lib/client/faults';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { currentViewer } from '@/lib/services/core/access/viewer';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalFirst } from '@/lib/services/core/journal/journal';
+import { trackedSince } from '../timeline/tracked-periods';
 import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type CheckRun, runCheck } from './rounds';
 import { otherSources, seesCheck } from './sources';
@@ -33,10 +35,13 @@ function resultOf({ findings, ...ran }: CheckRun, locale: string): CheckResult {
   };
 }
 
-const viewOf = ({ last, ...known }: KnownCheck, locale: string): CheckView => ({
-  ...known,
-  result: last && resultOf(last, locale),
-});
+function viewOf({ id }: ClusterSettings, { last, since, ...known }: KnownCheck, locale: string): CheckView {
+  return {
+    ...known,
+    since: since && trackedSince(id, { kind: 'check', member: null, check: known.check.name, since }),
+    result: last && resultOf(last, locale),
+  };
+}
 
 function visibleChecks(cluster: ClusterSettings): KnownCheck[] {
   const viewer = currentViewer(cluster.id);
@@ -50,7 +55,10 @@ export function listChecks(cluster: ClusterSettings, locale: string): ChecksResp
       Number(left.since === null) - Number(right.since === null) ||
       left.check.name.localeCompare(right.check.name, locale),
   );
-  return { checks: ordered.map((known) => viewOf(known, locale)), everyMs, isStale };
+  const sendsAlerts = consoleHost().settings.alerts.some(
+    ({ clusters }) => clusters?.includes(cluster.id) ?? true,
+  );
+  return { checks: ordered.map((known) => viewOf(cluster, known, locale)), everyMs, isStale, sendsAlerts };
 }
 
 function requireOtherSide(check: Check): void {
@@ -115,7 +123,7 @@ export async function saveCheck(
   all.checks = [...others, known];
   audit('saveCheck', cluster, check);
   await all.run(known);
-  return viewOf(known, locale);
+  return viewOf(cluster, known, locale);
 }
 
 export function removeCheck(cluster: ClusterSettings, id: string | undefined, locale: string): CheckView {
@@ -124,5 +132,5 @@ export function removeCheck(cluster: ClusterSettings, id: string | undefined, lo
   const all = clusterChecks(cluster);
   all.checks = all.checks.filter((one) => one !== known);
   audit('removeCheck', cluster, known.check);
-  return viewOf(known, locale);
+  return viewOf(cluster, known, locale);
 }

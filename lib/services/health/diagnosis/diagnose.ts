@@ -8,6 +8,7 @@ import { differentSettings } from './different-settings';
 import { driftProblems } from './drift';
 import type { Facts, ProblemDetector } from './facts';
 import { failedChecks } from './failed-checks';
+import { failedLogin } from './failed-login';
 import { growth } from './growth';
 import {
   averagesOf,
@@ -18,6 +19,7 @@ import {
 import { lateAnswers } from './late-answers';
 import { limitProblems } from './limits';
 import { outages } from './outages';
+import { withoutPlanned } from './planned-restart';
 import { crashLoops, idleMembers } from './restarts';
 import { stoppedRestart } from './stopped-restart';
 import { stuckLocks } from './stuck-locks';
@@ -165,6 +167,7 @@ const detectors: readonly ProblemDetector[] = [
   crashLoops,
   idleMembers,
   stoppedRestart,
+  failedLogin,
   slowness,
   clientProblems,
   overloadProblems,
@@ -207,4 +210,7 @@ export function ranked(problems: readonly Problem[]): Problem[] {
   return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
 }
 
-export const diagnose = (facts: Facts): Problem[] => ranked(detectors.flatMap((detect) => detect(facts)));
+export function diagnose(facts: Facts): Problem[] {
+  const found = detectors.flatMap((detect) => detect(facts));
+  return ranked(withoutPlanned(found, facts));
+}

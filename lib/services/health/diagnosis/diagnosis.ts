@@ -11,6 +11,8 @@ import { clusterChecks } from '../checks/rounds';
 import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { systemFindings } from '../lenses/problems';
+import { trackedSince } from '../timeline/tracked-periods';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
@@ -30,6 +32,7 @@ import type { Baseline, Facts } from './facts';
 import { limitFacts } from './limit-facts';
 import { Origins } from './origins';
 import { growingQueues } from './queue-watch';
+import { recentRestarts } from './restart-facts';
 import { factsWithin, seesAllProblems, problemWithin } from './shown-problems';
 
 /** The problems of a cluster, from the last readings. Members are only queried for the origin of a problem. */
@@ -92,6 +95,12 @@ const originsOf = perCluster(
     ),
 );
 
+function failedLoginOf(cluster: ClusterSettings): Facts['failedLogin'] {
+  const { state, since, fault } = clusterSession(cluster).view();
+  if (state !== 'authFailed') return null;
+  return { since, reason: fault, method: cluster.kerberos === null ? 'other' : 'kerberos' };
+}
+
 function factsOf(cluster: ClusterSettings, now: number): Facts {
   const trails = trailsOf(cluster);
   const answerLimit = knownRequestLimit(cluster.id);
@@ -108,6 +117,8 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
     systems: systemFindings(cluster),
     drifts: driftFacts(cluster.id),
     restart: clusterRestarts(cluster).plans[0] ?? null,
+    restarts: recentRestarts(cluster, now),
+    failedLogin: failedLoginOf(cluster),
     checks: clusterChecks.made(cluster.id)?.checks ?? [],
     queues: growingQueues(cluster, trails, now),
     answerLimit,
@@ -127,7 +138,10 @@ function factsOf(cluster: ClusterSettings, now: number): Facts {
  */
 export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
   const now = clock.now();
-  const found = diagnose(factsWithin(factsOf(cluster, now), viewer));
+  const found = diagnose(factsWithin(factsOf(cluster, now), viewer)).map((problem) => ({
+    ...problem,
+    since: trackedSince(cluster.id, problem),
+  }));
   const known = originsOf(cluster);
   const explained = seesAllProblems(viewer.reach) ? known.explain(found, now) : known.explainCached(found);
   return explained.flatMap((problem) => problemWithin(problem, viewer) ?? []);

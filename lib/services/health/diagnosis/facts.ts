@@ -41,6 +41,13 @@ export interface ClientFacts {
   readonly ownSession: bigint | null;
 }
 
+/** The console's own login to the members fails. */
+interface FailedLogin {
+  readonly since: number;
+  readonly reason: string | null;
+  readonly method: 'kerberos' | 'other';
+}
+
 export interface Facts {
   readonly now: number;
   readonly rows: readonly MemberRow[];
@@ -55,7 +62,11 @@ export interface Facts {
   readonly queues: readonly QueueUse[];
   readonly systems: readonly SystemFinding[];
   readonly drifts: readonly DriftFact[];
+  /** The newest rolling restart of this cluster. */
   readonly restart: Plan | null;
+  /** The running and recent rolling restarts of all configured clusters with these members. */
+  readonly restarts: readonly Plan[];
+  readonly failedLogin: FailedLogin | null;
   readonly checks: readonly KnownCheck[];
   readonly closed: readonly ClosedSubtree[];
   /** The largest reply that clients accept. */

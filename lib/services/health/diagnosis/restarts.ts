@@ -2,11 +2,13 @@ import type { Problem } from '@/lib/api/problems';
 import { notServing, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import { restartLoop } from '@/lib/services/core/probes/restart-loop';
 import type { ProblemDetector } from './facts';
+import { withoutPlannedStarts } from './planned-restart';
 
 /** Finds members that keep restarting, do not join after a start, or stop serving on their own. Pure. */
 
-export const crashLoops: ProblemDetector = ({ rows, now }) =>
-  rows.flatMap((row): Problem[] => {
+export const crashLoops: ProblemDetector = (facts) =>
+  withoutPlannedStarts(facts).flatMap((row, _, rows): Problem[] => {
+    const { now } = facts;
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];
     const { since, starts } = loop;

@@ -17,6 +17,18 @@ function adviceOf({ next, command }: SystemFinding): LocalizedText {
   return localize('lenses.destructiveCommand', { next, dataLoss, line });
 }
 
+/** Pages show the command as code, below the advice. */
+function commandWords({ next, command }: SystemFinding): Record<string, string> {
+  if (command === null) return {};
+  const { line, dataLoss } = command;
+  return {
+    stepEn: next.en,
+    stepZh: next.zh,
+    command: line,
+    ...(dataLoss !== null && { dataLossEn: dataLoss.en, dataLossZh: dataLoss.zh }),
+  };
+}
+
 export const systemProblems: ProblemDetector = ({ systems: findings }) =>
   systems.flatMap((system): Problem[] => {
     const found = findings.filter((one) => one.system === system);
@@ -41,6 +53,7 @@ export const systemProblems: ProblemDetector = ({ systems: findings }) =>
           zh: is.zh,
           nextEn: advice.en,
           nextZh: advice.zh,
+          ...commandWords(worst),
           others: found.length > 1 ? String(found.length - 1) : 'no',
         },
         origin: { place: { path: root, count: 0, watches: null }, client: null },

@@ -16,6 +16,11 @@ export class RecordedChanges {
 
   constructor(private readonly cluster: ClusterSettings) {}
 
+  /** Whether the next call of `since` can know all changes. */
+  get isComplete(): boolean {
+    return this.seen !== null;
+  }
+
   private newestId(): number | null {
     if (!clusterRecorder(this.cluster).isInSync) return null;
     for (const [newest] of recordedHistoryOf(this.cluster).find({}))

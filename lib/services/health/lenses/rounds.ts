@@ -21,17 +21,18 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import { LensZnodeCache } from './znode-cache';
 import { RecordedChanges } from './recorded';
+import { msPerRead, ScanSchedule } from './scan-schedule';
 
 /**
  * Finds the systems of a cluster and reads their state, in rounds. The more a round reads, the later the next one
  * begins, so all lenses together need at most about 100 reads a second.
  */
 
-const msPerRead = 10;
 const roundMs = { least: 10_000, most: 600_000 };
-/** The second round comes early, to confirm or dismiss transient findings quickly. */
-const secondRoundMs = 4_000;
-const searchMs = { least: 30_000, most: 900_000 };
+/** A new system is read again after this time, to confirm or dismiss its transient findings quickly. */
+const followUpMs = 4_000;
+/** Without any system, a round only checks whether a scan is due. */
+const emptyRoundMs = 30_000;
 /** The limit for each system. Further roots are counted but not read. */
 export const rootsMax = 1_000;
 const concurrency = 4;
@@ -52,6 +53,8 @@ export interface SeenRoot extends LensRoot {
   /** Null if the root could not be read. */
   readonly report: Report | null;
   readonly findings: readonly SeenFinding[];
+  /** A transient finding was seen once, and the next round decides whether it is reported. */
+  readonly isPending: boolean;
   readonly fault: string | null;
   readonly at: number;
 }
@@ -72,8 +75,12 @@ export class ClusterLenses {
   readonly overLimit = new Map<string, number>();
   private readonly falseMatches = new Map<string, number>();
   private readonly firstSeen = new Map<string, { readonly at: number; readonly isNew: boolean }>();
-  /** Roots with a transient finding that has been seen only once. */
-  private readonly pending = new Set<string>();
+  /** New roots with a pending finding. The next round comes early, and reads only these. */
+  private followUps: ReadonlySet<string> = new Set();
+  private readonly scans = new ScanSchedule();
+  /** The root's `pzxid` in the last round. */
+  private topZxid: bigint | undefined;
+  private isScanning = false;
   private readonly followed = new Map<string, boolean>();
   private readonly znodes: LensZnodeCache;
   private readonly recorded: RecordedChanges;
@@ -88,7 +95,6 @@ export class ClusterLenses {
   private release: (() => void) | null = null;
   private isStopped = false;
   private rounds = 0;
-  private searchAt = 0;
   private watchedAt = 0;
   private lastError = '';
 
@@ -104,11 +110,27 @@ export class ClusterLenses {
   /** Resolves with true when all systems have been read once, or with false after `ms`. */
   async ready(ms: number): Promise<boolean> {
     this.start();
-    const deadline = performance.now() + ms;
-    // A system would look healthy while its findings wait for the second round.
-    while (this.rounds < (this.pending.size > 0 ? 2 : 1) && performance.now() < deadline && !this.isStopped)
-      await new Promise((resolve) => setTimeout(resolve, 50));
+    await this.waitUntil(() => this.rounds >= (this.followUps.size > 0 ? 2 : 1), ms);
     return this.rounds > 0;
+  }
+
+  /** Scans the tree as soon as the cost of the last scan allows. Resolves when that is done, or after `ms`. */
+  async scan(ms: number): Promise<void> {
+    if (!this.scans.isRequested) {
+      this.scans.isRequested = true;
+      this.loop.runIn(Math.max(0, this.scans.dueAt - clock.now()));
+    }
+    await this.waitUntil(() => !this.scanState.isScanning, ms);
+  }
+
+  get scanState(): { readonly scannedAt: number | null; readonly isScanning: boolean } {
+    return { scannedAt: this.scans.scannedAt, isScanning: this.scans.isRequested || this.isScanning };
+  }
+
+  private async waitUntil(isDone: () => boolean, ms: number): Promise<void> {
+    const deadline = performance.now() + ms;
+    while (!isDone() && performance.now() < deadline && !this.isStopped)
+      await new Promise((resolve) => setTimeout(resolve, 50));
   }
 
   list(): readonly SeenRoot[] {
@@ -132,7 +154,9 @@ export class ClusterLenses {
     let isRead = false;
     try {
       await this.forgetChanged(began);
-      if (began >= this.searchAt) await this.search(began);
+      await this.checkTop();
+      this.isScanning = clock.now() >= this.scans.dueAt;
+      if (this.isScanning) await this.search(began);
       await this.readAll(began);
       isRead = true;
       this.lastError = '';
@@ -142,22 +166,40 @@ export class ClusterLenses {
         consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
       this.lastError = String(error);
     }
+    this.isScanning = false;
     // Without any system, the session may close when the last viewer leaves.
     if (this.roots.length === 0) {
       this.release?.();
       this.release = null;
     }
     if (isRead) this.rounds += 1;
-    const cost = (this.znodes.requests - before) * msPerRead;
-    const usual = Math.min(roundMs.most, Math.max(roundMs.least, cost));
-    if (this.roots.length > 0 || !isRead) this.pauseMs = this.rounds === 1 ? secondRoundMs : usual;
-    else if (clusterSession(this.cluster).isHeld)
-      this.pauseMs = Math.max(this.searchAt - clock.now(), roundMs.least);
-    else this.pauseMs = null;
+    this.pauseMs = this.pauseAfter(isRead, (this.znodes.requests - before) * msPerRead);
+  }
+
+  private pauseAfter(isRead: boolean, costMs: number): number | null {
+    const usual = Math.min(roundMs.most, Math.max(roundMs.least, costMs));
+    if (!isRead) return usual;
+    if (this.followUps.size > 0) return followUpMs;
+    const untilScan = Math.max(0, this.scans.dueAt - clock.now());
+    if (this.scans.isRequested) return Math.min(usual, untilScan);
+    if (this.roots.length > 0) return usual;
+    if (!clusterSession(this.cluster).isHeld) return null;
+    // With a recorder, a round reads nothing while nothing changes.
+    return this.recorded.isComplete
+      ? roundMs.least
+      : Math.min(emptyRoundMs, Math.max(roundMs.least, untilScan));
+  }
+
+  /** Most applications begin by creating a child of the root. */
+  private async checkTop(): Promise<void> {
+    const [top] = await this.readerFor(Infinity, true).stats(['/']);
+    if (this.topZxid !== undefined && top?.pzxid !== this.topZxid) this.scans.noteTopChanged();
+    this.topZxid = top?.pzxid;
   }
 
   private async forgetChanged(now: number): Promise<void> {
     const changed = await this.recorded.since();
+    this.scans.noteChanges(changed?.length ?? null);
     if (changed !== null) {
       for (const path of changed) this.znodes.changed(path);
       return;
@@ -182,8 +224,9 @@ export class ClusterLenses {
       if (all.length > rootsMax) this.overLimit.set(system, all.length);
       return all.slice(0, rootsMax);
     });
-    const cost = (this.znodes.requests - before) * msPerRead;
-    this.searchAt = now + Math.min(searchMs.most, Math.max(searchMs.least, cost));
+    // A false match may have been an application that was still creating its znodes.
+    if (this.scans.isRequested) this.falseMatches.clear();
+    this.scans.scanned(now, this.znodes.requests - before);
   }
 
   /** Keeps known roots that still exist. A system without servers may no longer match, just when users need it. */
@@ -197,18 +240,25 @@ export class ClusterLenses {
   }
 
   private async readAll(now: number): Promise<void> {
-    if (this.roots.length === 0) return void (this.seen = new Map());
+    const { followUps } = this;
+    if (this.roots.length === 0) {
+      this.followUps = new Set();
+      this.seen = new Map();
+      return;
+    }
     await this.readSessions(now);
     const wanted = this.roots.filter(
       (root) => now - (this.falseMatches.get(keyOf(root)) ?? -Infinity) > falseMatchMs,
     );
-    // The second round follows quickly, and reads only the roots with transient findings.
-    const isDue = (root: LensRoot): boolean => this.rounds !== 1 || this.pending.has(keyOf(root));
+    const isDue = (root: LensRoot): boolean => followUps.size === 0 || followUps.has(keyOf(root));
     const refresh = (root: LensRoot): Promise<SeenRoot | null> | SeenRoot =>
       (isDue(root) ? null : this.seen.get(keyOf(root))) ?? this.readOne(root, now);
     const read = await pMap(wanted, refresh, { concurrency });
     const next = new Map(read.flatMap((one) => (one === null ? [] : [[keyOf(one), one] as const])));
     this.forgetFindings(next);
+    this.followUps = new Set(
+      [...next].flatMap(([key, { isPending }]) => (isPending && !this.seen.has(key) ? key : [])),
+    );
     this.seen = next;
     rememberSecretRoots(this.cluster, [...next.values()]);
   }
@@ -227,10 +277,11 @@ export class ClusterLenses {
         return null;
       }
       const findings = report.findings.flatMap((finding) => this.confirm(root, finding, now) ?? []);
-      return { lens, path, report, findings, fault: null, at: now };
+      const isPending = findings.length < report.findings.length;
+      return { lens, path, report, findings, isPending, fault: null, at: now };
     } catch (error) {
       if (this.isStopped) return null;
-      return { lens, path, report: null, findings: [], fault: messageOf(error), at: now };
+      return { lens, path, report: null, findings: [], isPending: false, fault: messageOf(error), at: now };
     }
   }
 
@@ -239,10 +290,7 @@ export class ClusterLenses {
     const key = `${keyOf(root)} ${finding.kind}`;
     const known = this.firstSeen.get(key);
     if (known === undefined) this.firstSeen.set(key, { at: now, isNew: this.seen.has(keyOf(root)) });
-    if (finding.isBrief === true && known === undefined) {
-      this.pending.add(keyOf(root));
-      return null;
-    }
+    if (finding.isBrief === true && known === undefined) return null;
     const { at, isNew } = known ?? this.firstSeen.get(key)!;
     return { ...finding, since: finding.since ?? (isNew ? at : null), seen: at };
   }

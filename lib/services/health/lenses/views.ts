@@ -18,12 +18,15 @@ import type { Command } from '@/lib/lenses/command';
 import type { Cell, LensText, Warning } from '@/lib/lenses/lens';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { clusterLenses, rootsMax, type SeenFinding, type SeenRoot } from './rounds';
 
 /** A lens report covers the whole subtree of its root, so the caller needs permission to read all of it. */
 
 /** The first request may arrive before the first round has finished. */
 const readyMs = 25_000;
+/** A longer scan goes on after the response. */
+const scanMs = 10_000;
 const namesMax = 5_000;
 const warningsMax = 5;
 
@@ -32,7 +35,7 @@ async function requireRead(cluster: ClusterSettings): Promise<void> {
   if (await clusterLenses(cluster).ready(readyMs)) return;
   throw new ApiError(
     'DISCONNECTED',
-    `The systems of ${cluster.id} could not be read yet. Try again in a moment.`,
+    `The applications of ${cluster.id} could not be read yet. Try again in a moment.`,
   );
 }
 
@@ -47,6 +50,14 @@ export const visibleRoots = (cluster: ClusterSettings, access: ClusterPermission
   clusterLenses(cluster)
     .list()
     .filter(({ path }) => access.below('read', path));
+
+/** Uses the last scan. Scans pause while a cluster has no application and no viewer, so a viewer resumes them. */
+export function applicationCount(cluster: ClusterSettings): number {
+  const lenses = clusterLenses.made(cluster.id);
+  if (lenses === undefined) return 0;
+  if (clusterSession(cluster).isHeld) lenses.start();
+  return visibleRoots(cluster, currentPermissions(cluster.id)).length;
+}
 
 const commandIn = (locale: Locale, command: Command | null): SuggestedCommand => ({
   command: command?.line ?? null,
@@ -76,12 +87,18 @@ function unread(
   if (!access.hasAll('read')) return [];
   return [...clusterLenses(cluster).overLimit].map(([system, total]) => {
     const text = textIn(locale, localize('lenses.partlyRead', { read: rootsMax, total }));
-    return { system, root: '/', facts: [], findings: [{ tone: 'note', text, since: null, ...noCommand }] };
+    const findings = [{ tone: 'note' as const, text, since: null, ...noCommand }];
+    return { system, root: '/', facts: [], findings, isPending: false };
   });
 }
 
-export async function listLenses(cluster: ClusterSettings, locale: Locale): Promise<LensesResponse> {
+export async function listLenses(
+  cluster: ClusterSettings,
+  locale: Locale,
+  scans = false,
+): Promise<LensesResponse> {
   await requireRead(cluster);
+  if (scans) await clusterLenses(cluster).scan(scanMs);
   const access = currentPermissions(cluster.id);
   const known = visibleRoots(cluster, access).map((root) => ({
     system: root.lens.system,
@@ -93,8 +110,9 @@ export async function listLenses(cluster: ClusterSettings, locale: Locale): Prom
       value: textIn(locale, value),
     })),
     findings: findingsOf(root, locale),
+    isPending: root.isPending,
   }));
-  return { lenses: [...known, ...unread(cluster, access, locale)] };
+  return { lenses: [...known, ...unread(cluster, access, locale)], ...clusterLenses(cluster).scanState };
 }
 
 export async function lensReportOf(
@@ -108,7 +126,7 @@ export async function lensReportOf(
     ({ lens, path }) => (system === undefined || lens.system === system) && path === root,
   );
   if (seen === undefined)
-    throw new ApiError('NO_NODE', `No such system was recognised at ${root}.`, { path: root });
+    throw new ApiError('NO_NODE', `No such application was found at ${root}.`, { path: root });
   const { lens, path, report, at } = seen;
   const seesClients = access.below('clients', path);
   const cellOf = ({ text, session, ...rest }: Cell): LensCell => ({
@@ -122,6 +140,7 @@ export async function lensReportOf(
     root: path,
     title: report?.title ?? path,
     readAt: at,
+    isPending: seen.isPending,
     facts: (report?.facts ?? []).map((fact) => ({
       name: fact.name,
       label: textIn(locale, fact.label),
@@ -161,10 +180,12 @@ export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: L
   const warnings = roots.flatMap(({ lens, path: root, report }): LensWarnings['warnings'] => {
     const own = report?.warnings.find((warning) => appliesTo(warning, path));
     const { system, name } = lens;
-    if (own !== undefined)
+    if (own !== undefined) {
+      const command = own.commandAt?.(path) ?? own.command;
       return [
-        { system, name, tone: own.tone, text: textIn(locale, own.text), ...commandIn(locale, own.command) },
+        { system, name, tone: own.tone, text: textIn(locale, own.text), ...commandIn(locale, command) },
       ];
+    }
     if (report === null || !isAbove(path, root)) return [];
     const text = localize('lenses.rootBelow', { name, root });
     return [{ system, name, tone: 'danger', text: textIn(locale, text), ...noCommand }];

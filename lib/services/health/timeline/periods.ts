@@ -1,4 +1,4 @@
-import { subjectOf } from '@/lib/api/problem-kinds';
+import { subjectOf, type ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
 /** Derives the start and end of each problem from successive diagnoses. Pure. */
@@ -15,29 +15,71 @@ export interface Period {
 
 /** A problem that comes back within this time continues its period. */
 export const periodGapMaxMs = 60_000;
-/** A `since` older than this is the time of a baseline, not the start of the problem. */
-const comparedMs = 900_000;
+/** A problem that was ongoing when the console stopped continues its period, unless the console was away for longer. */
+const downtimeMaxMs = 900_000;
+/** The console needs up to this long after its start to find a problem again. */
+const findAgainMs = 90_000;
 
-const keyOf = (problem: Problem): string => JSON.stringify([problem.kind, subjectOf(problem)]);
+/** Their `since` is the time of a baseline, not the start of the problem. */
+const comparedKinds: readonly ProblemKind[] = [
+  'moreConnections',
+  'moreWatches',
+  'moreZnodes',
+  'moreData',
+  'moreEphemerals',
+];
+/** Their `since` is the time of the last reading. */
+const sampledKinds: readonly ProblemKind[] = ['filesNearLimit', 'quotaZnodesNearLimit', 'quotaDataNearLimit'];
+
+/** The fields that identify a problem and its start. */
+export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origin'>;
+
+const keyOf = (problem: Onset): string => JSON.stringify([problem.kind, subjectOf(problem)]);
+
+/** `startedAt` is the start of the console. */
+function mayContinue({ seen }: Period, now: number, startedAt: number): boolean {
+  const wasInterrupted = seen <= startedAt && startedAt - seen <= downtimeMaxMs;
+  return now - seen <= periodGapMaxMs || (wasInterrupted && now - startedAt <= findAgainMs);
+}
+
+/** Returns the start of a problem's period, if the problem's own `since` only says when the console noticed it. */
+export function sinceOf(problem: Onset, tracked: readonly Period[], now: number, startedAt: number): number {
+  const { kind, since, origin } = problem;
+  if (!sampledKinds.includes(kind) && Math.abs(since - startedAt) > findAgainMs) return since;
+  const period = tracked.find(
+    (one) => keyOf(one.problem) === keyOf(problem) && mayContinue(one, now, startedAt),
+  );
+  if (period === undefined || comparedKinds.includes(kind)) return since;
+  // One problem represents all znodes of its kind, and the viewer may see a different one than the console.
+  const isSame =
+    origin?.place?.path === undefined || origin.place.path === period.problem.origin?.place?.path;
+  const isEarlier = sampledKinds.includes(kind) || period.began < startedAt;
+  return isSame && isEarlier ? Math.min(since, period.began) : since;
+}
 
 function worse(kept: Problem, found: Problem): Problem {
   return found.value > kept.value || (found.tone === 'danger' && kept.tone === 'warn') ? found : kept;
 }
 
 /** Returns the periods to track after a diagnosis: ongoing ones, and those that ended recently and may continue. */
-export function trackPeriods(tracked: readonly Period[], found: readonly Problem[], now: number): Period[] {
-  const mayContinue = ({ seen }: Period) => now - seen <= periodGapMaxMs;
-  const known = new Map(tracked.filter(mayContinue).map((period) => [keyOf(period.problem), period]));
+export function trackPeriods(
+  tracked: readonly Period[],
+  found: readonly Problem[],
+  now: number,
+  startedAt = -Infinity,
+): Period[] {
+  const isRecent = (period: Period) => mayContinue(period, now, startedAt);
+  const known = new Map(tracked.filter(isRecent).map((period) => [keyOf(period.problem), period]));
   const ongoing = found.map((problem): Period => {
     const before = known.get(keyOf(problem));
     if (before !== undefined)
       return { ...before, problem: worse(before.problem, problem), seen: now, ended: null };
-    const began = now - problem.since > comparedMs ? now : Math.min(now, problem.since);
+    const began = comparedKinds.includes(problem.kind) ? now : Math.min(now, problem.since);
     return { problem, began, seen: now, ended: null };
   });
   const continued = new Set(found.map((problem) => known.get(keyOf(problem))));
   const absent = tracked.filter(
-    (period) => !continued.has(period) && (period.ended === null || mayContinue(period)),
+    (period) => !continued.has(period) && (period.ended === null || isRecent(period)),
   );
   return [...ongoing, ...absent.map((period) => ({ ...period, ended: period.seen }))];
 }

@@ -7,6 +7,7 @@ import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { PeriodStore } from './period-store';
 import { trackPeriods, type Period } from './periods';
+import { trackedPeriods } from './tracked-periods';
 
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
 /** How often an ongoing problem is saved. */
@@ -14,7 +15,6 @@ const writeEveryMs = 30_000;
 const pruneEveryMs = 3_600_000;
 
 class ProblemRecorder {
-  private readonly tracked = new Map<string, readonly Period[]>();
   private readonly writtenAt = new Map<string, number>();
   private prunedAt = 0;
   private readonly loop: Loop;
@@ -23,6 +23,7 @@ class ProblemRecorder {
     private readonly clusters: readonly ClusterSettings[],
     private readonly store: PeriodStore,
   ) {
+    for (const { id } of clusters) trackedPeriods(id);
     // With many clusters the interval grows, to limit the cost.
     const wanted = Math.max(everyMs.least, clusters.length * everyMs.perCluster);
     this.loop = every('problemRecording', Math.min(everyMs.most, wanted), () => this.record(clock.now()));
@@ -37,9 +38,10 @@ class ProblemRecorder {
 
   private track(cluster: ClusterSettings, now: number): void {
     const { id } = cluster;
-    const before = this.tracked.get(id) ?? this.store.open(id);
-    const periods = trackPeriods(before, problemsOf(cluster), now);
-    this.tracked.set(id, periods);
+    const tracked = trackedPeriods(id);
+    const before = tracked.periods;
+    const periods = trackPeriods(before, problemsOf(cluster), now, tracked.startedAt);
+    tracked.periods = periods;
     const isKnown = ({ began, ended }: Period) =>
       before.some((period) => period.began === began && (period.ended === null) === (ended === null));
     const isDue =

@@ -17,10 +17,14 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { TermStore } from '@/lib/services/core/databases/terms';
+import type { Plan } from '@/lib/services/ensemble/restarts/plan';
+import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
+import { deletionsIn, type Deletions } from './deletions';
 import { NoteStore } from './note-store';
 import { PeriodStore } from './period-store';
 import { periodGapMaxMs } from './periods';
 import { electionsOf, outageEntriesOf } from './outage-entries';
+import { withRestarts } from './restart-entries';
 import type { Db } from '@/lib/store/sqlite/open';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
@@ -117,16 +121,28 @@ function bounded(entries: readonly TimelineEntry[]): Pick<TimelineResponse, 'ent
   return { entries: kept, cut: [...counts].flatMap(([kind, count]) => (count > perKindMax ? [kind] : [])) };
 }
 
+interface TimelineSources {
+  readonly metrics: Db;
+  readonly journal: Db;
+  readonly restarts?: readonly Plan[];
+  readonly deletions?: Deletions;
+}
+
+function rangeOf(query: z.output<typeof timelineQuery>, now: number): Range {
+  const to = query.to ?? now;
+  return { from: to - metricRanges[query.range], to };
+}
+
 export function readTimeline(
-  { metrics, journal }: { readonly metrics: Db; readonly journal: Db },
+  { metrics, journal, restarts = [], deletions }: TimelineSources,
   cluster: string,
   query: z.output<typeof timelineQuery>,
   now: number,
   viewer: Viewer = consoleViewer,
 ): TimelineResponse {
   const { reach } = viewer;
-  const to = query.to ?? now;
-  const range = { from: to - metricRanges[query.range], to };
+  const range = rangeOf(query, now);
+  const { to } = range;
   const events = new EventStore(metrics).list(cluster, {
     from: range.from - overlapMs,
     to: Math.min(now, to + overlapMs),
@@ -143,13 +159,29 @@ export function readTimeline(
     ...outageEntriesOf([...events].reverse()),
     ...problemsIn(metrics, cluster, range, now, viewer),
     ...changesIn(journal, cluster, range, reach),
+    ...(deletions?.entries ?? []),
     ...failedBackupsIn(journal, cluster, range, reach),
     ...notes.map((note) => ({ ...instant(note.at), kind: 'note' as const, note })),
   ];
-  return { ...range, ...bounded(entries.filter(overlapsRange)) };
+  const all = withRestarts(entries, restarts, { now, showsAuthor: reach.hasAll('members') });
+  const { entries: kept, cut } = bounded(all.filter(overlapsRange));
+  return {
+    ...range,
+    entries: kept,
+    cut: deletions?.isCut === true ? [...new Set([...cut, 'deletion'])] : cut,
+  };
 }
 
-export function timeline(cluster: ClusterSettings, query: z.output<typeof timelineQuery>): TimelineResponse {
-  const databases = { metrics: metricsDatabase(), journal: journalDatabase() };
-  return readTimeline(databases, cluster.id, query, clock.now(), currentViewer(cluster.id));
+export async function timeline(
+  cluster: ClusterSettings,
+  query: z.output<typeof timelineQuery>,
+): Promise<TimelineResponse> {
+  const now = clock.now();
+  const sources = {
+    deletions: await deletionsIn(cluster, rangeOf(query, now), now),
+    metrics: metricsDatabase(),
+    journal: journalDatabase(),
+    restarts: clusterRestarts(cluster).plans,
+  };
+  return readTimeline(sources, cluster.id, query, now, currentViewer(cluster.id));
 }

@@ -1,0 +1,38 @@
+import { problemKinds } from './problem-kinds';
+import type { Problem } from './problems';
+
+/** The addresses of the pages that problems and alerts link to. Services cannot import those in lib/queries. */
+
+type Query = Readonly<Record<string, string | null | undefined>>;
+
+function address(cluster: string, page: string, query: Query = {}): string {
+  const given = Object.entries(query).filter((pair): pair is [string, string] => typeof pair[1] === 'string');
+  const search = given.length === 0 ? '' : `?${new URLSearchParams(given).toString()}`;
+  return `/c/${encodeURIComponent(cluster)}/${page}${search}`;
+}
+
+/** Returns the page with the evidence for a problem. */
+export function problemPage(cluster: string, { kind, member, origin }: Problem): string {
+  const { page } = problemKinds[kind];
+  const path = origin?.place?.path;
+  switch (page) {
+    case 'members':
+      return address(cluster, member === null ? page : `${page}/${encodeURIComponent(member)}`);
+    case 'metrics':
+      return address(cluster, page, { members: member });
+    case 'hosts':
+    case 'watches':
+      return address(cluster, 'sessions', { view: page });
+    case 'locks':
+    case 'tree':
+      return address(cluster, page, { path });
+    case 'systems':
+      return address(cluster, page, { system: kind, root: path });
+    case 'sessions':
+    case 'compare':
+    case 'checks':
+      return address(cluster, page);
+  }
+}
+
+export const jobPage = (cluster: string, id: string): string => address(cluster, 'jobs', { opened: id });

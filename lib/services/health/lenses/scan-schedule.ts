@@ -1,0 +1,55 @@
+/**
+ * Decides when the tree is scanned for applications. The more a scan reads, the later the next one begins, so that
+ * scans need about 100 reads a second on average. A reason to expect something new brings the next one forward. Pure.
+ */
+
+export const msPerRead = 10;
+const pauseMs = { least: 30_000, most: 900_000 };
+/** An early scan waits for this share of the pause that its reads deserve. */
+const earlyShare = 0.1;
+const earlyLeastMs = { change: 10_000, request: 1_000 };
+
+export class ScanSchedule {
+  /** When the last scan began. */
+  scannedAt: number | null = null;
+  isRequested = false;
+  private costMs = 0;
+  /** The number of paths that changed since the last scan. Null if they are not all known. */
+  private changed: number | null = null;
+  private hasTopChanged = false;
+  private wasEarly = false;
+
+  get dueAt(): number {
+    const { scannedAt, costMs, changed } = this;
+    if (scannedAt === null) return 0;
+    const waits = [this.regularMs];
+    if (this.isRequested) waits.push(Math.max(earlyLeastMs.request, costMs * earlyShare));
+    // Only the changed znodes are read again.
+    if (changed !== null && changed > 0) waits.push(Math.max(earlyLeastMs.change, changed * msPerRead));
+    // Not twice in a row, because the children of the root may change all the time.
+    if (this.hasTopChanged && !this.wasEarly) waits.push(Math.max(earlyLeastMs.change, costMs * earlyShare));
+    return scannedAt + Math.min(...waits);
+  }
+
+  private get regularMs(): number {
+    return Math.min(pauseMs.most, Math.max(pauseMs.least, this.costMs));
+  }
+
+  /** Counts the paths that a recorder reported. Null means that they are unknown. */
+  noteChanges(count: number | null): void {
+    this.changed = count === null || this.changed === null ? null : this.changed + count;
+  }
+
+  /** A child of the root was created or deleted. */
+  noteTopChanged(): void {
+    this.hasTopChanged = true;
+  }
+
+  scanned(at: number, reads: number): void {
+    this.wasEarly = this.scannedAt !== null && at < this.scannedAt + this.regularMs;
+    this.scannedAt = at;
+    this.costMs = reads * msPerRead;
+    this.changed = 0;
+    this.hasTopChanged = this.isRequested = false;
+  }
+}
