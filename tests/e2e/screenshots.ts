@@ -6,7 +6,7 @@ import type { BrowserContextOptions } from 'playwright-core';
 import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
 import { loadSample, pageNames, pageUrl } from './pages';
-import { openPageAs, passwordOf, startWithLogin } from './people';
+import { passwordOf, startWithLogin } from './people';
 
 /**
  * Takes screenshots of every page with the bundled ensemble and its sample clients: first healthy, then with a hung
@@ -69,9 +69,10 @@ async function shootAll(suffix: string): Promise<void> {
     for (const [name, url] of Object.entries(urls)) {
       const file = `${name}-${variant}${suffix}`;
       if (!wanted.test(file)) continue;
-      const opening =
-        name === 'login' ? openPage(browser, options) : openPageAs(browser, running, 'sam', options);
-      const { page, close, faults } = await opening;
+      const { page, close, faults } = await openPage(browser, {
+        ...options,
+        extraHTTPHeaders: name === 'login' ? {} : { cookie },
+      });
       await page.goto(`${running.url}${url}`);
       await page.locator('main').waitFor();
       await sleep(settleMs);
@@ -110,7 +111,15 @@ async function shootTrouble(): Promise<void> {
 try {
   await loadSample(running.url, cluster, { cookie });
   await send('POST', 'living', {});
-  await send('POST', 'backups', { path: '/' }).catch((error: Error) => console.error(error.message));
+  const backups = path.join(running.dataDir, 'backups');
+  await send('POST', 'backups', {
+    name: 'Nightly',
+    paths: ['/'],
+    when: 'daily at 02:30',
+    timeZone: 'UTC',
+    folder: backups,
+    keep: 7,
+  });
   await sleep(warmUpMs);
   await shootAll('');
   await shootTrouble();

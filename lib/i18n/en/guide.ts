@@ -5,11 +5,11 @@
 export const guide = {
   title: 'ZooKeeper at work',
   intro:
-    'Each scene takes less than a minute. You cause something on the members that run on this computer, watch it on the real pages, and read what it is for. Everything is undone by itself.',
+    'Each scene takes less than a minute. You cause something on the members that run on this computer, watch it on the real pages, and read what it is for. Everything is undone automatically.',
   close: 'Close the guide',
   all: 'All scenes',
   goTo: { overview: 'Open Overview', tree: 'Open Tree', locks: 'Open Locks' },
-  more: 'Two more scenes appear while the clients of the sample run: a lock that changes hands, and a change that reaches everybody. You can start them on the overview.',
+  more: 'Two more scenes appear while the sample clients run: a lock that changes hands, and a change that reaches everybody. You can start them on the overview.',
   watch: 'What to watch',
   happens: 'What happens',
   why: 'Why',
@@ -24,14 +24,14 @@ export const guide = {
   scenes: {
     lock: {
       title: 'Stop the holder of a lock',
-      summary: 'The next one gets it by itself.',
-      what: 'Three workers of the sample write the same report. Only the one with the lock may work. What if it dies with the lock? The button ends the worker that has it, as a crash would.',
+      summary: 'The next in line gets it automatically.',
+      what: 'Three sample workers write the same report. Only the one with the lock may work. What if it dies with the lock? The button ends the worker that has it, as a crash would.',
       watch: 'The lock nightly-report: who holds it, and who is next?',
       act: 'Stop the holder',
       moments: {
         stopped: {
           waits: 'The holder is stopped',
-          done: '{name} held {path} and was stopped. It could not give the lock back.',
+          done: '{name} held {path} and was stopped. It could not release the lock.',
         },
         next: {
           waits: 'ZooKeeper waits for a sign of life',
@@ -45,7 +45,7 @@ export const guide = {
     configuration: {
       title: 'Change a configuration',
       summary: 'All programs learn of it at once.',
-      what: 'Two programs of the sample use the same configuration. Nobody restarts them, and they do not ask again and again. The button opens the configuration and changes a number in it.',
+      what: 'Two sample programs use the same configuration. Nobody restarts them, and they do not poll. The button opens the configuration and changes a number in it.',
       watch: 'The value in the tree: one number will change.',
       act: 'Change the configuration',
       moments: {
@@ -61,7 +61,7 @@ export const guide = {
         },
       },
       why: 'Each program set a watch when it read the value. ZooKeeper notifies it once when the value changes. The program reads the new value and sets the next watch.',
-      use: 'Switch a feature on, change a limit, or name another database for hundreds of servers in one moment, without a restart.',
+      use: 'Switch a feature on, change a limit, or name another database for hundreds of servers at once, without a restart.',
     },
     leader: {
       title: 'Stop the leader',
@@ -84,7 +84,7 @@ export const guide = {
         },
       },
       why: 'Two of three voters are still a majority. They chose one with the newest data, so no confirmed change was lost. The epoch counts the leaders. If an old leader wakes up, the others refuse its messages, because its epoch is lower.',
-      use: 'A server may crash, or restart for an update, and your programs continue. Their clients connect to another member by themselves.',
+      use: 'A server may crash, or restart for an update, and your programs continue. Their clients reconnect to another member automatically.',
     },
     cutOff: {
       title: 'Cut the leader off',
@@ -119,11 +119,11 @@ export const guide = {
         stopped: { waits: 'Two voters are killed', done: '{first} and {second} were killed.' },
         refuses: {
           waits: 'The last voter notices it',
-          done: '{member} runs, but refuses all clients: one of three is no majority.',
+          done: '{member} runs, but refuses all clients: one of three is not a majority.',
         },
         elected: {
           waits: 'The two start again',
-          done: '{member} leads, in epoch {epoch}. ZooKeeper was away for {ms}.',
+          done: '{member} leads, in epoch {epoch}. ZooKeeper was unavailable for {ms}.',
         },
         back: { waits: 'All members serve', done: 'All members serve again, with all their data.' },
       },
@@ -149,11 +149,11 @@ export const guide = {
         after: { waits: 'Both disks are as before', done: 'Both disks are as before. A write takes {ms}.' },
       },
       why: 'The leader waits for the fastest majority. Two of three disks are enough, so one slow disk does not matter. With two slow ones, each write waits for one of them.',
-      use: 'If all writes become slow, look at the disks first. Give ZooKeeper a disk of its own, because other programs on the same disk slow every client of the ensemble.',
+      use: 'If all writes become slow, look at the disks first. Give ZooKeeper a dedicated disk, because other programs on the same disk slow every client of the ensemble.',
     },
     versions: {
       title: 'Two people edit one znode',
-      summary: 'Nobody overwrites the other unseen.',
+      summary: 'Nobody overwrites the other by accident.',
       what: 'You and a colleague change the same value at the same time. Who wins? The button creates a znode with a price. You edit it on the real page.',
       watch: 'The value in the tree and its version.',
       act: 'Create the znode',
@@ -172,17 +172,20 @@ export const guide = {
       },
       cue: 'Let the colleague save',
       why: 'Each save names the version that it replaces. Yours named version 0, but version 1 was there, so ZooKeeper refused it. Nothing is locked while people think. This is called optimistic locking.',
-      use: 'Programs do the same: read a value with its version, change it, and write it with that version. If that fails, they read again. So counters and settings stay right with many writers.',
+      use: 'Programs do the same: read a value with its version, change it, and write it with that version. If that fails, they read again. So counters and settings stay correct with many writers.',
     },
     acl: {
-      title: 'Close a znode',
+      title: 'Protect a znode',
       summary: 'Only Alice may read it. The console may not.',
       what: 'Everybody may read and change a new znode, unless it has a list of who may do what: its ACL. The button creates a znode, and 4 seconds later only Alice may use it.',
-      watch: 'The value in the tree. The console will lose its right to read it.',
-      act: 'Create and close a znode',
+      watch: 'The value in the tree. The console will lose its permission to read it.',
+      act: 'Create and protect a znode',
       moments: {
         made: { waits: 'The znode is created', done: '{path} exists, and everybody may read it.' },
-        closed: { waits: 'Its ACL is closed', done: 'Its ACL now has one entry: {user} may do everything.' },
+        closed: {
+          waits: 'Its ACL is restricted',
+          done: 'Its ACL now has one entry: {user} may do everything.',
+        },
         refused: {
           waits: 'The console tries to read it',
           done: 'The console tried to read it and was refused.',
@@ -193,8 +196,8 @@ export const guide = {
         },
         gone: { waits: 'The znode is deleted soon', done: 'The znode was deleted.' },
       },
-      why: 'ZooKeeper checks the ACL of the znode at each request. It does not inherit: children have ACLs of their own. Deleting needs a right at the parent, so the console could still remove it.',
-      use: 'Close what holds passwords or decides about production. Keep the password safe: only a super user of ZooKeeper can open a closed znode without it.',
+      why: 'ZooKeeper checks the ACL of the znode at each request. It does not inherit: children have ACLs of their own. Deleting needs a permission on the parent, so the console could still remove it.',
+      use: 'Protect znodes that hold passwords or control production. Keep the password safe: without it, only a ZooKeeper superuser can change the ACL.',
     },
   },
 } as const;
