@@ -1,12 +1,16 @@
 import { findings, gauges, type SeriesName } from '@/lib/api/measures';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { minuteMs } from '@/lib/base/duration';
+import type { metrics as texts } from '@/lib/i18n/en/metrics';
+import { dayMs, hourMs, minuteMs, secondMs } from '@/lib/base/duration';
+import { formatClock, type Zone } from '@/lib/base/format';
 
 /** Pure functions that turn stored metrics into chart data. A gap (null) always stays a gap. */
 
-export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes';
+/** `number` is for values whose unit is unknown. */
+export type Unit = 'ms' | 'perSecond' | 'count' | 'bytes' | 'number';
+export type Values = readonly (number | null)[];
 
-export type ChartId =
+type ChartId =
   | 'reads'
   | 'updates'
   | 'fsync'
@@ -34,12 +38,11 @@ export interface ChartSpec {
   /** The first is the main series. A second one is drawn dotted. */
   readonly lines: readonly SeriesName[];
   readonly band?: readonly [low: SeriesName, high: SeriesName];
-  /** A note on how to read the chart. */
-  readonly note?: 'spread' | 'probes' | 'percentiles' | 'latencyRange';
+  /** The note below the title, which has the unit. */
+  readonly note: keyof typeof texts.notes;
 }
 
-/** In the order of a typical diagnosis: latency, load, then stored data. */
-export const chartSpecs: readonly ChartSpec[] = [
+const latencySpecs: readonly ChartSpec[] = [
   {
     id: 'updates',
     unit: 'ms',
@@ -49,7 +52,6 @@ export const chartSpecs: readonly ChartSpec[] = [
   },
   { id: 'reads', unit: 'ms', lines: ['readMean'], band: ['readMedian', 'readWorst'], note: 'spread' },
   { id: 'fsync', unit: 'ms', lines: ['fsyncMean'], band: ['fsyncMedian', 'fsyncWorst'], note: 'spread' },
-  { id: 'probes', unit: 'ms', lines: ['probeMs'], note: 'probes' },
   {
     id: 'quorum',
     unit: 'ms',
@@ -64,16 +66,30 @@ export const chartSpecs: readonly ChartSpec[] = [
     lines: ['commitMean'],
     band: ['commitMedian', 'commitWorst'],
   },
-  { id: 'outstanding', unit: 'count', lines: ['outstanding'] },
-  { id: 'received', unit: 'perSecond', lines: ['receivedPerSecond'] },
-  { id: 'sent', unit: 'perSecond', lines: ['sentPerSecond'] },
-  { id: 'connections', unit: 'count', lines: ['connections'] },
-  { id: 'watches', unit: 'count', lines: ['watches'] },
-  { id: 'znodes', unit: 'count', lines: ['znodes'] },
-  { id: 'ephemerals', unit: 'count', lines: ['ephemerals'] },
-  { id: 'data', unit: 'bytes', lines: ['dataBytes'] },
-  { id: 'files', unit: 'count', lines: ['openFiles'] },
+  { id: 'probes', unit: 'ms', lines: ['probeMs'], note: 'probes' },
 ];
+
+const loadSpecs: readonly ChartSpec[] = [
+  { id: 'received', unit: 'perSecond', lines: ['receivedPerSecond'], note: 'received' },
+  { id: 'sent', unit: 'perSecond', lines: ['sentPerSecond'], note: 'sent' },
+  { id: 'outstanding', unit: 'count', lines: ['outstanding'], note: 'outstanding' },
+  { id: 'connections', unit: 'count', lines: ['connections'], note: 'connections' },
+  { id: 'watches', unit: 'count', lines: ['watches'], note: 'watches' },
+  { id: 'files', unit: 'count', lines: ['openFiles'], note: 'files' },
+];
+
+const dataSpecs: readonly ChartSpec[] = [
+  { id: 'znodes', unit: 'count', lines: ['znodes'], note: 'znodes' },
+  { id: 'ephemerals', unit: 'count', lines: ['ephemerals'], note: 'ephemerals' },
+  { id: 'data', unit: 'bytes', lines: ['dataBytes'], note: 'data' },
+];
+
+export const chartGroups = [
+  { id: 'load', specs: loadSpecs },
+  { id: 'latency', specs: latencySpecs },
+  { id: 'data', specs: dataSpecs },
+] as const;
+export const chartSpecs: readonly ChartSpec[] = chartGroups.flatMap(({ specs }) => specs);
 
 /** Metrics that cover the whole time since a member's statistics were reset. An incident hardly changes them. */
 export const sinceResetSpecs: readonly ChartSpec[] = [
@@ -85,8 +101,8 @@ export const sinceResetSpecs: readonly ChartSpec[] = [
     note: 'percentiles',
   },
   { id: 'readsAll', unit: 'ms', lines: ['readP95'], band: ['readP50', 'readP99'], note: 'percentiles' },
-  { id: 'fsyncAll', unit: 'ms', lines: ['fsyncAvg'] },
-  { id: 'latencyAll', unit: 'ms', lines: ['latencyAvg'] },
+  { id: 'fsyncAll', unit: 'ms', lines: ['fsyncAvg'], note: 'ms' },
+  { id: 'latencyAll', unit: 'ms', lines: ['latencyAvg'], note: 'ms' },
   { id: 'latencyRange', unit: 'ms', lines: ['latencyMax', 'latencyMin'], note: 'latencyRange' },
 ];
 
@@ -100,6 +116,8 @@ type MemberSeries = MetricsResponse['members'][number];
 
 export interface MemberLineStyle {
   readonly name: string;
+  /** The name without the parts that all members share. */
+  readonly label: string;
   /** A CSS colour. A member has the same colour on every chart, regardless of the filter. */
   readonly color: string;
   /** An SVG dash pattern, which distinguishes members once the six colours repeat. */
@@ -109,42 +127,90 @@ export interface MemberLineStyle {
 const seriesColors = 6;
 const dashes = [undefined, '6 3', '2 3'];
 
+/** Drops a port and a domain that all members share: `zk1.example.com:2181` becomes `zk1`. */
+function shortNames(names: readonly string[]): readonly string[] {
+  const without = (all: readonly string[], ending: RegExp) => {
+    const endings = new Set(all.map((name) => ending.exec(name)?.[0]));
+    return all.length > 1 && endings.size === 1 ? all.map((name) => name.replace(ending, '')) : all;
+  };
+  return without(without(names, /:\d+$/), /\.[\w.-]*[a-z]$/i);
+}
+
 export function memberLineStyles(names: readonly string[]): MemberLineStyle[] {
+  const labels = shortNames(names);
   return names.map((name, index) => ({
     name,
+    label: labels[index]!,
     color: `var(--series-${(index % seriesColors) + 1})`,
     dash: dashes[Math.floor(index / seriesColors) % dashes.length],
   }));
 }
 
-/** A chart point: the time `t`, each member's values as `l<line>m<index>`, and its band as a pair in `b<index>`. */
+export interface PlotLine {
+  readonly color: string;
+  readonly dash?: string | undefined;
+  /** A line whose unit differs from the first line's has its axis on the right. */
+  readonly unit: Unit;
+  readonly values: Values;
+  readonly band?: readonly [low: Values, high: Values] | undefined;
+  /** Shades the area below the line. */
+  readonly isFilled?: boolean;
+}
+
+/** One member's part of a chart. The first line is the main one. */
+export interface MemberLines {
+  readonly style: MemberLineStyle;
+  readonly lines: readonly PlotLine[];
+}
+
+export function linesOf(
+  { series }: MemberSeries,
+  { color, dash }: MemberLineStyle,
+  spec: ChartSpec,
+): PlotLine[] {
+  return spec.lines.map((name, order) => ({
+    color,
+    dash: order > 0 ? '1 3' : dash,
+    unit: spec.unit,
+    values: series[name] ?? [],
+    band: order > 0 ? undefined : spec.band && [series[spec.band[0]] ?? [], series[spec.band[1]] ?? []],
+  }));
+}
+
+/** A chart point: the time `t`, each line's value as `l<index>`, and its band as a pair in `b<index>`. */
 export type ChartRow = { readonly t: number } & Readonly<Record<string, number | null | [number, number]>>;
 
-export function lineKey(line: number, member: number): string {
-  return `l${line}m${member}`;
+export function lineKey(line: number): string {
+  return `l${line}`;
 }
-export function bandKey(member: number): string {
-  return `b${member}`;
+export function bandKey(line: number): string {
+  return `b${line}`;
 }
 
-export function chartRows(
-  times: readonly number[],
-  members: readonly MemberSeries[],
-  spec: ChartSpec,
-): ChartRow[] {
+export function chartRows(times: readonly number[], lines: readonly PlotLine[]): ChartRow[] {
   return times.map((t, at) => {
     const row: Record<string, number | null | [number, number]> = { t };
-    members.forEach(({ series }, index) => {
-      spec.lines.forEach((line, order) => {
-        row[lineKey(order, index)] = series[line]?.[at] ?? null;
-      });
-      if (spec.band === undefined) return;
-      const low = series[spec.band[0]]?.[at] ?? null;
-      const high = series[spec.band[1]]?.[at] ?? null;
+    lines.forEach(({ values, band }, index) => {
+      row[lineKey(index)] = values[at] ?? null;
+      if (band === undefined) return;
+      const [low = null, high = null] = [band[0][at], band[1][at]];
       row[bandKey(index)] = low === null || high === null ? null : [low, high];
     });
     return row as ChartRow;
   });
+}
+
+export interface TimeRange {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Returns the range to draw. It starts at the first value if the history begins within the range. */
+export function drawnRange({ from, to, oldest, stepMs, times, members }: MetricsResponse): TimeRange {
+  if (oldest !== null && oldest < from) return { from, to };
+  const all = members.flatMap(({ series }) => Object.values(series));
+  const first = times.find((_, index) => all.some((values) => values[index] !== null)) ?? from;
+  return { from: first, to: Math.max(to, first + stepMs) };
 }
 
 /** Returns the points with a gap on both sides, which a line cannot show. */
@@ -173,14 +239,21 @@ export function latestValue(values: readonly (number | null)[] | undefined): num
   return values?.slice(-latestPointsMax).findLast((value) => value !== null) ?? null;
 }
 
-/** Returns the value of the point nearest to a time, or null in a gap. */
+/** Returns the value of the point nearest to a time, or null in a gap and well outside the points. */
 export function valueAt(
   times: readonly number[],
   values: readonly (number | null)[] | undefined,
   at: number,
 ): number | null {
-  const index = nearestIndex(times, at);
-  return index === null ? null : (values?.[index] ?? null);
+  return values?.[pointIndex(times, at) ?? -1] ?? null;
+}
+
+/** Like `nearestIndex`, but the first and last point reach only one step beyond their time. */
+export function pointIndex(times: readonly number[], at: number): number | null {
+  const [first = 0, second = first, beforeLast = first, last = first] = [0, 1, -2, -1].map((index) =>
+    times.at(index),
+  );
+  return at < first - (second - first) || at > last + (last - beforeLast) ? null : nearestIndex(times, at);
 }
 
 /** Finds the index of the point nearest to a time by binary search. Returns null if there are no points. */
@@ -199,7 +272,11 @@ export function nearestIndex(times: readonly number[], at: number): number | nul
 
 /** A chart is about 300 px wide, so marks that are closer than 1/150 of the range would touch. */
 const marksMax = 150;
-const tickSteps = [1, 2, 5, 10, 15, 30, 60, 120, 180, 360].map((minutes) => minutes * minuteMs);
+const tickSteps = [
+  ...[secondMs, minuteMs].flatMap((unit) => [1, 2, 5, 10, 15, 30].map((count) => count * unit)),
+  ...[1, 2, 3, 6, 12].map((hours) => hours * hourMs),
+  ...[1, 2, 7, 14].map((days) => days * dayMs),
+];
 
 /** Returns at most `ticksMax` round times for the axis, aligned to the time zone's hours. */
 export function timeTicks(from: number, to: number, ticksMax: number, zoneOffsetMs: number): number[] {
@@ -208,6 +285,16 @@ export function timeTicks(from: number, to: number, ticksMax: number, zoneOffset
   const first = Math.ceil((from + zoneOffsetMs) / step) * step - zoneOffsetMs;
   for (let tick = first; tick <= to; tick += step) ticks.push(tick);
   return ticks;
+}
+
+/** Labels one of `ticks` as precisely as their distance needs. In a range of days, midnight shows the date. */
+export function tickLabel(at: number, ticks: readonly number[], locale: string, zone: Zone): string {
+  const stepMs = ticks.length > 1 ? ticks[1]! - ticks[0]! : at % minuteMs === 0 ? minuteMs : secondMs;
+  if (stepMs < minuteMs) return formatClock(at, locale, zone, 'seconds');
+  const time = formatClock(at, locale, zone, 'minutes');
+  if (stepMs < dayMs && (stepMs < hourMs || time !== '00:00')) return time;
+  // After a change of daylight saving time, a day's tick may be an hour before its midnight.
+  return formatClock(at + hourMs, locale, zone, 'days').split(' ')[0]!;
 }
 
 /** Returns the times at which to draw marks. Marks that are too close to distinguish become one line. */
@@ -222,4 +309,14 @@ export function markTimes(marks: readonly { readonly at: number }[], from: numbe
 /** Returns the members that the URL selects, or all if it has no selection. Unknown names are ignored. */
 export function shownMembers(all: readonly string[], selected: readonly string[] | null): string[] {
   return selected === null ? [...all] : all.filter((name) => selected.includes(name));
+}
+
+/** Returns the selection after one member is toggled. Null selects all, which is also what hiding the last one does. */
+export function toggledMembers(
+  all: readonly { readonly name: string }[],
+  shown: readonly string[],
+  toggled: string,
+): string[] | null {
+  const next = all.map(({ name }) => name).filter((name) => shown.includes(name) !== (name === toggled));
+  return next.length === 0 || next.length === all.length ? null : next;
 }

@@ -1,112 +1,152 @@
 'use client';
 
-import { useMemo } from 'react';
-import { usePlotArea, useXAxisScale, useYAxisScale, useYAxisTicks } from 'recharts';
+import { useChartWidth, usePlotArea } from 'recharts';
+import { useDisplay } from '@/components/ui/display';
+import { zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from './cursor';
-import { lineKey, lonePoints, nearestIndex, type ChartRow, type MemberLineStyle } from './chart-data';
+import {
+  lineKey,
+  lonePoints,
+  pointIndex,
+  tickLabel,
+  timeTicks,
+  type ChartRow,
+  type PlotLine,
+  type TimeRange,
+  type Unit,
+} from './chart-data';
+import { axisLabel, type ValueAxis } from './value-axis';
 
 /**
- * Chart decorations, drawn with recharts' scales. Its own grid, reference lines and tooltip would be an eighth of the
+ * Everything on a chart but its lines. The grid, reference lines and tooltip of recharts would be an eighth of the
  * page's code, and its tooltip can sync with other charts only by redrawing each of them.
  */
 
-export interface ChartBackdropProps {
-  /** The times of the marks within the range. */
-  readonly marks: readonly number[];
-  readonly held: number | null;
+export interface Drawing {
+  readonly range: TimeRange;
+  readonly rows: readonly ChartRow[];
+  readonly lines: readonly PlotLine[];
+  /** One per unit: the first on the left, a second on the right. */
+  readonly axes: readonly ValueAxis[];
 }
 
-/** Drawn behind the lines: the horizontal grid, the marks on the time axis and the pinned time. */
-export function ChartBackdrop({ marks, held }: ChartBackdropProps) {
+/** The room for one label of the time axis, and half the width of the longest. */
+const tickWidthPx = 64;
+const halfLabelPx = 24;
+
+/** Returns null until the chart has a size. */
+function useScales({ range, axes }: Drawing) {
   const area = usePlotArea();
-  const xOf = useXAxisScale();
-  const ticks = useYAxisTicks();
-  if (area === undefined || xOf === undefined) return null;
+  if (area === undefined) return null;
+  const xOf = (at: number) => area.x + ((at - range.from) / (range.to - range.from)) * area.width;
+  const yOf = (value: number, unit: Unit) => {
+    const { ticks } = axes.find((axis) => axis.unit === unit)!;
+    return area.y + area.height * (1 - (value - ticks[0]!) / (ticks.at(-1)! - ticks[0]!));
+  };
+  const timeLine = (at: number | null, stroke: string, dash?: string) =>
+    at !== null &&
+    at >= range.from &&
+    at <= range.to && (
+      <line
+        x1={xOf(at)}
+        x2={xOf(at)}
+        y1={area.y}
+        y2={area.y + area.height}
+        stroke={stroke}
+        strokeDasharray={dash}
+      />
+    );
+  return { area, xOf, yOf, timeLine };
+}
+
+/** Drawn behind the lines: the axes, the grid, the marks and the pinned time. */
+export function ChartBackdrop(
+  props: Drawing & { readonly marks: readonly number[]; readonly held: number | null },
+) {
+  const { range, axes, lines, marks, held } = props;
+  const { locale, zone } = useDisplay();
+  const scales = useScales(props);
+  const width = useChartWidth() ?? 0;
+  if (scales === null) return null;
+  const { area, xOf, yOf, timeLine } = scales;
+  const [left, right] = [area.x, area.x + area.width];
+  const ticksMax = Math.max(2, area.width / tickWidthPx);
+  const ticks = timeTicks(range.from, range.to, ticksMax, zoneOffsetMs(range.to, zone));
   return (
-    <g>
-      {ticks?.map(({ value, coordinate }) => (
-        <line
-          key={String(value)}
-          x1={area.x}
-          x2={area.x + area.width}
-          y1={coordinate}
-          y2={coordinate}
-          stroke="var(--line)"
-        />
-      ))}
+    <g aria-hidden className="tnum" fontSize={11} fill="var(--ink-3)">
+      {axes.map((axis, side) =>
+        axis.ticks.map((value) => {
+          const y = yOf(value, axis.unit);
+          const stroke = value === 0 ? 'var(--line-strong)' : 'var(--line)';
+          return (
+            <g key={`${side} ${value}`}>
+              {side === 0 && (
+                <line x1={left} x2={right} y1={y} y2={y} stroke={stroke} shapeRendering="crispEdges" />
+              )}
+              <text
+                x={side === 0 ? left - 6 : right + 6}
+                y={y + 4}
+                textAnchor={side === 0 ? 'end' : 'start'}
+                fill={side === 0 ? undefined : lines.find(({ unit }) => unit === axis.unit)?.color}
+              >
+                {axisLabel(value, axis, locale)}
+              </text>
+            </g>
+          );
+        }),
+      )}
+      {ticks
+        .filter((at) => xOf(at) + halfLabelPx <= width)
+        .map((at) => (
+          <text key={at} x={xOf(at)} y={area.y + area.height + 16} textAnchor="middle">
+            {tickLabel(at, ticks, locale, zone)}
+          </text>
+        ))}
       {marks.map((at) => (
-        <TimeLine key={at} x={xOf(at)} stroke="var(--warn)" dash="3 3" />
+        <g key={at}>{timeLine(at, 'var(--warn)', '3 3')}</g>
       ))}
-      {held !== null && <TimeLine x={xOf(held)} stroke="var(--accent-text)" />}
+      {timeLine(held, 'var(--accent-text)')}
     </g>
   );
 }
 
-export interface ChartCursorProps {
-  readonly cursor: CursorStore;
-  readonly rows: readonly ChartRow[];
-  readonly lines: number;
-  readonly styles: readonly MemberLineStyle[];
-}
-
-/** Draws the cursor, which all charts share, and the points under it. Their values appear in the chart headings. */
-export function ChartCursor({ cursor, rows, lines, styles }: ChartCursorProps) {
+/** Draws the crosshair, which all charts share, and the points nearest to it. The legend has their values. */
+export function ChartCursor(props: Drawing & { readonly cursor: CursorStore }) {
+  const { cursor, rows, lines } = props;
   const at = useCursor(cursor);
-  const xOf = useXAxisScale();
-  const yOf = useYAxisScale();
-  const times = useMemo(() => rows.map(({ t }) => t), [rows]);
-  const row = at === null ? undefined : rows[nearestIndex(times, at) ?? -1];
-  if (row === undefined || xOf === undefined || yOf === undefined) return null;
-  const x = xOf(row.t);
+  const scales = useScales(props);
+  if (at === null || scales === null) return null;
+  const times = rows.map(({ t }) => t);
+  const row = rows[pointIndex(times, at) ?? -1];
   return (
     <g>
-      <TimeLine x={x} stroke="var(--ink-3)" />
-      {styles.flatMap((style, index) =>
-        Array.from({ length: lines }, (_, line) => {
-          const key = lineKey(line, index);
-          const value = row[key];
-          if (typeof value !== 'number') return null;
-          return <circle key={key} cx={x} cy={yOf(value)} r={2.5} fill={style.color} />;
-        }),
+      {scales.timeLine(at, 'var(--ink-3)')}
+      {lines.map(({ color, unit }, index) => {
+        const value = row?.[lineKey(index)];
+        if (row === undefined || typeof value !== 'number') return null;
+        return <circle key={index} cx={scales.xOf(row.t)} cy={scales.yOf(value, unit)} r={3} fill={color} />;
+      })}
+    </g>
+  );
+}
+
+/** Draws the points that no line connects. An idle member has requests in only a few intervals. */
+export function LonePoints(props: Drawing) {
+  const scales = useScales(props);
+  if (scales === null) return null;
+  return (
+    <g>
+      {props.lines.flatMap(({ color, unit }, index) =>
+        lonePoints(props.rows, lineKey(index)).map(({ t, value }) => (
+          <circle
+            key={`${index} ${t}`}
+            cx={scales.xOf(t)}
+            cy={scales.yOf(value, unit)}
+            r={1.75}
+            fill={color}
+          />
+        )),
       )}
     </g>
   );
-}
-
-export type LonePointsProps = Omit<ChartCursorProps, 'cursor'>;
-
-/** Draws the points that no line connects. An idle member has requests in only a few intervals. */
-export function LonePoints({ rows, lines, styles }: LonePointsProps) {
-  const xOf = useXAxisScale();
-  const yOf = useYAxisScale();
-  const points = useMemo(
-    () =>
-      styles.flatMap(({ color }, index) =>
-        Array.from({ length: lines }, (_, line) => lineKey(line, index)).flatMap((key) =>
-          lonePoints(rows, key).map((point) => ({ ...point, key, color })),
-        ),
-      ),
-    [rows, lines, styles],
-  );
-  if (xOf === undefined || yOf === undefined) return null;
-  return (
-    <g>
-      {points.map(({ t, value, key, color }) => (
-        <circle key={`${key} ${t}`} cx={xOf(t)} cy={yOf(value)} r={1.25} fill={color} />
-      ))}
-    </g>
-  );
-}
-
-interface TimeLineProps {
-  /** Undefined if the time is outside the axis. */
-  readonly x: number | undefined;
-  readonly stroke: string;
-  readonly dash?: string;
-}
-
-function TimeLine({ x, stroke, dash }: TimeLineProps) {
-  const area = usePlotArea();
-  if (area === undefined || x === undefined || x < area.x || x > area.x + area.width) return null;
-  return <line x1={x} x2={x} y1={area.y} y2={area.y + area.height} stroke={stroke} strokeDasharray={dash} />;
 }

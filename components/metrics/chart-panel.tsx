@@ -1,48 +1,101 @@
 'use client';
 
-import { memo, useMemo } from 'react';
+import { Maximize2 } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import type { MetricsResponse } from '@/lib/api/metrics';
-import { ChartValues } from './chart-values';
-import type { CursorStore } from './cursor';
-import { MetricChart } from './metric-chart';
-import { chartRows, type ChartSpec, type MemberLineStyle } from './chart-data';
+import { IconButton } from '@/components/ui/button';
+import { Dialog } from '@/components/ui/dialog';
+import { VisibleText } from '@/components/ui/visible-text';
+import { ChartLegend, LegendTable, type ChartLegendProps } from './chart-legend';
+import type { ChartView } from './chart-view';
+import { useCursor } from './cursor';
+import { CursorTime } from './cursor-time';
+import { Plot } from './plot';
+import { ZoomControls } from './zoom-controls';
 
-export interface ChartPanelProps {
-  readonly spec: ChartSpec;
-  readonly metrics: MetricsResponse;
-  readonly styles: readonly MemberLineStyle[];
-  readonly cursor: CursorStore;
-  readonly held: number | null;
-  readonly onPin: (at: number) => void;
+export interface ChartPanelProps extends ChartLegendProps {
+  /** Identifies the enlarged chart in the address. */
+  readonly id: string;
+  readonly title: string;
+  /** The unit, and how to read the chart. */
+  readonly note: string;
+  readonly actions?: ReactNode;
+  /** A row between the title and the chart. */
+  readonly controls?: ReactNode;
+  /** Replaces the chart if there is nothing to draw. */
+  readonly empty?: ReactNode;
 }
 
-/** One chart with its name, its unit, and the values under the cursor or else the latest values. */
-export const ChartPanel = memo(function ChartPanel(props: ChartPanelProps) {
-  const { spec, metrics, styles, cursor, held, onPin } = props;
+/** One chart with its name, its unit and its legend. It can be enlarged. */
+export function ChartPanel(props: ChartPanelProps) {
+  const { id, title, note, actions, controls, view } = props;
   const t = useTranslations('metrics');
-  const rows = useMemo(() => chartRows(metrics.times, metrics.members, spec), [metrics, spec]);
-  const note = spec.note === undefined ? t(`units.${spec.unit}`) : t(`notes.${spec.note}`);
+  const { state } = view;
   return (
-    <section className="min-w-0 rounded-base border border-line bg-surface pt-2 pb-1">
-      <header className="px-3">
-        <div className="flex items-baseline gap-2">
-          <h2 className="truncate text-sm">{t(`charts.${spec.id}`)}</h2>
-          <span className="truncate text-xs text-ink-3">{note}</span>
+    <section className="flex min-w-0 flex-col rounded-base border border-line bg-surface">
+      <header className="flex items-start pt-1 pr-1 pl-3">
+        <div className="min-w-0 grow pt-1">
+          <h3 className="truncate text-sm" title={title}>
+            <VisibleText text={title} />
+          </h3>
+          <p className="flex h-4 justify-between gap-2 text-xs text-ink-3">
+            <span className="truncate" title={note}>
+              {note}
+            </span>
+            <ValuesTime view={view} />
+          </p>
         </div>
-        <ChartValues spec={spec} metrics={metrics} styles={styles} cursor={cursor} />
+        <IconButton icon={Maximize2} label={t('enlarge')} onClick={() => state.enlarge(id)} />
+        {actions}
       </header>
-      <MetricChart
-        spec={spec}
-        rows={rows}
-        from={metrics.from}
-        to={metrics.to}
-        marks={metrics.marks}
-        styles={styles}
-        cursor={cursor}
-        held={held}
-        onPin={onPin}
-      />
+      {controls !== undefined && <div className="px-3 pt-1.5">{controls}</div>}
+      <div className="relative mt-1 h-36">
+        <PanelPlot {...props} />
+      </div>
+      <ChartLegend {...props} />
+      <Dialog
+        size="wide"
+        open={state.chart === id}
+        onOpenChange={() => state.enlarge(null)}
+        title={<VisibleText text={title} />}
+        description={note}
+      >
+        <div className="flex flex-wrap items-center gap-2">
+          {controls}
+          <span className="ml-auto">
+            <ValuesTime view={view} />
+          </span>
+          <ZoomControls state={state} range={view.range} />
+        </div>
+        <div className="relative my-2 h-[42vh] min-h-44">
+          <PanelPlot {...props} isLarge />
+        </div>
+        <LegendTable {...props} />
+      </Dialog>
     </section>
   );
-});
+}
+
+function PanelPlot({ title, view, times, members, empty, isLarge }: ChartPanelProps & { isLarge?: boolean }) {
+  if (empty !== undefined)
+    return <div className="flex h-full items-center justify-center px-4 text-center text-ink-2">{empty}</div>;
+  return (
+    <Plot
+      title={title}
+      range={view.range}
+      times={times}
+      lines={members.flatMap(({ style, lines }) => (view.shown.includes(style.name) ? lines : []))}
+      marks={view.marks}
+      held={view.held}
+      isLarge={isLarge}
+      cursor={view.cursor}
+      onPin={view.state.setAt}
+      onZoom={view.state.zoomBetween}
+    />
+  );
+}
+
+function ValuesTime({ view }: { readonly view: ChartView }) {
+  const at = useCursor(view.cursor) ?? view.held;
+  return at !== null && <CursorTime at={at} />;
+}

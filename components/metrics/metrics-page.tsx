@@ -1,29 +1,34 @@
 'use client';
 
-import { ChartLine, Database, ListFilter, TriangleAlert } from 'lucide-react';
+import { useQueryClient } from '@tanstack/react-query';
+import { ChartLine, Database, ListFilter, PinOff, Plus, TriangleAlert } from 'lucide-react';
 import dynamic from 'next/dynamic';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { useDisplay } from '@/components/ui/display';
-import { formatAbsolute } from '@/lib/base/format';
+import { Button } from '@/components/ui/button';
 import { Page, PageHeader } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import { Time } from '@/components/ui/time';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { metricsPollMs, useMetrics } from '@/lib/queries/metrics';
+import { chartsPollMs, useMetrics } from '@/lib/queries/metrics';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { useTimeline } from '@/lib/queries/timeline';
 import { ChartsSkeleton } from './charts-skeleton';
 import { MemberFilter } from './member-filter';
 import { MetricsToolbar } from './metrics-toolbar';
-import { memberLineStyles, shownMembers } from './chart-data';
+import { drawnRange, memberLineStyles, shownMembers } from './chart-data';
 import { useMetricsState, views, type MetricsState } from './use-metrics-state';
-import { ValueTable } from './value-table';
+import { ZoomControls } from './zoom-controls';
 
-// Only this page needs the charting library, and it loads after the page itself.
+// The charting library loads after the page itself.
 const ChartGrid = dynamic(() => import('./chart-grid').then((module) => module.ChartGrid), {
   ssr: false,
   loading: () => <ChartsSkeleton />,
 });
+
+const KeyPicker = dynamic(() => import('./key-picker').then((module) => module.KeyPicker), { ssr: false });
 
 const TimelineView = dynamic(() => import('./timeline/timeline-view').then((module) => module.TimelineView), {
   ssr: false,
@@ -36,6 +41,9 @@ export function MetricsPage({ cluster }: { readonly cluster: string }) {
   const state = useMetricsState();
   const refresh = useRefreshChoice();
   const { data, error, refetch } = useMetrics(cluster, { ...state, refresh });
+  // The events are above the charts, which would move down if they were drawn first.
+  const { isPending, failureCount } = useTimeline(cluster, { ...state, refresh });
+  const awaitsEvents = isPending && failureCount === 0;
   return (
     <Page>
       <PageHeader title={t('title')}>
@@ -54,7 +62,7 @@ export function MetricsPage({ cluster }: { readonly cluster: string }) {
       </PageHeader>
       {state.view === 'timeline' ? (
         <TimelineView cluster={cluster} state={state} />
-      ) : data !== undefined ? (
+      ) : data !== undefined && !awaitsEvents ? (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
           <MetricsBody cluster={cluster} metrics={data} state={state} />
@@ -71,13 +79,16 @@ export function MetricsPage({ cluster }: { readonly cluster: string }) {
 /** A separate component, so that the page does not redraw all charts whenever a request starts or ends. */
 function MetricsRefresh({ cluster, state }: { readonly cluster: string; readonly state: MetricsState }) {
   const refresh = useRefreshChoice();
-  const { isFetching, dataUpdatedAt, refetch } = useMetrics(cluster, { ...state, refresh });
+  const client = useQueryClient();
+  const { data, isFetching, dataUpdatedAt } = useMetrics(cluster, { ...state, refresh });
+  const refetch = () =>
+    ['metrics', 'timeline'].forEach((name) => void client.invalidateQueries({ queryKey: [name, cluster] }));
   return (
     <RefreshControl
       at={dataUpdatedAt}
       busy={isFetching}
-      everyMs={metricsPollMs[state.range]}
-      onRefresh={() => void refetch()}
+      everyMs={chartsPollMs(state.range, data)}
+      onRefresh={refetch}
       choice={refresh}
       onChoice={setRefreshChoice}
     />
@@ -97,38 +108,56 @@ function MetricsBody({
   const names = metrics.members.map(({ name }) => name);
   const shown = shownMembers(names, state.members);
   const styles = memberLineStyles(names);
-  const members = metrics.members.filter(({ name }) => shown.includes(name));
-  const shownStyles = styles.filter(({ name }) => shown.includes(name));
+  const range = drawnRange(metrics);
   const sampled = metrics.members.some(({ series }) =>
     Object.values(series).some((values) => values?.some((value) => value !== null)),
   );
   return (
     <>
       <SourceNote metrics={metrics} />
-      <MemberFilter metrics={metrics} styles={styles} shown={shown} onChange={state.setMembers} />
+      <div className="flex flex-wrap items-start justify-between gap-2">
+        <MemberFilter styles={styles} shown={shown} onChange={state.setMembers} />
+        <div className="ml-auto flex flex-wrap items-center justify-end gap-1">
+          {state.at !== null && (
+            <Button icon={PinOff} onClick={() => state.setAt(null)}>
+              {t('unpin')}
+            </Button>
+          )}
+          <ZoomControls state={state} range={range} />
+          <AddChart cluster={cluster} state={state} />
+        </div>
+      </div>
       {!sampled ? (
         <NoSamples metrics={metrics} />
-      ) : members.length === 0 ? (
+      ) : shown.length === 0 ? (
         <EmptyState icon={ListFilter} title={t('nothingShown')}>
           {t('nothingShownNext')}
         </EmptyState>
       ) : (
-        <>
-          <ChartGrid
-            cluster={cluster}
-            state={state}
-            metrics={{ ...metrics, members }}
-            styles={shownStyles}
-            held={state.at}
-            onPin={state.setAt}
-          />
-          <ValueTable
-            metrics={{ ...metrics, members }}
-            styles={shownStyles}
-            at={state.at}
-            onUnpin={() => state.setAt(null)}
-          />
-        </>
+        <ChartGrid
+          cluster={cluster}
+          state={state}
+          metrics={metrics}
+          range={range}
+          styles={styles}
+          shown={shown}
+        />
+      )}
+    </>
+  );
+}
+
+function AddChart({ cluster, state }: { readonly cluster: string; readonly state: MetricsState }) {
+  const t = useTranslations('metrics.keys');
+  // Null until the first use, when the picker's code loads.
+  const [isOpen, setIsOpen] = useState<boolean | null>(null);
+  return (
+    <>
+      <Button icon={Plus} onClick={() => setIsOpen(true)}>
+        {t('add')}
+      </Button>
+      {isOpen !== null && (
+        <KeyPicker cluster={cluster} state={state} open={isOpen} onClose={() => setIsOpen(false)} />
       )}
     </>
   );
@@ -163,16 +192,15 @@ function SourceNote({ metrics }: { readonly metrics: MetricsResponse }) {
   );
 }
 
-/** The empty state: the console has only just started sampling, or the range ends before its first sample. */
+/** The empty state: no member has answered yet, or the range has no sample. */
 function NoSamples({ metrics }: { readonly metrics: MetricsResponse }) {
   const t = useTranslations('metrics');
-  const { locale, zone } = useDisplay();
-  const before = metrics.oldest !== null && metrics.oldest > metrics.to;
+  const { oldest } = metrics;
   return (
-    <EmptyState icon={ChartLine} title={before ? t('emptyRange') : t('gathering')}>
-      {before && metrics.oldest !== null
-        ? t('emptyRangeNext', { time: formatAbsolute(metrics.oldest, locale, zone) })
-        : t('gatheringNext', { seconds: String(metrics.sampleEveryMs / 1000) })}
+    <EmptyState icon={ChartLine} title={t(oldest === null ? 'gathering' : 'emptyRange')}>
+      {oldest === null
+        ? t('gatheringNext', { seconds: String(metrics.sampleEveryMs / 1000) })
+        : t.rich('emptyRangeNext', { time: () => <Time at={oldest} /> })}
     </EmptyState>
   );
 }

@@ -5,8 +5,10 @@ import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
-import { formatClock } from '@/lib/base/format';
+import { formatDuration } from '@/lib/base/format';
 import { Segmented } from '@/components/ui/segmented';
+import { Time } from '@/components/ui/time';
+import type { MetricRange } from '@/lib/api/metrics';
 import { ranges, type MetricsState } from './use-metrics-state';
 
 export interface MetricsToolbarProps {
@@ -19,28 +21,32 @@ export interface MetricsToolbarProps {
 
 export function MetricsToolbar({ state, longHistory, children }: MetricsToolbarProps) {
   const t = useTranslations('metrics');
-  const { locale, zone } = useDisplay();
+  const { locale } = useDisplay();
+  const { from, to } = state;
   return (
     <>
-      {state.to !== null && (
-        <span className="tnum text-xs text-ink-2">
-          {t('until', { time: formatClock(state.to, locale, zone, 'days') })}
-        </span>
-      )}
-      <Segmented
+      <Segmented<MetricRange | 'zoomed'>
         label={t('range')}
-        value={state.range}
-        onChange={state.setRange}
+        value={from === null ? state.range : 'zoomed'}
+        onChange={(range) => range !== 'zoomed' && state.setRange(range)}
         options={ranges
           .filter((range) => range !== '30d' || longHistory || state.range === range)
           .map((range) => ({ value: range, label: t(`ranges.${range}`) }))}
       />
-      {state.to !== null ? (
-        <Button icon={ChevronsRight} onClick={state.follow}>
-          {t('follow')}
-        </Button>
-      ) : (
+      {to === null ? (
         children
+      ) : (
+        <>
+          <span className="text-xs text-ink-2">
+            {t.rich('until', {
+              span: from === null ? t(`ranges.${state.range}`) : formatDuration(to - from, locale),
+              time: () => <Time at={to} />,
+            })}
+          </span>
+          <Button icon={ChevronsRight} onClick={state.follow}>
+            {t('follow')}
+          </Button>
+        </>
       )}
     </>
   );

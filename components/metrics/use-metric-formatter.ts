@@ -2,18 +2,17 @@
 
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
-import { formatBytes, formatCompact, formatMeasure } from '@/lib/base/format';
+import { formatBytes, formatMeasure } from '@/lib/base/format';
 import type { Unit } from './chart-data';
 
-/** Formats a value with its unit. `bare` omits a unit that the heading shows, and `axis` is the short form. */
-export function useMetricFormatter(): (value: number, unit: Unit, form?: 'full' | 'bare' | 'axis') => string {
+/** Formats a value with its unit, and a gap as a dash. `bare` omits a unit that the heading shows. */
+export function useMetricFormatter(): (value: number | null, unit: Unit, form?: 'full' | 'bare') => string {
   const { locale } = useDisplay();
-  const t = useTranslations('metrics.units');
+  const t = useTranslations('metrics.values');
   return (value, unit, form = 'full') => {
+    if (value === null) return '–';
     if (unit === 'bytes') return formatBytes(value, locale);
-    if (form === 'axis') return value < 10 ? formatMeasure(value, locale) : formatCompact(value, locale);
     const number = formatMeasure(value, locale);
-    if (form === 'bare') return number;
-    return unit === 'ms' ? `${number} ${t('ms')}` : unit === 'perSecond' ? `${number}/s` : number;
+    return form === 'full' && (unit === 'ms' || unit === 'perSecond') ? t(unit, { value: number }) : number;
   };
 }

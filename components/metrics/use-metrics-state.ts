@@ -1,25 +1,45 @@
 'use client';
 
-import { parseAsArrayOf, parseAsInteger, parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
+import {
+  createParser,
+  parseAsArrayOf,
+  parseAsInteger,
+  parseAsString,
+  parseAsStringLiteral,
+  useQueryStates,
+} from 'nuqs';
 import type { MetricRange } from '@/lib/api/metrics';
+import { consoleTime } from '@/lib/base/console-clock';
+import { chartedKeyText, parseChartedKeys, type ChartedKey } from './charted-keys';
+import { parseZoom, zoomBetween, zoomText } from './zoom';
 
 // A copy of the API's ranges, in order. Importing them would add the schema parser to the bundle.
 export const ranges = ['5m', '15m', '1h', '6h', '24h', '7d', '30d'] as const satisfies readonly MetricRange[];
 
 export const views = ['charts', 'timeline'] as const;
-export type MetricsView = (typeof views)[number];
+type MetricsView = (typeof views)[number];
 
 export interface MetricsState {
   readonly view: MetricsView;
   /** The kinds of timeline entries to show, or null for all. */
   readonly kinds: string[] | null;
   readonly range: MetricRange;
+  /** The start of the range while zoomed, and otherwise null. */
+  readonly from: number | null;
   /** The end of the range, or null to follow the current time. */
   readonly to: number | null;
   /** The members to show, or null for all. */
   readonly members: string[] | null;
   /** The time pinned in the table of values, or null for the latest values. */
   readonly at: number | null;
+  readonly keys: readonly ChartedKey[];
+  /** The id of the enlarged chart. */
+  readonly chart: string | null;
+  readonly zoomBetween: (one: number, other: number) => void;
+  /** Returns to the range before the first zoom. */
+  readonly resetZoom: () => void;
+  readonly setKeys: (keys: readonly ChartedKey[]) => void;
+  readonly enlarge: (chart: string | null) => void;
   readonly setRange: (range: MetricRange) => void;
   readonly follow: () => void;
   readonly setMembers: (members: string[] | null) => void;
@@ -30,23 +50,41 @@ export interface MetricsState {
   readonly showCharts: (at: number) => void;
 }
 
+const parseAsZoom = createParser({
+  parse: parseZoom,
+  serialize: zoomText,
+  eq: (left, right) => zoomText(left) === zoomText(right),
+});
+const push = { history: 'push' } as const;
+
 export function useMetricsState(): MetricsState {
-  const [query, setQuery] = useQueryStates({
+  const [{ zoom, keys, ...query }, setQuery] = useQueryStates({
     view: parseAsStringLiteral(views).withDefault('charts'),
     kinds: parseAsArrayOf(parseAsString),
     range: parseAsStringLiteral(ranges).withDefault('15m'),
     to: parseAsInteger,
     members: parseAsArrayOf(parseAsString),
     at: parseAsInteger,
+    zoom: parseAsZoom,
+    keys: parseAsArrayOf(parseAsString),
+    chart: parseAsString,
   });
   return {
     ...query,
-    setRange: (range) => void setQuery({ range }, { history: 'push' }),
-    follow: () => void setQuery({ to: null, at: null }, { history: 'push' }),
+    from: zoom?.from ?? null,
+    to: zoom?.to ?? query.to,
+    keys: parseChartedKeys(keys ?? []),
+    zoomBetween: (one, other) =>
+      void setQuery({ zoom: zoomBetween(one, other, consoleTime(Date.now())) }, push),
+    resetZoom: () => void setQuery({ zoom: null }, push),
+    setKeys: (next) => void setQuery({ keys: next.length === 0 ? null : next.map(chartedKeyText) }),
+    enlarge: (chart) => void setQuery({ chart }, chart === null ? {} : push),
+    setRange: (range) => void setQuery({ range, zoom: null }, push),
+    follow: () => void setQuery({ to: null, at: null, zoom: null }, push),
     setMembers: (members) => void setQuery({ members }),
     setAt: (at) => void setQuery({ at: at === null ? null : Math.round(at) }),
-    setView: (view) => void setQuery({ view }, { history: 'push' }),
+    setView: (view) => void setQuery({ view }, push),
     setKinds: (kinds) => void setQuery({ kinds }),
-    showCharts: (at) => void setQuery({ view: 'charts', at: Math.round(at) }, { history: 'push' }),
+    showCharts: (at) => void setQuery({ view: 'charts', at: Math.round(at) }, push),
   };
 }

@@ -1,25 +1,23 @@
 'use client';
 
-import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
-import { formatAbsolute } from '@/lib/base/format';
+import { formatDuration } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Table, type Column } from '@/components/ui/table';
+import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
 import type { MetricsResponse } from '@/lib/api/metrics';
-import { latestValue, unitOf, valueAt, type MemberLineStyle } from './chart-data';
+import { latestValue, unitOf, valueAt } from './chart-data';
+import type { ChartView } from './chart-view';
 import { Swatch } from './swatch';
 import { useMetricFormatter } from './use-metric-formatter';
 import { seriesNames, type SeriesName, type SpanName } from '@/lib/api/measures';
 
-export interface ValueTableProps {
+interface ValueTableProps {
+  /** Contains only the selected members. */
   readonly metrics: MetricsResponse;
-  readonly styles: readonly MemberLineStyle[];
-  /** The pinned time, or null for the latest values. */
-  readonly at: number | null;
-  readonly onUnpin: () => void;
+  readonly view: ChartView;
 }
 
 type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
@@ -27,43 +25,46 @@ type TableSeries = Exclude<SeriesName, `${SpanName}Median`>;
 const tableSeries = seriesNames.filter((name): name is TableSeries => !name.endsWith('Median'));
 
 /** The charts as a table, with a row per metric and a column per member. */
-export function ValueTable({ metrics, styles, at, onUnpin }: ValueTableProps) {
+export function ValueTable({ metrics, view: { styles, held, state } }: ValueTableProps) {
   const t = useTranslations('metrics');
-  const { locale, zone } = useDisplay();
+  const { locale } = useDisplay();
   const formatValue = useMetricFormatter();
   const rows = tableSeries.filter((series) =>
     metrics.members.some((member) => member.series[series] !== undefined),
   );
-  const columns = useMemo<readonly Column<TableSeries>[]>(
-    () => [
-      { key: 'metric', head: t('table.metric'), cell: (series) => t(`series.${series}`) },
-      ...metrics.members.map((member, index) => ({
+  const columns: Column<TableSeries>[] = [
+    { key: 'metric', head: t('table.metric'), phone: 'title', cell: (series) => t(`series.${series}`) },
+    ...metrics.members.map((member) => {
+      const style = styles.find(({ name }) => name === member.name)!;
+      return {
         key: member.name,
         numeric: true,
         head: (
-          <span className="inline-flex items-center gap-1.5 font-mono">
-            {styles[index] !== undefined && <Swatch look={styles[index]} />}
-            {member.name}
+          <span title={member.name} className="inline-flex items-center gap-1.5">
+            <Swatch look={style} />
+            {style.label}
           </span>
         ),
         cell: (series: TableSeries) => {
           const values = member.series[series];
-          const value = at === null ? latestValue(values) : valueAt(metrics.times, values, at);
+          const value = held === null ? latestValue(values) : valueAt(metrics.times, values, held);
           return value === null ? <Unknown /> : formatValue(value, unitOf(series));
         },
-      })),
-    ],
-    [metrics, styles, at, t, formatValue],
-  );
-  const title = at === null ? t('table.latest') : t('table.at', { time: formatAbsolute(at, locale, zone) });
+      };
+    }),
+  ];
+  const unpinned = t(state.to === null ? 'table.latest' : 'table.last');
+  const resolution = {
+    sample: formatDuration(metrics.sampleEveryMs, locale),
+    step: formatDuration(metrics.stepMs, locale),
+  };
   return (
     <Panel
       flush
-      title={title}
-      note={at === null ? t('table.hint') : undefined}
-      actions={at !== null && <Button onClick={onUnpin}>{t('table.release')}</Button>}
+      title={held === null ? unpinned : t.rich('table.at', { time: () => <Time at={held} /> })}
+      note={`${t('every', resolution)} ${t('table.hint')}`}
     >
-      <Table label={title} columns={columns} rows={rows} rowKey={(series) => series} />
+      <Table label={t('table.label')} columns={columns} rows={rows} rowKey={(series) => series} />
     </Panel>
   );
 }

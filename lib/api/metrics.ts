@@ -1,10 +1,11 @@
 import { z } from 'zod';
 import { epochMs } from './common';
+import { ApiError } from './errors';
 import { seriesNames } from '@/lib/api/measures';
 
 /**
  * GET /metrics?range=5m&to= : the console's samples, at most `pointsMax` per series. If the range starts before them
- * and a Prometheus server is configured, the data comes from there.
+ * and a Prometheus server is configured, the data comes from there. With `key`, it also returns any mntr key.
  */
 export const metricRanges = {
   '5m': 300_000,
@@ -22,7 +23,42 @@ export const metricsQuery = z.object({
   range: z.enum(Object.keys(metricRanges) as [MetricRange, ...MetricRange[]]).default('15m'),
   /** End of the range, epoch ms; now when absent. */
   to: z.coerce.number().int().positive().optional(),
+  from: z.coerce
+    .number()
+    .int()
+    .positive()
+    .optional()
+    .describe('The start of the range in epoch ms, at most 30 days before its end. Replaces `range`.'),
 });
+
+/** Returns the times that a query asks for. */
+export function windowOf(query: z.output<typeof metricsQuery>, now: number): { from: number; to: number } {
+  const { to = now, from = to - metricRanges[query.range] } = query;
+  if (from < to && to - from <= metricRanges['30d']) return { from, to };
+  throw new ApiError('BAD_REQUEST', 'The query is not valid: from must be before to, by at most 30 days.');
+}
+
+const flag = z.enum(['true', 'false']).optional();
+const isSeriesList = (text: string) =>
+  text === '' || text.split(',').every((name) => (seriesNames as readonly string[]).includes(name));
+
+export const chartsQuery = metricsQuery.extend({
+  fit: flag.describe('Starts the range at the first sample if that is later, which gives finer points.'),
+  series: z
+    .string()
+    .max(1_000)
+    .refine(isSeriesList, { error: 'must be names of series, separated by commas' })
+    .optional()
+    .describe('The series to return, separated by commas. All if absent, and none if empty.'),
+  key: z.string().min(1).max(400).optional().describe('Any mntr key, such as `zk_proposal_count`.'),
+  keys: flag.describe('Lists the numeric mntr keys that the members report.'),
+});
+export type ChartsQuery = z.output<typeof chartsQuery>;
+
+/** A counter only increases until the member restarts or its statistics are reset. */
+const keyKind = z.enum(['counter', 'gauge', 'unknown']);
+export type KeyKind = z.infer<typeof keyKind>;
+const values = z.array(z.number().nullable());
 
 export const metricsResponse = z.object({
   from: epochMs,
@@ -34,7 +70,7 @@ export const metricsResponse = z.object({
     z.object({
       name: z.string(),
       /** One value per entry of `times`. Null is drawn as a gap. */
-      series: z.partialRecord(z.enum(seriesNames), z.array(z.number().nullable())),
+      series: z.partialRecord(z.enum(seriesNames), values),
     }),
   ),
   /** Member events in the range, drawn as vertical marks. */
@@ -50,5 +86,19 @@ export const metricsResponse = z.object({
   sourceNotes: z.array(z.string()).default([]),
   /** Whether a Prometheus server is configured, so that ranges beyond the console's samples have data. */
   longHistory: z.boolean(),
+  /** Keys that name top-level znodes need the permission to read the whole tree. */
+  keys: z.array(z.object({ name: z.string(), kind: keyKind })).optional(),
+  key: z
+    .object({
+      name: z.string(),
+      kind: keyKind,
+      /** The time of its oldest value, or null if there is none. The history is in memory, and at most 6 hours long. */
+      since: epochMs.nullable(),
+      /** Not evenly spaced. */
+      times: z.array(epochMs),
+      /** `rates` has the increase per second since the previous time. */
+      members: z.array(z.object({ name: z.string(), values, rates: values })),
+    })
+    .optional(),
 });
 export type MetricsResponse = z.infer<typeof metricsResponse>;

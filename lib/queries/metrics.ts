@@ -1,11 +1,14 @@
-import { keepPreviousData, queryOptions, useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
+import type { SeriesName } from '@/lib/api/measures';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
 export interface MetricsOptions {
   readonly range: MetricRange;
+  /** Replaces `range` while a chart is zoomed. */
+  readonly from?: number | null;
   /** The end of the range. Null means now. */
   readonly to: number | null;
   readonly refresh: RefreshChoice;
@@ -22,17 +25,37 @@ export const metricsPollMs: Readonly<Record<MetricRange, number>> = {
   '30d': 300_000,
 };
 
-export function metricsQuery(cluster: string, { range, to, refresh }: MetricsOptions) {
-  return queryOptions({
-    queryKey: ['metrics', cluster, range, to],
-    queryFn: ({ signal }) =>
-      request<MetricsResponse>(apiPaths.metrics(cluster, range, to ?? undefined), { signal }),
-    refetchInterval: to === null && refreshEvery(refresh, metricsPollMs[range]),
+/** A young cluster has finer points than its range suggests, and is polled as often as it gets one. */
+export function chartsPollMs(range: MetricRange, metrics: MetricsResponse | undefined): number {
+  return Math.min(metricsPollMs[range], Math.max(metricsPollMs['5m'], metrics?.stepMs ?? Infinity));
+}
+
+function useMetricsRoute(
+  cluster: string,
+  { range, from, to, refresh }: MetricsOptions,
+  selection: Readonly<Record<string, string | undefined>>,
+) {
+  const query = { range, from: from ?? undefined, to: to ?? undefined, fit: 'true', ...selection };
+  return useQuery({
+    queryKey: ['metrics', cluster, query],
+    queryFn: ({ signal }) => request<MetricsResponse>(apiPaths.of(cluster, 'metrics', query), { signal }),
+    refetchInterval: ({ state }) => to === null && refreshEvery(refresh, chartsPollMs(range, state.data)),
     refetchOnWindowFocus: refresh !== 'off',
     placeholderData: keepPreviousData,
   });
 }
 
-export function useMetrics(cluster: string, options: MetricsOptions) {
-  return useQuery(metricsQuery(cluster, options));
+/** Without `series`, it loads all of them. */
+export function useMetrics(cluster: string, options: MetricsOptions, series?: readonly SeriesName[]) {
+  return useMetricsRoute(cluster, options, { series: series?.join(',') });
+}
+
+/** The reply's `key` has the history of one mntr key. */
+export function useKeyMetrics(cluster: string, options: MetricsOptions, key: string) {
+  return useMetricsRoute(cluster, options, { series: '', key });
+}
+
+/** The reply's `keys` lists what the members report. */
+export function useReportedKeys(cluster: string) {
+  return useMetricsRoute(cluster, { range: '5m', to: null, refresh: 'auto' }, { series: '', keys: 'true' });
 }

@@ -8,6 +8,7 @@ import {
   hasData,
   latestValue,
   lineKey,
+  linesOf,
   lonePoints,
   markTimes,
   memberLineStyles,
@@ -16,14 +17,23 @@ import {
   sinceResetSpecs,
   timeTicks,
   valueAt,
+  type ChartSpec,
 } from '@/components/metrics/chart-data';
 import { sparkSegments } from '@/components/ui/spark';
 import { ranges } from '@/components/metrics/use-metrics-state';
-import { metricRanges } from '@/lib/api/metrics';
+import { metricRanges, type MetricsResponse } from '@/lib/api/metrics';
 import { seriesNames } from '@/lib/api/measures';
 
 const reads = sinceResetSpecs.find(({ id }) => id === 'readsAll')!;
 const latency = sinceResetSpecs.find(({ id }) => id === 'latencyAll')!;
+
+function rowsOf(times: number[], members: MetricsResponse['members'], spec: ChartSpec) {
+  const styles = memberLineStyles(members.map(({ name }) => name));
+  return chartRows(
+    times,
+    members.flatMap((member, index) => linesOf(member, styles[index]!, spec)),
+  );
+}
 
 test('every series of the contract is drawn on some chart and has a unit', () => {
   const drawn = [...chartSpecs, ...sinceResetSpecs].flatMap(({ lines, band }) => [...lines, ...(band ?? [])]);
@@ -36,7 +46,7 @@ test('the ranges offered are those of the contract', () => {
 
 describe('rows of a chart', () => {
   test('a gap is null, never zero, and a series a member lacks is all gap', () => {
-    const rows = chartRows(
+    const rows = rowsOf(
       [1, 2],
       [
         { name: 'a', series: { latencyAvg: [3, null] } },
@@ -45,23 +55,23 @@ describe('rows of a chart', () => {
       latency,
     );
     expect(rows).toEqual([
-      { t: 1, [lineKey(0, 0)]: 3, [lineKey(0, 1)]: null },
-      { t: 2, [lineKey(0, 0)]: null, [lineKey(0, 1)]: null },
+      { t: 1, [lineKey(0)]: 3, [lineKey(1)]: null },
+      { t: 2, [lineKey(0)]: null, [lineKey(1)]: null },
     ]);
   });
   test('a band stands only where both its edges are known', () => {
     const series = { readP50: [1, 1], readP95: [2, 2], readP99: [3, null] };
-    const rows = chartRows([1, 2], [{ name: 'a', series }], reads);
+    const rows = rowsOf([1, 2], [{ name: 'a', series }], reads);
     expect(rows.map((row) => row[bandKey(0)])).toEqual([[1, 3], null]);
   });
   test('keys hold no dot, so that host names cannot be read as paths into an object', () => {
-    const [row] = chartRows([1], [{ name: '10.0.0.1:2181', series: { latencyAvg: [1] } }], latency);
+    const [row] = rowsOf([1], [{ name: '10.0.0.1:2181', series: { latencyAvg: [1] } }], latency);
     expect(Object.keys(row!).every((key) => /^[a-z0-9]+$/.test(key))).toBe(true);
   });
   test('a value between two gaps is a point of its own', () => {
     const series = { latencyAvg: [1, null, 3, null, 5, 6] };
-    const rows = chartRows([1, 2, 3, 4, 5, 6], [{ name: 'a', series }], latency);
-    expect(lonePoints(rows, lineKey(0, 0)).map(({ value }) => value)).toEqual([1, 3]);
+    const rows = rowsOf([1, 2, 3, 4, 5, 6], [{ name: 'a', series }], latency);
+    expect(lonePoints(rows, lineKey(0)).map(({ value }) => value)).toEqual([1, 3]);
   });
   test('a chart of nothing but gaps is not drawn', () => {
     expect(hasData([{ name: 'a', series: { latencyAvg: [null, null] } }], latency)).toBe(false);

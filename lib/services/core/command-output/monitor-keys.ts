@@ -61,3 +61,16 @@ export function withDefaultNames(figures: ReadonlyMap<string, string>): Map<stri
   for (const [key, value] of figures) names.add(key, value);
   return names.all();
 }
+
+/** Removes the names that `withDefaultNames` adds for keys like `znode_count`, which are not the count of a summary. */
+export function withoutAliases(values: ReadonlyMap<string, string>): Map<string, string> {
+  const isAlias = (name: string) => values.has(`${name}_count`) && !values.has(`${name}_sum`);
+  return new Map([...values].filter(([key]) => !key.startsWith('cnt_') || !isAlias(key.slice(4))));
+}
+
+/** Returns mntr's keys as the member reports them, without `zk_`. A truncated last line is left out. */
+export function reportedKeys(text: string): Map<string, string> {
+  return new Map(
+    Array.from(text.matchAll(/^zk_([^\t\n]+)\t(.*)\r?\n/gm), ([, key, value]) => [key!, value!]),
+  );
+}

@@ -4,10 +4,11 @@ import { type Member, memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { WordError, sendFourLetterWord, type WordAnswer } from '../four-letter/send';
-import { mntrLinesPattern } from '../command-output/monitor-keys';
+import { mntrLinesPattern, reportedKeys, withoutAliases } from '../command-output/monitor-keys';
 import { parseMntr, parseSrvr } from '../command-output/state';
 import { keeperRefusal, replyKind, whitelistLine } from '../command-output/refusals';
 import { adminCommand, type AdminTarget, hasOtherOwner } from './admin-server';
+import type { Monitor } from './monitors';
 import { prometheusMonitor } from './prometheus';
 import {
   fromMonitor,
@@ -37,6 +38,8 @@ export interface ProbeTarget extends AdminTarget {
   readonly metricsProvider: string | null;
   /** Whether the console's session is on this member now. */
   readonly holdsSession: boolean;
+  /** Receives all metrics, if the member reports them. */
+  readonly onMonitor?: (monitor: Monitor) => void;
 }
 
 type WordResult = { readonly kind: 'answer' | 'refused' | 'notServing'; readonly text: string } | WordError;
@@ -85,6 +88,7 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   const [mntr, srvr] = await Promise.all([ask(target, 'mntr'), ask(target, 'srvr')]);
   const srvrLines = isAnswer(srvr) ? parseSrvr(srvr.text) : null;
   if (isAnswer(mntr)) {
+    target.onMonitor?.({ at: startedAt, read: () => reportedKeys(mntr.text) });
     const values = parseMntr(mntr.text, probedLines);
     const role = roleOf(values.get('server_state') ?? srvrLines?.mode);
     const zxid = srvrLines?.zxid ?? null;
@@ -96,7 +100,7 @@ export async function probeMember(target: ProbeTarget): Promise<ProbeReading> {
   if (fault !== null && fault.kind !== 'silent') {
     return finish(target.holdsSession ? sessionOnly(fault) : down(fault));
   }
-  return finish(await withoutMntr(target, srvrLines, fault, mntr));
+  return finish(await withoutMntr(target, srvrLines, fault, mntr, startedAt));
 }
 
 function isNotServing(result: WordResult): boolean {
@@ -154,11 +158,13 @@ async function withoutMntr(
   srvr: ReturnType<typeof parseSrvr> | null,
   fault: WordError | null,
   mntr: WordResult,
+  at: number,
 ): Promise<ReadingParts> {
   const name = memberName(target.member);
   const noMntr = mntrBlindSpot(name, mntr, productNameOf(srvr?.version ?? null));
   const admin = await adminCommand(target, 'monitor');
   if (admin !== null) {
+    target.onMonitor?.({ at, read: () => withoutAliases(admin) });
     const measured = fromMonitor(admin);
     const zxid = srvr?.zxid ?? (await adminZxid(target));
     const role = roleOf(admin.get('server_state') ?? srvr?.mode);
@@ -173,6 +179,7 @@ async function withoutMntr(
   const scraped = await prometheusMonitor(target);
   // The endpoint reports neither role nor zxid, so these come from srvr if it answered.
   if (scraped !== null) {
+    target.onMonitor?.({ at, read: () => withoutAliases(scraped) });
     const measured = mergeKnown(fromMonitor(scraped), srvr === null ? null : fromSrvr(srvr));
     const role = roleOf(srvr?.mode);
     return { ...measured, up: true, role, source: 'prometheus', fault: null, blindSpots: [noMntr] };

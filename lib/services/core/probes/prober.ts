@@ -16,6 +16,7 @@ import { TermStore } from '../databases/terms';
 import { EnsembleHistory } from './ensemble-history';
 import { LastMinute } from './last-minute';
 import { advanceMemberRow, firstRow, type MemberRow } from './member-row';
+import { latestMonitors, type Monitor } from './monitors';
 import { probeMember, type ProbeTarget } from './probe-member';
 import type { ProbeReading } from './reading';
 import { readingListeners } from './reading-listeners';
@@ -211,7 +212,8 @@ function makeProber(settings: ClusterSettings): Prober {
     const isConnected = view.state === 'connected' || view.state === 'readOnly';
     const holdsSession = isConnected && view.member === memberName(member);
     const { metricsProvider } = settings;
-    return { ...adminTarget(settings, member), metricsProvider, holdsSession };
+    const onMonitor = (monitor: Monitor) => void latestMonitors(settings.id).set(memberName(member), monitor);
+    return { ...adminTarget(settings, member), metricsProvider, holdsSession, onMonitor };
   };
   const probe = async (member: Member) => {
     const startedAt = performance.now();

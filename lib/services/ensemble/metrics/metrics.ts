@@ -1,19 +1,20 @@
 import 'server-only';
-import type { z } from 'zod';
-import { metricRanges, type metricsQuery, type MetricsResponse } from '@/lib/api/metrics';
+import { windowOf, type ChartsQuery, type MetricsResponse } from '@/lib/api/metrics';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
+import { keyHistoryOf, readKeys } from './keys';
 import { PrometheusHistoryError, prometheusHistory } from './prometheus-history';
 import { coarseMs, minutesKeptMs, SampleStore, samplesKeptMs } from './sample-store';
 import { sampledAt } from './sampler';
-import { gridOf, seriesOf, timesOf } from './series';
+import { gapIntervals, gridOf, seriesOf, timesOf } from './series';
 import { SharedAnswers } from './shared-answers';
 import { seriesNames } from '@/lib/api/measures';
 import type { Db } from '@/lib/store/sqlite/open';
@@ -25,9 +26,12 @@ import type { Db } from '@/lib/store/sqlite/open';
 
 /** For longer ranges, one row per minute is enough. */
 const sampledRangeMaxMs = 3_600_000;
-/** Rows further apart than this many intervals have a gap between them. */
-const gapIntervals = 2.5;
 const marksMax = 200;
+
+interface Timing {
+  readonly now: number;
+  readonly sampleEveryMs: number;
+}
 
 function markText({ kind, member, from, to }: ClusterEvent): string {
   const who = member ?? 'console';
@@ -49,24 +53,37 @@ function markText({ kind, member, from, to }: ClusterEvent): string {
   }
 }
 
+type MemberSeries = MetricsResponse['members'][number]['series'];
+
+function selected(series: MemberSeries, query: ChartsQuery): MemberSeries {
+  const names = query.series?.split(',');
+  return Object.fromEntries(Object.entries(series).filter(([name]) => names?.includes(name) ?? true));
+}
+
+/** With `fit`, the range starts one interval before the first sample, so that the grid includes it. */
+function rangeOf(query: ChartsQuery, oldest: number | null, { now, sampleEveryMs }: Timing) {
+  const { from, to } = windowOf(query, now);
+  const fits = query.fit === 'true' && oldest !== null && oldest <= to;
+  return { from: fits ? Math.max(from, oldest - sampleEveryMs) : from, to };
+}
+
 export function readMetrics(
   db: Db,
   cluster: Pick<ClusterSettings, 'id' | 'members'>,
-  query: z.output<typeof metricsQuery>,
-  timing: { readonly now: number; readonly sampleEveryMs: number },
+  query: ChartsQuery,
+  timing: Timing,
 ): MetricsResponse {
   const store = new SampleStore(db);
   const { sampleEveryMs, now } = timing;
-  const to = query.to ?? now;
-  const from = to - metricRanges[query.range];
+  const oldest = store.oldest(cluster.id);
+  const { from, to } = rangeOf(query, oldest, timing);
   const asSampled = to - from <= sampledRangeMaxMs && from >= now - samplesKeptMs;
   const keptEveryMs = from >= now - minutesKeptMs ? minuteMs : coarseMs;
   const rowEveryMs = asSampled ? sampleEveryMs : Math.max(keptEveryMs, sampleEveryMs);
   const gapMs = rowEveryMs * gapIntervals;
   const grid = gridOf(from, to, rowEveryMs);
-  const rows = asSampled
-    ? store.samples(cluster.id, from - gapMs, to)
-    : store.minutes(cluster.id, from - gapMs, to);
+  const rows =
+    query.series === '' ? [] : store[asSampled ? 'samples' : 'minutes'](cluster.id, from - gapMs, to);
   const byMember = groupBy(rows, (row) => row.member);
   const events = new EventStore(db).list(cluster.id, { from, to, limit: marksMax });
   return {
@@ -76,12 +93,12 @@ export function readMetrics(
     times: timesOf(grid),
     members: cluster.members.map((member) => {
       const name = memberName(member);
-      return { name, series: seriesOf(byMember.get(name) ?? [], grid, gapMs) };
+      return { name, series: selected(seriesOf(byMember.get(name) ?? [], grid, gapMs), query) };
     }),
     marks: events
       .map((event) => ({ at: event.at, kind: event.kind, member: event.member, text: markText(event) }))
       .reverse(),
-    oldest: store.oldest(cluster.id),
+    oldest,
     sampleEveryMs,
     source: 'console',
     sourceFault: null,
@@ -95,8 +112,6 @@ function beginsBefore(response: MetricsResponse): boolean {
   return response.oldest === null || response.from < response.oldest;
 }
 
-type MemberSeries = MetricsResponse['members'][number]['series'];
-
 /** Fills the gaps in Prometheus' history from the console's own samples. */
 function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   const merged: MemberSeries = { ...own, ...history };
@@ -109,40 +124,45 @@ function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
 }
 
 /** Returns the console's own series. All browsers share the result until the members are sampled again. */
-function ownMetrics(
-  cluster: ClusterSettings,
-  query: z.output<typeof metricsQuery>,
-  timing: { readonly now: number; readonly sampleEveryMs: number },
-): MetricsResponse {
+function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsResponse {
+  const timing = { now: clock.now(), sampleEveryMs: consoleHost().settings.sampleEveryMs };
   const answers = processSingleton('chartAnswers', () => new SharedAnswers<MetricsResponse>());
-  const isShort = metricRanges[query.range] <= sampledRangeMaxMs;
+  const oldest = query.fit === 'true' ? new SampleStore(metricsDatabase()).oldest(cluster.id) : null;
+  const { from, to } = rangeOf(query, oldest, timing);
+  const isShort = to - from <= sampledRangeMaxMs;
   const everyMs = isShort ? timing.sampleEveryMs : Math.max(minuteMs, timing.sampleEveryMs);
   const version = `${isShort ? sampledAt(cluster.id) : ''} ${Math.floor(timing.now / everyMs)}`;
-  return answers.get(`${cluster.id} ${query.range} ${query.to ?? ''}`, version, () =>
-    readMetrics(metricsDatabase(), cluster, query, timing),
-  );
+  const key = JSON.stringify([cluster.id, query.range, query.from, query.to, query.fit, query.series]);
+  return answers.get(key, version, () => readMetrics(metricsDatabase(), cluster, query, timing));
 }
 
-export async function metrics(
-  cluster: ClusterSettings,
-  query: z.output<typeof metricsQuery>,
-): Promise<MetricsResponse> {
-  const { sampleEveryMs } = consoleHost().settings;
-  const own = ownMetrics(cluster, query, { now: clock.now(), sampleEveryMs });
+async function seriesMetrics(cluster: ClusterSettings, query: ChartsQuery): Promise<MetricsResponse> {
   const { prometheus } = cluster;
-  if (prometheus === null) return own;
+  if (prometheus === null) return ownMetrics(cluster, query);
+  // Prometheus may have what precedes the first sample.
+  const own = ownMetrics(cluster, { ...query, fit: undefined });
   const known = { ...own, longHistory: true };
-  if (!beginsBefore(own)) return known;
+  if (query.series === '' || !beginsBefore(own)) return known;
   const grid = { first: own.times[0] ?? own.from, stepMs: own.stepMs, count: own.times.length };
   try {
     const { series: history, notes } = await prometheusHistory(cluster, prometheus, grid);
     const members = own.members.map(({ name, series }) => ({
       name,
-      series: filled(history.get(name) ?? {}, series),
+      series: filled(selected(history.get(name) ?? {}, query), series),
     }));
     return { ...known, members, source: 'prometheus', sourceNotes: [...notes] };
   } catch (error) {
     if (!(error instanceof PrometheusHistoryError)) throw error;
-    return { ...known, sourceFault: error.message };
+    return { ...ownMetrics(cluster, query), longHistory: true, sourceFault: error.message };
   }
+}
+
+export async function metrics(cluster: ClusterSettings, query: ChartsQuery): Promise<MetricsResponse> {
+  const shared = await seriesMetrics(cluster, query);
+  if (query.key === undefined && query.keys !== 'true') return shared;
+  const now = clock.now();
+  const history = keyHistoryOf(cluster);
+  history.noteView(now);
+  const readsAll = currentPermissions(cluster.id).hasAll('read');
+  return { ...shared, ...readKeys(history, query, { ...shared, ...windowOf(query, now) }, readsAll) };
 }

@@ -5,6 +5,7 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
+import { latestMonitors } from '@/lib/services/core/probes/monitors';
 import { ensembleHistoryOf, clusterProber, type Prober } from '@/lib/services/core/probes/prober';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -12,6 +13,7 @@ import { EventStore } from '@/lib/services/core/databases/events';
 import { TermStore } from '@/lib/services/core/databases/terms';
 import { minuteMs } from '@/lib/base/duration';
 import { sampleOf } from './fields';
+import { keyHistoryOf } from './keys';
 import { SampleStore } from './sample-store';
 
 /** Samples every cluster at regular intervals, whether or not a page is open. */
@@ -28,6 +30,7 @@ export interface Sampled {
   readonly prober: Prober;
   /** Returns a member's readings of the last minutes, including those not made for sampling. */
   readonly trailOf: (member: string) => readonly ProbeReading[];
+  readonly onRound?: (at: number, readings: ReadonlyMap<string, ProbeReading>) => void;
 }
 
 /**
@@ -77,7 +80,7 @@ export class Sampler {
     this.loops.push(every('sampling', untilDue, () => work(due)));
   }
 
-  private async sample({ id, prober, trailOf }: Sampled, due: number): Promise<void> {
+  private async sample({ id, prober, trailOf, onRound }: Sampled, due: number): Promise<void> {
     const readings = await prober.refresh(this.everyMs / 2);
     if (this.stopped) return;
     rounds().set(id, clock.now());
@@ -87,6 +90,7 @@ export class Sampler {
       this.sampledTo.set(key, reading.at);
       return sample === null ? [] : [{ at: due, member, sample }];
     });
+    onRound?.(due, readings);
     this.samples.add(id, rows);
   }
 
@@ -102,6 +106,14 @@ export class Sampler {
   }
 }
 
+/** A member's newest complete reply is older than its reading if it has stopped answering. */
+function keepKeys(cluster: ClusterSettings, at: number, readings: ReadonlyMap<string, ProbeReading>): void {
+  const monitors = [...latestMonitors(cluster.id)].filter(
+    ([member, monitor]) => monitor.at >= (readings.get(member)?.at ?? Infinity),
+  );
+  keyHistoryOf(cluster).add(at, new Map(monitors));
+}
+
 /** Starts sampling all configured clusters. A second call does nothing. */
 export function startSampler(): void {
   processSingleton('sampler', () => {
@@ -114,6 +126,7 @@ export function startSampler(): void {
         id: cluster.id,
         prober: clusterProber(cluster),
         trailOf: (member) => ensembleHistoryOf(cluster).trailOf(member).list(),
+        onRound: (at, readings) => keepKeys(cluster, at, readings),
       })),
       new SampleStore(db),
       [new EventStore(db), new TermStore(db)],

@@ -13,6 +13,9 @@ export interface Grid {
   readonly count: number;
 }
 
+/** Rows further apart than this many intervals have a gap between them. */
+export const gapIntervals = 2.5;
+
 const niceStepsMs = [
   1_000, 2_000, 5_000, 10_000, 15_000, 20_000, 30_000, 60_000, 120_000, 180_000, 300_000, 600_000, 1_800_000,
   7_200_000,

@@ -1,10 +1,10 @@
 import { clusterGet } from '@/lib/services/http';
-import { metricsQuery, metricsResponse } from '@/lib/api/metrics';
+import { chartsQuery, metricsResponse } from '@/lib/api/metrics';
 import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 
 export const dynamic = 'force-dynamic';
 
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: metricsQuery, reply: metricsResponse, isShared: true },
+  { right: 'read', where: 'somewhere', query: chartsQuery, reply: metricsResponse, isShared: true },
   (cluster, { query }) => metrics(cluster, query),
 );

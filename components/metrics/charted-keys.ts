@@ -1,0 +1,34 @@
+/** An mntr key that has a chart. The address holds it as `rate:zk_proposal_count` or `value:zk_learners`. */
+export interface ChartedKey {
+  readonly name: string;
+  readonly mode: 'value' | 'rate';
+}
+
+/** Each chart has its own requests. */
+export const chartedKeysMax = 12;
+
+/** Ignores entries that are malformed, repeated or too many. */
+export function parseChartedKeys(entries: readonly string[]): ChartedKey[] {
+  const keys = new Map<string, ChartedKey>();
+  for (const entry of entries) {
+    const [, mode, name] = /^(value|rate):(.{1,400})$/.exec(entry) ?? [];
+    if (name !== undefined) keys.set(name, { name, mode: mode === 'rate' ? 'rate' : 'value' });
+  }
+  return [...keys.values()].slice(0, chartedKeysMax);
+}
+
+export function chartedKeyText({ name, mode }: ChartedKey): string {
+  return `${mode}:${name}`;
+}
+
+/** Returns the keys that contain every word of the search, with an exact match first. */
+export function matchingKeys<Key extends { readonly name: string }>(
+  keys: readonly Key[],
+  search: string,
+): Key[] {
+  const words = search.toLowerCase().split(/\s+/).filter(Boolean);
+  const isExact = ({ name }: Key) => Number([words.join('_'), `zk_${words.join('_')}`].includes(name));
+  return keys
+    .filter(({ name }) => words.every((word) => name.toLowerCase().includes(word)))
+    .sort((left, right) => isExact(right) - isExact(left));
+}

@@ -1,0 +1,55 @@
+'use client';
+
+import { onDemand, useOnDemand } from '@/components/ui/on-demand';
+import { Skeleton } from '@/components/ui/panel';
+import type { SeriesName } from '@/lib/api/measures';
+import { useMetrics } from '@/lib/queries/metrics';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+
+export interface SummaryChartsProps {
+  readonly cluster: string;
+  /** Shows this member instead of the whole cluster. */
+  readonly member?: string;
+}
+
+const grid = onDemand(() => import('./summary-grid'));
+
+const series: readonly SeriesName[] = [
+  'receivedPerSecond',
+  'updateP50',
+  'updateP99',
+  'updateMean',
+  'readP50',
+  'readP99',
+  'readMean',
+  'latencyAvg',
+  'latencyMax',
+  'connections',
+  'znodes',
+  'dataBytes',
+];
+
+/** Requests, latency, connections and size in the last hour. The grid fills a taller parent. */
+export function SummaryCharts({ cluster, member }: SummaryChartsProps) {
+  const { data, error, refetch } = useMetrics(
+    cluster,
+    { range: '1h', to: null, refresh: useRefreshChoice() },
+    series,
+  );
+  const loaded = useOnDemand(grid, true);
+  return (
+    <div className="grid h-full min-w-0 grid-cols-1 grid-rows-[repeat(4,minmax(172px,1fr))] gap-3 sm:grid-cols-2 sm:grid-rows-[repeat(2,minmax(188px,1fr))]">
+      {loaded === null || (data === undefined && error === null) ? (
+        Array.from({ length: 4 }, (_, index) => <Skeleton key={index} />)
+      ) : (
+        <loaded.SummaryGrid
+          cluster={cluster}
+          member={member}
+          metrics={data}
+          error={error}
+          onRetry={() => void refetch()}
+        />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,156 @@
+'use client';
+
+import { useRouter } from 'next/navigation';
+import { useState } from 'react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
+import { ErrorState } from '@/components/ui/states';
+import type { MetricsResponse } from '@/lib/api/metrics';
+import type { TimelineEntry } from '@/lib/api/timeline';
+import { pagePaths } from '@/lib/queries/paths';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import { useTimeline } from '@/lib/queries/timeline';
+import { drawnRange, latestValue, markTimes, valueAt, type TimeRange } from './chart-data';
+import { CursorStore, useCursor } from './cursor';
+import { CursorTime } from './cursor-time';
+import { Plot, type PlotMargin } from './plot';
+import type { SummaryChartsProps } from './summary-charts';
+import { isMarked, summaryCharts, type SummaryChart } from './summary-data';
+import { SummaryMarks } from './summary-marks';
+import { Swatch } from './swatch';
+import { useMetricFormatter } from './use-metric-formatter';
+import { zoomBetween, zoomText } from './zoom';
+
+interface SummaryGridProps extends SummaryChartsProps {
+  readonly metrics: MetricsResponse | undefined;
+  readonly error: unknown;
+  readonly onRetry: () => void;
+}
+
+export function SummaryGrid({ cluster, member, metrics, error, onRetry }: SummaryGridProps) {
+  const [cursor] = useState(() => new CursorStore());
+  const timeline = useTimeline(cluster, { range: '1h', to: null, refresh: useRefreshChoice() });
+  if (metrics === undefined)
+    return (
+      <ErrorState error={error} onRetry={onRetry} className="col-span-full row-span-full justify-center" />
+    );
+  const members = metrics.members.filter(({ name }) => member === undefined || name === member);
+  const shared = {
+    metrics: { ...metrics, members },
+    range: drawnRange(metrics),
+    cursor,
+    href: pagePaths.metrics(cluster, { member, range: '1h' }),
+    entries: timeline.data?.entries.filter((entry) => isMarked(entry, member)) ?? [],
+  };
+  return summaryCharts(members).map((chart, index) => (
+    <SummaryCard key={index} {...shared} chart={chart} isFirst={index === 0} />
+  ));
+}
+
+interface CardProps {
+  readonly chart: SummaryChart;
+  readonly metrics: MetricsResponse;
+  readonly range: TimeRange;
+  readonly cursor: CursorStore;
+  /** The same hour on the Metrics page. */
+  readonly href: string;
+  readonly entries: readonly TimelineEntry[];
+  readonly isFirst: boolean;
+}
+
+function SummaryCard(props: CardProps) {
+  const { chart, metrics, range, cursor, href, entries, isFirst } = props;
+  const t = useTranslations('metrics.summary');
+  const router = useRouter();
+  const title = t(`titles.${chart.id}`);
+  const hasTwoAxes = new Set(chart.lines.map(({ unit }) => unit)).size > 1;
+  const margin: PlotMargin = { top: 18, right: hasTwoAxes ? 62 : 14, bottom: 22, left: 40 };
+  const hrefAt = (at: number) => `${href}&at=${Math.round(at)}`;
+  const isYoung = metrics.oldest === null || metrics.to - metrics.oldest < 3 * metrics.stepMs;
+  return (
+    <section className="relative min-w-0 rounded-base border border-line bg-surface">
+      <div className="absolute inset-0 flex flex-col">
+        <CardHeader {...props} title={title} />
+        <div className="relative grow">
+          {chart.lines.length === 0 ? (
+            <p className="flex h-full items-center justify-center px-3 pb-6 text-center text-xs text-ink-3">
+              {t(isYoung ? 'waiting' : 'noValues')}
+            </p>
+          ) : (
+            <>
+              <Plot
+                title={title}
+                range={range}
+                times={metrics.times}
+                lines={chart.lines}
+                marks={markTimes(entries, range.from, range.to)}
+                held={null}
+                margin={margin}
+                cursor={cursor}
+                onPin={(at) => router.push(hrefAt(at))}
+                onZoom={(one, other) =>
+                  router.push(`${href}&zoom=${zoomText(zoomBetween(one, other, range.to))}`)
+                }
+              />
+              <SummaryMarks
+                entries={entries}
+                range={range}
+                margin={margin}
+                hrefAt={hrefAt}
+                isRepeat={!isFirst}
+              />
+            </>
+          )}
+        </div>
+      </div>
+    </section>
+  );
+}
+
+/** The title, the values under the crosshair or else the current ones, and what they cover. */
+function CardHeader({ chart, metrics, cursor, href, title }: CardProps & { readonly title: string }) {
+  const t = useTranslations('metrics.summary');
+  const formatValue = useMetricFormatter();
+  const at = useCursor(cursor);
+  const current = (values: SummaryChart['lines'][number]['values'] | undefined) =>
+    at === null ? latestValue(values) : valueAt(metrics.times, values, at);
+  const count = metrics.members.length;
+  const reporting = metrics.members.filter(({ series }) => current(series[chart.series]) !== null).length;
+  const isPartial = reporting > 0 && reporting < count;
+  const scope = isPartial ? t('partial', { reporting, count }) : count > 1 ? t(`scopes.${chart.id}`) : '';
+  return (
+    <header className="px-3 pt-2">
+      <div className="flex h-5 items-baseline justify-between gap-2">
+        <h2 className="text-sm whitespace-nowrap">
+          <Link href={href} className="hover:underline">
+            {title}
+          </Link>
+        </h2>
+        {at !== null && !isPartial ? (
+          <CursorTime at={at} />
+        ) : (
+          <span className={cx('truncate text-xs', isPartial ? 'text-warn-text' : 'text-ink-3')}>{scope}</span>
+        )}
+      </div>
+      <p className="tnum flex h-7 items-baseline gap-x-3 overflow-hidden whitespace-nowrap">
+        {chart.lines.map(({ label, values, unit, color }, index) => (
+          <span key={index} className="flex items-baseline gap-1">
+            <span className={label === 'mean' ? 'text-sm font-medium' : 'text-xl font-semibold'}>
+              {formatValue(current(values), unit, 'bare')}
+            </span>
+            {label !== undefined && (
+              <span className="flex items-center gap-1 text-xs text-ink-2">
+                {t(`labels.${label}`)}
+                <Swatch look={{ color }} />
+              </span>
+            )}
+          </span>
+        ))}
+      </p>
+      <p className="truncate text-xs text-ink-3" title={t(`notes.${chart.id}`)}>
+        {t(`notes.${chart.id}`)}
+      </p>
+    </header>
+  );
+}

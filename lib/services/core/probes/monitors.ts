@@ -1,0 +1,13 @@
+import 'server-only';
+import { perCluster } from '@/lib/config/per-cluster';
+
+/** A member's complete reply to a probe. A reading keeps only the few metrics that the console evaluates. */
+export interface Monitor {
+  /** The time of the reading that it belongs to. */
+  readonly at: number;
+  /** Returns the values by key, without `zk_`. It parses hundreds of lines, so most replies are never read. */
+  readonly read: () => ReadonlyMap<string, string>;
+}
+
+/** The newest reply of each member, by member name. */
+export const latestMonitors = perCluster('monitors', (_id: string) => new Map<string, Monitor>());
