@@ -26,17 +26,21 @@ interface CheckDialogProps {
   readonly cluster: string;
   /** Null when creating a check. */
   readonly edited: CheckView | null;
+  /** The path that a new check begins with. */
+  readonly path: string;
   readonly onClose: () => void;
 }
 
 /** Creates or edits a check, and previews its current result. */
-export function CheckDialog({ cluster, edited, onClose }: CheckDialogProps) {
+export function CheckDialog({ cluster, edited, path, onClose }: CheckDialogProps) {
   const t = useTranslations('checks.form');
   const common = useTranslations('common');
   const label = useCluster(cluster)?.label ?? cluster;
   const change = useCheckChange(cluster);
   const first = useRef<HTMLInputElement>(null);
-  const [form, setForm] = useState(() => checkFormOf(edited?.check ?? null));
+  const [form, setForm] = useState(() =>
+    edited === null ? { ...checkFormOf(null), path } : checkFormOf(edited.check),
+  );
   const check = checkOf(form, edited?.check ?? null);
   const faults = invalidCheckFieldsOf(check);
   const canRun = faults.length === 0 && check.path !== '';

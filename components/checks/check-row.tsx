@@ -35,17 +35,18 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
   const mayChange = usePermissions(cluster).below('edit', rootOf(check.path)) && !isConfigured;
   const form = checkFormOf(check);
   return (
-    <li className="flex flex-col gap-1 px-3 py-2">
+    <li className="flex flex-col gap-1 px-3 pt-1.5 pb-2.5">
       <div className="flex min-h-7 flex-wrap items-center gap-x-2">
         <Badge tone={toneOf(view)}>{t(`states.${result?.state ?? 'waiting'}`)}</Badge>
-        <h3 className="min-w-0 text-sm font-semibold wrap-anywhere">{name}</h3>
+        <h3 className="min-w-0 text-sm font-semibold wrap-anywhere">
+          <VisibleText text={name} />
+        </h3>
         {since !== null && (
           <span className="text-xs text-ink-2">
             {t('since')} <Time at={since} />
           </span>
         )}
         <span className="ml-auto flex items-center gap-1 text-xs text-ink-3">
-          {result !== null && <Time at={result.at} className="mr-1" />}
           {isConfigured ? (
             <Badge>{t('configured')}</Badge>
           ) : (
@@ -67,8 +68,11 @@ export function CheckRow({ cluster, view, onEdit, onRemove }: CheckRowProps) {
               {t(`fields.${field}`)} <span className="font-mono text-ink">{form[field]}</span>
             </span>
           ))}
+        {result?.state === 'passing' && <span>{t('result.passing', { total: result.total })}</span>}
       </p>
-      {result !== null && <CheckResultSummary cluster={cluster} result={result} />}
+      {result !== null && result.state !== 'passing' && (
+        <CheckResultSummary cluster={cluster} result={result} />
+      )}
     </li>
   );
 }

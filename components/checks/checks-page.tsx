@@ -2,14 +2,17 @@
 
 import { ListChecks, Plus } from 'lucide-react';
 import dynamic from 'next/dynamic';
+import { parseAsString, useQueryState } from 'nuqs';
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { PartialNote } from '@/components/lenses/partial-note';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import type { CheckView } from '@/lib/api/checks';
+import type { ChecksResponse, CheckView } from '@/lib/api/checks';
 import { useCheckChange, useChecks } from '@/lib/queries/checks';
 import { usePermissions } from '@/lib/queries/permissions';
 import { CheckRow } from './check-row';
@@ -20,24 +23,33 @@ const CheckDialog = dynamic(() => import('./check-dialog').then((module) => modu
 
 export function ChecksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('checks');
-  const { data, error, refetch } = useChecks(cluster, useDisplay().locale);
+  const { data, error, refetch, isFetching } = useChecks(cluster, useDisplay().locale);
   const change = useCheckChange(cluster);
   const toast = useToast();
-  const mayAdd = usePermissions(cluster).has('edit');
+  const permissions = usePermissions(cluster);
+  const mayAdd = permissions.has('edit');
   const add = useRef<HTMLButtonElement>(null);
-  const [open, setOpen] = useState<CheckView | 'new' | null>(null);
+  const [path, setPath] = useQueryState('path', parseAsString);
+  const [chosen, setChosen] = useState<CheckView | 'new' | null>(null);
+  const open = chosen ?? (path !== null && mayAdd ? 'new' : null);
+  const close = (): void => {
+    setChosen(null);
+    if (path !== null) void setPath(null);
+  };
   const remove = ({ id, check }: CheckView): void => {
     const action = { label: t('undo'), onClick: () => change.mutate({ check }) };
     change.mutate({ id }, { onSuccess: () => toast({ title: t('removed', { name: check.name }), action }) });
     add.current?.focus();
   };
-  const all = data?.checks.length ?? 0;
-  const passing = data?.checks.filter(({ result }) => result?.state === 'passing').length ?? 0;
+  const ranAt = (data?.checks ?? []).flatMap(({ result }) => result?.at ?? []);
   return (
     <Page>
       <PageHeader title={t('title')}>
+        {ranAt.length > 0 && (
+          <RefreshControl at={Math.min(...ranAt)} busy={isFetching} onRefresh={() => void refetch()} />
+        )}
         {mayAdd && (
-          <Button ref={add} tone="primary" icon={Plus} onClick={() => setOpen('new')}>
+          <Button ref={add} tone="primary" icon={Plus} onClick={() => setChosen('new')}>
             {t('add')}
           </Button>
         )}
@@ -46,17 +58,17 @@ export function ChecksPage({ cluster }: { readonly cluster: string }) {
         {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
         {change.error !== null && <ErrorNote error={change.error} />}
         {data === undefined && error === null && <Skeleton className="h-40" />}
-        {data !== undefined && all === 0 && (
+        {data?.checks.length === 0 && (
           <Panel>
-            <EmptyState icon={ListChecks} title={t('none')}>
-              {t('noneHelp')}
+            <EmptyState icon={ListChecks} title={t(permissions.hasAll('read') ? 'none' : 'noneVisible')}>
+              {t('noneHelp', { alerts: data.sendsAlerts ? 'yes' : 'no' })}
             </EmptyState>
           </Panel>
         )}
-        {data !== undefined && all > 0 && (
+        {data !== undefined && data.checks.length > 0 && (
           <Panel
             flush
-            title={data.isStale ? t('stale') : t('verdict', { all, count: all - passing })}
+            title={<Verdict {...data} />}
             note={t('every', { seconds: String(Math.round(data.everyMs / 1000)) })}
           >
             <ul aria-label={t('title')} className="divide-y divide-line">
@@ -65,17 +77,33 @@ export function ChecksPage({ cluster }: { readonly cluster: string }) {
                   key={view.id}
                   cluster={cluster}
                   view={view}
-                  onEdit={() => setOpen(view)}
+                  onEdit={() => setChosen(view)}
                   onRemove={() => remove(view)}
                 />
               ))}
             </ul>
           </Panel>
         )}
+        {data !== undefined && <PartialNote cluster={cluster} subject="checks" />}
       </div>
       {open !== null && (
-        <CheckDialog cluster={cluster} edited={open === 'new' ? null : open} onClose={() => setOpen(null)} />
+        <CheckDialog
+          cluster={cluster}
+          edited={open === 'new' ? null : open}
+          path={path ?? ''}
+          onClose={close}
+        />
       )}
     </Page>
   );
+}
+
+/** Names the worst state, and how many checks are in it. */
+function Verdict({ checks, isStale }: ChecksResponse) {
+  const t = useTranslations('checks');
+  if (isStale) return t('stale');
+  const states = checks.map(({ result }) => result?.state ?? 'waiting');
+  const worst =
+    (['failing', 'unread', 'waiting'] as const).find((state) => states.includes(state)) ?? 'passing';
+  return t(`verdict.${worst}`, { count: states.filter((state) => state === worst).length });
 }

@@ -1,6 +1,6 @@
 'use client';
 
-import { CircleCheck, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
+import { CircleCheck, CircleDashed, CircleHelp, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
@@ -15,6 +15,7 @@ const toneStyles = {
   warn: { icon: TriangleAlert, mark: 'text-warn-text' },
   note: { icon: Info, mark: 'text-ink-2' },
   unread: { icon: CircleHelp, mark: 'text-ink-2' },
+  pending: { icon: CircleDashed, mark: 'text-ink-2' },
   good: { icon: CircleCheck, mark: 'text-good-text' },
 } as const;
 

@@ -22,18 +22,32 @@ export const systemNames = Object.values(names);
 export const systemName = (system: string): string => names[system as System] ?? system;
 
 const ranks = { danger: 0, warn: 1, note: 2 } as const;
-export type SystemState = 'danger' | 'warn' | 'unread' | 'good';
+export type SystemState = 'danger' | 'warn' | 'unread' | 'pending' | 'good';
 
 /** Notes do not count as problems. A system without facts could not be read. */
-export function systemStateOf({ findings, facts }: LensView): SystemState {
+export function systemStateOf({
+  findings,
+  facts,
+  isPending,
+}: Pick<LensView, 'findings' | 'facts' | 'isPending'>): SystemState {
   if (facts.length === 0) return 'unread';
   const [worst] = findings.map(({ tone }) => tone).sort((left, right) => ranks[left] - ranks[right]);
-  return worst === undefined || worst === 'note' ? 'good' : worst;
+  if (worst !== undefined && worst !== 'note') return worst;
+  return isPending ? 'pending' : 'good';
 }
 
-const states = { danger: 0, warn: 1, unread: 2, good: 3 } as const;
+const states = { danger: 0, warn: 1, unread: 2, pending: 3, good: 4 } as const;
 export const worstFirst = (left: LensView, right: LensView): number =>
   states[systemStateOf(left)] - states[systemStateOf(right)];
+
+/** Returns the worst state, and how many systems are in it. Both kinds of problem count together. */
+export function summaryOf(lenses: readonly LensView[]) {
+  const all = lenses
+    .map(systemStateOf)
+    .map((state) => (state === 'danger' || state === 'warn' ? 'wrong' : state));
+  const state = (['wrong', 'unread', 'pending'] as const).find((one) => all.includes(one)) ?? 'good';
+  return { state, counts: { count: all.filter((one) => one === state).length, total: all.length } } as const;
+}
 
 /** The path of a ClickHouse table is often a UUID, so its name is shown too. */
 export function systemLabelOf({ system, facts }: LensView): string {

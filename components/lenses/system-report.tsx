@@ -1,18 +1,21 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import { Panel, Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorState } from '@/components/ui/states';
 import { Table } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LensCell, LensReport } from '@/lib/api/lenses';
-import { useLensReport } from '@/lib/queries/lenses';
+import { useLensReport, useLensScan } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { FindingList, SinceTime, ToneIcon } from './finding-list';
+import { systemStateOf } from './system-names';
 
 export interface SystemReportProps {
   readonly cluster: string;
@@ -23,12 +26,14 @@ export interface SystemReportProps {
 export function SystemReport({ cluster, system, root }: SystemReportProps) {
   const t = useTranslations('lenses');
   const { data, error, refetch } = useLensReport(cluster, system, root);
+  const scan = useLensScan(cluster);
   if (data === undefined)
     return error === null ? (
       <Skeleton className="h-40" />
     ) : (
       <ErrorState error={error} onRetry={() => void refetch()} />
     );
+  const state = systemStateOf(data);
   return (
     <>
       <Panel
@@ -37,11 +42,7 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
             {data.name} <VisibleText text={data.title} />
           </>
         }
-        note={
-          <>
-            {t('read')} <Time at={data.readAt} />
-          </>
-        }
+        note={<RefreshControl at={data.readAt} busy={scan.isPending} onRefresh={() => scan.mutate()} />}
         actions={
           <>
             <Link href={pagePaths.tree(cluster, root)} className={buttonClass()}>
@@ -54,14 +55,13 @@ export function SystemReport({ cluster, system, root }: SystemReportProps) {
         }
       >
         <div className="flex flex-col gap-4">
-          {data.findings.length === 0 ? (
+          {(state === 'pending' || data.findings.length === 0) && (
             <p className="flex items-start gap-2 font-semibold">
-              <ToneIcon tone="good" />
-              {t('healthy')}
+              <ToneIcon tone={state === 'pending' ? state : 'good'} />
+              {t(state === 'pending' ? 'pending' : 'healthy')}
             </p>
-          ) : (
-            <FindingList cluster={cluster} findings={data.findings} />
           )}
+          {data.findings.length > 0 && <FindingList cluster={cluster} findings={data.findings} />}
           <Facts cluster={cluster} facts={data.facts} />
         </div>
       </Panel>
@@ -117,6 +117,7 @@ function ReportTable({ cluster, table }: ReportTableProps) {
         columns={columns.map((head, index) => ({
           key: String(index),
           head,
+          phone: index === 0 ? 'title' : 'labelled',
           cell: (row: readonly LensCell[]) => <ReportCell cluster={cluster} cell={row[index]} />,
         }))}
         rows={rows}
@@ -135,7 +136,6 @@ const cellTones = {
 } as const;
 
 function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell: LensCell | undefined }) {
-  const t = useTranslations('lenses');
   if (cell === undefined) return null;
   const { text, path, session, at, tone } = cell;
   return (
@@ -147,12 +147,9 @@ function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell
       )}
       {at !== undefined && <Time at={at} />}
       {session !== undefined && (
-        <>
-          {' '}
-          <Link href={pagePaths.sessions(cluster, { id: session })} title={session} className="link text-xs">
-            {t('session')}
-          </Link>
-        </>
+        <span className="ml-2 text-xs">
+          <ClientName cluster={cluster} session={session} />
+        </span>
       )}
     </span>
   );

@@ -28,7 +28,7 @@ export function SystemWarnings({ cluster, path }: { readonly cluster: string; re
           />
           <div className="flex min-w-0 flex-col items-start gap-1">
             <p className="wrap-anywhere">
-              <strong className="block">{name}</strong> {text}
+              {!text.includes(name) && <strong className="block">{name}</strong>} {text}
             </p>
             <CommandLine command={command} dataLoss={dataLoss} />
           </div>

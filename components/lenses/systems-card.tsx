@@ -1,7 +1,6 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -9,7 +8,7 @@ import type { LensView } from '@/lib/api/lenses';
 import { useLenses } from '@/lib/queries/lenses';
 import { pagePaths } from '@/lib/queries/paths';
 import { ToneIcon } from './finding-list';
-import { firstSentence, systemKeyOf, systemStateOf, systemName, worstFirst } from './system-names';
+import { firstSentence, summaryOf, systemKeyOf, systemStateOf, systemName, worstFirst } from './system-names';
 
 const shownMax = 8;
 
@@ -19,13 +18,13 @@ export function SystemsCard({ cluster }: { readonly cluster: string }) {
   const { data } = useLenses(cluster);
   if (data === undefined || data.lenses.length === 0) return null;
   const sorted = [...data.lenses].sort(worstFirst);
-  const wrong = sorted.filter((lens) => systemStateOf(lens) !== 'good').length;
+  const { state, counts } = summaryOf(sorted);
   return (
     <Panel
       title={t('title')}
-      note={t('counts', { count: sorted.length, wrong })}
+      note={t(`summary.${state}`, counts)}
       actions={
-        <Link href={pagePaths.systems(cluster)} className={buttonClass()}>
+        <Link href={pagePaths.systems(cluster)} className="link py-1 text-xs">
           {t('open')}
         </Link>
       }

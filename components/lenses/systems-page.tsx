@@ -2,28 +2,55 @@
 
 import { parseAsString, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
-import { Boxes } from 'lucide-react';
+import { Boxes, ScanSearch } from 'lucide-react';
+import { Button } from '@/components/ui/button';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorState } from '@/components/ui/states';
-import { useLenses } from '@/lib/queries/lenses';
+import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import { Time } from '@/components/ui/time';
+import { useLenses, useLensScan } from '@/lib/queries/lenses';
+import { usePermissions } from '@/lib/queries/permissions';
 import { FindingList } from './finding-list';
+import { PartialNote } from './partial-note';
 import { SystemList } from './system-list';
 import { SystemReport } from './system-report';
-import { systemKeyOf, systemLabelOf, systemStateOf, systemNames, worstFirst } from './system-names';
+import {
+  summaryOf,
+  systemKeyOf,
+  systemLabelOf,
+  systemStateOf,
+  systemNames,
+  worstFirst,
+} from './system-names';
 
 export function SystemsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('lenses');
   const [{ system, root }, choose] = useQueryStates({ system: parseAsString, root: parseAsString });
   const { data, error, refetch } = useLenses(cluster);
   const sorted = [...(data?.lenses ?? [])].sort(worstFirst);
-  const wrong = sorted.filter((lens) => systemStateOf(lens) !== 'good').length;
+  const { state, counts } = summaryOf(sorted);
+  const scan = useLensScan(cluster);
+  const readsAll = usePermissions(cluster).hasAll('read');
+  const scannedAt = data?.scannedAt ?? null;
   const selected = sorted.find((lens) => lens.system === system && lens.root === root) ?? sorted[0];
   return (
     <Page>
-      <PageHeader
-        title={t('title')}
-        note={sorted.length > 0 && t('counts', { count: sorted.length, wrong })}
-      />
+      <PageHeader title={t('title')} note={sorted.length > 0 && t(`summary.${state}`, counts)}>
+        <span className="text-xs text-ink-3">
+          {scannedAt !== null && (
+            <>
+              {t('scanned')} <Time at={scannedAt} />
+            </>
+          )}
+        </span>
+        <Button
+          icon={ScanSearch}
+          busy={scan.isPending || data?.isScanning === true}
+          onClick={() => scan.mutate()}
+        >
+          {t('scan')}
+        </Button>
+      </PageHeader>
+      {scan.error !== null && <ErrorNote error={scan.error} className="mb-3" />}
       {data === undefined && error !== null && <ErrorState error={error} onRetry={() => void refetch()} />}
       {data === undefined && error === null && (
         <div role="status">
@@ -33,7 +60,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
       )}
       {data !== undefined && selected === undefined && (
         <Panel>
-          <EmptyState icon={Boxes} title={t('none')}>
+          <EmptyState icon={Boxes} title={t(readsAll ? 'none' : 'noneVisible')}>
             {t('known', { names: systemNames.join(', ') })}
           </EmptyState>
         </Panel>
@@ -61,6 +88,11 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
               />
             )}
           </div>
+        </div>
+      )}
+      {data !== undefined && (
+        <div className="mt-3 empty:hidden">
+          <PartialNote cluster={cluster} subject="applications" />
         </div>
       )}
     </Page>

@@ -74,6 +74,7 @@ export const timelineEntry = z.discriminatedUnion('kind', [
       reason: true,
       items: true,
       undoes: true,
+      undoneBy: true,
     }),
   }),
   z.object({
@@ -91,6 +92,7 @@ export const timelineEntry = z.discriminatedUnion('kind', [
       id: z.int(),
       path: z.string(),
       count: z.int(),
+      undoneBy: z.int().nullable(),
       /** Null if unknown, or without the `clients` permission. */
       session: hexId.nullable(),
       client: z.string().nullable(),

@@ -11,6 +11,12 @@ export interface Command {
 export const harmless = (line: string): Command => ({ line, dataLoss: null });
 export const destructive = (line: string, dataLoss: LocalizedText): Command => ({ line, dataLoss });
 
+/** Returns the names of a path below `parent`. Returns none if one has other characters than the systems allow in names. */
+export function namesBelow(parent: string, path: string): string[] {
+  const names = path.startsWith(`${parent}/`) ? path.slice(parent.length + 1).split('/') : [];
+  return names.every((name) => /^\w[\w.-]{0,248}$/.test(name)) ? names : [];
+}
+
 /** Builds a shell command. Names from znodes are untrusted, so each value is quoted as one word. */
 export const shell = (parts: TemplateStringsArray, ...values: readonly (string | number)[]): string =>
   String.raw({ raw: parts }, ...values.map((value) => shellWord(String(value))));

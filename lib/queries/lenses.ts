@@ -1,9 +1,11 @@
-import { useQuery } from '@tanstack/react-query';
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { LensesResponse, LensNames, LensReport, LensWarnings } from '@/lib/api/lenses';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
 const pollMs = 10_000;
+/** While a scan or a verdict is pending. */
+const waitingMs = 2_000;
 /** Names change only when a system gets a new server or table. */
 const namesMs = 60_000;
 
@@ -11,7 +13,19 @@ export function useLenses(cluster: string) {
   return useQuery({
     queryKey: ['lenses', cluster],
     queryFn: ({ signal }) => request<LensesResponse>(apiPaths.of(cluster, 'lenses'), { signal }),
-    refetchInterval: pollMs,
+    refetchInterval: ({ state: { data } }) =>
+      data?.isScanning === true || data?.lenses.some(({ isPending }) => isPending) === true
+        ? waitingMs
+        : pollMs,
+  });
+}
+
+/** Scans the tree for applications, and reads the known ones again. */
+export function useLensScan(cluster: string) {
+  const client = useQueryClient();
+  return useMutation({
+    mutationFn: () => request<LensesResponse>(apiPaths.of(cluster, 'lenses', { scan: 1 })),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['lenses', cluster] }),
   });
 }
 
@@ -20,7 +34,7 @@ export function useLensReport(cluster: string, system: string, path: string) {
     queryKey: ['lenses', cluster, system, path],
     queryFn: ({ signal }) =>
       request<LensReport>(apiPaths.of(cluster, 'lenses/report', { system, path }), { signal }),
-    refetchInterval: pollMs,
+    refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : pollMs),
   });
 }
 

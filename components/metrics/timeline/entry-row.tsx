@@ -1,79 +1,153 @@
 'use client';
 
-import { ChartLine, History, Pencil, Trash2 } from 'lucide-react';
+import { ChartLine, ChevronDown, ChevronRight, Pencil, Trash2 } from 'lucide-react';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { buttonClass, IconButton } from '@/components/ui/button';
+import { ClientName } from '@/components/clients/client-name';
+import { IconButton } from '@/components/ui/button';
+import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import { Link } from '@/components/ui/link';
-import { Time } from '@/components/ui/time';
-import { Duration } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
+import { problemPage } from '@/lib/api/problem-page';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
-import { formatAbsolute } from '@/lib/base/format';
+import { formatDuration } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
-import { timelineKindStyles } from './kinds';
 import { useTimelineEntryText } from './use-entry-text';
 
-export interface EntryRowProps {
+export interface EntryRowsProps {
   readonly cluster: string;
-  readonly entry: TimelineEntry;
-  readonly isPinned: boolean;
+  readonly label: string;
+  readonly entries: readonly TimelineEntry[];
+  /** The events that rolling restarts caused. */
+  readonly parts: readonly TimelineEntry[];
+  readonly pinnedAt: number | null;
   readonly onCharts: (at: number) => void;
   readonly onEdit: (note: Note) => void;
   readonly onRemove: (note: Note) => void;
 }
 
-export function EntryRow({ cluster, entry, isPinned, onCharts, onEdit, onRemove }: EntryRowProps) {
-  const t = useTranslations('timeline');
-  const { locale, zone } = useDisplay();
-  const { what, detail, who } = useTimelineEntryText()(entry);
-  const { icon: Icon, text } = timelineKindStyles[entry.kind];
-  const { at, until, lasts } = entry;
+/** A row keeps its key when newer entries arrive, so that it also keeps the focus and stays open. */
+function keyed(entries: readonly TimelineEntry[]): { key: string; entry: TimelineEntry }[] {
+  const counts = new Map<string, number>();
+  return entries.map((entry) => {
+    const name = `${entry.at} ${entry.kind}`;
+    const count = counts.get(name) ?? 0;
+    counts.set(name, count + 1);
+    return { key: `${name} ${count}`, entry };
+  });
+}
+
+export function EntryRows(props: EntryRowsProps) {
   return (
-    <li
-      data-at={at}
-      className={cx(
-        'flex flex-wrap items-start gap-x-3 border-b border-line px-3 py-1.5 last:border-0 hover:bg-hover',
-        isPinned && 'bg-accent-soft',
+    <ChangeRows label={props.label} items={keyed(props.entries)} itemKey={({ key }) => key}>
+      {({ entry }) => <EntryRow {...props} entry={entry} />}
+    </ChangeRows>
+  );
+}
+
+function pageOf(cluster: string, entry: TimelineEntry): string | undefined {
+  switch (entry.kind) {
+    case 'problem':
+      return problemPage(cluster, entry.problem);
+    case 'leader':
+      return pagePaths.member(cluster, entry.term.leader);
+    case 'member':
+      return entry.member === null ? undefined : pagePaths.member(cluster, entry.member);
+    case 'restart':
+      return pagePaths.members(cluster);
+    case 'change':
+      return pagePaths.change(cluster, entry.change.id);
+    case 'deletion':
+      return pagePaths.change(cluster, entry.deletion.id);
+    case 'backup':
+      return pagePaths.backups(cluster);
+    case 'console':
+    case 'note':
+      return undefined;
+  }
+}
+
+/** Sentences wrap, unlike the paths and values in other lists of changes. */
+const wrapped = 'block py-1 whitespace-pre-wrap wrap-anywhere';
+
+function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: TimelineEntry }) {
+  const t = useTranslations('timeline');
+  const { cluster, pinnedAt } = list;
+  const { locale } = useDisplay();
+  const { action, subject, detail, who } = useTimelineEntryText()(entry);
+  const [isOpen, setOpen] = useState(false);
+  const { kind, at, until, lasts } = entry;
+  const parts = kind === 'restart' ? list.parts.filter(({ partOf }) => partOf === entry.restart.id) : [];
+  const duration = lasts
+    ? t('lasts')
+    : until !== null && t('lastedFor', { duration: formatDuration(until - at, locale) });
+  const change = kind === 'change' ? entry.change : kind === 'deletion' ? entry.deletion : null;
+  const isUndone = change !== null && change.undoneBy !== null;
+  const details = [isUndone && t('change.undone'), duration, detail].filter(Boolean).join(' · ');
+  const isClientKnown = kind === 'deletion' && entry.deletion.session !== null;
+  return (
+    <>
+      <div data-at={at} className={cx(Math.round(at) === pinnedAt && 'bg-accent-soft')}>
+        <ChangeRow
+          at={at}
+          action={action}
+          href={pageOf(cluster, entry)}
+          isUndone={isUndone}
+          subject={
+            change !== null || kind === 'member' ? (
+              subject
+            ) : (
+              <span className={wrapped}>{kind === 'note' ? subject : <VisibleText text={subject} />}</span>
+            )
+          }
+          detail={details === '' ? undefined : <span className={wrapped}>{details}</span>}
+          who={
+            isClientKnown ? (
+              <ClientName
+                cluster={cluster}
+                session={entry.deletion.session}
+                address={entry.deletion.client}
+                user={entry.deletion.user}
+              />
+            ) : (
+              who && <VisibleText text={who} />
+            )
+          }
+          status={
+            <span className="flex justify-end">
+              {kind === 'note' && (
+                <>
+                  <IconButton
+                    icon={Pencil}
+                    label={t('note.change')}
+                    onClick={() => list.onEdit(entry.note)}
+                  />
+                  <IconButton
+                    icon={Trash2}
+                    label={t('note.remove')}
+                    onClick={() => list.onRemove(entry.note)}
+                  />
+                </>
+              )}
+              {parts.length > 0 && (
+                <IconButton
+                  icon={isOpen ? ChevronDown : ChevronRight}
+                  label={t('restart.show', { count: parts.length })}
+                  aria-expanded={isOpen}
+                  onClick={() => setOpen(!isOpen)}
+                />
+              )}
+              <IconButton icon={ChartLine} label={t('inCharts')} onClick={() => list.onCharts(at)} />
+            </span>
+          }
+        />
+      </div>
+      {isOpen && (
+        <div className="border-t border-line bg-sunken shadow-[inset_2px_0_var(--color-accent)]">
+          <EntryRows {...list} label={t('restart.parts')} entries={parts} />
+        </div>
       )}
-    >
-      <span className="flex h-5 w-56 shrink-0 items-center gap-2 max-sm:w-full">
-        <Icon aria-label={t(`kinds.${entry.kind}`)} role="img" size={14} className={cx('shrink-0', text)} />
-        <time dateTime={new Date(at).toISOString()} className="tnum text-xs whitespace-nowrap">
-          {formatAbsolute(at, locale, zone).replace(/\.\d{3}(?!\d)/, '')}
-        </time>
-      </span>
-      <span className="tnum w-24 shrink-0 text-xs leading-5 text-ink-2 max-sm:order-last max-sm:w-full">
-        {lasts ? t('lasts') : until !== null ? <Duration ms={until - at} /> : <Time at={at} />}
-      </span>
-      <span className="min-w-0 grow basis-64 wrap-anywhere">
-        <span className="whitespace-pre-wrap">
-          {entry.kind === 'note' ? what : <VisibleText text={what} />}
-        </span>
-        {(detail !== null || who !== null) && (
-          <span className="block text-xs text-ink-2">{[detail, who].filter(Boolean).join(' · ')}</span>
-        )}
-      </span>
-      <span className="-my-1 flex">
-        {entry.kind === 'note' && (
-          <>
-            <IconButton icon={Pencil} label={t('note.change')} onClick={() => onEdit(entry.note)} />
-            <IconButton icon={Trash2} label={t('note.remove')} onClick={() => onRemove(entry.note)} />
-          </>
-        )}
-        {entry.kind === 'change' && (
-          <Link
-            href={pagePaths.changes(cluster, entry.change.path)}
-            aria-label={t('inChanges')}
-            title={t('inChanges')}
-            className={buttonClass('quiet', 'w-7 !px-0')}
-          >
-            <History aria-hidden size={15} />
-          </Link>
-        )}
-        <IconButton icon={ChartLine} label={t('inCharts')} onClick={() => onCharts(at)} />
-      </span>
-    </li>
+    </>
   );
 }

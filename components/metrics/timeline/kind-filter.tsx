@@ -20,9 +20,11 @@ export function KindFilter({ entries, shown, onChange }: KindFilterProps) {
     const next = kindOrder.filter((other) => (other === kind ? on : isShown(other)));
     onChange(next.length === kindOrder.length ? null : next);
   };
+  const present = kindOrder.filter((kind) => entries.some((entry) => entry.kind === kind));
+  if (present.length === 0) return null;
   return (
     <div role="group" aria-label={t('filter')} className="flex flex-wrap items-center gap-1.5">
-      {kindOrder.map((kind) => {
+      {present.map((kind) => {
         const { icon: Icon, text } = timelineKindStyles[kind];
         return (
           <Toggle

@@ -8,15 +8,15 @@ import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import type { Note, TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
+import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { consoleTime } from '@/lib/base/console-clock';
 import { formatList } from '@/lib/base/format';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { useNoteChange, useTimeline } from '@/lib/queries/timeline';
+import { useNoteChange, useTimeline, type Timeline } from '@/lib/queries/timeline';
 import { ChartsSkeleton } from '../charts-skeleton';
 import { CursorStore } from '../cursor';
 import type { MetricsState } from '../use-metrics-state';
-import { EntryRow } from './entry-row';
+import { EntryRows } from './entry-row';
 import { KindFilter } from './kind-filter';
 import { kindOrder } from './kinds';
 import { NoteDialog } from './note-dialog';
@@ -43,7 +43,7 @@ export function TimelineView({ cluster, state }: TimelineViewProps) {
 }
 
 interface BodyProps extends TimelineViewProps {
-  readonly timeline: TimelineResponse;
+  readonly timeline: Timeline;
 }
 
 function Body({ cluster, state, timeline }: BodyProps) {
@@ -52,7 +52,7 @@ function Body({ cluster, state, timeline }: BodyProps) {
   const [cursor] = useState(() => new CursorStore());
   const [edited, setEdited] = useState<Note | { readonly at: number } | null>(null);
   const remove = useRemoveNote(cluster);
-  const list = useRef<HTMLOListElement>(null);
+  const list = useRef<HTMLDivElement>(null);
   const shown = timeline.entries.filter(({ kind }) => state.kinds === null || state.kinds.includes(kind));
   const copy = useCopyTimeline(cluster, { ...timeline, entries: shown });
   const cut = kindOrder.filter((kind) => timeline.cut.includes(kind));
@@ -83,24 +83,22 @@ function Body({ cluster, state, timeline }: BodyProps) {
         {shown.length === 0 ? (
           <Empty isFiltered={timeline.entries.length > 0} onShowAll={() => state.setKinds(null)} />
         ) : (
-          <ol ref={list} aria-label={t('title')}>
-            {shown.map((entry, index) => (
-              <EntryRow
-                key={`${entry.at} ${entry.kind} ${index}`}
-                cluster={cluster}
-                entry={entry}
-                isPinned={state.at !== null && Math.round(entry.at) === state.at}
-                onCharts={state.showCharts}
-                onEdit={setEdited}
-                onRemove={remove}
-              />
-            ))}
-          </ol>
+          <div ref={list}>
+            <EntryRows
+              cluster={cluster}
+              label={t('title')}
+              entries={shown}
+              parts={timeline.parts}
+              pinnedAt={state.at}
+              onCharts={state.showCharts}
+              onEdit={setEdited}
+              onRemove={remove}
+            />
+          </div>
         )}
         {cut.length > 0 && (
           <p className="border-t border-line px-3 py-2 text-xs text-ink-2">
             {t('cut', {
-              count: String(timeline.entries.filter(({ kind }) => kind === cut[0]).length),
               kinds: formatList(
                 cut.map((kind) => t(`kinds.${kind}`)),
                 locale,

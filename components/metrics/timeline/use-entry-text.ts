@@ -1,64 +1,102 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, MemberRole } from '@/lib/api/overview';
 import type { TimelineEntry } from '@/lib/api/timeline';
+import { timelineKindStyles } from './kinds';
 
 export interface TimelineEntryText {
+  readonly action: ChangeAction;
+  /** A path, a member or a sentence. */
+  readonly subject: string;
+  /** The action and its subject as one text. */
   readonly what: string;
   /** The cause or the result. */
   readonly detail: string | null;
   readonly who: string | null;
 }
 
+type Parts = Pick<TimelineEntryText, 'action' | 'subject'> & Partial<TimelineEntryText>;
 type Change = Extract<TimelineEntry, { kind: 'change' }>['change'];
 type MemberEntry = Extract<TimelineEntry, { kind: 'member' }>;
 
 export function useTimelineEntryText(): (entry: TimelineEntry) => TimelineEntryText {
   const t = useTranslations('timeline');
-  const { is } = useProblemText();
-  const memberText = useMemberText();
-  const departureText = useDepartureText();
-  const changeText = useChangeText();
-  const textOf = (what: string, detail: string | null = null): TimelineEntryText => ({
-    what,
-    detail,
-    who: null,
-  });
+  const partsOf = useEntryParts();
   return (entry) => {
+    const { action, subject, what, detail = null, who = null } = partsOf(entry);
+    return { action, subject, detail, who, what: what ?? t('entry', { action: action.label, subject }) };
+  };
+}
+
+function useEntryParts(): (entry: TimelineEntry) => Parts {
+  const t = useTranslations('timeline');
+  const { is } = useProblemText();
+  const changeAction = useChangeAction();
+  const memberParts = useMemberParts();
+  const departureText = useDepartureText();
+  const changeDetail = useChangeDetail();
+  return (entry) => {
+    const action = (label: string, tone: ChangeAction['tone']): ChangeAction => ({
+      label,
+      tone,
+      icon: timelineKindStyles[entry.kind].icon,
+    });
+    const sentence = (subject: string) => ({ subject, what: subject });
     switch (entry.kind) {
       case 'leader': {
         const { term, before } = entry;
-        return textOf(t('is.elected', { leader: term.leader }), departureText(term, before));
+        const elected = sentence(t('is.elected', { leader: term.leader }));
+        return {
+          action: action(t('labels.election'), 'neutral'),
+          ...elected,
+          detail: departureText(term, before),
+        };
       }
       case 'member':
-        return textOf(memberText(entry));
-      case 'problem':
-        return textOf(is(entry.problem));
-      case 'change':
-        return changeText(entry.change);
+        return memberParts(entry);
+      case 'problem': {
+        const tone = entry.problem.tone === 'danger' ? 'danger' : 'warn';
+        return { action: action(t(`labels.${tone}`), tone), ...sentence(is(entry.problem)) };
+      }
+      case 'change': {
+        const { kind, path, name, address } = entry.change;
+        return {
+          action: changeAction(kind),
+          subject: path,
+          detail: changeDetail(entry.change),
+          who: name ?? address,
+        };
+      }
       case 'restart': {
         const { state, done, total, by } = entry.restart;
-        return { what: t('labels.restart'), detail: t(`restart.${state}`, { done, total }), who: by };
+        const subject = t(`restart.${state}`, { done, total });
+        return {
+          action: action(t('labels.restart'), state === 'stopped' ? 'warn' : 'accent'),
+          subject,
+          who: by,
+        };
       }
       case 'deletion': {
         const { path, count, user, client, session } = entry.deletion;
-        return {
-          what: t('is.deletion', { path }),
-          detail: t('znodes', { count }),
-          who: user ?? client ?? session,
-        };
+        const who = user ?? client ?? session ?? t('otherClient');
+        return { action: changeAction('deleteTree'), subject: path, detail: t('znodes', { count }), who };
       }
       case 'backup':
-        return textOf(t('is.backup', { name: entry.name }), entry.fault);
+        return { action: action(t('labels.backup'), 'danger'), subject: entry.name, detail: entry.fault };
       case 'console':
-        return textOf(t('is.console'), entry.fault);
+        return {
+          action: action(t('labels.console'), 'danger'),
+          ...sentence(t('is.console')),
+          detail: entry.fault,
+        };
       case 'note': {
         const { text, name, address } = entry.note;
-        return { what: text, detail: null, who: name ?? address };
+        return { action: action(t('labels.note'), 'accent'), ...sentence(text), who: name ?? address };
       }
     }
   };
@@ -76,29 +114,38 @@ function useDepartureText(): (term: LeaderTerm, before: string | null) => string
   };
 }
 
-function useMemberText(): (entry: MemberEntry) => string {
-  const t = useTranslations('timeline.is');
-  const events = useTranslations('overview.events');
+const memberTones = {
+  away: 'danger',
+  back: 'good',
+  restarted: 'warn',
+  role: 'neutral',
+  setBack: 'danger',
+} as const;
+
+function useMemberParts(): (entry: MemberEntry) => Parts {
+  const t = useTranslations('timeline');
   const roles = useTranslations('roles');
   return ({ what, member, role }) => {
-    if (what === 'setBack') return events('setBack');
+    const action = {
+      label: t(`labels.${what}`),
+      tone: memberTones[what],
+      icon: timelineKindStyles.member.icon,
+    };
+    if (what === 'setBack') return { action, subject: t('is.setBack') };
     const named = role !== null && roles.has(role as MemberRole) ? roles(role as MemberRole) : (role ?? '');
-    return t(what, { member: member ?? '', role: named });
+    return { action, subject: member ?? '', detail: what === 'role' ? t('is.role', { role: named }) : null };
   };
 }
 
-function useChangeText(): (change: Change) => TimelineEntryText {
-  const t = useTranslations('timeline.change');
-  const history = useTranslations('journal');
-  return ({ kind, path, outcome, items, undoes, reason, name, address }) => {
-    const label = history.has(`kinds.${kind}`) ? history(`kinds.${kind}`) : kind;
+function useChangeDetail(): (change: Change) => string | null {
+  const t = useTranslations('timeline');
+  return ({ outcome, items, undoes, reason }) => {
     const notes = [
-      items !== null && history('items', { count: items }),
-      outcome !== 'done' && t(outcome),
-      undoes !== null && t('undo'),
+      items !== null && t('znodes', { count: items }),
+      outcome !== 'done' && t(`change.${outcome}`),
+      undoes !== null && t('change.undo'),
       reason,
     ];
-    const detail = notes.filter((note) => typeof note === 'string' && note !== '').join('; ');
-    return { what: `${label}: ${path}`, detail: detail === '' ? null : detail, who: name ?? address };
+    return notes.filter((note) => typeof note === 'string' && note !== '').join(' · ') || null;
   };
 }

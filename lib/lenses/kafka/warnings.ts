@@ -1,5 +1,5 @@
 import { joinPath, nodeName } from '@/lib/protocol/path';
-import { destructive, harmless, shell, type Command } from '../command';
+import { destructive, harmless, namesBelow, shell, type Command } from '../command';
 import { say, type Warning } from '../lens';
 import { counted, figure } from '../phrases';
 import type { Controller } from './admin';
@@ -32,12 +32,6 @@ function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
   });
 }
 
-/** Returns the child of `parent` that the path leads through, if Kafka allows it as the name of a topic. */
-function nameBelow(parent: string, path: string): string | null {
-  const name = path.startsWith(`${parent}/`) ? path.slice(parent.length + 1).split('/')[0]! : '';
-  return /^[\w.-]{1,249}$/.test(name) ? name : null;
-}
-
 function deleteTopic(address: string, topic: string): Command {
   // kafka-topics takes a regular expression, in which a dot would match other topics too.
   const pattern = topic.replaceAll('.', '\\.');
@@ -60,9 +54,8 @@ function alterConfig(address: string, type: string, name: string): Command {
 }
 
 function alterConfigAt(address: string, config: string, path: string): Command | null {
-  const type = nameBelow(config, path) ?? '';
-  const name = nameBelow(joinPath(config, type), path);
-  return name !== null && ['topics', 'brokers', 'clients', 'users'].includes(type)
+  const [type = '', name] = namesBelow(config, path);
+  return name !== undefined && ['topics', 'brokers', 'clients', 'users'].includes(type)
     ? alterConfig(address, type, name)
     : null;
 }
@@ -91,7 +84,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
         'Kafka 在此保存 topic 的副本和 leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
       ),
       command: deleteTopic(address, topic),
-      commandAt: (path) => deleteTopic(address, nameBelow(at('brokers/topics'), path) ?? topic),
+      commandAt: (path) => deleteTopic(address, namesBelow(at('brokers/topics'), path)[0] ?? topic),
     },
     {
       at: at('config/**'),

@@ -1,11 +1,26 @@
 import { joinPath } from '@/lib/protocol/path';
-import { destructive, harmless } from '../command';
+import { destructive, harmless, namesBelow, shell, type Command } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report } from '../lens';
 import { createdAt, fieldsIn, textOf } from '../values';
 import { figure, shorten } from '../phrases';
 import { readStorage, storageTable } from './storage';
 
 /** Based on pulsar-broker-common/…/resources. Pulsar may store its bundles in a topic, so missing bundles are normal. */
+
+const deleteTopic = (topic: string): Command =>
+  destructive(
+    shell`bin/pulsar-admin topics delete ${topic}`,
+    say('It deletes all messages and subscriptions of the topic.', '它会删除该 topic 的所有消息和订阅。'),
+  );
+
+/** Deeper znodes are subscriptions, whose deletion is not that of the topic. */
+function topicAt(root: string, path: string): string | null {
+  const names = namesBelow(joinPath(root, 'managed-ledgers'), path);
+  const [tenant, namespace, domain, topic] = names;
+  return names.length === 4 && domain === 'persistent'
+    ? `persistent://${tenant}/${namespace}/${topic}`
+    : null;
+}
 
 async function findingsOf(
   reader: LensReader,
@@ -129,13 +144,8 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
           'This says where the messages of topics are. Without it, they are lost. To delete a topic:',
           '这里记录 topic 的消息位置。没有它，消息会丢失。要删除 topic：',
         ),
-        command: destructive(
-          'bin/pulsar-admin topics delete TOPIC',
-          say(
-            'It deletes all messages and subscriptions of the topic.',
-            '它会删除该 topic 的所有消息和订阅。',
-          ),
-        ),
+        command: deleteTopic('TOPIC'),
+        commandAt: (path) => deleteTopic(topicAt(root, path) ?? 'TOPIC'),
       },
       ...['admin', 'namespace', 'loadbalance', 'schemas'].map((name) => ({
         at: joinPath(root, `${name}/**`),

@@ -1,5 +1,5 @@
 import { joinPath } from '@/lib/protocol/path';
-import { destructive, harmless, shell } from '../command';
+import { destructive, harmless, shell, namesBelow } from '../command';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Warning } from '../lens';
 import { fieldsIn, isName, textOf } from '../values';
 import { bytes, counted, listSome, figure, shorten } from '../phrases';
@@ -277,6 +277,11 @@ function tablesOf(
 
 function warningsOf(root: string, api: string): Warning[] {
   const at = (path: string) => joinPath(root, path);
+  const deleteCollection = (name: string) =>
+    destructive(
+      curl(`${api}/admin/collections?action=DELETE&name=${name}`),
+      say('It deletes all documents of the collection.', '它会删除该集合的所有文档。'),
+    );
   return [
     {
       at: at('live_nodes/*'),
@@ -294,10 +299,8 @@ function warningsOf(root: string, api: string): Warning[] {
         'Solr keeps its collections here. Delete one with:',
         'Solr 在此保存集合。请用以下命令删除集合：',
       ),
-      command: destructive(
-        curl(`${api}/admin/collections?action=DELETE&name=COLLECTION`),
-        say('It deletes all documents of the collection.', '它会删除该集合的所有文档。'),
-      ),
+      command: deleteCollection('COLLECTION'),
+      commandAt: (path) => deleteCollection(namesBelow(at('collections'), path)[0] ?? 'COLLECTION'),
     },
     {
       at: at('configs/**'),

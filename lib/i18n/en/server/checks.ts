@@ -5,7 +5,7 @@ export const checks = {
   childCount: '{path} has {count, plural, one {1 child} other {{count} children}}, not {expected}',
   tooOld: 'The value of {path} last changed {age} ago, and the limit is {limit}',
   differentValue: '{path} has a different value than {other}',
-  lacksChildren: '{path} lacks children that {other} has',
+  lacksChildren: '{path} is missing children that {other} has',
   notJson: 'The value of {path} is not JSON',
   noField: '{path} has no {field}',
   subjects: { value: 'The value of {path}', field: '{field} of {path}' },
@@ -16,14 +16,14 @@ export const checks = {
   /** The `why` of `unreadable`. */
   why: {
     matchLimit: 'the path matches more than {max} znodes',
-    childLimit: 'it has {count} children, and a check lists {max} at most',
+    childLimit: 'it has {count} children, and a check lists at most {max}',
     readLimit: 'the check needs more than {max} reads',
     byteLimit: 'the check needs more than {max} MiB of values',
     parserLimit: 'parsing its value takes too much time or memory',
     notText: 'its value is not text',
     masked: 'its value is masked',
-    acl: 'its ACL does not allow the console',
-    disconnected: 'the console has no connection',
-    unknownCluster: 'the configuration has no such cluster',
+    acl: 'its ACL denies the console access',
+    disconnected: 'the console is not connected',
+    unknownCluster: 'no such cluster is configured',
   },
 } as const;

@@ -1,7 +1,7 @@
 export const lenses = {
   notRead: 'This could not be read: {why}',
-  partlyRead: '{read, number} of {total, number} were read',
-  rootBelow: '{name} keeps what it needs at {root}. It goes with this znode.',
+  partlyRead: 'Only {read, number} of {total, number} were read',
+  rootBelow: '{name} stores its data at {root}. Deleting this znode deletes that data too.',
   command: '{next} {line}',
   destructiveCommand: '{next} (Warning: this command can lose data. {dataLoss}) {line}',
 } as const;

@@ -35,7 +35,7 @@ function conditionOf(job: JobRecord, now: number): Condition[] {
   const why = asked.note === null ? '' : ` Reason: ${asked.note}.`;
   const name = asked.name ?? 'Somebody';
   if (job.state === 'waiting') {
-    const text = `${name} asks for approval: ${summaryOf(job)}.${why}`;
+    const text = `${name} requested approval: ${summaryOf(job)}.${why}`;
     return [{ ...common, kind: waitingKindOf(job), tone: 'warn', text }];
   }
   if (decided?.how !== 'emergency' || now - decided.at > emergencyMs) return [];

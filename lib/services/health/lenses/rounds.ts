@@ -31,6 +31,8 @@ import { msPerRead, ScanSchedule } from './scan-schedule';
 const roundMs = { least: 10_000, most: 600_000 };
 /** A new system is read again after this time, to confirm or dismiss its transient findings quickly. */
 const followUpMs = 4_000;
+/** A requested scan can follow a round at once, and must not confirm a transient finding. */
+const briefMs = 3_000;
 /** Without any system, a round only checks whether a scan is due. */
 const emptyRoundMs = 30_000;
 /** The limit for each system. Further roots are counted but not read. */
@@ -202,6 +204,8 @@ export class ClusterLenses {
     this.scans.noteChanges(changed?.length ?? null);
     if (changed !== null) {
       for (const path of changed) this.znodes.changed(path);
+      // Unchanged znodes come from the cache, so another look at a false match is cheap.
+      if (changed.length > 0) this.falseMatches.clear();
       return;
     }
     const isDue = now - this.watchedAt > watchedMs;
@@ -212,6 +216,8 @@ export class ClusterLenses {
   }
 
   private async search(now: number): Promise<void> {
+    // A false match may have been an application that was still creating its znodes.
+    if (this.scans.begin()) this.falseMatches.clear();
     const before = this.znodes.requests;
     const { roots } = await findRoots(this.readerFor(Infinity, true), lenses);
     const bySystem = new Map<string, LensRoot[]>();
@@ -224,8 +230,6 @@ export class ClusterLenses {
       if (all.length > rootsMax) this.overLimit.set(system, all.length);
       return all.slice(0, rootsMax);
     });
-    // A false match may have been an application that was still creating its znodes.
-    if (this.scans.isRequested) this.falseMatches.clear();
     this.scans.scanned(now, this.znodes.requests - before);
   }
 
@@ -285,13 +289,13 @@ export class ClusterLenses {
     }
   }
 
-  /** Returns null for a transient finding that is seen for the first time. */
+  /** Returns null for a transient finding that has only just appeared. */
   private confirm(root: LensRoot, finding: Finding, now: number): SeenFinding | null {
     const key = `${keyOf(root)} ${finding.kind}`;
     const known = this.firstSeen.get(key);
     if (known === undefined) this.firstSeen.set(key, { at: now, isNew: this.seen.has(keyOf(root)) });
-    if (finding.isBrief === true && known === undefined) return null;
     const { at, isNew } = known ?? this.firstSeen.get(key)!;
+    if (finding.isBrief === true && now >= at && now - at < briefMs) return null;
     return { ...finding, since: finding.since ?? (isNew ? at : null), seen: at };
   }
 

@@ -45,11 +45,18 @@ export class ScanSchedule {
     this.hasTopChanged = true;
   }
 
+  /** Returns whether a user asked for this scan. A request that arrives later gets another one. */
+  begin(): boolean {
+    const { isRequested } = this;
+    this.isRequested = false;
+    return isRequested;
+  }
+
   scanned(at: number, reads: number): void {
     this.wasEarly = this.scannedAt !== null && at < this.scannedAt + this.regularMs;
     this.scannedAt = at;
     this.costMs = reads * msPerRead;
     this.changed = 0;
-    this.hasTopChanged = this.isRequested = false;
+    this.hasTopChanged = false;
   }
 }

@@ -91,8 +91,8 @@ export async function deletionsIn(
       const row = others.rowOf(root);
       // The count would reveal hidden descendants.
       if (row === null || !permissions.below('read', row.path)) continue;
-      const { id, at, path, session = null, client = null } = row;
-      const deletion = { id, path, count, session, client, user: row.recorded?.user ?? null };
+      const { id, at, path, undoneBy, session = null, client = null } = row;
+      const deletion = { id, path, count, undoneBy, session, client, user: row.recorded?.user ?? null };
       entries.push({ kind: 'deletion', at, until: null, lasts: false, deletion });
     }
     const hasOlder = start > Math.max(from, sinceMs);

@@ -56,7 +56,8 @@ const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
 /** Reads until it has enough visible changes, so that hidden ones neither fill the list nor affect truncation. */
 function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterPermissions): TimelineEntry[] {
   const page = db.prepare(
-    `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy FROM changes
+    `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy,
+       (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy FROM changes c
      WHERE cluster = ? AND head = 1 AND at >= ? AND at <= ? ORDER BY at DESC LIMIT ? OFFSET ?`,
   );
   const isWhole = reach.hasAll('read');

@@ -112,7 +112,7 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
     approval: { asked: { name: 'ann', note: 'ticket 7' }, decided: null },
   });
   expect(allConditions(local()).map(({ text }) => text)).toContainEqual(
-    expect.stringContaining('ann asks for approval: set /live. Reason: ticket 7.'),
+    expect.stringContaining('ann requested approval: set /live. Reason: ticket 7.'),
   );
   expect((await decide('ann', plan.id, 'approve')).status).toBe(403);
   expect((await decide('eve', plan.id, 'approve')).status).toBe(403);
