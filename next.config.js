@@ -13,7 +13,7 @@ const config = {
   // URLs from earlier versions, which users have in bookmarks and runbooks.
   redirects: async () => [
     { source: '/c/:cluster/ensemble', destination: '/c/:cluster/members', permanent: false },
-    { source: '/c/:cluster/live', destination: '/c/:cluster/changes', permanent: false },
+    { source: '/c/:cluster/live', destination: '/c/:cluster/watches', permanent: false },
     { source: '/c/:cluster/history', destination: '/c/:cluster/changes', permanent: false },
     { source: '/c/:cluster/search', destination: '/c/:cluster/tree/search', permanent: false },
   ],

@@ -132,6 +132,8 @@ export class LiveClient {
   private debounceTimer: ReturnType<typeof setTimeout> | undefined;
   private sleepTimer: ReturnType<typeof setTimeout> | undefined;
   private putting = false;
+  private isHidden = false;
+  private isKeptAwake = false;
   private readonly requested = new Map<symbol, readonly WatchTarget[]>();
   private readonly stateListeners = new Set<() => void>();
   private readonly listeners = new Set<(message: LiveMessage) => void>();
@@ -206,8 +208,20 @@ export class LiveClient {
   };
 
   setVisible(shown: boolean): void {
+    this.isHidden = !shown;
+    this.planSleep();
+  }
+
+  /** Keeps the stream open while the tab is hidden, so that the user's watches still notify. */
+  keepAwake(isKept: boolean): void {
+    if (isKept === this.isKeptAwake) return;
+    this.isKeptAwake = isKept;
+    this.planSleep();
+  }
+
+  private planSleep(): void {
     clearTimeout(this.sleepTimer);
-    if (shown) {
+    if (!this.isHidden || this.isKeptAwake) {
       if (this.state.connection === 'asleep') this.start();
       return;
     }

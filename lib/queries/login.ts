@@ -16,5 +16,16 @@ export async function logIn(name: string, password: string): Promise<Me> {
   return me;
 }
 
-export const logOut = (): Promise<LogoutResponse> =>
-  request<LogoutResponse>(apiPaths.logOut(), { method: 'POST' });
+/** The name in browser storage of the changes that watches reported. They include parts of values. */
+export const watchLogName = 'watch-log';
+
+export async function logOut(): Promise<LogoutResponse> {
+  const answer = await request<LogoutResponse>(apiPaths.logOut(), { method: 'POST' });
+  try {
+    for (const key of Object.keys(localStorage))
+      if (key.startsWith(`zoodeck.${watchLogName}`)) localStorage.removeItem(key);
+  } catch {
+    // The browser allows no storage, so nothing was stored.
+  }
+  return answer;
+}

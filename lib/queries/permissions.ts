@@ -1,6 +1,7 @@
+import { useMemo } from 'react';
 import { pathPattern } from '@/lib/access/path-pattern';
 import { fullAccess, permissionsOfRoles, type ClusterPermissions } from '@/lib/access/roles';
-import { homePathOf, visibilityOf } from '@/lib/access/visibility';
+import { homePathOf, visibilityOf, type Visibility } from '@/lib/access/visibility';
 import type { Grant } from '@/lib/api/clusters';
 import { useCluster } from './clusters';
 
@@ -31,7 +32,13 @@ export function usePermissions(cluster: string): ClusterPermissions {
   return grants === null ? fullAccess : permissionsOfGrants(grants);
 }
 
+/** Returns the part of the tree that the user's roles show. */
+export function useVisibility(cluster: string): Visibility {
+  const permissions = usePermissions(cluster);
+  return useMemo(() => visibilityOf(permissions), [permissions]);
+}
+
 /** Returns the start path for a user who sees only one subtree, or null for the root. */
 export function useHomePath(cluster: string): string | null {
-  return homePathOf(visibilityOf(usePermissions(cluster)));
+  return homePathOf(useVisibility(cluster));
 }
