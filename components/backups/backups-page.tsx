@@ -1,15 +1,20 @@
 'use client';
 
-import { DatabaseBackup, Plus } from 'lucide-react';
+import { DatabaseBackup, Play, Plus } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { parseAsString, useQueryState } from 'nuqs';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { BackupSchedule } from '@/lib/api/backups';
-import { useBackups, type RestoredFile } from '@/lib/queries/backups';
+import { backupNameMax } from '@/lib/api/limits';
+import { scheduleZoneOf } from '@/lib/base/backup-times';
+import { useBackups, useBackupStep, type RestoredFile } from '@/lib/queries/backups';
+import { useHomePath, usePermissions } from '@/lib/queries/permissions';
+import { scheduleFormOf, settingsOf, type ScheduleForm } from './schedule-form';
 import { SchedulePanel } from './schedule-panel';
 
 const ScheduleDialog = dynamic(() => import('./schedule-dialog').then((module) => module.ScheduleDialog), {
@@ -27,22 +32,48 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
   const { data, error, refetch } = useBackups(cluster);
   // Set by a link from the tree, to create a schedule for that subtree.
   const [path, setPath] = useQueryState('path', parseAsString);
-  const [edited, setEdited] = useState<BackupSchedule | 'new' | null>(null);
+  const [edited, setEdited] = useState<BackupSchedule | 'new' | 'manual' | null>(null);
   const open = edited ?? (path === null ? null : 'new');
   const close = (): void => {
     setEdited(null);
     void setPath(null);
   };
+  const step = useBackupStep(cluster);
+  const { zone } = useDisplay();
+  const home = useHomePath(cluster);
+  const mayBackUpAll = usePermissions(cluster).below('backups', '/');
+  const schedule = typeof open === 'string' ? null : open;
+  const formOf = (isManual: boolean): ScheduleForm => {
+    const paths = path ?? home ?? '/';
+    const name = paths === '/' ? t('wholeTree') : paths.slice(0, backupNameMax);
+    const form = scheduleFormOf(schedule, {
+      name,
+      paths,
+      timeZone: scheduleZoneOf(zone),
+      folder: data?.folders[0] ?? '',
+    });
+    return isManual ? { ...form, kind: 'manual' } : form;
+  };
+  const backUpNow = (
+    <Button
+      tone="primary"
+      icon={Play}
+      busy={step.isPending}
+      onClick={() =>
+        mayBackUpAll ? step.mutate({ step: 'add', settings: settingsOf(formOf(true)) }) : setEdited('manual')
+      }
+    >
+      {t('now')}
+    </Button>
+  );
   const add = (
-    <Button tone="primary" icon={Plus} disabled={data === undefined} onClick={() => setEdited('new')}>
+    <Button icon={Plus} onClick={() => setEdited('new')}>
       {t('new')}
     </Button>
   );
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('note')}>
-        {data !== undefined && data.schedules.length > 0 && add}
-      </PageHeader>
+      <PageHeader title={t('title')}>{data !== undefined && data.schedules.length > 0 && add}</PageHeader>
       {data === undefined ? (
         error === null ? (
           <Skeleton className="h-48" />
@@ -52,9 +83,19 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
       ) : (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
+          {step.error !== null && <ErrorNote error={step.error} />}
           {data.schedules.length === 0 && (
             <Panel>
-              <EmptyState icon={DatabaseBackup} title={t('empty')} actions={add}>
+              <EmptyState
+                icon={DatabaseBackup}
+                title={t('empty')}
+                actions={
+                  <>
+                    {backUpNow}
+                    {add}
+                  </>
+                }
+              >
                 {t('emptyNext')}
               </EmptyState>
             </Panel>
@@ -73,9 +114,9 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
       {open !== null && data !== undefined && (
         <ScheduleDialog
           cluster={cluster}
-          schedule={open === 'new' ? null : open}
-          path={path ?? '/'}
-          backups={data}
+          schedule={schedule}
+          initial={formOf(open === 'manual')}
+          folders={data.folders}
           onClose={close}
         />
       )}

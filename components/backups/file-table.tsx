@@ -1,11 +1,10 @@
 'use client';
 
-import { ArchiveRestore, Download, GitCompareArrows, Trash2 } from 'lucide-react';
+import { Download, GitCompareArrows, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { AlertDialog } from '@/components/ui/dialog';
 import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
@@ -41,7 +40,7 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
         right: `tree:${cluster}:${root}`,
       }),
     onDelete: setDeleted,
-    onRestore: onRestore && ((file) => onRestore({ schedule: id, name: file })),
+    onRestore: onRestore && ((file) => onRestore({ schedule: id, name: file.name, at: file.at })),
   });
   if (files.length === 0) return null;
   const shown = showsAll ? files : files.slice(0, initialRows);
@@ -78,63 +77,82 @@ interface FileActions {
   readonly linkOf: Downloads['linkTo'];
   readonly comparisonOf: (file: string, root: string) => string;
   readonly onDelete: (file: string) => void;
-  readonly onRestore: ((file: string) => void) | null;
+  readonly onRestore: ((file: BackupFileView) => void) | null;
 }
 
-function useColumns({ linkOf, comparisonOf, onDelete, onRestore }: FileActions): Column<BackupFileView>[] {
+function useColumns(actions: FileActions): Column<BackupFileView>[] {
   const t = useTranslations('backups.files');
   return [
-    { key: 'at', head: t('at'), cell: ({ at }) => <Time at={at} /> },
-    { key: 'size', head: t('size'), numeric: true, cell: ({ bytes }) => <Bytes value={bytes} /> },
-    { key: 'nodes', head: t('nodes'), numeric: true, cell: ({ nodes }) => <Num value={nodes} /> },
     {
-      key: 'actions',
-      head: <span className="sr-only">{t('actions')}</span>,
-      cell: ({ name, root }) => (
-        <span className="flex justify-end">
-          <Tooltip content={t('download', { name })}>
-            <a
-              {...linkOf(name)}
-              aria-label={t('download', { name })}
-              className={buttonClass('quiet', cx('w-7 !px-0'))}
-            >
-              <Download aria-hidden size={15} />
-            </a>
-          </Tooltip>
-          <Tooltip content={t('compare', { name })}>
-            <Link
-              href={comparisonOf(name, root)}
-              aria-label={t('compare', { name })}
-              className={buttonClass('quiet', cx('w-7 !px-0'))}
-            >
-              <GitCompareArrows aria-hidden size={15} />
-            </Link>
-          </Tooltip>
-          <IconButton
-            icon={ArchiveRestore}
-            label={t('restore', { name })}
-            disabled={onRestore === null}
-            onClick={() => onRestore?.(name)}
-          />
-          <IconButton icon={Trash2} label={t('delete', { name })} onClick={() => onDelete(name)} />
-        </span>
-      ),
-    },
-    {
-      key: 'name',
-      head: t('name'),
-      className: 'w-full',
-      cell: (file) => (
-        <span className="flex items-center gap-1.5">
-          <span className="font-mono text-xs whitespace-nowrap">{file.name}</span>
-          {!file.complete && (
+      key: 'at',
+      head: t('at'),
+      className: 'whitespace-nowrap',
+      cell: ({ at, complete, before }) => (
+        <span className="flex items-center gap-x-1.5 max-sm:flex-wrap">
+          <Time at={at} ageClassName="text-ink-3" />
+          {!complete && (
             <Badge tone="warn" title={t('incompleteHint')}>
               {t('incomplete')}
             </Badge>
           )}
-          {file.before && <Badge title={t('beforeHint')}>{t('before')}</Badge>}
+          {before && <Badge title={t('beforeHint')}>{t('before')}</Badge>}
         </span>
       ),
     },
+    { key: 'size', head: t('size'), numeric: true, cell: ({ bytes }) => <Bytes value={bytes} /> },
+    { key: 'nodes', head: t('nodes'), numeric: true, cell: ({ nodes }) => <Num value={nodes} /> },
+    {
+      key: 'name',
+      head: t('name'),
+      phone: 'hidden',
+      className: 'w-full sm:pl-6',
+      cell: ({ name }) => <span className="font-mono text-xs wrap-anywhere text-ink-2">{name}</span>,
+    },
+    {
+      key: 'actions',
+      head: <span className="sr-only">{t('actions')}</span>,
+      phone: 'aside',
+      cell: (file) => <FileButtons file={file} {...actions} />,
+    },
   ];
+}
+
+function FileButtons({
+  file,
+  linkOf,
+  comparisonOf,
+  onDelete,
+  onRestore,
+}: FileActions & { readonly file: BackupFileView }) {
+  const t = useTranslations('backups.files');
+  const { name, root } = file;
+  return (
+    <span className="flex justify-end gap-0.5">
+      <Button
+        aria-label={t('restore', { name })}
+        disabled={onRestore === null}
+        onClick={() => onRestore?.(file)}
+      >
+        {t('restoreShort')}
+      </Button>
+      <Link
+        href={comparisonOf(name, root)}
+        aria-label={t('compare', { name })}
+        className={buttonClass('quiet', 'max-sm:w-7 max-sm:!px-0')}
+      >
+        <GitCompareArrows aria-hidden size={15} />
+        <span className="max-sm:hidden">{t('compareShort')}</span>
+      </Link>
+      <Tooltip content={t('download', { name })}>
+        <a
+          {...linkOf(name)}
+          aria-label={t('download', { name })}
+          className={buttonClass('quiet', 'w-7 !px-0')}
+        >
+          <Download aria-hidden size={15} />
+        </a>
+      </Tooltip>
+      <IconButton icon={Trash2} label={t('delete', { name })} onClick={() => onDelete(name)} />
+    </span>
+  );
 }

@@ -8,34 +8,28 @@ import { Field, Input, Textarea } from '@/components/ui/input';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
-import type { BackupSchedule, BackupsResponse } from '@/lib/api/backups';
+import type { BackupSchedule } from '@/lib/api/backups';
 import { backupKeepMax, backupNameMax, backupPathsMax } from '@/lib/api/limits';
 import { useBackupStep } from '@/lib/queries/backups';
-import {
-  scheduleFormErrorsOf,
-  scheduleFormOf,
-  pathsOf,
-  settingsOf,
-  type ScheduleForm,
-} from './schedule-form';
+import { scheduleFormErrorsOf, pathsOf, settingsOf, type ScheduleForm } from './schedule-form';
 import { TimesFields } from './times-fields';
 
 export interface ScheduleDialogProps {
   readonly cluster: string;
   /** Null when creating a schedule. */
   readonly schedule: BackupSchedule | null;
-  /** The initial path of a new schedule. */
-  readonly path: string;
-  readonly backups: BackupsResponse;
+  /** The form's first values. */
+  readonly initial: ScheduleForm;
+  readonly folders: readonly string[];
   readonly onClose: () => void;
 }
 
-export function ScheduleDialog({ cluster, schedule, path, backups, onClose }: ScheduleDialogProps) {
+export function ScheduleDialog({ cluster, schedule, initial, folders, onClose }: ScheduleDialogProps) {
   const t = useTranslations('backups.form');
   const common = useTranslations('common');
   const toast = useToast();
   const step = useBackupStep(cluster);
-  const [form, setForm] = useState<ScheduleForm>(() => scheduleFormOf(schedule, path, backups));
+  const [form, setForm] = useState(initial);
   const first = useRef<HTMLInputElement>(null);
   const errors = scheduleFormErrorsOf(form);
   const ready =
@@ -81,7 +75,7 @@ export function ScheduleDialog({ cluster, schedule, path, backups, onClose }: Sc
           form={form}
           onForm={(change) => setForm((now) => ({ ...now, ...change }))}
           isNew={schedule === null}
-          folders={backups.folders}
+          folders={folders}
           first={first}
         />
       </form>
@@ -127,9 +121,11 @@ function ScheduleFields({ form, onForm, isNew, folders, first }: ScheduleFieldsP
         />
       </Field>
       <TimesFields form={form} onForm={onForm} />
-      <Field label={t('zone')} error={errors.timeZone ? t('zoneWrong') : undefined}>
-        <Input value={form.timeZone} onChange={(event) => onForm({ timeZone: event.target.value })} />
-      </Field>
+      {form.kind !== 'manual' && (
+        <Field label={t('zone')} error={errors.timeZone ? t('zoneWrong') : undefined}>
+          <Input value={form.timeZone} onChange={(event) => onForm({ timeZone: event.target.value })} />
+        </Field>
+      )}
       <Field label={t('folder')} help={t('folderHelp')}>
         <Select
           mono

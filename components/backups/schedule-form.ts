@@ -6,7 +6,7 @@ import {
   type Weekday,
 } from '@/lib/base/backup-times';
 import { isZone } from '@/lib/base/format';
-import type { BackupSettings, BackupsResponse } from '@/lib/api/backups';
+import type { BackupSettings } from '@/lib/api/backups';
 import { backupKeepMax, backupPathsMax } from '@/lib/api/limits';
 import { pathError } from '@/lib/protocol/path';
 
@@ -31,18 +31,9 @@ const defaultKeepCount = 7;
 
 export function scheduleFormOf(
   settings: BackupSettings | null,
-  path: string,
-  { folders, timeZone }: Pick<BackupsResponse, 'folders' | 'timeZone'>,
+  defaults: Pick<ScheduleForm, 'name' | 'paths' | 'timeZone' | 'folder'>,
 ): ScheduleForm {
-  if (settings === null)
-    return {
-      ...defaultTimes,
-      name: path,
-      paths: path,
-      timeZone,
-      folder: folders[0] ?? '',
-      keep: String(defaultKeepCount),
-    };
+  if (settings === null) return { ...defaultTimes, ...defaults, keep: String(defaultKeepCount) };
   const times = parseBackupTimes(settings.when);
   return {
     ...defaultTimes,
@@ -74,10 +65,12 @@ function timesOf({ kind, every, at, day, line }: ScheduleForm): BackupTimes {
       return { kind, day, at };
     case 'cron':
       return { kind, line: line.trim() };
+    case 'manual':
+      return { kind };
   }
 }
 
-/** Also accepts `UTC`: the default is the time zone of the console's machine, which is often UTC. */
+/** Also accepts `UTC`, which `isZone` knows only in lower case. */
 function isTimeZone(name: string): boolean {
   return isZone(name.toUpperCase() === 'UTC' ? 'utc' : name);
 }

@@ -11,6 +11,7 @@ import { Panel } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import { Time } from '@/components/ui/time';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { BackupSchedule } from '@/lib/api/backups';
 import { useBackupStep } from '@/lib/queries/backups';
 import { FileTable, type FileTableProps } from './file-table';
@@ -30,7 +31,7 @@ export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: Schedule
   return (
     <Panel
       flush
-      title={name}
+      title={<span className="wrap-anywhere">{name}</span>}
       note={
         origin === 'file' && (
           <Badge className="ml-1" title={t('originHint')}>
@@ -114,7 +115,9 @@ function ScheduleFacts({ schedule }: { readonly schedule: BackupSchedule }) {
   return (
     <dl className="flex flex-wrap gap-x-8 gap-y-2 px-3 py-2.5">
       <Fact name={t('paths')}>
-        <span className="font-mono text-xs break-all">{paths.join('  ')}</span>
+        <span className="font-mono text-xs break-all">
+          <VisibleText text={paths.join(', ')} />
+        </span>
       </Fact>
       <Fact name={t('times')}>{describeSchedule(when, timeZone)}</Fact>
       <Fact name={t('last')}>

@@ -7,7 +7,7 @@ import { hourSteps, weekdays } from '@/lib/base/backup-times';
 import type { ScheduleForm } from './schedule-form';
 import { useWeekdayNames } from './use-schedule-text';
 
-const kinds = ['hours', 'daily', 'weekly', 'cron'] as const;
+const kinds = ['hours', 'daily', 'weekly', 'cron', 'manual'] as const;
 
 export interface TimesFieldsProps {
   readonly form: ScheduleForm;

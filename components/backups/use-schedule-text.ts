@@ -15,7 +15,7 @@ export function useWeekdayNames(): (day: Weekday) => string {
 export function useScheduleText(): (when: string, timeZone: string) => string {
   const t = useTranslations('backups.times');
   const dayName = useWeekdayNames();
-  const textOf = (times: BackupTimes): string => {
+  const textOf = (times: Exclude<BackupTimes, { kind: 'manual' }>): string => {
     switch (times.kind) {
       case 'hours':
         return t('hours', { every: times.every });
@@ -29,6 +29,7 @@ export function useScheduleText(): (when: string, timeZone: string) => string {
   };
   return (when, zone) => {
     const times = parseBackupTimes(when);
-    return typeof times === 'string' ? when : t('inZone', { times: textOf(times), zone });
+    if (typeof times === 'string') return when;
+    return times.kind === 'manual' ? t('manual') : t('inZone', { times: textOf(times), zone });
   };
 }

@@ -1,13 +1,12 @@
 'use client';
 
-import { ArrowLeftRight, GitCompareArrows } from 'lucide-react';
+import { ArrowLeftRight, GitCompareArrows, ListFilter } from 'lucide-react';
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { pathError } from '@/lib/protocol/path';
-import { RulesFields, type TypedRules } from './rules-fields';
-import { nonBlankLines } from './side-text';
+import { ruleCountOf, RulesFields, type TypedRules } from './rules-fields';
 import { SideFields } from './side-fields';
 
 export interface CompareChoice extends TypedRules {
@@ -18,14 +17,16 @@ export interface CompareChoice extends TypedRules {
 export interface CompareFormProps {
   readonly cluster: string;
   readonly choice: CompareChoice;
-  readonly busy: boolean;
+  readonly showsRules: boolean;
+  readonly onShowsRules: (isShown: boolean) => void;
   /** Whether there is a result to apply changed rules to. */
   readonly canApply: boolean;
   readonly onCompare: (choice: CompareChoice) => void;
   readonly onRules: (rules: TypedRules) => void;
 }
 
-export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRules }: CompareFormProps) {
+export function CompareForm(props: CompareFormProps) {
+  const { cluster, choice, showsRules, canApply, onCompare, onRules } = props;
   const t = useTranslations('compare');
   const [form, setForm] = useState(choice);
   const set = (change: Partial<CompareChoice>): void => setForm((prev) => ({ ...prev, ...change }));
@@ -34,14 +35,13 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
     event.preventDefault();
     if (!invalid) onCompare(form);
   };
-  const count = nonBlankLines(form.ignore).length + nonBlankLines(form.substitute).length;
   const isChanged =
     form.ignore !== choice.ignore || form.substitute !== choice.substitute || form.all !== choice.all;
   // The fields keep their own input state, so a swap has to remount them.
   const [swaps, setSwaps] = useState(0);
   return (
-    <form onSubmit={submit} className="flex flex-col gap-3">
-      <div className="grid gap-3 md:grid-cols-2" key={swaps}>
+    <form onSubmit={submit} className="divide-y divide-line">
+      <div className="grid divide-line max-md:divide-y md:grid-cols-2 md:divide-x" key={swaps}>
         <SideFields
           cluster={cluster}
           label={t('sides.left')}
@@ -55,11 +55,8 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
           onSide={(right) => set({ right })}
         />
       </div>
-      <details open={count > 0 || undefined} className="rounded-base border border-line px-3 py-2">
-        <summary className="cursor-pointer text-sm">
-          {t('rules.title')} <span className="text-xs text-ink-3">{t('rules.count', { count })}</span>
-        </summary>
-        <div className="mt-3 flex flex-col gap-3">
+      {showsRules && (
+        <div className="flex flex-col gap-3 p-3">
           <RulesFields rules={form} onRules={set} />
           {canApply && (
             <Button className="self-start" disabled={!isChanged} onClick={() => onRules(form)}>
@@ -67,10 +64,10 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
             </Button>
           )}
         </div>
-      </details>
-      <div className="flex flex-wrap items-center gap-2">
-        <Button type="submit" tone="primary" icon={GitCompareArrows} busy={busy} disabled={invalid}>
-          {t(canApply ? 'again' : 'compare')}
+      )}
+      <div className="flex flex-wrap items-center gap-2 px-3 py-2">
+        <Button type="submit" tone="primary" icon={GitCompareArrows} disabled={invalid}>
+          {t('compare')}
         </Button>
         <Button
           icon={ArrowLeftRight}
@@ -81,6 +78,10 @@ export function CompareForm({ cluster, choice, busy, canApply, onCompare, onRule
         >
           {t('swap')}
         </Button>
+        <Button icon={ListFilter} aria-expanded={showsRules} onClick={() => props.onShowsRules(!showsRules)}>
+          {t('rules.title', { count: ruleCountOf(form) })}
+        </Button>
+        <span className="text-xs text-ink-3 md:ml-auto">{t('readOnly')}</span>
       </div>
     </form>
   );

@@ -1,19 +1,21 @@
 'use client';
 
-import { GitCompareArrows, Save } from 'lucide-react';
+import { Save } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useCallback, useEffect, useRef, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorNote } from '@/components/ui/states';
+import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
+import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { SavedView } from '@/lib/api/saved-comparisons';
 import { useClusters } from '@/lib/queries/clusters';
 import { useComparison, useComparisonStep, useStartComparison } from '@/lib/queries/comparisons';
-import { CompareForm, type CompareChoice } from './compare-form';
+import type { CompareChoice } from './compare-form';
+import { CompareSetup } from './compare-setup';
 import type { NewRule } from './difference-view';
 import { Result } from './result';
 import type { TypedRules } from './rules-fields';
@@ -49,7 +51,7 @@ function useComparing(cluster: string) {
   useAutoCompare(isAsked && isKnown && (address.run === null || isForgotten), () => compare(choice, true));
   const apply = (rules: TypedRules): void => {
     const next = { ...choice, ...rules };
-    void setAddress({ ...paramsOf(next), node: null });
+    void setAddress(paramsOf(next));
     const { ignore, substitute, all } = requestOf(next);
     if (view !== undefined)
       step.mutate({
@@ -76,7 +78,6 @@ function useComparing(cluster: string) {
     add,
     start,
     step,
-    isForgotten,
     error: isForgotten ? null : query.error,
   };
 }
@@ -90,58 +91,60 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const open = ({ left, right, ignore, substitute, all }: SavedView): void =>
     compare({ left, right, ignore: ignore.join('\n'), substitute: substitute.join('\n'), all });
   const hasFile = [choice.left, choice.right].some(({ kind }) => kind === 'upload');
+  const isStarting = view === undefined && isAsked && start.error === null && error === null;
   return (
     <Page>
       <PageHeader title={t('title')} note={t('note')}>
-        <Button
-          icon={Save}
-          disabled={!isAsked || hasFile}
-          title={hasFile ? t('saved.uploadHelp') : undefined}
-          onClick={() => setSaving(true)}
-        >
-          {t('saved.save')}
-        </Button>
+        {isAsked && (
+          <>
+            <RefreshControl
+              at={view?.startedAt}
+              busy={start.isPending || view?.state === 'running'}
+              cost={t('refreshCost')}
+              onRefresh={() => !start.isPending && view?.state !== 'running' && compare(choice, true)}
+            />
+            <Button
+              icon={Save}
+              disabled={hasFile}
+              title={hasFile ? t('saved.uploadHelp') : undefined}
+              onClick={() => setSaving(true)}
+            >
+              {t('saved.save')}
+            </Button>
+          </>
+        )}
       </PageHeader>
       {isKnown ? (
-        <CompareForm
-          key={JSON.stringify(paramsOf(choice))}
+        <CompareSetup
           cluster={cluster}
           choice={choice}
-          busy={start.isPending}
-          canApply={view !== undefined && view.counts !== null}
+          isAsked={isAsked && start.error === null}
+          canApply={view !== undefined && (view.counts !== null || view.isComparing)}
           onCompare={compare}
           onRules={apply}
         />
       ) : (
-        <Skeleton className="h-48" />
+        <Skeleton className={isAsked ? 'h-11' : 'h-72'} />
       )}
       {[start.error, step.error, error].map(
         (error, index) => error !== null && <ErrorNote key={index} error={error} className="mt-3" />,
       )}
-      <div className="mt-3">
-        {view !== undefined ? (
-          <Result
-            cluster={cluster}
-            view={view}
-            list={address.list}
-            node={address.node}
-            onList={(list) => void setAddress({ list })}
-            onNode={(node) => void setAddress({ node })}
-            onRule={add}
-            onStop={() => step.mutate({ step: 'stop', id: view.id })}
-            onSync={(target, request) => onSync(target, request, () => compare(choice))}
-            valueChange={valueChange}
-          />
-        ) : (
-          !start.isPending && (
-            <Panel>
-              <EmptyState icon={GitCompareArrows} title={t(comparing.isForgotten ? 'forgotten' : 'empty')}>
-                {t('emptyNext')}
-              </EmptyState>
-            </Panel>
-          )
-        )}
-      </div>
+      {isStarting && <Skeleton className="mt-3 h-40" />}
+      {view !== undefined && (
+        <Result
+          key={view.id}
+          cluster={cluster}
+          view={view}
+          list={address.list}
+          node={address.node}
+          onList={(list) => void setAddress({ list, node: null })}
+          onNode={(node) => void setAddress({ node })}
+          onRule={add}
+          onStop={() => step.mutate({ step: 'stop', id: view.id })}
+          onSync={(target, request) => onSync(target, request, () => compare(choice))}
+          valueChange={valueChange}
+        />
+      )}
       <SavedList cluster={cluster} onOpen={open} />
       {isSaving && (
         <SaveDialog cluster={cluster} comparison={requestOf(choice)} onClose={() => setSaving(false)} />

@@ -1,9 +1,11 @@
 'use client';
 
 import { ChevronDown, ChevronRight } from 'lucide-react';
-import { useState, type ComponentType } from 'react';
+import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { OldNew } from '@/components/ui/change-row';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
@@ -14,11 +16,16 @@ import type { ComparisonList, ComparisonView, DifferenceRow } from '@/lib/api/co
 import { formatNumber } from '@/lib/base/format';
 import { differencesPerPage, useDifferences } from '@/lib/queries/comparisons';
 import { DifferenceView, type NewRule } from './difference-view';
+import { listMarks } from './lists';
 
 export interface DifferenceListProps {
   readonly cluster: string;
   readonly view: ComparisonView;
-  readonly list: ComparisonList;
+  /** Null lists all differences. */
+  readonly list: ComparisonList | null;
+  readonly total: number;
+  /** The control that selects `list`. */
+  readonly filter: ReactNode;
   /** The path of the expanded difference. */
   readonly node: string | null;
   readonly onNode: (node: string | null) => void;
@@ -29,34 +36,32 @@ export interface DifferenceListProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
-/** Shows one list of differences, page by page. Each row expands to show both values. */
+/** Lists the differences, page by page. Each row expands to show both values. */
 export function DifferenceList(props: DifferenceListProps) {
-  const { cluster, view, list, node, onNode, marked, onMark, onRule, valueChange } = props;
+  const { cluster, view, list, total, node, onNode, marked, onMark, onRule, valueChange } = props;
   const t = useTranslations('compare.list');
   const [text, setText] = useState('');
   /** The `seq` of each previous page's last row. */
-  const [cursors, setCursors] = useState<readonly number[]>([]);
-  const query = useDifferences(cluster, view, { is: list, text, after: cursors.at(-1) ?? 0 });
+  const [paging, setPaging] = useState({ list, cursors: [] as readonly number[] });
+  const cursors = paging.list === list ? paging.cursors : [];
+  const setCursors = (next: readonly number[]): void => setPaging({ list, cursors: next });
+  const query = useDifferences(cluster, view, { is: list ?? undefined, text, after: cursors.at(-1) ?? 0 });
   const rows = query.data?.differences ?? [];
-  const allMarked = rows.length > 0 && rows.every(({ path }) => marked.has(path));
-  if (view.counts?.[list] === 0) return <EmptyState title={t('nothing')} />;
+  const syncable = rows.filter(({ is }) => is !== 'unread').map(({ path }) => path);
+  const allMarked = syncable.length > 0 && syncable.every((path) => marked.has(path));
   return (
     <div>
-      <div className="flex flex-wrap items-center gap-3 border-b border-line px-3 py-1.5">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-1.5 border-y border-line px-3 py-1.5">
         {onMark !== null && (
           <input
             type="checkbox"
             aria-label={t('selectPage')}
             checked={allMarked}
-            onChange={() =>
-              onMark(
-                rows.map(({ path }) => path),
-                !allMarked,
-              )
-            }
+            onChange={() => onMark(syncable, !allMarked)}
           />
         )}
-        <div className="w-full max-w-72">
+        {props.filter}
+        <div className="w-full sm:ml-auto sm:max-w-64">
           <SearchInput
             label={t('filter')}
             value={text}
@@ -67,13 +72,14 @@ export function DifferenceList(props: DifferenceListProps) {
           />
         </div>
       </div>
-      {list === 'unread' && <p className="px-3 py-2 text-xs text-ink-2">{t('unreadNext')}</p>}
       {query.error !== null && (
         <ErrorNote error={query.error} onRetry={() => void query.refetch()} className="m-3" />
       )}
       {query.data === undefined && query.error === null && <Skeleton className="m-3 h-16" />}
-      {query.data !== undefined && rows.length === 0 && <EmptyState title={t('noMatch')} />}
-      <ul>
+      {query.data !== undefined && rows.length === 0 && (
+        <EmptyState title={t(text === '' ? 'nothing' : 'noMatch')} />
+      )}
+      <ul aria-label={t('label')}>
         {rows.map((row) => (
           <Line
             key={row.path}
@@ -87,6 +93,7 @@ export function DifferenceList(props: DifferenceListProps) {
               cluster={cluster}
               view={view}
               path={row.path}
+              isListed={view.counts !== null && !query.isPlaceholderData}
               valueChange={valueChange}
               onRule={onRule}
             />
@@ -96,8 +103,8 @@ export function DifferenceList(props: DifferenceListProps) {
       <Pages
         count={rows.length}
         page={cursors.length}
-        total={text === '' ? (view.counts?.[list] ?? 0) : null}
-        more={query.data?.more === true}
+        total={text === '' ? total : null}
+        more={query.data?.more === true && !query.isPlaceholderData}
         onBack={() => setCursors(cursors.slice(0, -1))}
         onNext={() => setCursors([...cursors, rows.at(-1)?.seq ?? 0])}
       />
@@ -111,12 +118,14 @@ interface LineProps {
   readonly onOpen: (isOpen: boolean) => void;
   readonly isMarked: boolean;
   readonly onMark: ((isMarked: boolean) => void) | null;
-  readonly children: React.ReactNode;
+  readonly children: ReactNode;
 }
 
 function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
+  const listName = useTranslations('compare.lists');
   const Icon = isOpen ? ChevronDown : ChevronRight;
+  const { sign, color } = listMarks[row.is];
   return (
     <li className="border-b border-line last:border-b-0">
       <div className="flex items-center gap-2 px-3 hover:bg-hover">
@@ -125,6 +134,7 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
             type="checkbox"
             aria-label={t('select', { path: row.path })}
             checked={isMarked}
+            disabled={row.is === 'unread'}
             onChange={() => onMark(!isMarked)}
           />
         )}
@@ -132,19 +142,45 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
           type="button"
           aria-expanded={isOpen}
           onClick={() => onOpen(!isOpen)}
-          className="flex min-h-8 min-w-0 grow items-center gap-2 py-1 text-left"
+          className="grid min-h-8 min-w-0 grow grid-cols-[13px_12px_minmax(0,1fr)] items-center gap-x-2 py-1 text-left md:grid-cols-[13px_12px_minmax(0,2fr)_minmax(0,3fr)]"
         >
-          <Icon aria-hidden size={13} className="shrink-0 text-ink-3" />
-          <span className="min-w-0 font-mono text-xs break-all">
+          <Icon aria-hidden size={13} className="text-ink-3" />
+          <span
+            aria-hidden
+            title={listName(row.is)}
+            className={cx('text-center font-mono font-semibold', color)}
+          >
+            {sign}
+          </span>
+          <span className="font-mono text-xs break-all">
             <VisibleText text={row.path} />
           </span>
-          <span className="text-xs whitespace-nowrap text-ink-3">
-            {row.in.map((part) => t(`parts.${part}`)).join(', ')}
-          </span>
+          <Preview row={row} />
         </button>
       </div>
-      {isOpen && <div className="border-t border-line bg-sunken px-3 py-3">{children}</div>}
+      {isOpen && <div className="border-t border-line bg-canvas px-3 py-3">{children}</div>}
     </li>
+  );
+}
+
+function Preview({ row: { is, in: parts, preview } }: { readonly row: DifferenceRow }) {
+  const t = useTranslations('compare');
+  const notes = [
+    is !== 'different' && t(`lists.${is}`),
+    preview !== undefined && preview.more > 0 && t('list.more', { count: preview.more }),
+    ...parts.map((part) => (part !== 'value' || preview === undefined) && t(`list.parts.${part}`)),
+  ].filter(Boolean);
+  const shown = (text: string | null): string | undefined => (text === '' ? '""' : (text ?? undefined));
+  return (
+    <span className="flex min-w-0 items-center gap-2 text-xs max-md:col-start-3">
+      {preview?.field && (
+        <span className="max-w-2/5 shrink-0 truncate font-mono text-ink-2">
+          <VisibleText text={preview.field} />
+        </span>
+      )}
+      {preview !== undefined && <OldNew before={shown(preview.left)} after={shown(preview.right)} />}
+      {notes.length > 0 && <span className="whitespace-nowrap text-ink-3">{notes.join(' · ')}</span>}
+    </span>
   );
 }
 

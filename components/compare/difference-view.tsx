@@ -1,14 +1,16 @@
 'use client';
 
-import { useMemo, type ComponentType } from 'react';
+import { useMemo, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { AclChange } from '@/components/ui/acl-change';
-import { Button, buttonClass } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
+import { OldNew } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { NodeImage } from '@/lib/api/changes';
 import type { ComparedSide, ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { formatBytes } from '@/lib/base/format';
@@ -25,14 +27,24 @@ export interface DifferenceViewProps {
   readonly cluster: string;
   readonly view: ComparisonView;
   readonly path: string;
+  /** False while it is not known whether the znode still differs. */
+  readonly isListed: boolean;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly onRule: (rule: NewRule) => void;
 }
 
-/** Shows one difference side by side, and offers rules that would ignore it. */
-export function DifferenceView({ cluster, view, path, valueChange: Value, onRule }: DifferenceViewProps) {
+/** Shows one difference, and offers rules that would ignore it. */
+export function DifferenceView({
+  cluster,
+  view,
+  path,
+  isListed,
+  valueChange: Value,
+  onRule,
+}: DifferenceViewProps) {
   const t = useTranslations('compare.detail');
-  const { data, error, refetch } = useDifference(cluster, view, path);
+  const { data, error, refetch } = useDifference(cluster, view, path, isListed);
+  const [showsValues, setShowsValues] = useState(false);
   // Keeps the identity of the byte arrays stable, so that the diff is not recomputed on every render.
   const bytes = useMemo(
     () => ({ before: bytesOf(data?.left ?? null), after: bytesOf(data?.right ?? null) }),
@@ -44,11 +56,17 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
   const omitted = [left, right].find((image) => image !== null && image.dataOmitted !== null);
   const isNullAndEmpty =
     !omitted && difference.in.includes('value') && left?.dataLength === 0 && right?.dataLength === 0;
+  // A text diff also marks formatting and ignored fields, so the list of fields comes first.
+  const fields = places ?? [];
+  const isValueShown =
+    fields.length > 0 ? showsValues : difference.is !== 'different' || difference.in.includes('value');
   return (
     <div className="flex flex-col gap-3">
-      {omitted ? (
-        <Omitted image={omitted} />
-      ) : (
+      {difference.is === 'unread' && <p className="text-ink-2">{t('unread')}</p>}
+      {fields.length > 0 && <FieldDifferences places={fields} onRule={onRule} />}
+      {omitted && <Omitted image={omitted} />}
+      {!omitted && fields.length > 0 && showsValues && <p className="text-xs text-ink-2">{t('rawNote')}</p>}
+      {!omitted && isValueShown && (
         <Value
           {...bytes}
           beforeLabel={t(left === null ? 'noZnode' : 'left')}
@@ -61,15 +79,19 @@ export function DifferenceView({ cluster, view, path, valueChange: Value, onRule
       {(difference.in.includes('acl') || left === null || right === null) && (
         <AclChange before={left} after={right} />
       )}
-      {places !== null && places.length > 0 && <FieldDifferences places={places} onRule={onRule} />}
-      <div className="flex flex-wrap gap-2">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+        {fields.length > 0 && !omitted && (
+          <Button aria-expanded={showsValues} onClick={() => setShowsValues(!showsValues)}>
+            {t(showsValues ? 'hideValues' : 'showValues')}
+          </Button>
+        )}
         <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>
         {[view.left.side, view.right.side].map((side, index) => {
           const at = znodeLocationOf(side, path);
           const image = index === 0 ? left : right;
           return at === null || image === null ? null : (
-            <Link key={index} href={pagePaths.tree(at.cluster, at.path)} className={buttonClass()}>
-              {`${t('open')} (${t(index === 0 ? 'left' : 'right')})`}
+            <Link key={index} href={pagePaths.tree(at.cluster, at.path)} className="link">
+              {t(index === 0 ? 'openLeft' : 'openRight')}
             </Link>
           );
         })}
@@ -104,15 +126,16 @@ function FieldDifferences({ places, onRule }: FieldDifferencesProps) {
   const t = useTranslations('compare.detail');
   return (
     <section aria-label={t('places')}>
-      <h4 className="mb-1 text-xs font-medium text-ink-2">{t('places')}</h4>
-      <ul className="flex flex-col divide-y divide-line rounded-base border border-line">
+      <ul className="flex flex-col divide-y divide-line rounded-base border border-line bg-surface">
         {places.map(({ place, left, right, ignore, substitute, substituteAll, words }, index) => (
           <li key={index} className="flex flex-wrap items-center gap-x-3 gap-y-1 px-2 py-1.5 text-xs">
-            <span className="font-mono wrap-anywhere">{place}</span>
-            <span className="font-mono text-ink-2 wrap-anywhere">
-              {left ?? t('missing')} | {right ?? t('missing')}
+            <span className="font-mono wrap-anywhere">
+              <VisibleText text={place} />
             </span>
-            <span className="ml-auto flex min-w-0 flex-wrap gap-1.5">
+            <span className="max-w-full [&_:is(del,ins)]:whitespace-pre-wrap [&_:is(del,ins)]:wrap-anywhere max-sm:*:flex-wrap">
+              <OldNew before={left ?? t('missing')} after={right ?? t('missing')} />
+            </span>
+            <span className="md:ml-auto flex min-w-0 flex-wrap gap-1.5">
               {ignore !== null && <Button onClick={() => onRule({ ignore })}>{t('ignorePlace')}</Button>}
               {words !== null && substitute !== null && (
                 <RuleButton label={t('treat', shortened(words))} onClick={() => onRule({ substitute })} />

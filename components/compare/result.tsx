@@ -4,26 +4,27 @@ import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
 import type { ValueChangeProps } from '@/components/ui/value-change';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { Certainty } from '@/lib/api/certainty';
 import type { ComparisonList, ComparisonView } from '@/lib/api/comparisons';
 import type { JobRequest } from '@/lib/api/jobs';
 import { formatNumber } from '@/lib/base/format';
 import { DifferenceList } from './difference-list';
 import type { NewRule } from './difference-view';
-import { lists } from './lists';
-import { SideName } from './side-name';
+import { listMarks, lists } from './lists';
 
 export interface ResultProps {
   readonly cluster: string;
   readonly view: ComparisonView;
   readonly list: ComparisonList | null;
   readonly node: string | null;
-  readonly onList: (list: ComparisonList) => void;
+  readonly onList: (list: ComparisonList | null) => void;
   readonly onNode: (node: string | null) => void;
   readonly onRule: (rule: NewRule) => void;
   readonly onStop: () => void;
@@ -32,8 +33,19 @@ export interface ResultProps {
 }
 
 export function Result({ cluster, view, onStop, ...props }: ResultProps) {
-  if (view.counts === null) return <Progress view={view} onStop={onStop} />;
-  return <Lists key={view.id} cluster={cluster} view={view} counts={view.counts} {...props} />;
+  // The last result stays on screen while new rules are applied, so that nothing jumps.
+  const [lastCounts, setLastCounts] = useState(view.counts);
+  if (view.counts !== null && view.counts !== lastCounts) setLastCounts(view.counts);
+  const counts = view.counts ?? (view.state === 'running' ? lastCounts : null);
+  return (
+    <div className="mt-3">
+      {counts === null ? (
+        <Progress view={view} onStop={onStop} />
+      ) : (
+        <Lists cluster={cluster} view={view} counts={counts} {...props} />
+      )}
+    </div>
+  );
 }
 
 function Progress({ view, onStop }: { readonly view: ComparisonView; readonly onStop: () => void }) {
@@ -75,59 +87,75 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
 
 type Counts = NonNullable<ComparisonView['counts']>;
 
+const noMarks: ReadonlySet<string> = new Set();
+
 function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly counts: Counts }) {
-  const { cluster, view, onSync, onList, onNode } = props;
-  const t = useTranslations('compare');
-  const { locale } = useDisplay();
-  const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
-  const list = props.list ?? lists.find((one) => counts[one] > 0) ?? 'different';
+  const { cluster, view, list, onSync, onList, onNode } = props;
+  // Other rules give other differences, so a selection is valid only for its rules.
+  const rules = JSON.stringify(view.rules);
+  const [selection, setSelection] = useState({ rules, paths: noMarks });
+  const marked = selection.rules === rules ? selection.paths : noMarks;
   const { side } = view.right;
   const isTarget = side.kind === 'tree' && side.at === undefined;
-  const mark = (paths: readonly string[], isMarked: boolean): void =>
-    setMarked((now) => {
-      const next = new Set(now);
-      for (const path of paths)
-        if (isMarked) next.add(path);
-        else next.delete(path);
-      return next;
-    });
+  const total = lists.reduce((sum, one) => sum + counts[one], 0);
+  const mark = (paths: readonly string[], isMarked: boolean): void => {
+    const next = new Set(marked);
+    for (const path of paths)
+      if (isMarked) next.add(path);
+      else next.delete(path);
+    setSelection({ rules, paths: next });
+  };
   return (
     <Panel flush>
       <Summary view={view} counts={counts} />
-      <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
-        <Segmented<ComparisonList>
-          label={t('lists.label')}
-          className="max-w-full overflow-x-auto"
-          value={list}
-          onChange={(next) => {
-            onList(next);
-            onNode(null);
-          }}
-          options={lists.map((value) => ({
-            value,
-            label: (
-              <span className="whitespace-nowrap">
-                {t(`lists.${value}`)}{' '}
-                <span className="tnum text-ink-3">{formatNumber(counts[value], locale)}</span>
-              </span>
-            ),
-          }))}
+      {total > 0 && (
+        <DifferenceList
+          cluster={cluster}
+          view={view}
+          list={list}
+          total={list === null ? total : counts[list]}
+          filter={<ListFilter counts={counts} total={total} list={list} onList={onList} />}
+          node={props.node}
+          onNode={onNode}
+          marked={marked}
+          onMark={isTarget ? mark : null}
+          onRule={props.onRule}
+          valueChange={props.valueChange}
         />
-      </div>
-      <DifferenceList
-        key={list}
-        cluster={cluster}
-        view={view}
-        list={list}
-        node={props.node}
-        onNode={onNode}
-        marked={marked}
-        onMark={isTarget && list !== 'unread' ? mark : null}
-        onRule={props.onRule}
-        valueChange={props.valueChange}
-      />
+      )}
       <SyncActions view={view} counts={counts} marked={marked} onSync={onSync} />
     </Panel>
+  );
+}
+
+type ListFilterProps = Pick<ResultProps, 'list' | 'onList'> & {
+  readonly counts: Counts;
+  readonly total: number;
+};
+
+function ListFilter({ counts, total, list, onList }: ListFilterProps) {
+  const t = useTranslations('compare.lists');
+  const { locale } = useDisplay();
+  const optionOf = (value: ComparisonList | 'all') => {
+    const count = formatNumber(value === 'all' ? total : counts[value], locale);
+    const mark = value === 'all' ? null : listMarks[value];
+    const label = (
+      <>
+        {mark !== null && <span className={cx('font-mono', mark.color)}>{mark.sign}</span>}
+        <span className={cx('whitespace-nowrap', mark !== null && 'max-sm:hidden')}>{t(value)}</span>
+        <span className="tnum text-ink-3">{count}</span>
+      </>
+    );
+    return { value, label, name: `${t(value)} ${count}` };
+  };
+  const offered = lists.filter((one) => one !== 'unread' || counts.unread > 0 || list === one);
+  return (
+    <Segmented<ComparisonList | 'all'>
+      label={t('label')}
+      value={list ?? 'all'}
+      onChange={(next) => onList(next === 'all' ? null : next)}
+      options={(['all', ...offered] as const).map(optionOf)}
+    />
   );
 }
 
@@ -143,19 +171,14 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
   const { sequential = 0 } = counts;
   const aclless = [left, right].filter(({ hasAcls }) => !hasAcls);
   return (
-    <div className="flex flex-col gap-1 border-b border-line px-3 py-2.5">
-      <p role="status" className="font-medium">
+    <div className="flex flex-col gap-1 px-3 py-2.5">
+      <p role="status" className="text-md font-medium">
         {count === 0 && counts.unread === 0
           ? t('same', { equal: counts.equal })
           : t('differ', { count, equal: counts.equal })}
       </p>
-      <p className="flex flex-wrap items-center gap-x-2 text-ink-2">
-        <SideName side={left.side} />
-        <span aria-hidden>|</span>
-        <SideName side={right.side} />
-      </p>
       <CertaintyNote certainty={certaintyOfBoth(view)} className="rounded-base" />
-      <ul className="text-xs text-ink-2">
+      <ul className="text-xs text-ink-3">
         {counts.unread > 0 && (
           <li className="text-warn-text">{t('notes.unread', { count: counts.unread })}</li>
         )}
@@ -189,6 +212,7 @@ function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
   if (counts.left + counts.right + counts.different === 0) return null;
   if (side.kind !== 'tree' || side.at !== undefined)
     return <p className="border-t border-line px-3 py-2 text-xs text-ink-2">{t('onlyNow')}</p>;
+  const isStale = view.counts === null;
   const sync = (change: Partial<JobRequest & { kind: 'bringOver' }>): void =>
     onSync(side.cluster, {
       kind: 'bringOver',
@@ -199,15 +223,26 @@ function SyncActions({ view, counts, marked, onSync }: SyncActionsProps) {
       ...change,
     });
   return (
-    <div className="flex flex-wrap items-center gap-2 border-t border-line px-3 py-2">
-      <Button tone="primary" disabled={marked.size === 0} onClick={() => sync({ paths: [...marked] })}>
-        {t('selected', { count: marked.size })}
-      </Button>
-      <Button disabled={counts.left === 0} onClick={() => sync({ lists: ['left'] })}>
+    <div className="sticky bottom-0 flex flex-wrap items-center gap-2 border-t border-line bg-surface px-3 py-2">
+      {marked.size > 0 ? (
+        <Button tone="primary" disabled={isStale} onClick={() => sync({ paths: [...marked] })}>
+          {t('selected', { count: marked.size })}
+        </Button>
+      ) : (
+        <Button
+          className="max-w-full"
+          disabled={isStale}
+          onClick={() => sync({ lists: ['left', 'different', 'right'] })}
+        >
+          <span className="truncate">
+            <VisibleText text={t('all', { path: side.path })} />
+          </span>
+        </Button>
+      )}
+      <Button disabled={isStale || counts.left === 0} onClick={() => sync({ lists: ['left'] })}>
         {t('fresh')}
       </Button>
-      <Button onClick={() => sync({ lists: ['left', 'different', 'right'] })}>{t('all')}</Button>
-      <span className="text-xs text-ink-3">{t('hint')}</span>
+      <span className="text-xs text-ink-3 max-sm:hidden">{t('hint')}</span>
     </div>
   );
 }

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import { Field, Textarea } from '@/components/ui/input';
 import { Switch } from '@/components/ui/switch';
+import { nonBlankLines } from './side-text';
 
 /** Rules as the user types them, one per line. */
 export interface TypedRules {
@@ -15,6 +16,9 @@ export interface RulesFieldsProps {
   readonly rules: TypedRules;
   readonly onRules: (change: Partial<TypedRules>) => void;
 }
+
+export const ruleCountOf = ({ ignore, substitute }: TypedRules): number =>
+  nonBlankLines(ignore).length + nonBlankLines(substitute).length;
 
 const rowsFor = (text: string): number => Math.min(8, Math.max(2, text.split('\n').length));
 

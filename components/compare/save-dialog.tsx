@@ -4,12 +4,14 @@ import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { useToast } from '@/components/ui/toast';
 import type { ComparisonRequest } from '@/lib/api/comparisons';
 import { comparisonNameMax } from '@/lib/api/limits';
+import { scheduleZoneOf } from '@/lib/base/backup-times';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 
 export interface SaveDialogProps {
@@ -29,7 +31,7 @@ export function SaveDialog({ cluster, comparison, onClose }: SaveDialogProps) {
   const [isDaily, setDaily] = useState(true);
   const [time, setTime] = useState('06:00');
   const first = useRef<HTMLInputElement>(null);
-  const timeZone = data?.timeZone ?? 'UTC';
+  const timeZone = scheduleZoneOf(useDisplay().zone);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const id = data?.comparisons.find((one) => one.name === name.trim())?.id ?? null;

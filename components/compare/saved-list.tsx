@@ -10,6 +10,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { useToast } from '@/components/ui/toast';
 import { Time } from '@/components/ui/time';
 import type { SavedView } from '@/lib/api/saved-comparisons';
+import { parseBackupTimes } from '@/lib/base/backup-times';
 import { useSavedComparisons, useSavedStep } from '@/lib/queries/comparisons';
 import { SideName } from './side-name';
 
@@ -34,22 +35,29 @@ export function SavedList({ cluster, onOpen }: SavedListProps) {
         <button
           type="button"
           aria-label={t('open', { name: saved.name })}
-          className="link text-left"
+          className="link text-left wrap-anywhere"
           onClick={() => onOpen(saved)}
         >
           {saved.name}
         </button>
       ),
     },
-    { key: 'result', head: t('columns.result'), cell: (saved) => <LastResult saved={saved} /> },
+    {
+      key: 'result',
+      phone: 'aside',
+      head: t('columns.result'),
+      cell: (saved) => <LastResult saved={saved} />,
+    },
     {
       key: 'ran',
       head: t('columns.ran'),
       cell: ({ last }) => (last === null ? null : <Time at={last.at} />),
       className: 'whitespace-nowrap',
     },
+    { key: 'schedule', head: t('columns.schedule'), cell: (saved) => <Schedule saved={saved} /> },
     {
       key: 'sides',
+      phone: 'hidden',
       head: t('columns.sides'),
       cell: ({ left, right }) => (
         <span className="flex flex-col">
@@ -83,6 +91,15 @@ export function SavedList({ cluster, onOpen }: SavedListProps) {
       <Table label={t('title')} columns={columns} rows={data.comparisons} rowKey={({ id }) => id} />
     </Panel>
   );
+}
+
+function Schedule({ saved: { when, timeZone } }: { readonly saved: SavedView }) {
+  const t = useTranslations('compare.saved');
+  const times = when === null ? null : parseBackupTimes(when);
+  if (times === null) return t('manual');
+  if (typeof times !== 'string' && times.kind === 'daily')
+    return t('dailyAt', { at: times.at, zone: timeZone });
+  return `${when} (${timeZone})`;
 }
 
 function LastResult({ saved: { last, running } }: { readonly saved: SavedView }) {

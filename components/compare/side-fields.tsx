@@ -37,15 +37,16 @@ export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {
   };
   const shown = side.kind === kind ? side : null;
   return (
-    <fieldset className="flex min-w-0 flex-col gap-3 rounded-base border border-line p-3">
-      <legend className="px-1 text-xs font-medium text-ink-2">{label}</legend>
-      <Segmented
-        label={`${label}: ${t('kind')}`}
-        value={kind}
-        onChange={choose}
-        options={kinds.map((value) => ({ value, label: t(`kinds.${value}`) }))}
-        className="self-start"
-      />
+    <div role="group" aria-label={label} className="flex min-w-0 flex-col gap-3 p-3">
+      <div className="flex flex-wrap items-center justify-between gap-2">
+        <h2 className="text-sm">{label}</h2>
+        <Segmented
+          label={`${label}: ${t('kind')}`}
+          value={kind}
+          onChange={choose}
+          options={kinds.map((value) => ({ value, label: t(`kinds.${value}`) }))}
+        />
+      </div>
       {kind === 'tree' && shown?.kind === 'tree' && <TreeFields side={shown} onSide={onSide} />}
       {kind === 'backup' && (
         <BackupFields cluster={cluster} side={shown?.kind === 'backup' ? shown : null} onSide={onSide} />
@@ -53,7 +54,7 @@ export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {
       {kind === 'upload' && (
         <UploadFields cluster={cluster} side={shown?.kind === 'upload' ? shown : null} onSide={onSide} />
       )}
-    </fieldset>
+    </div>
   );
 }
 
@@ -110,7 +111,7 @@ function TreeFields({
     <>
       <ClusterField value={cluster} onChange={(next) => set({ cluster: next })} />
       <PathField label={t('path')} path={path} onPath={(next) => set({ path: next })} />
-      <div className="flex flex-wrap items-end gap-3">
+      <div className="flex min-h-7 flex-wrap items-end gap-3">
         <Segmented
           label={t('when')}
           value={at === undefined ? 'now' : 'earlier'}

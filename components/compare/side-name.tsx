@@ -20,7 +20,7 @@ export function SideName({ side }: { readonly side: ComparedSide }) {
       <ClusterPathLabel cluster={side.cluster} path={side.path} clusters={clusters} />
       {side.kind === 'tree' && side.at !== undefined && <Time at={side.at} />}
       {side.kind === 'backup' && (
-        <span className="text-xs text-ink-2">{side.file ?? `${t('kinds.backup')}: ${t('newest')}`}</span>
+        <span className="text-xs wrap-anywhere text-ink-2">{side.file ?? t('newest')}</span>
       )}
     </span>
   );

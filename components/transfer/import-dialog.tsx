@@ -25,6 +25,7 @@ export interface ImportDialogProps {
 /** Asks for a file, its target and how to handle existing znodes. Nothing changes before the user has seen the plan. */
 export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogProps) {
   const t = useTranslations('transfer');
+  const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const [to, setTo] = useState(path);
   const [typedFrom, setTypedFrom] = useState<string | null>(null);
@@ -70,7 +71,7 @@ export function ImportDialog({ cluster, path, onClose, onPlan }: ImportDialogPro
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
           <Button type="submit" form="import-tree" tone="primary" disabled={sent === null || invalid}>
-            {t('plan')}
+            {jobs('review')}
           </Button>
         </>
       }

@@ -6,6 +6,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
+import { Time } from '@/components/ui/time';
 import type { JobRequest } from '@/lib/api/jobs';
 import { pathError } from '@/lib/protocol/path';
 import { useBackupUpload, type RestoredFile } from '@/lib/queries/backups';
@@ -23,6 +24,7 @@ export interface RestoreDialogProps {
 export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogProps) {
   const t = useTranslations('backups.restore');
   const transfer = useTranslations('transfer');
+  const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const { mutate, data, error, take } = useBackupUpload(cluster);
   const { schedule, name } = file;
@@ -60,7 +62,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
       open
       onOpenChange={(open) => !open && onClose()}
       title={t('title')}
-      description={<span className="font-mono text-xs break-all">{name}</span>}
+      description={<Time at={file.at} />}
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
@@ -71,7 +73,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
             busy={data === undefined && error === null}
             disabled={data === undefined || invalid}
           >
-            {transfer('plan')}
+            {jobs('review')}
           </Button>
         </>
       }
@@ -90,7 +92,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
             {transfer('overwrite')}
           </Switch>
           <Switch checked={prune} onChange={setPrune}>
-            {transfer('prune')}
+            {t('prune')}
           </Switch>
         </div>
       </form>

@@ -21,7 +21,7 @@ export const backupSettings = z.strictObject({
   /** Unique within the cluster. Files are matched to their schedule by this name. */
   name: backupName,
   paths: z.array(znodePath).min(1).max(backupPathsMax),
-  /** `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, or a cron line of five fields. */
+  /** `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, a cron line of five fields, or `manually`. */
   when: z.string().min(1).max(200),
   timeZone: z.string().min(1).max(100),
   folder: z.string().min(1).max(4096),

@@ -102,22 +102,35 @@ export const comparisonView = z.object({
 export type ComparisonView = z.infer<typeof comparisonView>;
 
 export const differencePart = z.enum(['value', 'acl', 'kind']);
+/** The first field that differs, or an excerpt of the whole values. A side that lacks the field or the znode is null. */
+export const differencePreview = z.object({
+  field: z.string().nullable(),
+  left: z.string().nullable(),
+  right: z.string().nullable(),
+  /** The number of further fields that differ. */
+  more: z.int(),
+});
+export type DifferencePreview = z.infer<typeof differencePreview>;
+
 export const differenceRow = z.object({
   seq: z.int(),
   path: z.string(),
   is: comparisonList,
   /** The parts that differ. Empty for a znode that only one side has. */
   in: z.array(differencePart),
+  /** Only with `preview=1`, and only for small text values that the caller may see. */
+  preview: differencePreview.optional(),
 });
 export type DifferenceRow = z.infer<typeof differenceRow>;
 
-/** GET /comparisons/:id/differences?is=&text=&after=&limit= : the page after row `after`, sorted by path. */
+/** GET /comparisons/:id/differences?is=&text=&after=&limit=&preview=1 : the page after row `after`, sorted by path. */
 export const differencesQuery = z.object({
   is: comparisonList.optional(),
   /** Only paths that contain this text. */
   text: z.string().max(1_000).optional(),
   after: z.coerce.number().int().nonnegative().default(0),
   limit: z.coerce.number().int().min(1).max(1_000).default(100),
+  preview: z.enum(['0', '1']).optional(),
 });
 export type DifferencesQuery = z.output<typeof differencesQuery>;
 export const differencesResponse = z.object({ differences: z.array(differenceRow), more: z.boolean() });

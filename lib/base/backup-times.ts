@@ -1,6 +1,6 @@
 /**
- * Parses backup schedules: `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, or a five-field cron line.
- * lib/config/backup-calendar.ts computes the actual times.
+ * Parses backup schedules: `every 6 hours`, `daily at 02:30`, `weekly on sunday at 03:00`, a five-field cron line, or
+ * `manually`. lib/config/backup-calendar.ts computes the actual times.
  */
 
 export const weekdays = [
@@ -23,7 +23,9 @@ export type BackupTimes =
   /** `at` is `HH:MM`. */
   | { readonly kind: 'daily'; readonly at: string }
   | { readonly kind: 'weekly'; readonly day: Weekday; readonly at: string }
-  | { readonly kind: 'cron'; readonly line: string };
+  | { readonly kind: 'cron'; readonly line: string }
+  /** Runs once, and then only on request. */
+  | { readonly kind: 'manual' };
 
 const examples =
   'such as "every 6 hours", "daily at 02:30", "weekly on sunday at 03:00" or a cron line "30 2 * * 1-5"';
@@ -49,6 +51,7 @@ function everyHours(text: string): BackupTimes | string {
 /** Returns the schedule, or an error message. */
 export function parseBackupTimes(text: string): BackupTimes | string {
   const words = text.trim().toLowerCase().replace(/\s+/g, ' ');
+  if (words === 'manually') return { kind: 'manual' };
   if (words === 'hourly' || words === 'every hour') return { kind: 'hours', every: 1 };
   const hours = /^every (\d{1,3}) ?(?:hours?|h)$/.exec(words);
   if (hours !== null) return everyHours(hours[1]!);
@@ -82,10 +85,18 @@ export function backupTimesText(times: BackupTimes): string {
       return `weekly on ${times.day} at ${times.at}`;
     case 'cron':
       return times.line;
+    case 'manual':
+      return 'manually';
   }
 }
 
-export function cronLineOf(times: BackupTimes): string {
+/** Returns the IANA name of the zone in which a user reads times, which is the default for their schedules. */
+export function scheduleZoneOf(zone: string): string {
+  if (zone === 'local') return Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return zone === 'utc' ? 'UTC' : zone;
+}
+
+export function cronLineOf(times: Exclude<BackupTimes, { kind: 'manual' }>): string {
   if (times.kind === 'cron') return times.line;
   if (times.kind === 'hours') return times.every === 1 ? '0 * * * *' : `0 */${times.every} * * *`;
   const [hour, minute] = times.at.split(':').map(Number);

@@ -8,7 +8,8 @@ import { ZoneTime } from '@/lib/base/zone-time';
  */
 export class BackupCalendar {
   private constructor(
-    private readonly cron: Cron,
+    /** Null for a manual schedule. */
+    private readonly cron: Cron | null,
     /** Null for hourly schedules, which follow real time instead of the wall clock. */
     private readonly zone: ZoneTime | null,
   ) {}
@@ -19,6 +20,7 @@ export class BackupCalendar {
     if (typeof times === 'string') return times;
     if (!isTimeZone(timeZone))
       return `${timeZone} is not a valid time zone; write it as Europe/Berlin or UTC`;
+    if (times.kind === 'manual') return new BackupCalendar(null, null);
     try {
       const line = cronLineOf(times);
       const isHourly = line.split(' ')[1] === '*';
@@ -33,6 +35,7 @@ export class BackupCalendar {
 
   after(at: number): number | null {
     const { cron, zone } = this;
+    if (cron === null) return null;
     if (zone === null) return cron.nextRun(new Date(at))?.getTime() ?? null;
     for (let clock = new Date(zone.clockAt(at)); ;) {
       const next = cron.nextRun(clock);

@@ -16,6 +16,7 @@ const uploadTimeoutMs = 300_000;
 export interface RestoredFile {
   readonly schedule: string;
   readonly name: string;
+  readonly at: number;
 }
 
 export function useBackups(cluster: string) {
@@ -37,9 +38,20 @@ export type BackupStep =
 
 const fileResource = (id: string, file: string): string => `backups/${id}/files/${encodeURIComponent(file)}`;
 
+/** Also starts the first backup, which would otherwise wait for the scheduler's next round. */
+async function add(cluster: string, settings: BackupSettings): Promise<BackupsResponse> {
+  const backups = await request<BackupsResponse>(apiPaths.of(cluster, 'backups'), {
+    method: 'POST',
+    body: settings,
+  });
+  const added = backups.schedules.find(({ name }) => name === settings.name);
+  // A manual backup that reuses a name has earlier runs, and would not be due.
+  const isDue = added?.running === null && (added.last === null || settings.when === 'manually');
+  return isDue ? send(cluster, { step: 'run', id: added.id }).catch(() => backups) : backups;
+}
+
 function send(cluster: string, step: BackupStep): Promise<BackupsResponse> {
-  if (step.step === 'add')
-    return request(apiPaths.of(cluster, 'backups'), { method: 'POST', body: step.settings });
+  if (step.step === 'add') return add(cluster, step.settings);
   const url = apiPaths.of(cluster, `backups/${step.id}`);
   switch (step.step) {
     case 'change':

@@ -1,4 +1,4 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type {
   ComparisonList,
   ComparisonRequest,
@@ -60,7 +60,8 @@ export function useComparisonStep(cluster: string) {
 }
 
 export interface DifferencesPageRequest {
-  readonly is: ComparisonList;
+  /** Undefined lists all differences. */
+  readonly is: ComparisonList | undefined;
   readonly text: string;
   readonly after: number;
 }
@@ -73,7 +74,7 @@ export function useDifferences(
   view: ComparisonView,
   { is, text, after }: DifferencesPageRequest,
 ) {
-  const query = { is, text: text === '' ? undefined : text, after, limit: differencesPerPage };
+  const query = { is, text: text === '' ? undefined : text, after, limit: differencesPerPage, preview: 1 };
   return useQuery({
     queryKey: ['differences', cluster, view.id, view.rules, query],
     queryFn: ({ signal }) =>
@@ -81,16 +82,20 @@ export function useDifferences(
         signal,
       }),
     enabled: view.counts !== null,
+    placeholderData: keepPreviousData,
   });
 }
 
-export function useDifference(cluster: string, view: ComparisonView, node: string) {
+/** Keeps the earlier answer until `isListed` confirms that the znode still differs under new rules. */
+export function useDifference(cluster: string, view: ComparisonView, node: string, isListed: boolean) {
   return useQuery({
     queryKey: ['difference', cluster, view.id, view.rules, node],
     queryFn: ({ signal }) =>
       request<DifferenceResponse>(apiPaths.of(cluster, `comparisons/${view.id}/difference`, { node }), {
         signal,
       }),
+    enabled: isListed,
+    placeholderData: keepPreviousData,
   });
 }
 

@@ -21,30 +21,28 @@ export function BackupsWithJobs({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);
   const [file, setFile] = useState<RestoredFile | null>(null);
   const [request, setRequest] = useState<JobRequest | null>(null);
-  const plan = (next: JobRequest): void => {
-    setFile(null);
-    setRequest(next);
-  };
   const close = (): void => {
     if (request !== null) dropUploadOf(cluster, request);
     setRequest(null);
+    setFile(null);
   };
   return (
     <>
       <BackupsPage cluster={cluster} onRestore={view?.refusesChanges === null ? setFile : null} />
-      {file !== null && (
+      {file !== null && request === null && (
         <RestoreDialog
           key={file.name}
           cluster={cluster}
           file={file}
           onClose={() => setFile(null)}
-          onPlan={plan}
+          onPlan={setRequest}
         />
       )}
       {request !== null && view !== undefined && (
         <JobDialog
           cluster={view}
           request={request}
+          backupAt={file?.at}
           valueChange={ValueChange}
           onClose={close}
           onDone={close}

@@ -72,7 +72,8 @@ export function problemOf(times: Times, history: BackupRunHistory, seen: Schedul
   // The first planned time after the last good backup. Without one, the time at which the schedule changed.
   const due = lastGood === null ? seen.changedAt : times.after(Math.max(lastGood.at, seen.changedAt));
   if (due !== null && now - Math.max(due, seen.awakeSince) > lateAfterMs) return problem('late', due, null);
-  if (lastGood === null) return null;
+  // Nothing would replace the deleted file of a manual backup, so the problem would never end.
+  if (lastGood === null || due === null) return null;
   if (folderFault !== null) return problem('gone', folderFault.since, folderFault.message);
   const exists = files === null || files.some(({ name }) => name === lastGood.file);
   return exists ? null : problem('gone', lastGood.at, null);

@@ -34,10 +34,12 @@ function problemView(
 
 async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   const { id, cluster, origin, settings, calendar, changedAt, correctedAt } = schedule;
-  const folder = await readFolder(schedule);
   const scheduler = backupScheduler();
   const history = scheduler.historyOf(schedule);
   const running = scheduler.runningOf(schedule);
+  const asked = scheduler.isRequested(schedule);
+  // Read last, so that a backup that is reported as finished has its file in the list.
+  const folder = await readFolder(schedule);
   const contents = backupStore().contents(cluster.id, settings.name);
   const before = clusterReplacedAt(cluster.id);
   return {
@@ -46,7 +48,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
     id,
     origin,
     running: running && { at: running.at, nodes: running.progress.nodes },
-    asked: scheduler.isRequested(schedule),
+    asked,
     last:
       history.last !== null && mayAccessBackup(currentPermissions(cluster.id), history.last.paths)
         ? history.last

@@ -2,13 +2,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import type {
-  ComparisonRequest,
-  ComparisonRules,
-  ComparisonView,
-  DifferencesQuery,
-  DifferencesResponse,
-} from '@/lib/api/comparisons';
+import type { ComparisonRequest, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { compareRules, RuleError } from '@/lib/data/compare/rules';
 import { consoleHost, processSingleton } from '@/lib/config/host';
@@ -111,13 +105,4 @@ export function comparisonAnywhere(id: string): Comparison {
   const cluster = knownClusters().find((one) => comparisons.get(one, id) !== undefined);
   if (cluster !== undefined) return readyComparison(cluster, id);
   throw new ApiError('UNKNOWN_JOB', 'This comparison has expired; compare again.', { id });
-}
-
-export function listDifferences(
-  cluster: ClusterSettings,
-  id: string,
-  query: DifferencesQuery,
-): DifferencesResponse {
-  const rows = readyComparison(cluster, id).pairs.found({ ...query, limit: query.limit + 1 });
-  return { differences: rows.slice(0, query.limit), more: rows.length > query.limit };
 }

@@ -1,16 +1,67 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
-import type { DifferenceResponse } from '@/lib/api/comparisons';
+import type {
+  DifferenceResponse,
+  DifferenceRow,
+  DifferencesQuery,
+  DifferencesResponse,
+} from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { valueBytesEager } from '@/lib/api/znodes';
 import { hasValues } from '@/lib/data/compare/contents';
+import { previewOfFields, previewOfValues } from '@/lib/data/compare/preview';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { imageOf } from '@/lib/services/core/journal/image';
-import { parseOne } from '@/lib/services/core/parser-pool/parse';
+import { parseEach, parseOne } from '@/lib/services/core/parser-pool/parse';
+import type { Comparison } from './comparison';
 import { readyComparison } from './comparisons';
 import type { StagedNode } from './pairs';
 
-/** The details of one difference: both values, and the rules that would make them equal. */
+/** The differences of a comparison: as a list, and one in full with the rules that would make its values equal. */
+
+/** A page would otherwise load and parse many large values. */
+const previewedBytesMax = 16_384;
+
+/** Returns the values that a row's preview shows, or null if it has none. */
+function previewedValues({ pairs }: Comparison, row: DifferenceRow) {
+  if (row.is === 'unread' || (row.is === 'different' && !row.in.includes('value'))) return null;
+  const { left, right } = pairs.pair(row.path);
+  const isWithheld = (node: StagedNode | null): boolean =>
+    node !== null && (node.isUnknown || pairs.dataLength(node.dataId) > previewedBytesMax);
+  if (isWithheld(left) || isWithheld(right)) return null;
+  return {
+    left: row.is === 'right' ? undefined : left?.content().data,
+    right: row.is === 'left' ? undefined : right?.content().data,
+  };
+}
+
+async function withPreviews(run: Comparison, rows: readonly DifferenceRow[]): Promise<DifferenceRow[]> {
+  const loaded = rows.map((row) => ({ row, values: previewedValues(run, row) }));
+  const parsed = parseEach('fieldDifferences', run.view.rules, loaded, ({ row: { path }, values }) =>
+    values?.left && values.right ? { path, left: values.left, right: values.right } : null,
+  );
+  const result: DifferenceRow[] = [];
+  for await (const [{ row, values }, outcome] of parsed) {
+    const fields = outcome !== null && 'value' in outcome ? outcome.value : null;
+    const preview = previewOfFields(fields ?? []) ?? (values && previewOfValues(values.left, values.right));
+    result.push(preview === null ? row : { ...row, preview });
+  }
+  return result;
+}
+
+export async function listDifferences(
+  cluster: ClusterSettings,
+  id: string,
+  query: DifferencesQuery,
+): Promise<DifferencesResponse> {
+  const run = readyComparison(cluster, id);
+  const found = run.pairs.found({ ...query, limit: query.limit + 1 });
+  const rows = found.slice(0, query.limit);
+  return {
+    differences: query.preview === '1' ? await withPreviews(run, rows) : rows,
+    more: found.length > query.limit,
+  };
+}
 
 function imageFor(node: StagedNode | null): NodeImage | null {
   if (node === null) return null;

@@ -247,6 +247,12 @@ export class ComparisonStore {
     return Buffer.from(row.bytes);
   }
 
+  dataLength(id: number | null): number {
+    if (id === null || id === emptyDataId) return 0;
+    const row = this.db.prepare('SELECT length(bytes) AS length FROM data WHERE id = ?').get(id);
+    return (row as { length: number }).length;
+  }
+
   acl(id: number | null): Acl[] | null {
     if (id === null) return null;
     const { entries } = this.db.prepare('SELECT entries FROM acls WHERE id = ?').get(id) as {

@@ -10,12 +10,8 @@ import { readChildren } from '@/lib/services/tree/browse/children';
 import { readNode } from '@/lib/services/tree/browse/node';
 import { readStats } from '@/lib/services/tree/browse/stats';
 import { listAllChanges } from '@/lib/services/history/changes/all-changes';
-import {
-  listDifferences,
-  readComparison,
-  startComparison,
-  stopComparison,
-} from '@/lib/services/bulk/compare/comparisons';
+import { readComparison, startComparison, stopComparison } from '@/lib/services/bulk/compare/comparisons';
+import { listDifferences } from '@/lib/services/bulk/compare/difference';
 import { parsed } from '@/lib/services/http';
 import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';

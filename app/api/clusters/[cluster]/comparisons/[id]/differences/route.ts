@@ -1,6 +1,6 @@
 import { clusterGet } from '@/lib/services/http';
 import { differencesQuery, differencesResponse } from '@/lib/api/comparisons';
-import { listDifferences } from '@/lib/services/bulk/compare/comparisons';
+import { listDifferences } from '@/lib/services/bulk/compare/difference';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
