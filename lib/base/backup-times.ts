@@ -96,7 +96,9 @@ export function scheduleZoneOf(zone: string): string {
   return zone === 'utc' ? 'UTC' : zone;
 }
 
-export function cronLineOf(times: Exclude<BackupTimes, { kind: 'manual' }>): string {
+/** Returns null for a manual schedule. */
+export function cronLineOf(times: BackupTimes): string | null {
+  if (times.kind === 'manual') return null;
   if (times.kind === 'cron') return times.line;
   if (times.kind === 'hours') return times.every === 1 ? '0 * * * *' : `0 */${times.every} * * *`;
   const [hour, minute] = times.at.split(':').map(Number);

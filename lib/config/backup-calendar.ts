@@ -20,9 +20,9 @@ export class BackupCalendar {
     if (typeof times === 'string') return times;
     if (!isTimeZone(timeZone))
       return `${timeZone} is not a valid time zone; write it as Europe/Berlin or UTC`;
-    if (times.kind === 'manual') return new BackupCalendar(null, null);
+    const line = cronLineOf(times);
+    if (line === null) return new BackupCalendar(null, null);
     try {
-      const line = cronLineOf(times);
       const isHourly = line.split(' ')[1] === '*';
       // croner skips or repeats listed hours when the clocks change, so it is given wall-clock times as UTC.
       const cron = new Cron(line, { timezone: isHourly ? timeZone : 'UTC', paused: true, mode: '5-part' });

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { Browser } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
@@ -29,7 +29,7 @@ beforeAll(async () => {
     sharedBrowser(),
   ]);
   client = otherClient(running.serverPort);
-  for (const path of ['/live', '/live/secrets', '/live/secrets/key'])
+  for (const path of ['/live', '/live/limit', '/live/secrets', '/live/secrets/key'])
     await client.create(path, Buffer.from(`of ${path}`), openAcl, 'persistent');
 });
 afterAll(async () => {
@@ -38,36 +38,93 @@ afterAll(async () => {
 });
 
 const valueOf = async (path: string) => (await client.getData(path)).value.data?.toString();
+
+async function requestValue(page: Page, path: string, value: string, reason: string): Promise<void> {
+  await page.goto(`${running.url}${pagePaths.tree('local', path)}`);
+  await replaceValue(page, path, value);
+  await page.getByRole('button', { name: 'Review and save' }).click();
+  const save = page.getByRole('dialog');
+  await save.getByLabel(/^Reason/).fill(reason);
+  await save.getByRole('button', { name: 'Request approval' }).click();
+  await page.getByRole('main').getByText('Waiting for approval').waitFor();
+}
+
+async function openRequest(page: Page, row: string): Promise<void> {
+  await page.goto(`${running.url}${pagePaths.jobs('local')}`);
+  await page.getByRole('list', { name: 'Waiting for approval' }).getByRole('button', { name: row }).click();
+}
+
 test('a value is changed once somebody else approved it', async () => {
-  const expected = [/status of 409/];
-  const ann = await openPageAs(browser, running, 'ann', {}, expected);
-  await ann.page.goto(`${running.url}${pagePaths.tree('local', '/live')}`);
-  await replaceValue(ann.page, '/live', 'approved');
-  await ann.page.getByRole('button', { name: 'Review and save' }).click();
-  const save = ann.page.getByRole('dialog');
-  await save.getByRole('button', { name: 'Save', exact: true }).click();
-  await save.getByRole('button', { name: 'Make a plan' }).click();
-  const plan = ann.page.getByRole('dialog', { name: 'Change /live?' });
-  await plan.getByLabel('Reason').fill('ticket 7');
-  expect(await axeFaultsLightAndDark(ann.page)).toEqual([]);
-  await plan.getByRole('button', { name: 'Ask for approval' }).click();
-  await ann.page
-    .getByRole('dialog')
-    .getByText('Another user with permission to approve must decide.')
-    .waitFor();
+  const ann = await openPageAs(browser, running, 'ann');
+  await requestValue(ann.page, '/live', 'the new value', 'ticket 7');
   expect(await valueOf('/live')).toBe('of /live');
 
   const bob = await openPageAs(browser, running, 'bob');
   await bob.page.goto(`${running.url}${pagePaths.overview('local')}`);
-  await bob.page.getByRole('link', { name: '1 plan waits for approval' }).click();
-  await bob.page.getByRole('button', { name: /job on \/live/ }).click();
+  await bob.page.getByRole('link', { name: '1 request awaiting approval' }).click();
+  await bob.page.getByRole('button', { name: 'Update: /live', exact: true }).click();
   const job = bob.page.getByRole('dialog');
-  await job.getByText('ann asked for approval').waitFor();
+  await job.getByText('ann requested approval').waitFor();
   await job.getByText('ticket 7').waitFor();
+  await job.getByRole('textbox', { name: 'After' }).getByText('new').waitFor();
+  expect(await job.locator('footer').getByRole('button').allInnerTexts()).toEqual([
+    'Close',
+    'Reject',
+    'Approve',
+  ]);
   expect(await axeFaultsLightAndDark(bob.page)).toEqual([]);
-  await job.getByRole('button', { name: 'Approve and run 1 change' }).click();
-  await until('the value is changed', async () => (await valueOf('/live')) === 'approved' || undefined);
-  await job.getByText('bob approved it').waitFor();
+  await job.getByRole('button', { name: 'Approve' }).click();
+  await until('the value is changed', async () => (await valueOf('/live')) === 'the new value' || undefined);
+  await job.getByText('Approved by bob').waitFor();
+  await ann.page.getByRole('main').getByText('Approved by bob').first().waitFor();
+  for (const { faults, close } of [ann, bob]) {
+    expect(faults).toEqual([]);
+    await close();
+  }
+});
+
+test('request, approve, undo, and read the audit log', async () => {
+  const path = '/live/limit';
+  const [ann, bob] = [await openPageAs(browser, running, 'ann'), await openPageAs(browser, running, 'bob')];
+  const [annSees, bobSees] = [ann.page.getByRole('dialog'), bob.page.getByRole('dialog')];
+  await requestValue(ann.page, path, '900', 'more traffic');
+  await openRequest(bob.page, `Update: ${path}`);
+  await bobSees.getByRole('button', { name: 'Reject' }).click();
+  await bobSees.getByText('Add a comment to say why').waitFor();
+  await bobSees.getByLabel('Comment').fill('too high');
+  await bobSees.getByRole('button', { name: 'Reject' }).click();
+  await bobSees.getByText('Rejected by bob').waitFor();
+
+  await requestValue(ann.page, path, '90', 'a little more traffic');
+  await openRequest(bob.page, `Update: ${path}`);
+  await bobSees.getByRole('button', { name: 'Approve' }).click();
+  await bobSees.getByRole('button', { name: 'Undo job…' }).click();
+  expect(await valueOf(path)).toBe('90');
+
+  // The undo changes the same znode, so it needs approval too.
+  const undo = bob.page.getByRole('dialog', { name: `Undo the change of ${path}?` });
+  await undo.getByLabel('Reason').fill('it did not help');
+  await undo.getByRole('button', { name: 'Request approval' }).click();
+  await undo.getByRole('button', { name: 'Withdraw request' }).waitFor();
+  await openRequest(ann.page, `Undo job: ${path}`);
+  await annSees.getByRole('button', { name: 'Approve' }).click();
+  const recent = bob.page.getByRole('list', { name: 'Recent jobs' }).locator('[data-change]');
+  await recent.filter({ hasText: 'a little more traffic' }).getByText('Undone').waitFor();
+  expect(await valueOf(path)).toBe(`of ${path}`);
+
+  await ann.page.goto(`${running.url}${pagePaths.audit('local')}`);
+  const lines = ann.page
+    .getByRole('list', { name: 'Audit log' })
+    .locator('[data-change]')
+    .filter({ hasText: path });
+  for (const [action, person] of [
+    ['Requested approval', 'ann'],
+    ['Rejected', 'bob'],
+    ['Approved', 'bob'],
+    ['Requested approval', 'bob'],
+    ['Approved', 'ann'],
+  ] as const)
+    await lines.filter({ hasText: action }).filter({ hasText: person }).first().waitFor();
   for (const { faults, close } of [ann, bob]) {
     expect(faults).toEqual([]);
     await close();
@@ -102,7 +159,11 @@ test('a plan with a masked value is saved with the right to reveal it, and says 
   };
   const eve = await opened('eve');
   await eve.save.click();
-  await eve.page.getByRole('alert').getByText('No role of yours allows this').waitFor();
+  await eve.page
+    .getByRole('alert')
+    .getByText(/don.t have permission/)
+    .first()
+    .waitFor();
   const ann = await opened('ann');
   const [file] = await Promise.all([ann.page.waitForEvent('download'), ann.save.click()]);
   expect(await readFile(await file.path(), 'utf8')).toContain('/live/secrets/key');

@@ -1,6 +1,7 @@
 import { mkdirSync, readdirSync, renameSync } from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pagePaths } from '@/lib/queries/paths';
 import { farTime } from '../support/far-time';
 import { startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
@@ -20,6 +21,7 @@ beforeAll(async () => {
   folder = path.join(dir, 'mounted');
   mkdirSync(folder);
   member = await startMember('zoodeck');
+  const other = await startMember('zoodeck');
   const writer = new Writer(member.port);
   await writer.create('/app');
   await writer.create('/app/settings', 'timeout=30');
@@ -30,9 +32,10 @@ beforeAll(async () => {
     `    connect: ${member.address}`,
     '    backups:',
     `      - { name: nightly, paths: [/app], when: 'daily at ${farTime}', timeZone: UTC, folder: ${folder}, keep: 2 }`,
+    `  - { id: fresh, connect: '${other.address}' }`,
     '',
   ].join('\n');
-  stage = await setStage([member], { config });
+  stage = await setStage([member, other], { config });
 });
 afterAll(async () => {
   await stage?.stop();
@@ -49,9 +52,12 @@ test('a schedule of the file is shown with its files; one is made from the tree,
   await dialog.getByLabel('Name').fill('every hour');
   await dialog.getByLabel('Repeats').click();
   await page.getByRole('option', { name: 'Every few hours' }).click();
-  await dialog.getByRole('button', { name: 'Create schedule' }).click();
+  await dialog.getByRole('button', { name: 'Add schedule' }).click();
   const made = page.getByRole('region', { name: 'Files of every hour' });
-  await made.getByText(/_prod_app_/).waitFor();
+  await made
+    .getByText(/_prod_app_/)
+    .first()
+    .waitFor();
   await page.getByText('Every 6 hours (', { exact: false }).waitFor();
 
   const configured = page.getByRole('region', { name: 'Files of nightly' });
@@ -61,21 +67,27 @@ test('a schedule of the file is shown with its files; one is made from the tree,
 
   const [download] = await Promise.all([
     page.waitForEvent('download'),
-    made.getByRole('link', { name: /^Download/ }).click(),
+    made
+      .getByRole('link', { name: /^Download/ })
+      .first()
+      .click(),
   ]);
   expect(download.suggestedFilename()).toMatch(/^\d{4}-\d\d-\d\dT\d{6}Z_prod_app_[0-9a-f]{8}\.jsonl\.gz$/);
 
-  await page.getByRole('button', { name: 'Change' }).click();
+  await page.getByRole('button', { name: 'Edit schedule' }).click();
   await dialog.getByLabel('Files to keep').fill('0');
-  await dialog.getByText('A number from 1 to 1000.').waitFor();
+  await dialog.getByText('Enter a number from 1 to 1000.').waitFor();
   await dialog.getByLabel('Files to keep').fill('3');
   await dialog.getByRole('button', { name: 'Save' }).click();
-  await page.getByText('the newest 3 files').waitFor();
+  await page.getByText('Latest 3 files').waitFor();
 
   await page.getByRole('button', { name: 'Remove schedule' }).click();
   await made.waitFor({ state: 'detached' });
   await page.getByRole('button', { name: 'Undo' }).click();
-  await made.getByText(/_prod_app_/).waitFor();
+  await made
+    .getByText(/_prod_app_/)
+    .first()
+    .waitFor();
   expect(faults).toEqual([]);
   await close();
 });
@@ -113,12 +125,16 @@ test('a backup is restored from its row, by way of a plan', async () => {
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Restore only this path' }).click();
   expect(await dialog.getByLabel('Subtree to restore').inputValue()).toBe('/app/settings');
-  await dialog.getByRole('button', { name: 'Plan' }).click();
-  await dialog.getByText('/app/settings').first().waitFor();
-  await dialog.getByRole('button', { name: /^(Import|Change|Run|Restore)/ }).click();
+  await dialog.getByRole('button', { name: 'Review changes' }).click();
+  const plan = page.getByRole('dialog', { name: /^Restore \/app\/settings from the backup of / });
+  await plan.getByRole('button', { name: 'Restore', exact: true }).click();
   await until('the value of the backup', async () =>
     (await writer.data('/app/settings')).text === 'timeout=30' ? true : undefined,
   );
+  for (const list of [pagePaths.jobs('prod'), pagePaths.changes('prod'), pagePaths.audit('prod')]) {
+    await page.goto(`${stage.console.url}${list}`);
+    await page.locator('[data-change]').getByText('Restored backup').first().waitFor();
+  }
   expect(faults).toEqual([]);
   await close();
 });
@@ -145,6 +161,22 @@ test('the overview says that a backup failed, and no longer once there is one', 
   // The panel hides the problem while a backup runs, so its absence alone proves nothing.
   await until('no problem is left', async () => (await problemFigureIs(0)) || undefined);
   await panel.getByText('The backup nightly failed').waitFor({ state: 'detached' });
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('one click makes a first backup, and a new schedule has the viewer’s time zone', async () => {
+  const { page, faults, close } = await stage.open({ timezoneId: 'Asia/Tokyo' });
+  await page.goto(pageUrl(stage.console.url, 'fresh', 'backups'));
+  await page.getByRole('button', { name: 'Back up now' }).click();
+  await page
+    .getByRole('region', { name: 'Files of Whole tree' })
+    .getByText(/_fresh_all_/)
+    .first()
+    .waitFor();
+  await page.getByText('Manual', { exact: true }).waitFor();
+  await page.getByRole('button', { name: 'Add schedule' }).click();
+  expect(await page.getByRole('dialog').getByLabel('Time zone').inputValue()).toBe('Asia/Tokyo');
   expect(faults).toEqual([]);
   await close();
 });

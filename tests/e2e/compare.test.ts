@@ -46,26 +46,30 @@ test('differences are found, five of them left out by rules, and the rest is syn
   // Rules from the differences themselves.
   const open = async (path: string) =>
     page.getByRole('button', { name: new RegExp(`^${path}( |$)`) }).click();
+  await page.getByRole('button', { name: /^\/orders\/db .*dev-db.*prod-db/ }).waitFor();
+  await right.waitFor({ state: 'detached' });
   await open('/orders/db');
   await page.getByRole('button', { name: 'Treat dev-db as prod-db in all values' }).click();
   await page.getByText('17 znodes differ.').waitFor();
   await open('/orders/limits.properties');
   await page.getByRole('button', { name: 'Ignore this field' }).click();
   await page.getByText('16 znodes differ.').waitFor();
+  await page.getByRole('button', { name: 'Ignore rules (2)' }).waitFor();
   await page.getByRole('button', { name: /^Only right/ }).click();
   await open('/common/pager');
   await page.getByRole('button', { name: 'Ignore this path' }).click();
   await page.getByText('15 znodes differ.').waitFor();
+  await page.getByRole('button', { name: /^\/common\/pager / }).waitFor({ state: 'detached' });
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const shared = page.url();
 
-  await page.getByRole('button', { name: 'Make the right side equal' }).click();
+  await page.getByRole('button', { name: 'Sync all to /config' }).click();
   const dialog = page.getByRole('dialog');
   await dialog
     .getByText('4 znodes to create · 6 values to set · 2 ACLs to set · 3 znodes to delete')
     .waitFor();
   await dialog.getByLabel('Type config to confirm').fill('config');
-  await dialog.getByRole('button', { name: 'Make 15 changes in production' }).click();
+  await dialog.getByRole('button', { name: 'Sync', exact: true }).click();
   await page.getByText('Synced 15 changes').waitFor();
   await page.getByText('Both sides are equal').waitFor();
 
@@ -89,10 +93,12 @@ test('differences are found, five of them left out by rules, and the rest is syn
   await dialog.getByRole('button', { name: 'Save', exact: true }).click();
   const saved = page.getByRole('region', { name: 'Saved comparisons' });
   await saved.getByText('Equal').waitFor();
+  await saved.getByText('Daily at 06:00').waitFor();
 
   // The plan counts and marks substitutions.
   await clients[0]!.create('/config/report', Buffer.from('url=dev-db:1'), openAcl, 'persistent');
-  await page.getByRole('button', { name: 'Compare again' }).click();
+  await page.getByRole('button', { name: 'Refresh', exact: true }).click();
+  await page.getByText('1 znode differs.').waitFor();
   await page.getByRole('button', { name: 'Copy missing znodes' }).click();
   await dialog.getByText('Rules make 1 substitution in 1 znode:').waitFor();
   expect(await dialog.getByRole('insertion').first().textContent()).toBe('prod-db');

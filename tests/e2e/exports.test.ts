@@ -44,9 +44,9 @@ test('an exported subtree is brought back after it was deleted', async () => {
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('File', { exact: true }).setInputFiles(file);
   await expect.poll(() => dialog.getByLabel('Into path').inputValue()).toBe('/shop');
-  await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('3 znodes to create').waitFor();
-  await dialog.getByRole('button', { name: /^Import into .* \(3 changes\)$/ }).click();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 3 changes').waitFor();
   expect((await client.getData('/shop/b')).value.data?.toString()).toBe('value of /shop/b');
   expect(faults).toEqual([]);

@@ -47,14 +47,14 @@ test('an export goes back to its own path, also a large one, and a plan names it
     await dialog.getByLabel('File', { exact: true }).setInputFiles(file);
     const to = dialog.getByLabel('Into path');
     await until('its own path is offered', async () => (await to.inputValue()) === '/big' || undefined);
-    await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+    await dialog.getByRole('button', { name: 'Review changes' }).click();
   };
   const values = Object.fromEntries(
     Array.from({ length: 12 }, (_, index) => [`/n${index}`, Buffer.alloc(900_000, `value ${index} `)]),
   );
   await choose(exportOf(values));
   await dialog.getByText('13 znodes to create').waitFor();
-  await dialog.getByRole('button', { name: /^Import into .* \(13 changes\)$/ }).click();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 13 changes').waitFor();
   expect((await writer.data('/big/n11')).text).toHaveLength(900_000);
   await choose(exportOf({ '/n3': Buffer.from('changed') }));
@@ -79,7 +79,7 @@ test('a folder becomes znodes, a CSV file is put in place of one, and a refusal 
     await page.getByRole('menuitem', { name: /^Import a file/ }).click();
     await dialog.getByLabel('Into path').fill(to);
   };
-  const plan = () => dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  const plan = () => dialog.getByRole('button', { name: 'Review changes' }).click();
   await open('/books');
   await dialog.locator('input[webkitdirectory]').setInputFiles(folder);
   await dialog
@@ -90,7 +90,7 @@ test('a folder becomes znodes, a CSV file is put in place of one, and a refusal 
   await plan();
   await dialog.getByText('/books/conf/.DS_Store').waitFor();
   await dialog.getByText('The file has no ACLs').waitFor();
-  await dialog.getByRole('button', { name: /^Import into .* \(/ }).click();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 5 changes').waitFor();
   expect((await writer.data('/books/conf/lang/stopwords.txt')).text).toBe('the');
 
@@ -113,7 +113,7 @@ test('a folder becomes znodes, a CSV file is put in place of one, and a refusal 
   await field.setInputFiles(file('rules.yml', 'a: 1\nb: !vault x\n'));
   await plan();
   await dialog.getByText(/rules\.yml has an error in line 2: .*!vault/).waitFor();
-  await dialog.getByRole('button', { name: 'Store the file as it is' }).click();
+  await dialog.getByRole('button', { name: 'Store file as one znode' }).click();
   await dialog.getByText('/settings/rules.yml').waitFor();
   await open('/settings');
   await field.setInputFiles(file('settings.yml', 'a: 1\nb: [1\n'));

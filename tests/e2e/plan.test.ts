@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pagePaths } from '@/lib/queries/paths';
 import { startMember } from '../support/member';
 import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
@@ -33,7 +34,7 @@ test('a copy into production names it everywhere, and shows each change of its p
   await dialog.getByRole('combobox', { name: 'To cluster' }).click();
   await page.getByRole('option', { name: /Live/ }).click();
   await dialog.getByLabel('To path').fill('/shop');
-  await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Review changes' }).click();
 
   await dialog.getByText('121 znodes to create').waitFor();
   const places = dialog.locator('dl').first();
@@ -46,11 +47,14 @@ test('a copy into production names it everywhere, and shows each change of its p
   await last.click();
   await dialog.getByText(`value ${number}`, { exact: true }).waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Copy 121 znodes to Live' }).click();
+  await dialog.getByRole('button', { name: 'Copy 121 znodes on Live' }).click();
   await page.getByText('Copied 121 znodes').waitFor();
 
-  await page.goto(`${pageUrl(stage.console.url, 'live', 'changes')}?view=jobs`);
-  const row = page.getByRole('row').filter({ hasText: 'Trial' }).filter({ hasText: 'Production' });
+  await page.goto(`${stage.console.url}${pagePaths.jobs('live')}`);
+  const row = page
+    .locator('[data-change]')
+    .filter({ hasText: 'Copied subtree' })
+    .filter({ hasText: 'Trial' });
   await row.waitFor();
   await page.goto(pageUrl(stage.console.url, 'live', 'changes'));
   await row.waitFor();
@@ -67,7 +71,7 @@ test('a single change is open at once', async () => {
   await page.getByRole('menuitem', { name: /^Delete/ }).click();
   await dialog.getByText('the only value').waitFor();
   await dialog.getByLabel('Type alone to confirm').fill('alone');
-  await dialog.getByRole('button', { name: 'Delete 1 znode in Trial' }).click();
+  await dialog.getByRole('button', { name: 'Delete 1 znode', exact: true }).click();
   await page.getByText('Deleted 1 znode').waitFor();
   expect(faults).toEqual([]);
   await close();

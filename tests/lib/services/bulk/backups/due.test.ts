@@ -76,3 +76,13 @@ test('a problem is a failure, a backup that is late, or a file that has gone', (
   });
   expect(problemOf(daily, good(day(1)), seen(day(1, 4), { files: null }))).toBeNull();
 });
+
+test('a manual schedule runs once, is retried if that fails, and is never late', () => {
+  const manual = BackupCalendar.of('manually', 'UTC') as BackupCalendar;
+  expect(dueAt(manual, none, day(1))).toBe(day(1));
+  expect(dueAt(manual, good(day(1)), 0)).toBeNull();
+  expect(dueAt(manual, failed(day(2), 1), 0)).toBe(day(2) + 11 * minuteMs);
+  const later: ScheduleSnapshot = { now: day(30), changedAt: 0, awakeSince: 0, files: [], folderFault: null };
+  expect(problemOf(manual, good(day(1)), later)).toBeNull();
+  expect(problemOf(manual, failed(day(2), 1), later)?.kind).toBe('failed');
+});

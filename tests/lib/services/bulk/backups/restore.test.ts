@@ -43,7 +43,7 @@ test('a scheduled backup brings back what was deleted and changed, znode by znod
   expect(upload.root).toBe('/app');
   const wish = { kind: 'import', path: '/app', upload: upload.id, overwrite: true, prune: false } as const;
   const planned = await plan(wish);
-  expect(planned).toMatchObject({ state: 'planned', items: 202 });
+  expect(planned).toMatchObject({ state: 'planned', items: 202, restoredTo: schedule.files[0]!.at });
   expect(await run(planned)).toMatchObject({ state: 'done' });
   expect(await treeOf(client, '/app')).toEqual(before);
 });

@@ -111,3 +111,32 @@ test('bad rules, sides that do not exist and damaged files are refused with the 
   expect(run.error?.message).toContain('The file has an error in line 2');
   expect(existsSync(path.join(host.dataDir, 'console', 'comparisons'))).toBe(true);
 });
+
+test('a preview shows the first field or text that differs, and nothing of large or unreadable values', async () => {
+  const long = 'x'.repeat(40);
+  const closed = [{ scheme: 'ip', id: '192.0.2.1', perms: permissions.READ }];
+  await make(0, {
+    '/seen': '',
+    '/seen/json': '{"a":1,"b":2,"c":3}',
+    '/seen/text': `${long} old`,
+    '/seen/only': 'here',
+  });
+  await make(1, { '/seen': '', '/seen/json': '{"c":4, "b":3, "a":1}', '/seen/text': `${long} new` });
+  await make(0, { '/seen/large': 'a'.repeat(20_000), '/seen/binary': '\0a', '/seen/closed': 'public' });
+  await make(1, { '/seen/large': 'b', '/seen/binary': '\0b' });
+  await make(1, { '/seen/closed': 'secret' }, closed);
+  const run = await compare({ left: tree('a', '/seen'), right: tree('b', '/seen') });
+  const previews = async (view: typeof run) =>
+    Object.fromEntries(
+      (await listed(view, { preview: 1 })).map(({ path, preview }) => [path, preview ?? null]),
+    );
+  const context = `…${'x'.repeat(11)}`;
+  expect(await previews(run)).toEqual({
+    ...{ '/binary': null, '/closed': null, '/large': null },
+    '/json': { field: '$.b', left: '2', right: '3', more: 1 },
+    '/only': { field: null, left: 'here', right: null, more: 0 },
+    '/text': { field: null, left: `${context} old`, right: `${context} new`, more: 0 },
+  });
+  const ignoring = await previews(await withRules(run, { ignore: ['/json#$.b'] }));
+  expect(ignoring['/json']).toEqual({ field: '$.c', left: '3', right: '4', more: 0 });
+});

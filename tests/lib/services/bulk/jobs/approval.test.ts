@@ -230,3 +230,45 @@ test('a znode with the parents that it lacks, and an ACL, are planned too', asyn
   expect((await settled('ann', acls.id, ['running'])).state).toBe('done');
   expect((await client.getACL('/live/a')).value.acl).toHaveLength(1);
 });
+
+const listedFor = async (who: string, path?: string) =>
+  (await callRoute(jobs.GET, 'GET', 'a', { headers: as(who), query: path === undefined ? {} : { path } }))
+    .body.jobs as JobView[];
+
+test('a request is found by its znode, and is listed however many jobs follow, until it is withdrawn', async () => {
+  const change = { op: 'create', path: '/live/new/leaf', data: null, acl: null } as const;
+  const { id } = await planned('ann', { kind: 'change', change });
+  await run('ann', id, { without: 'ask' });
+  for (let count = 0; count < 21; count += 1) await planned('bob', await setTo(`draft ${count}`));
+  const isListed = async (path?: string) => (await listedFor('rita', path)).some((one) => one.id === id);
+  for (const path of [undefined, '/live', '/live/new', '/live/new/leaf'])
+    expect(await isListed(path), path).toBe(true);
+  for (const path of ['/', '/live/other', '/live/new/leaf/below'])
+    expect(await isListed(path), path).toBe(false);
+  expect([(await settled('ann', id, [])).isOwn, (await settled('bob', id, [])).isOwn]).toEqual([true, false]);
+
+  await callRoute(job.DELETE, 'DELETE', 'a', { params: { id }, headers: as('ann') });
+  expect(await isListed('/live/new')).toBe(false);
+  expect(
+    auditOf({})
+      .filter(([act]) => act === 'withdrawApproval')
+      .at(-1),
+  ).toEqual(['withdrawApproval', 'user:ann', null]);
+});
+
+test('a job counts as undone only if its undo skipped nothing', async () => {
+  const finish = async (request: JobRequest, confirm?: string) => {
+    const { id } = await planned('ann', request);
+    await run('ann', id, { confirm });
+    return settled('ann', id, ['running']);
+  };
+  for (const isOvertaken of [false, true]) {
+    const paths = [`/free-${isOvertaken}-1`, `/free-${isOvertaken}-2`];
+    for (const path of paths) await client.create(path, null, openAcl, 'persistent');
+    const { id } = await finish({ kind: 'deleteTree', paths }, '2');
+    if (isOvertaken) await client.create(paths[0]!, Buffer.from('another'), openAcl, 'persistent');
+    const undo = await finish({ kind: 'restore', job: id });
+    expect(undo).toMatchObject({ state: 'done', undoes: { entry: { kind: 'deleteTree' } } });
+    expect((await settled('ann', id, [])).isUndone).toBe(!isOvertaken);
+  }
+});

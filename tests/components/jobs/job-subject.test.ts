@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { purposeOf, subjectOfRequest } from '@/components/jobs/job-subject';
+import type { JobRequest } from '@/lib/api/jobs';
+
+const undo = (filter: object): JobRequest => ({ kind: 'undoChanges', path: '/app', ...filter });
+
+test.each([
+  [{ from: 5 }, 'restoreTime'],
+  [{ from: 0 }, 'restoreTime'],
+  [{ from: 5, to: 9 }, 'undoChanges'],
+  [{ from: 5, session: '0x1' }, 'undoChanges'],
+  [{ from: 5, kinds: ['delete'] }, 'restoreDeleted'],
+  [{ kinds: ['delete'], client: '10.0.0.7' }, 'undoChanges'],
+  [{ kinds: ['delete', 'set'] }, 'undoChanges'],
+])('an undo with the filter %j is called %s', (filter, purpose) => {
+  expect(purposeOf(subjectOfRequest(undo(filter))!)).toBe(purpose);
+});
+
+test('an import of one of the console’s backups is a restore', () => {
+  const request: JobRequest = {
+    kind: 'import',
+    path: '/',
+    upload: 'id',
+    keepTop: false,
+    overwrite: true,
+    prune: false,
+  };
+  expect([undefined, 5].map((at) => purposeOf(subjectOfRequest(request, at)!))).toEqual([
+    'import',
+    'restoreBackup',
+  ]);
+});
