@@ -4,23 +4,39 @@ import { Users } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { OnRequest, ReadButton } from '@/components/ui/on-request';
-import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
-import { ReadAgo } from '@/components/ui/reading-notes';
+import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
+import { ReadingNotes } from '@/components/ui/reading-notes';
+import { RefreshControl } from '@/components/ui/refresh-control';
+import { ErrorNote, ErrorState } from '@/components/ui/states';
+import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
+import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
-import { useMembers, useReadMembers } from '@/lib/queries/members';
-import { useReadOnOpen } from '@/lib/queries/read-on-open';
-import { ProbeList } from './probe-list';
+import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { BlindSpots } from './blind-spots';
+import { EventList } from './event-list';
+import { useUpCount } from './member-columns';
+import { memberStateOf } from './member-state';
+import { MemberTable } from './member-table';
+import { RestartButton } from './restart/restart-button';
 import { RestartPanel } from './restart/restart-panel';
-import { useMembersUrlState } from './use-members-url-state';
+import { RestartRow } from './restart/restart-row';
+import { useRestart } from './restart/use-restart';
+import { TermList } from './term-list';
+import { useMayManage } from './use-may-manage';
+import { useMembersReading } from './use-members-reading';
+import { useMembersUrlState, type MembersUrlState } from './use-members-url-state';
 
-const ReadingView = dynamic(() => import('./reading-view').then((module) => module.ReadingView), {
+const comparisonSkeleton = <Skeleton className="h-39.75" />;
+
+const ComparisonPanel = dynamic(() => import('./comparison-panel').then((module) => module.ComparisonPanel), {
   ssr: false,
-  loading: () => <Skeleton className="h-96" />,
+  loading: () => comparisonSkeleton,
 });
 
 const KerberosPanel = dynamic(() => import('./kerberos-panel').then((module) => module.KerberosPanel), {
   ssr: false,
+  loading: () => <Skeleton className="h-18.75" />,
 });
 
 const MembersDialog = dynamic(
@@ -28,36 +44,99 @@ const MembersDialog = dynamic(
   { ssr: false },
 );
 
-/** Shows whether the members are consistent, whether one is slow, and a safe restart order. */
+/** One table of the members, then whether they agree with each other, and what has happened to them. */
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
   const reconfig = useTranslations('reconfig');
   const url = useMembersUrlState();
-  const query = useMembers(cluster);
-  const read = useReadMembers(cluster);
-  const reading = query.data?.reading ?? null;
-  const usesKerberos = useCluster(cluster)?.usesKerberos ?? false;
-  // The response is a few lines per member, regardless of the size of the tree.
-  useReadOnOpen(read, cluster, query.isPending ? undefined : 0);
+  const view = useCluster(cluster);
+  const mayManage = useMayManage(cluster);
+  const choice = useRefreshChoice();
+  const { data: overview, error, isFetching, refetch } = useOverview(cluster, choice);
+  const members = useMembersReading(cluster, mayManage);
+  const restart = useRestart(cluster, mayManage);
+  const upCount = useUpCount(overview?.members ?? []);
+  const isEnsemble = (view?.members.length ?? 0) > 1;
+  const refresh = (): void => {
+    void refetch();
+    members.refresh();
+  };
   return (
     <Page>
-      <PageHeader title={t('title')} note={reading !== null && <ReadAgo at={reading.at} />}>
-        <Button icon={Users} onClick={() => url.setMembers(true)}>
-          {reconfig('open')}…
-        </Button>
-        <ReadButton read={read} again text={t} />
+      <PageHeader title={t('title')} note={overview && upCount}>
+        {mayManage && view !== undefined && (
+          <>
+            {(isEnsemble || restart.plan !== null) && <RestartButton cluster={view} restart={restart} url={url} />}
+            <Button icon={Users} onClick={() => url.setMembers(true)}>
+              {reconfig('open')}…
+            </Button>
+          </>
+        )}
+        <RefreshControl
+          at={overview?.refreshedAt}
+          busy={isFetching || members.isReading}
+          cost={mayManage ? t('cost') : undefined}
+          everyMs={overviewPollMs}
+          onRefresh={refresh}
+          choice={choice}
+          onChoice={setRefreshChoice}
+        />
       </PageHeader>
-      <div className="flex flex-col gap-3">
-        <div className="grid items-start gap-3 lg:grid-cols-2">
-          <RestartPanel cluster={cluster} url={url} />
-          <ProbeList cluster={cluster} />
+      {overview === undefined || view === undefined ? (
+        error === null ? <Skeleton className="h-41" /> : <ErrorState error={error} onRetry={refresh} />
+      ) : (
+        <div className="flex flex-col gap-3">
+          {error !== null && <ErrorNote error={error} onRetry={refresh} />}
+          {mayManage && <RestartPanel cluster={cluster} restart={restart} url={url} />}
+          {/* The user may not read the plan, or it belongs to another cluster on the same ensemble. */}
+          {(!mayManage || (restart.newest !== undefined && restart.newest?.startedAt !== overview.restart?.startedAt)) && (
+            <RestartRow cluster={cluster} overview={overview} />
+          )}
+          <MemberTable cluster={cluster} overview={overview} pace={members.reading?.pace} />
+          {mayManage && view.usesKerberos && <KerberosPanel cluster={cluster} />}
+          <Unreadable overview={overview} />
+          {mayManage && isEnsemble && <Comparison overview={overview} members={members} url={url} />}
+          <div className="flex flex-col gap-3 empty:hidden lg:flex-row lg:items-start lg:*:flex-1">
+            <TermList terms={overview.terms} members={overview.members} />
+            <EventList cluster={cluster} events={overview.events} />
+          </div>
         </div>
-        {usesKerberos && <KerberosPanel cluster={cluster} />}
-        <OnRequest query={query} read={read} prompt={null}>
-          {reading !== null && <ReadingView cluster={cluster} reading={reading} url={url} />}
-        </OnRequest>
-      </div>
+      )}
       {url.members && <MembersDialog cluster={cluster} onClose={() => url.setMembers(false)} />}
     </Page>
+  );
+}
+
+function Unreadable({ overview }: { readonly overview: OverviewResponse }) {
+  const t = useTranslations('overview.blind');
+  const expected = overview.members.filter((member) => memberStateOf(member, overview) !== 'restarting');
+  const groups = [...blindGroups(expected), ...ensembleBlindGroups(expected, overview.quorum)];
+  if (groups.length === 0) return null;
+  return (
+    <Panel title={t('title')}>
+      <BlindSpots groups={groups} />
+    </Panel>
+  );
+}
+
+interface ComparisonProps {
+  readonly overview: OverviewResponse;
+  readonly members: ReturnType<typeof useMembersReading>;
+  readonly url: MembersUrlState;
+}
+
+function Comparison({ overview, members: { reading, error, refresh }, url }: ComparisonProps) {
+  // The table already shows a member that is down.
+  const isUp = (name: string) => overview.members.some((member) => member.name === name && member.up);
+  return (
+    <>
+      {error !== null && <ErrorNote error={error} onRetry={refresh} />}
+      {reading === null ? error === null && comparisonSkeleton : (
+        <>
+          <ComparisonPanel reading={reading} url={url} />
+          <ReadingNotes sources={reading.sources.filter(({ member }) => isUp(member))} />
+        </>
+      )}
+    </>
   );
 }

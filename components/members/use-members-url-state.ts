@@ -19,3 +19,5 @@ export function useMembersUrlState() {
     setSince: (since: number | null) => void setQuery({ since }, { history: 'push' }),
   };
 }
+
+export type MembersUrlState = ReturnType<typeof useMembersUrlState>;

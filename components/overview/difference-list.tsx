@@ -11,11 +11,10 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 export function DifferenceList({ differences }: { readonly differences: readonly Difference[] }) {
   const t = useTranslations('problems.differences');
   const { locale } = useDisplay();
-  if (differences.length === 0) return null;
   const format = (name: Difference['name'], value: number) =>
     name === 'dataBytes' ? formatBytes(value, locale) : formatNumber(value, locale);
   return (
-    <dl aria-label={t('label')} className="flex flex-col gap-1 px-4 text-ink-2">
+    <dl aria-label={t('label')} className="flex flex-col gap-1 text-ink-2">
       {differences.map(({ name, now, before }) => (
         <div key={name} className="tnum flex flex-wrap gap-x-2">
           <dt>{t(name)}</dt>

@@ -1,29 +1,48 @@
 'use client';
 
+import dynamic from 'next/dynamic';
+import type { ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
-import { SystemsCard } from '@/components/lenses/systems-card';
-import { Page, PageHeader } from '@/components/ui/panel';
+import { PartialNote } from '@/components/lenses/partial-note';
+import { Link } from '@/components/ui/link';
+import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
-import { BackupNotes } from './backup-notes';
-import { BlindSpots } from './blind-spots';
-import { DifferenceList } from './difference-list';
-import { EventList } from './event-list';
-import { MemberTable } from './member-table';
-import { OverviewSkeleton } from './overview-skeleton';
-import { OwnCost } from './own-cost';
-import { SampleOffer } from './sample-offer';
-import { ServerCard } from './server-card';
-import { SetBackNote } from './set-back-note';
-import { TermList } from './term-list';
-import { ProblemList } from './problem-list';
+import { liveRowClass, OverviewSkeleton } from './overview-skeleton';
+import { ProblemList, type ProblemListProps } from './problem-list';
 import { RecoveryPanel } from './recovery-panel';
-import { VerdictPanel } from './verdict-panel';
+import { SampleOffer } from './sample-offer';
+import { VerdictLine } from './verdict-line';
 
-export function OverviewPage({ cluster }: { readonly cluster: string }) {
+const SystemsCard = dynamic(
+  () => import('@/components/lenses/systems-card').then((module) => module.SystemsCard),
+  { ssr: false },
+);
+
+const changesShown = 6;
+
+type EnsemblePart = ComponentType<{ readonly cluster: string; readonly overview: OverviewResponse }>;
+
+/** The parts that belong to other pages. */
+export interface OverviewParts {
+  readonly Restart: EnsemblePart;
+  readonly Picture: EnsemblePart;
+  readonly Members: EnsemblePart;
+  readonly BlindSpots: ProblemListProps['blindSpots'];
+  readonly Charts: ComponentType<{ readonly cluster: string }>;
+  readonly Changes: ComponentType<{ readonly cluster: string; readonly limit: number }>;
+}
+
+interface OverviewPageProps {
+  readonly cluster: string;
+  readonly parts: OverviewParts;
+}
+
+export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   const t = useTranslations('overview');
   const choice = useRefreshChoice();
   const { data, error, isFetching, refetch } = useOverview(cluster, choice);
@@ -48,51 +67,46 @@ export function OverviewPage({ cluster }: { readonly cluster: string }) {
       ) : (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
-          <OverviewBody cluster={cluster} overview={data} />
+          <OverviewBody cluster={cluster} overview={data} parts={parts} />
         </div>
       )}
     </Page>
   );
 }
 
-function OverviewBody({
-  cluster,
-  overview,
-}: {
-  readonly cluster: string;
-  readonly overview: OverviewResponse;
-}) {
-  const [only] = overview.members;
+function OverviewBody({ cluster, overview, parts }: OverviewPageProps & { readonly overview: OverviewResponse }) {
+  const t = useTranslations('overview.changes');
+  const { Restart, Picture, Members, BlindSpots, Charts, Changes } = parts;
   return (
     <>
-      <VerdictPanel cluster={cluster} overview={overview} />
+      <div className="overflow-clip rounded-base border border-line bg-surface">
+        <VerdictLine overview={overview} />
+        <Restart cluster={cluster} overview={overview} />
+        <ProblemList cluster={cluster} overview={overview} blindSpots={BlindSpots} />
+      </div>
+      <PartialNote cluster={cluster} subject="problems" />
       <RecoveryPanel overview={overview} />
-      <ProblemList
-        cluster={cluster}
-        problems={[...overview.problems.slice(1), ...overview.notes]}
-        silences={overview.silences}
-      />
-      <DifferenceList differences={overview.differences} />
-      <SetBackNote setBack={overview.setBack} />
-      <BackupNotes cluster={cluster} problems={overview.backups} />
-      {overview.members.length === 1 && only !== undefined ? (
-        <ServerCard cluster={cluster} member={only} />
-      ) : (
-        <MemberTable cluster={cluster} members={overview.members} />
-      )}
-      <SystemsCard cluster={cluster} />
-      <SampleOffer cluster={cluster} overview={overview} />
-      <div className="grid items-start gap-3 lg:grid-cols-2">
-        <div className="flex min-w-0 flex-col gap-3">
-          {overview.quorum.mode !== 'standalone' && overview.members.length > 1 && (
-            <TermList terms={overview.terms} members={overview.members} />
-          )}
-          <EventList cluster={cluster} events={overview.events} />
-        </div>
-        <div className="flex min-w-0 flex-col gap-3">
-          <BlindSpots members={overview.members} quorum={overview.quorum} />
-          <OwnCost cluster={cluster} cost={overview.cost} />
-        </div>
+      <div className={liveRowClass}>
+        <Picture cluster={cluster} overview={overview} />
+        <Charts cluster={cluster} />
+      </div>
+      <SampleOffer cluster={cluster} overview={overview}>
+        <Members cluster={cluster} overview={overview} />
+      </SampleOffer>
+      <div className="flex flex-col gap-3 xl:flex-row xl:items-start xl:*:flex-2">
+        <Panel
+          flush
+          title={t('title')}
+          className="xl:!flex-3"
+          actions={
+            <Link href={pagePaths.changes(cluster)} className="link text-xs">
+              {t('all')}
+            </Link>
+          }
+        >
+          <Changes cluster={cluster} limit={changesShown} />
+        </Panel>
+        <SystemsCard cluster={cluster} />
       </div>
     </>
   );

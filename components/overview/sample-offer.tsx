@@ -1,7 +1,7 @@
 'use client';
 
 import { FlaskConical } from 'lucide-react';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { useRegisterActions } from '@/components/ui/actions';
 import { Button } from '@/components/ui/button';
@@ -18,13 +18,15 @@ const panels = onDemand(() => import('./sample/sample-panel'));
 export interface SampleOfferProps {
   readonly cluster: string;
   readonly overview: OverviewResponse;
+  /** The content between the offer and the loaded sample, which arrives later and must not move it. */
+  readonly children: ReactNode;
 }
 
 /**
  * Offers the sample on an empty bundled ensemble. If the ensemble has data, only the command palette offers it. While
  * the sample is loaded, this shows its activity and a button to remove it.
  */
-export function SampleOffer({ cluster, overview }: SampleOfferProps) {
+export function SampleOffer({ cluster, overview, children }: SampleOfferProps) {
   const view = useCluster(cluster);
   // The overview lags by a few seconds, so the user's last action overrides it until both agree.
   const [done, setDone] = useState<boolean | null>(null);
@@ -32,15 +34,17 @@ export function SampleOffer({ cluster, overview }: SampleOfferProps) {
   const isOffered = view !== undefined && view.refusesChanges === null;
   const isLoaded = isOffered && (done ?? overview.sampleLoaded === true);
   const panel = useOnDemand(panels, isLoaded);
-  if (!isOffered) return null;
-  if (isLoaded) {
-    return (
-      panel && <panel.SamplePanel cluster={cluster} bundled={view.bundled} onRemoved={() => setDone(false)} />
-    );
-  }
-  if (!view.bundled || overview.sampleLoaded === null) return null;
+  const isAbsent = isOffered && !isLoaded && view.bundled && overview.sampleLoaded !== null;
   const isEmpty = overview.emptyTree === true || done === false;
-  return <SampleAbsent cluster={cluster} isEmpty={isEmpty} onLoaded={() => setDone(true)} />;
+  return (
+    <>
+      {isAbsent && <SampleAbsent cluster={cluster} isEmpty={isEmpty} onLoaded={() => setDone(true)} />}
+      {children}
+      {isLoaded && panel && (
+        <panel.SamplePanel cluster={cluster} bundled={view.bundled} onRemoved={() => setDone(false)} />
+      )}
+    </>
+  );
 }
 
 interface SampleAbsentProps {

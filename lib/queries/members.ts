@@ -12,8 +12,8 @@ const membersQuery = (cluster: string) =>
     queryFn: ({ signal }) => request<MembersResponse>(apiPaths.of(cluster, 'ensemble'), { signal }),
   });
 
-export function useMembers(cluster: string) {
-  return useQuery(membersQuery(cluster));
+export function useMembers(cluster: string, enabled: boolean) {
+  return useQuery({ ...membersQuery(cluster), enabled });
 }
 
 export function useReadMembers(cluster: string) {
@@ -36,11 +36,11 @@ export function useKerberosTest(cluster: string) {
 const restartPollMs = 3_000;
 
 /** Polls the restart order, which follows the latest probes. `since` is when the user began restarting. */
-export function useRestartOrder(cluster: string, since: number | null) {
+export function useRestartOrder(cluster: string, since: number) {
   return useQuery({
     queryKey: ['restart', cluster, since],
     queryFn: ({ signal }) =>
-      request<RestartResponse>(apiPaths.of(cluster, 'ensemble/restart', { since: since ?? undefined }), {
+      request<RestartResponse>(apiPaths.of(cluster, 'ensemble/restart', { since }), {
         signal,
       }),
     refetchInterval: restartPollMs,

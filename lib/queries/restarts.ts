@@ -5,8 +5,9 @@ import { apiPaths } from './paths';
 
 /** The server localizes the texts of rolling restarts, so the locale is part of each key. */
 
-export function useNewestRestart(cluster: string, locale: string) {
+export function useNewestRestart(cluster: string, locale: string, enabled: boolean) {
   return useQuery({
+    enabled,
     queryKey: ['restarts', cluster, locale],
     queryFn: async ({ signal }) =>
       (await request<RestartsResponse>(apiPaths.of(cluster, 'restarts'), { signal })).restarts[0] ?? null,

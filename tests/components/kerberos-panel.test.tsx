@@ -26,11 +26,11 @@ const ticket = {
 test('it offers the test, and then shows the step at which the login stops', () => {
   expect(textOf('en', <KerberosPanel cluster="a" />)).toContain('Test Kerberos');
   expect(textOf('zh-CN', <KerberosPanel cluster="a" />)).toContain('测试 Kerberos');
-  expect(textOf('en', <KerberosSteps steps={[settings]} />)).toContain('The login works at all members');
+  expect(textOf('en', <KerberosSteps steps={[settings]} />)).toContain('Kerberos login works on all members');
   const stopped = textOf('en', <KerberosSteps steps={[settings, ticket]} />);
   for (const part of [
-    'The login stops',
-    'Ticket for the member',
+    'Kerberos login failed',
+    'Service ticket',
     'zk1:2181',
     'the KDC has no service',
     'aria-label="failed"',

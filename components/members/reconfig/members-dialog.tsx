@@ -9,6 +9,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
+import type { ClusterView } from '@/lib/api/clusters';
 import type { ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { useCluster } from '@/lib/queries/clusters';
 import { useChangeMembers, useReconfig } from '@/lib/queries/reconfig';
@@ -79,6 +80,7 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
         initialFocus={close}
         onOpenChange={(open) => !open && !change.isPending && onClose()}
         title={t('title')}
+        cluster={view}
         description={t('description', { version: config.version ?? '' })}
         footer={
           <Footer
@@ -114,6 +116,7 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
         </div>
       </Dialog>
       <Confirmation
+        cluster={view}
         open={isConfirming}
         busy={change.isPending}
         request={request}
@@ -167,6 +170,7 @@ function Footer({ close, busy, disabled, onClose, onReview }: FooterProps) {
 }
 
 interface ConfirmationProps {
+  readonly cluster: ClusterView | undefined;
   readonly open: boolean;
   readonly busy: boolean;
   readonly request: ReconfigRequest | null;
@@ -174,7 +178,7 @@ interface ConfirmationProps {
   readonly onConfirm: () => void;
 }
 
-function Confirmation({ open, busy, request, onClose, onConfirm }: ConfirmationProps) {
+function Confirmation({ cluster, open, busy, request, onClose, onConfirm }: ConfirmationProps) {
   const t = useTranslations('reconfig');
   const { joining = [], leaving = [] } = request ?? {};
   return (
@@ -182,6 +186,7 @@ function Confirmation({ open, busy, request, onClose, onConfirm }: ConfirmationP
       open={open}
       onOpenChange={(next) => !next && !busy && onClose()}
       title={t('question')}
+      cluster={cluster}
       confirm={t('change')}
       danger={leaving.length > 0}
       busy={busy}

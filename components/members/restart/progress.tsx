@@ -4,6 +4,7 @@ import { Hourglass, ShieldAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import type { RestartView } from '@/lib/api/restarts';
+import { StepBar } from './step-bar';
 import { StepRow } from './step-row';
 
 /** Shows a running or stopped rolling restart: what it is waiting for or why it stopped, then its steps. */
@@ -26,10 +27,15 @@ export function RestartProgress({ plan }: { readonly plan: RestartView }) {
           size={18}
           className={cx('mt-px shrink-0', isStopped ? 'text-danger-text' : 'text-accent-text')}
         />
-        <div className="min-w-0 wrap-anywhere">
+        <div className="min-w-0 grow wrap-anywhere">
           <p className="font-medium">{t(title, position)}</p>
           <p className="text-ink-2">{plan.why ?? plan.waitsFor}</p>
         </div>
+        {!isStopped && (
+          <span className="mt-2 max-sm:hidden">
+            <StepBar done={number - 1} steps={plan.steps.length} />
+          </span>
+        )}
       </div>
       <ol aria-label={t('order')} className="border-t border-line py-1">
         {plan.steps.map((step) => {

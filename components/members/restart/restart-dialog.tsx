@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/change-target-note';
+import { ConfirmButton } from '@/components/ui/confirm-button';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { Field, Input } from '@/components/ui/input';
@@ -12,6 +12,7 @@ import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { RoleBadge } from '@/components/ui/role-badge';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
+import { CopyLine } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import { returnSecondsMax } from '@/lib/api/limits';
 import type { RestartPreview, RestartView } from '@/lib/api/restarts';
@@ -51,26 +52,26 @@ export function RestartDialog({ cluster, onClose, ...props }: RestartDialogProps
       onOpenChange={(open) => !open && onClose()}
       title={t(stopped === null ? 'title' : 'continueTitle')}
       description={t('description')}
+      cluster={cluster}
       initialFocus={cancel}
       footer={
         <>
           <Button ref={cancel} onClick={onClose}>
             {common('cancel')}
           </Button>
-          <Button
+          <ConfirmButton
             type="submit"
             form="rolling-restart"
-            tone={cluster.production ? 'danger' : 'primary'}
+            cluster={cluster}
             disabled={!ready}
             busy={action.isPending}
           >
-            {t(stopped === null ? 'start' : 'continue', { cluster: cluster.label })}
-          </Button>
+            {t(stopped === null ? 'start' : 'continue')}
+          </ConfirmButton>
         </>
       }
     >
       <form id="rolling-restart" onSubmit={submit} className="flex flex-col gap-3">
-        <ChangeTargetNote cluster={cluster} path="" />
         {(action.error ?? error) !== null && <ErrorNote error={action.error ?? error} />}
         {refusal && (
           <p role="alert" className="rounded-base bg-danger-soft px-3 py-2 wrap-anywhere">
@@ -133,7 +134,7 @@ function Steps({
               <RoleBadge role={role} className="text-xs" />
               {role === 'leader' && <span className="ml-auto text-ink-2">{t('election')}</span>}
               {command !== null && (
-                <code className="basis-full pl-5.5 font-mono wrap-anywhere text-ink-2">{command}</code>
+                <span className="mt-1 min-w-0 basis-full pl-5.5"><CopyLine line={command} what={t('command')} /></span>
               )}
             </li>
           ))}

@@ -116,6 +116,7 @@ function RemoveButton({
         open={isConfirming}
         onOpenChange={setConfirming}
         title={texts.removeTitle}
+        cluster={view}
         confirm={texts.remove}
         danger
         busy={sample.isPending}

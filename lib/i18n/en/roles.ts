@@ -1,11 +1,13 @@
-/** Keys are the values of MemberRole. */
+/** Keys are the values of MemberRole, and the two further states of MemberState. */
 export const roles = {
   leader: 'Leader',
   follower: 'Follower',
   observer: 'Observer',
   standalone: 'Standalone',
   readOnly: 'Read-only',
-  looking: 'Looking',
+  looking: 'Electing',
   unknown: 'Unknown',
   down: 'Down',
+  restarting: 'Restarting',
+  unreached: 'Unreachable',
 } as const;

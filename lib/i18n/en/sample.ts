@@ -2,12 +2,12 @@
 export const sample = {
   title: 'Sample clients at work',
   intro:
-    '{count} clients use this ensemble as your programs would. Each has a session of its own. Everything is under {path}.',
+    '{count} clients use this ensemble as your programs would. Each has its own session. Everything is under {path}.',
   sessions: 'Sessions',
   tree: 'Tree',
   locks: 'Locks',
   metrics: 'Metrics',
-  change: 'Change it',
+  change: 'Edit value',
   remove: 'Remove sample',
   removeTitle: 'Remove the sample?',
   removeBody:
@@ -37,15 +37,15 @@ export const sample = {
   },
   now: {
     holds: '{names} has the lock.',
-    free: 'Nobody has the lock at this moment.',
+    free: 'The lock is free.',
     waits: 'Waiting: {names}.',
-    leads: '{names} leads.',
-    noLeader: 'Nobody leads at this moment.',
+    leads: '{names} is the leader.',
+    noLeader: 'There is no leader right now.',
     standsBy: 'Ready to take over: {names}.',
     serves: 'Registered: {names}.',
     noService: 'No instance is registered.',
     has: 'Version {version} has reached {names}.',
     orders: 'The newest order has number {number}.',
-    reads: 'Reading all the time, so that the charts show something: {names}.',
+    reads: 'Generating reads for the charts: {names}.',
   },
 } as const;

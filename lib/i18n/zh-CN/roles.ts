@@ -10,4 +10,6 @@ export const roles: Translation<typeof source> = {
   looking: '选举中',
   unknown: '未知',
   down: '不可用',
+  restarting: '重启中',
+  unreached: '无法连接',
 };

@@ -1,6 +1,6 @@
 'use client';
 
-import { ChartLine, Ellipsis, SquareTerminal } from 'lucide-react';
+import { ChartLine, Ellipsis, Server, SquareTerminal } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
@@ -15,6 +15,9 @@ export function MemberActions({ cluster, member }: { readonly cluster: string; r
       align="end"
       trigger={<IconButton icon={Ellipsis} label={t('actions', { member })} className="!h-6" />}
     >
+      <MenuItem icon={Server} onSelect={() => router.push(pagePaths.member(cluster, member))}>
+        {t('toPage')}
+      </MenuItem>
       <MenuItem icon={ChartLine} onSelect={() => router.push(pagePaths.metrics(cluster, { member }))}>
         {t('toMetrics')}
       </MenuItem>

@@ -2,35 +2,22 @@
 
 import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';
+import { CommandLine } from '@/components/lenses/command-line';
 import { buttonClass } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { useProblemText } from '@/components/ui/problem-text';
-import { Time } from '@/components/ui/time';
-import { CopyButton } from '@/components/ui/values';
+import { CopyLine } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import { originSentences, type OriginSentence } from '@/lib/api/problem-figures';
+import type { OverviewResponse } from '@/lib/api/overview';
+import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/problem-figures';
 import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
-import type { Problem, Silence } from '@/lib/api/problems';
+import { problemPage } from '@/lib/api/problem-page';
+import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
+import { usePermissions } from '@/lib/queries/permissions';
 import { useRecorder } from '@/lib/queries/recorder';
 import { SilenceButton } from './silence-button';
-
-const pages = {
-  metrics: (cluster: string, { member }: Problem) =>
-    pagePaths.metrics(cluster, member === null ? {} : { member }),
-  members: (cluster: string) => pagePaths.members(cluster),
-  sessions: (cluster: string) => pagePaths.sessions(cluster),
-  hosts: (cluster: string) => pagePaths.sessions(cluster, { view: 'hosts' }),
-  watches: (cluster: string) => pagePaths.sessions(cluster, { view: 'watches' }),
-  locks: (cluster: string, { origin }: Problem) => pagePaths.locks(cluster, origin?.place?.path),
-  systems: (cluster: string, { kind, origin }: Problem) =>
-    pagePaths.systems(cluster, { system: kind, root: origin?.place?.path }),
-  compare: (cluster: string) => pagePaths.compare(cluster),
-  checks: (cluster: string) => pagePaths.checks(cluster),
-  tree: (cluster: string, { origin }: Problem) => pagePaths.tree(cluster, origin?.place?.path),
-} as const;
 
 /** The problems that znode changes cause, with the kind of change. Null means any kind. */
 const causingChangeKinds: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
@@ -49,60 +36,63 @@ function causingChangesLink(cluster: string, { kind, origin, since }: Problem): 
   });
 }
 
-export interface ProblemDescriptionProps {
+export interface ProblemDetailsProps {
   readonly cluster: string;
   readonly problem: Problem;
-  /** Whether this is the page's headline. */
-  readonly isFirst?: boolean;
+  readonly overview: Pick<OverviewResponse, 'members' | 'silences'>;
 }
 
-export function ProblemDescription({ cluster, problem, isFirst = false }: ProblemDescriptionProps) {
+/** The body of an opened problem: its cause, the advice, the command and the links to its evidence. */
+export function ProblemDetails({ cluster, problem, overview }: ProblemDetailsProps) {
   const t = useTranslations('problems');
-  const { is, next } = useProblemText();
-  const { kind, since, isCertain } = problem;
   const common = useTranslations('common');
+  const { locale } = useDisplay();
+  const { next } = useProblemText();
   const line = problem.words?.['line'];
+  const command = problemCommand(problem, locale);
+  const member = overview.members.find(({ name }) => name === problem.member);
   return (
     <>
-      <p className={cx('font-semibold wrap-anywhere', isFirst && 'text-md')}>
-        {is(problem)}{' '}
-        <span className="text-sm font-normal text-ink-2">
-          {t(kind.startsWith('more') ? 'more' : 'since')} <Time at={since} />
-        </span>
-      </p>
       <Origin cluster={cluster} problem={problem} />
-      <p className="wrap-anywhere text-ink-2">
-        {next(problem)} {!isCertain && t('uncertain')}
-        {line !== undefined && <CopyButton text={line} what={common('configLine')} />}
+      <p className="max-w-[100ch] text-ink-2">
+        {next(problem)} {!problem.isCertain && t('uncertain')}
       </p>
+      {member?.up === false && member.fault !== null && (
+        <p className="font-mono text-xs text-ink-3">{member.fault}</p>
+      )}
+      {line !== undefined && <CopyLine line={line} what={common('configLine')} />}
+      {command && <CommandLine {...command} />}
+      <ProblemButtons cluster={cluster} problem={problem} overview={overview} />
     </>
   );
 }
 
-export interface ProblemButtonsProps {
-  readonly cluster: string;
-  readonly problem: Problem;
-  /** Null if alerts are not configured. */
-  readonly silences: readonly Silence[] | null;
-}
-
-export function ProblemButtons({ cluster, problem, silences }: ProblemButtonsProps) {
+function ProblemButtons({ cluster, problem, overview: { silences } }: ProblemDetailsProps) {
   const t = useTranslations('problems');
-  const isRecorded = (useRecorder(cluster).data?.kept ?? null) !== null;
+  const pages = useTranslations('overview.problems.pages');
+  const kerberos = useTranslations('members.kerberos');
+  const mayTest = usePermissions(cluster).hasAll('members');
+  const isKerberos = problem.kind === 'loginFailed' && problem.words?.['method'] === 'kerberos';
   return (
-    <>
+    <div className="mt-0.5 flex flex-wrap gap-2">
+      <Link href={problemPage(cluster, problem)} className={buttonClass()}>
+        {isKerberos && mayTest ? kerberos('test') : pages(problemKinds[problem.kind].page)}
+      </Link>
+      {causingChangeKinds[problem.kind] !== undefined && <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />}
       {silences !== null && problem.tone !== 'note' && (
         <SilenceButton cluster={cluster} problem={problem} silences={silences} />
       )}
-      {causingChangeKinds[problem.kind] !== undefined && isRecorded && (
-        <Link href={causingChangesLink(cluster, problem)} className={buttonClass()}>
-          {t('makers')}
-        </Link>
-      )}
-      <Link href={pages[problemKinds[problem.kind].page](cluster, problem)} className={buttonClass()}>
-        {t('open')}
-      </Link>
-    </>
+    </div>
+  );
+}
+
+function ChangesLink({ cluster, problem, label }: Omit<ProblemDetailsProps, 'overview'> & { readonly label: string }) {
+  const isRecorded = (useRecorder(cluster).data?.kept ?? null) !== null;
+  if (!isRecorded) return null;
+  return (
+    <Link href={causingChangesLink(cluster, problem)} className={buttonClass()}>
+      {label}
+    </Link>
   );
 }
 

@@ -4,7 +4,6 @@ import {
   ArrowLeftRight,
   CircleArrowUp,
   CircleX,
-  History,
   Plug,
   Replace,
   RotateCcw,
@@ -16,7 +15,6 @@ import { cx } from '@/components/ui/cx';
 import { Time } from '@/components/ui/time';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
-import { CompactEmptyState } from '@/components/ui/states';
 import type { MemberRole, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
 
@@ -29,7 +27,7 @@ const styles: Record<ClusterEvent['kind'], { readonly icon: LucideIcon; readonly
   sessionLost: { icon: Unplug, color: 'text-danger-text' },
   sessionBack: { icon: Plug, color: 'text-good-text' },
   setBack: { icon: Replace, color: 'text-danger-text' },
-  memberRestarted: { icon: RotateCcw, color: 'text-warn-text' },
+  memberRestarted: { icon: RotateCcw, color: 'text-ink-2' },
 };
 
 export interface EventListProps {
@@ -37,35 +35,26 @@ export interface EventListProps {
   readonly events: readonly ClusterEvent[];
 }
 
-/** Lists the events of the members and of the console's session, newest first. */
+/** Lists the events of the members and of the console's session, newest first. Hidden if there are none. */
 export function EventList({ cluster, events }: EventListProps) {
   const t = useTranslations('overview.events');
+  if (events.length === 0) return null;
   return (
     <Panel
       flush
       title={t('title')}
-      note={events.length > 0 ? events.length : undefined}
+      note={events.length}
       actions={
         <Link href={pagePaths.metrics(cluster, { view: 'timeline', range: '24h' })} className="link text-xs">
           {t('timeline')}
         </Link>
       }
     >
-      {events.length === 0 ? (
-        <CompactEmptyState icon={History} title={t('none')}>
-          {t('noneNext')}
-        </CompactEmptyState>
-      ) : (
-        <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
-          {events.map((event) => (
-            <EventRow
-              key={`${event.at} ${event.kind} ${event.member} ${event.to}`}
-              cluster={cluster}
-              event={event}
-            />
-          ))}
-        </ol>
-      )}
+      <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
+        {events.map((event) => (
+          <EventRow key={`${event.at} ${event.kind} ${event.member} ${event.to}`} cluster={cluster} event={event} />
+        ))}
+      </ol>
     </Panel>
   );
 }
@@ -89,7 +78,7 @@ function EventRow({ cluster, event }: { readonly cluster: string; readonly event
       >
         {t('inMetrics')}
       </Link>
-      <Time at={event.at} className="text-xs text-ink-3" />
+      <Time at={event.at} className="shrink-0 text-xs text-ink-3" ageClassName="max-sm:hidden" />
     </li>
   );
 }

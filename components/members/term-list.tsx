@@ -8,7 +8,6 @@ import { leaderChangeValues } from '@/lib/api/departure-figures';
 import { formatSpan } from '@/lib/base/format';
 import { Panel } from '@/components/ui/panel';
 import { Term } from '@/components/terms/term';
-import { CompactEmptyState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { Duration, Since } from '@/components/ui/values';
 import type { LeaderTerm, MemberView } from '@/lib/api/overview';
@@ -18,35 +17,26 @@ export interface TermListProps {
   readonly members: readonly MemberView[];
 }
 
-/** Lists the leader terms, newest first, with the leaderless time between them. */
+/** Lists the leader terms, newest first, with the leaderless time between them. Hidden if there are none. */
 export function TermList({ terms, members }: TermListProps) {
   const t = useTranslations('overview.terms');
   const [newest] = terms;
+  if (newest === undefined) return null;
   // The newest term is current only if it is still open and its member still reports the leader role.
-  const leads = newest !== undefined && newest.to === null && members.some(isLeader(newest));
+  const leads = newest.to === null && members.some(isLeader(newest));
   return (
-    <Panel
-      flush
-      title={<Term id="election">{t('title')}</Term>}
-      note={terms.length > 0 ? terms.length : undefined}
-    >
-      {newest === undefined ? (
-        <CompactEmptyState icon={Crown} title={t('none')}>
-          {t('noneNext')}
-        </CompactEmptyState>
-      ) : (
-        <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
-          {!leads && <Leaderless since={newest.to} />}
-          {terms.map((term, index) => (
-            <TermRow
-              key={`${term.from} ${term.leader}`}
-              term={term}
-              before={terms[index + 1]?.leader ?? null}
-              current={leads && index === 0}
-            />
-          ))}
-        </ol>
-      )}
+    <Panel flush title={<Term id="election">{t('title')}</Term>} note={terms.length}>
+      <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
+        {!leads && <Leaderless since={newest.to} />}
+        {terms.map((term, index) => (
+          <TermRow
+            key={`${term.from} ${term.leader}`}
+            term={term}
+            before={terms[index + 1]?.leader ?? null}
+            current={leads && index === 0}
+          />
+        ))}
+      </ol>
     </Panel>
   );
 }

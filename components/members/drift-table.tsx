@@ -1,42 +1,36 @@
 'use client';
 
-import { Equal } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { Panel } from '@/components/ui/panel';
-import { CompactEmptyState } from '@/components/ui/states';
-import { Switch } from '@/components/ui/switch';
 import { Term } from '@/components/terms/term';
 import { Table, type Column } from '@/components/ui/table';
 import { Unknown } from '@/components/ui/values';
 import type { DriftRow, MembersView } from '@/lib/api/members';
 import { termOfSetting } from '@/lib/i18n/terms/terms';
-import type { useMembersUrlState } from './use-members-url-state';
 
 /** Compares the settings, version and process of all members, and highlights values that should be equal but differ. */
-export function DriftPanel(props: {
+export function DriftTable(props: {
   readonly members: MembersView['members'];
   readonly rows: readonly DriftRow[];
-  readonly url: ReturnType<typeof useMembersUrlState>;
 }) {
-  const { members, rows, url } = props;
+  const { members, rows } = props;
   const t = useTranslations('members.drift');
-  const differing = rows.filter(({ differs }) => differs).length;
-  const shown = url.all ? rows : rows.filter(({ differs }) => differs);
   const columns: Column<DriftRow>[] = [
     {
       key: 'group',
       head: t('group'),
+      phone: 'aside',
       className: 'text-xs text-ink-3 whitespace-nowrap',
       cell: ({ group }) => t(`groups.${group}`),
     },
     {
       key: 'name',
       head: t('name'),
+      phone: 'title',
       className: 'font-mono text-xs whitespace-nowrap',
       cell: ({ group, name, differs }) => (
         <>
-          {group === 'version' ? name : <Name name={name} />}
+          {group === 'version' ? name : <SettingName name={name} />}
           {differs && <span className="ml-2 font-sans text-warn-text">{t('differs')}</span>}
         </>
       ),
@@ -44,40 +38,25 @@ export function DriftPanel(props: {
     ...members.map(({ name, serverId }, index): Column<DriftRow> => ({
       key: name,
       head: <span className="font-mono">{serverId === null ? name : `${name} (${serverId})`}</span>,
+      phone: 'labelled',
       className: 'max-w-80 font-mono text-xs break-all',
       cell: (row) => <Value row={row} index={index} />,
     })),
   ];
   return (
-    <Panel
-      flush
-      title={t('title')}
-      note={t('count', { differing: String(differing), total: String(rows.length) })}
-      actions={
-        <Switch checked={url.all} onChange={url.setAll}>
-          {t('all')}
-        </Switch>
-      }
-    >
-      {shown.length === 0 ? (
-        <CompactEmptyState icon={Equal} title={t('none')}>
-          {t('noneNext')}
-        </CompactEmptyState>
-      ) : (
-        <Table
-          label={t('title')}
-          columns={columns}
-          rows={shown}
-          rowKey={({ group, name }) => `${group} ${name}`}
-          rowClassName={({ differs }) => (differs ? 'bg-warn-soft' : undefined)}
-        />
-      )}
-    </Panel>
+    <Table
+      label={t('title')}
+      columns={columns}
+      rows={rows}
+      rowKey={({ group, name }) => `${group} ${name}`}
+      rowClassName={({ differs }) => (differs ? 'bg-warn-soft' : undefined)}
+      className="border-t border-line"
+    />
   );
 }
 
 /** A zoo.cfg setting links to its glossary entry. Other names are plain text. */
-function Name({ name }: { readonly name: string }) {
+export function SettingName({ name }: { readonly name: string }) {
   const term = termOfSetting(name);
   return term === null ? name : <Term id={term}>{name}</Term>;
 }

@@ -1,0 +1,32 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { CopyLine } from '@/components/ui/values';
+import type { BlindGroup } from '@/lib/api/blind-spots';
+
+/** Lists the data that the console cannot read from each member, with the configuration line that enables it. */
+export function BlindSpots({ groups }: { readonly groups: readonly BlindGroup[] }) {
+  const t = useTranslations('overview.blind');
+  const common = useTranslations('common');
+  return (
+    <ul className="flex min-w-0 flex-col gap-3 wrap-anywhere">
+      {groups.map(({ what, enableWith, members, details }) => (
+        <li key={`${what} ${enableWith}`} className="flex flex-col gap-1">
+          <p>{t(what)}</p>
+          <p className="font-mono text-xs text-ink-3">{members.join(' ')}</p>
+          {details.map((detail) => (
+            <p key={detail} className="text-xs text-ink-2">
+              {detail}
+            </p>
+          ))}
+          {enableWith !== null && (
+            <p className="flex flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">
+              {t('enable')}
+              <CopyLine line={enableWith} what={common('configLine')} />
+            </p>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

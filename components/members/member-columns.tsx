@@ -1,0 +1,90 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { TermIcon } from '@/components/terms/term';
+import { Link } from '@/components/ui/link';
+import type { Column } from '@/components/ui/table';
+import { Num, Unknown } from '@/components/ui/values';
+import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { pagePaths } from '@/lib/queries/paths';
+import { newestZxid } from './lag';
+import { MemberLag } from './member-lag';
+import { memberStateOf } from './member-state';
+import { MemberStateBadge } from './member-state-badge';
+import { Uptime } from './uptime';
+
+export type MemberColumn = Column<MemberView>;
+
+/** Returns the columns that the Overview and the Members page share. */
+export function useMemberColumns(cluster: string, overview: OverviewResponse) {
+  const t = useTranslations('overview.members');
+  const newest = newestZxid(overview.members.map(({ zxid }) => zxid));
+  return {
+    member: {
+      key: 'member',
+      head: t('member'),
+      sortKey: ({ name }) => name,
+      cell: ({ name }) => (
+        <Link href={pagePaths.member(cluster, name)} className="link font-mono text-xs wrap-anywhere">
+          {name}
+        </Link>
+      ),
+    },
+    role: {
+      key: 'role',
+      head: t('role'),
+      aside: <TermIcon id="role" word={t('role')} />,
+      phone: 'aside',
+      sortKey: ({ role }) => role,
+      cell: (member) => <MemberStateBadge state={memberStateOf(member, overview)} />,
+    },
+    lag: {
+      key: 'zxid',
+      head: t('lag'),
+      phone: 'labelled',
+      sortKey: ({ zxid }) => (zxid === null ? null : BigInt(zxid)),
+      cell: (member) => <MemberLag member={member} newest={newest} />,
+    },
+    latency: {
+      key: 'latency',
+      head: t('latency'),
+      numeric: true,
+      sortKey: ({ latencyMs }) => latencyMs?.avg ?? null,
+      cell: ({ latencyMs }) => <Num value={latencyMs?.avg ?? null} measure />,
+    },
+    connections: {
+      key: 'connections',
+      head: t('connections'),
+      numeric: true,
+      phone: 'hidden',
+      sortKey: ({ connections }) => connections,
+      cell: ({ connections }) => <Num value={connections} />,
+    },
+    uptime: {
+      key: 'uptime',
+      head: <span title={t('uptimeHint')}>{t('uptime')}</span>,
+      numeric: true,
+      phone: 'hidden',
+      sortKey: ({ uptimeMs }) => uptimeMs,
+      cell: (member) => <Uptime member={member} />,
+    },
+    version: {
+      key: 'version',
+      head: <span className="sm:pl-4">{t('version')}</span>,
+      sortKey: ({ version }) => version,
+      cell: ({ version, product, productName }) => (
+        <span className="block text-xs text-ink-2 sm:pl-4">
+          {product === null && productName !== null && `${productName} `}
+          {version ?? <Unknown />}
+        </span>
+      ),
+    },
+  } satisfies Record<string, MemberColumn>;
+}
+
+/** Returns how many members are up, or undefined while that is unknown for some. */
+export function useUpCount(members: readonly MemberView[]): string | undefined {
+  const t = useTranslations('overview.members');
+  if (!members.every(({ up, role }) => up || role === 'down')) return undefined;
+  return t('count', { up: String(members.filter(({ up }) => up).length), count: String(members.length) });
+}

@@ -1,0 +1,53 @@
+'use client';
+
+import { parseAsString, useQueryState } from 'nuqs';
+import { useTranslations } from 'use-intl';
+import { Link } from '@/components/ui/link';
+import { Panel } from '@/components/ui/panel';
+import { sortFromText, sortToText } from '@/components/ui/sort';
+import { Table } from '@/components/ui/table';
+import type { OverviewResponse } from '@/lib/api/overview';
+import { pagePaths } from '@/lib/queries/paths';
+import { useMemberColumns, useUpCount, type MemberColumn } from './member-columns';
+
+export interface MemberSummaryProps {
+  readonly cluster: string;
+  readonly overview: OverviewResponse;
+}
+
+/** The Overview's slim table of the members. The sort order is stored in the URL. */
+export function MemberSummary({ cluster, overview }: MemberSummaryProps) {
+  const t = useTranslations('overview.members');
+  const { member, role, lag, latency, connections, uptime, version } = useMemberColumns(cluster, overview);
+  const [sort, setSort] = useQueryState('sort', parseAsString);
+  const columns: MemberColumn[] = [
+    member,
+    role,
+    ...(overview.members.length > 1 ? [lag] : []),
+    latency,
+    connections,
+    uptime,
+    { ...version, phone: 'hidden' },
+  ];
+  return (
+    <Panel
+      flush
+      title={t('title')}
+      note={useUpCount(overview.members)}
+      actions={
+        <Link href={pagePaths.members(cluster)} className="link text-xs">
+          {t('more')}
+        </Link>
+      }
+    >
+      <Table
+        label={t('title')}
+        columns={columns}
+        rows={overview.members}
+        rowKey={({ name }) => name}
+        sort={sortFromText(sort)}
+        onSort={(next) => void setSort(sortToText(next))}
+      />
+    </Panel>
+  );
+}

@@ -1,0 +1,79 @@
+'use client';
+
+import { parseAsString, useQueryState } from 'nuqs';
+import { useTranslations } from 'use-intl';
+import { Panel } from '@/components/ui/panel';
+import { sortFromText, sortToText } from '@/components/ui/sort';
+import { Table } from '@/components/ui/table';
+import { Num, Unknown } from '@/components/ui/values';
+import type { PaceView } from '@/lib/api/members';
+import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import { Latency, useLatencyTrend } from './latency';
+import { MemberActions } from './member-actions';
+import { useMemberColumns, type MemberColumn } from './member-columns';
+
+export interface MemberTableProps {
+  readonly cluster: string;
+  readonly overview: OverviewResponse;
+  /** Undefined until the members have been read, and for a user who may not read them. */
+  readonly pace: PaceView | undefined;
+}
+
+/** One row per member. The sort order is stored in the URL. */
+export function MemberTable({ cluster, overview, pace }: MemberTableProps) {
+  const t = useTranslations('overview.members');
+  const paceText = useTranslations('members.pace');
+  const shared = useMemberColumns(cluster, overview);
+  const trend = useLatencyTrend(cluster);
+  const [sort, setSort] = useQueryState('sort', parseAsString);
+  const { members } = overview;
+  const fsyncOf = ({ name, up }: MemberView) =>
+    (up ? pace?.rows.find(({ member }) => member === name)?.fsyncAvg : null) ?? null;
+  const id: MemberColumn = {
+    key: 'id',
+    head: <span title={t('idHint')}>{t('id')}</span>,
+    phone: 'hidden',
+    className: 'tnum text-ink-2',
+    sortKey: ({ serverId }) => (serverId === null ? null : Number(serverId)),
+    cell: ({ serverId }) => serverId ?? <Unknown />,
+  };
+  const columns: MemberColumn[] = [
+    shared.member,
+    ...(members.length > 1 ? [id, shared.role, shared.lag] : [shared.role]),
+    {
+      ...shared.latency,
+      phone: 'hidden',
+      cell: ({ name, latencyMs }) => <Latency latency={latencyMs} trend={trend.get(name)} />,
+    },
+    {
+      key: 'fsync',
+      head: <span title={paceText('fsyncHint')}>{paceText('fsyncColumn')}</span>,
+      numeric: true,
+      phone: 'hidden',
+      sortKey: fsyncOf,
+      cell: (member) => <Num value={fsyncOf(member)} measure />,
+    },
+    shared.connections,
+    shared.uptime,
+    shared.version,
+    {
+      key: 'actions',
+      head: <span className="sr-only">{t('actionsColumn')}</span>,
+      phone: 'aside',
+      className: 'w-10 !py-0',
+      cell: ({ name }) => <MemberActions cluster={cluster} member={name} />,
+    },
+  ];
+  return (
+    <Panel flush>
+      <Table
+        label={t('title')}
+        columns={columns}
+        rows={members}
+        rowKey={({ name }) => name}
+        sort={sortFromText(sort)}
+        onSort={(next) => void setSort(sortToText(next))}
+      />
+    </Panel>
+  );
+}

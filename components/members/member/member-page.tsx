@@ -1,0 +1,159 @@
+'use client';
+
+import { ChartLine, ChevronLeft, ServerOff, SquareTerminal } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import type { ComponentType } from 'react';
+import { useTranslations } from 'use-intl';
+import { buttonClass } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
+import { Link } from '@/components/ui/link';
+import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
+import { useProblemText } from '@/components/ui/problem-text';
+import { RefreshControl } from '@/components/ui/refresh-control';
+import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import { Time } from '@/components/ui/time';
+import { blindGroups } from '@/lib/api/blind-spots';
+import type { MemberView, OverviewResponse } from '@/lib/api/overview';
+import type { Problem } from '@/lib/api/problems';
+import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { pagePaths } from '@/lib/queries/paths';
+import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
+import { BlindSpots } from '../blind-spots';
+import { EventList } from '../event-list';
+import { newestZxid } from '../lag';
+import { memberStateOf } from '../member-state';
+import { MemberStateBadge } from '../member-state-badge';
+import { RestartRow } from '../restart/restart-row';
+import { useMayManage } from '../use-may-manage';
+import { useMembersReading } from '../use-members-reading';
+import { MemberFacts } from './member-facts';
+
+const MemberClients = dynamic(
+  () => import('@/components/clients/member-clients').then((module) => module.MemberClients),
+  { ssr: false },
+);
+const MemberSettings = dynamic(() => import('./member-settings').then((module) => module.MemberSettings), {
+  ssr: false,
+});
+
+export interface MemberPageProps {
+  readonly cluster: string;
+  readonly member: string;
+  readonly charts: ComponentType<{ readonly cluster: string; readonly member: string }>;
+}
+
+/** One member: its problems, figures, charts, clients, events and settings. */
+export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
+  const t = useTranslations('members.page');
+  const table = useTranslations('overview.members');
+  const choice = useRefreshChoice();
+  const { data: overview, error, isFetching, refetch } = useOverview(cluster, choice);
+  const members = useMembersReading(cluster, useMayManage(cluster));
+  const member = overview?.members.find((one) => one.name === name);
+  const refresh = (): void => {
+    void refetch();
+    members.refresh();
+  };
+  return (
+    <Page>
+      <Link href={pagePaths.members(cluster)} className="link mb-1 flex w-fit items-center text-xs">
+        <ChevronLeft aria-hidden size={13} />
+        {t('back')}
+      </Link>
+      <PageHeader title={<span className="wrap-anywhere">{name}</span>} note={overview && member && <Identity member={member} overview={overview} />}>
+        <Link href={pagePaths.metrics(cluster, { member: name })} className={buttonClass('quiet')}>
+          <ChartLine aria-hidden size={14} />
+          {table('toMetrics')}
+        </Link>
+        <Link href={pagePaths.commands(cluster, { member: name })} className={buttonClass('quiet')}>
+          <SquareTerminal aria-hidden size={14} />
+          {table('toCommands')}
+        </Link>
+        <RefreshControl
+          at={member?.probedAt}
+          busy={isFetching || members.isReading}
+          everyMs={overviewPollMs}
+          onRefresh={refresh}
+          choice={choice}
+          onChoice={setRefreshChoice}
+        />
+      </PageHeader>
+      {overview === undefined ? (
+        error === null ? <Skeleton className="h-56" /> : <ErrorState error={error} onRetry={refresh} />
+      ) : member === undefined ? (
+        <EmptyState icon={ServerOff} title={t('missing')}>
+          {t('missingNext')}
+        </EmptyState>
+      ) : (
+        <div className="flex flex-col gap-3">
+          {(error ?? members.error) !== null && <ErrorNote error={error ?? members.error} onRetry={refresh} />}
+          <MemberBody cluster={cluster} member={member} overview={overview} members={members} charts={charts} />
+        </div>
+      )}
+    </Page>
+  );
+}
+
+interface MemberProps {
+  readonly member: MemberView;
+  readonly overview: OverviewResponse;
+}
+
+function Identity({ member, overview }: MemberProps) {
+  return (
+    <span className="flex items-center gap-3 text-sm">
+      <MemberStateBadge state={memberStateOf(member, overview)} />
+      {member.serverId !== null && <span className="font-mono text-xs">server.{member.serverId}</span>}
+    </span>
+  );
+}
+
+interface MemberBodyProps extends MemberProps, Pick<MemberPageProps, 'cluster' | 'charts'> {
+  readonly members: ReturnType<typeof useMembersReading>;
+}
+
+function MemberBody({ cluster, member, overview, members: { reading }, charts: Charts }: MemberBodyProps) {
+  const t = useTranslations('overview.blind');
+  const { name, up } = member;
+  const isRestarting = memberStateOf(member, overview) === 'restarting';
+  const blind = blindGroups(overview.members).filter(({ members }) => members.includes(name));
+  return (
+    <>
+      {overview.restart?.member === name && (
+        <div className="overflow-clip rounded-base">
+          <RestartRow cluster={cluster} overview={overview} />
+        </div>
+      )}
+      {overview.problems.map((problem) => problem.member === name && <MemberProblem key={problem.kind} problem={problem} />)}
+      {up && <MemberFacts member={member} newest={newestZxid(overview.members.map(({ zxid }) => zxid))} reading={reading} />}
+      {blind.length > 0 && !isRestarting && (
+        <Panel title={t('title')}>
+          <BlindSpots groups={blind} />
+        </Panel>
+      )}
+      <div>
+<Charts cluster={cluster} member={name} />
+</div>
+      {up && <MemberClients cluster={cluster} member={name} />}
+      <EventList cluster={cluster} events={overview.events.filter((event) => event.member === name)} />
+      {up && reading !== null && <MemberSettings member={name} reading={reading} />}
+    </>
+  );
+}
+
+function MemberProblem({ problem }: { readonly problem: Problem }) {
+  const t = useTranslations('overview.problems');
+  const { is, next } = useProblemText();
+  return (
+    <div
+      data-problem={problem.kind}
+      className={cx('rounded-base px-3 py-2 wrap-anywhere', problem.tone === 'danger' ? 'bg-danger-soft' : 'bg-warn-soft')}
+    >
+      <p className="flex flex-wrap items-baseline justify-between gap-x-4">
+        <span className="font-medium">{is(problem)}</span>
+        <span className="text-xs text-ink-2">{t.rich('since', { time: () => <Time at={problem.since} /> })}</span>
+      </p>
+      <p className="text-ink-2">{next(problem)}</p>
+    </div>
+  );
+}

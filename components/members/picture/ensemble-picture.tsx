@@ -1,0 +1,139 @@
+'use client';
+
+import { Network, Users } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { Term } from '@/components/terms/term';
+import { cx } from '@/components/ui/cx';
+import { EmptyState } from '@/components/ui/states';
+import { CopyId, Unknown } from '@/components/ui/values';
+import type { OverviewResponse } from '@/lib/api/overview';
+import { epochOf, newestZxid } from '../lag';
+import { useLagText } from '../member-lag';
+import { isServing, memberStateOf, type MemberState } from '../member-state';
+import { centre, orbit, orbitPoints, picturedMax, shortNames } from './layout';
+import { MemberLink } from './member-link';
+import { MemberNode, placedAt } from './member-node';
+
+export interface EnsemblePictureProps {
+  readonly cluster: string;
+  readonly overview: OverviewResponse;
+}
+
+/** The ensemble, live: the leader in the middle, and the other members around it. */
+export function EnsemblePicture({ cluster, overview }: EnsemblePictureProps) {
+  const t = useTranslations('overview.picture');
+  const common = useTranslations('common');
+  const { members } = overview;
+  const newest = newestZxid(members.map(({ zxid }) => zxid));
+  const epoch = epochOf(members.find(({ role }) => role === 'leader')?.zxid ?? null);
+  return (
+    <section
+      aria-label={t('label')}
+      className="flex min-h-97 min-w-0 flex-col overflow-clip rounded-base border border-line bg-surface"
+    >
+      {members.length > picturedMax ? (
+        <EmptyState icon={Network} title={t('tooMany', { count: members.length })} className="my-auto" />
+      ) : (
+        <Drawing cluster={cluster} overview={overview} newest={newest} />
+      )}
+      <footer className="flex h-8 shrink-0 items-center gap-x-4 border-t border-line px-3 text-xs whitespace-nowrap text-ink-2">
+        {epoch !== null && (
+          <p>
+            <Term id="epoch">{t('epoch')}</Term> <span className="tnum text-ink">{epoch}</span>
+          </p>
+        )}
+        <p className="flex items-center gap-1.5">
+          <Term id="zxid">{t('newest')}</Term>
+          {newest === null ? <Unknown /> : <CopyId id={newest} what={common('zxid')} className="text-ink" />}
+        </p>
+        <p className="ml-auto flex items-center gap-1 text-ink-3 max-sm:hidden lg:max-xl:hidden">
+          <Users aria-hidden size={11} />
+          {t('legend')}
+        </p>
+      </footer>
+    </section>
+  );
+}
+
+function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonly newest: string | null }) {
+  const lagTextOf = useLagText();
+  const { members, restart } = overview;
+  const leaders = members.filter(({ role }) => role === 'leader');
+  // With two leaders, the console cannot say who follows which.
+  const head = members.length === 1 ? members[0] : leaders.length === 1 ? leaders[0] : undefined;
+  const around = members.filter((member) => member !== head);
+  const points = orbitPoints(around.length);
+  const isCrowded = around.length > 5;
+  const labels = shortNames(members.map(({ name }) => name), isCrowded ? 10 : 15);
+  const nodes = members.map((member, index) => ({
+    member,
+    label: labels[index]!,
+    state: memberStateOf(member, overview),
+    at: points[around.indexOf(member)] ?? centre,
+    lag: lagTextOf(member, newest),
+  }));
+  const linked = head === undefined ? [] : nodes.filter(({ member, state }) => member !== head && state !== 'standalone');
+  const stepOf = (name: string) =>
+    restart?.done.includes(name) ? 'done' : restart?.isStepOpen && restart.member === name ? 'current' : null;
+  return (
+    <div className="relative grow">
+      <div className="absolute inset-0 [container-type:size]">
+        <svg aria-hidden className="absolute inset-0 size-full" fill="none">
+          {around.length > 0 && (
+            <ellipse cx="50%" cy="50%" rx={`${orbit.rx}%`} ry={`${orbit.ry}%`} className="stroke-line" />
+          )}
+          {linked.map(({ member, state, at, lag }) => (
+            <MemberLink key={member.name} to={at} state={state} isBehind={lag?.isBehind ?? false} zxid={member.zxid} />
+          ))}
+        </svg>
+        {head === undefined && <EmptyCentre states={nodes.map(({ state }) => state)} />}
+        {linked.map(
+          ({ member, at, lag }) =>
+            lag !== null &&
+            (lag.isBehind || !isCrowded) && (
+              <span
+                key={member.name}
+                aria-hidden
+                style={placedAt({ x: centre.x + (at.x - centre.x) * 0.55, y: centre.y + (at.y - centre.y) * 0.55 })}
+                className={cx(
+                  'tnum absolute top-0 left-0 rounded-full px-1.5 text-xs whitespace-nowrap',
+                  lag.isBehind ? 'z-10 bg-warn-soft font-medium text-warn-text ring-1 ring-warn' : 'bg-surface text-ink-3',
+                )}
+              >
+                {lag.short}
+              </span>
+            ),
+        )}
+        {nodes.map(({ member, label, state, at }) => (
+          <MemberNode
+            key={member.name}
+            cluster={cluster}
+            member={member}
+            label={label}
+            state={state}
+            at={at}
+            isCrowded={isCrowded}
+            step={stepOf(member.name)}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/** Says why no member is in the leader's place. It claims that there is no leader only if a member says so. */
+function EmptyCentre({ states }: { readonly states: readonly MemberState[] }) {
+  const t = useTranslations('overview.picture');
+  const isElecting = states.includes('looking') && !states.some(isServing);
+  return (
+    <p
+      style={placedAt(centre)}
+      className={cx(
+        'absolute top-0 left-0 flex size-22 items-center justify-center rounded-full border-[1.5px] border-dashed p-2 text-center text-xs font-medium',
+        isElecting ? 'border-warn bg-warn-soft text-warn-text' : 'border-line-strong text-ink-3',
+      )}
+    >
+      {t(isElecting ? 'electing' : 'leaderUnknown')}
+    </p>
+  );
+}

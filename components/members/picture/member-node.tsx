@@ -1,0 +1,87 @@
+'use client';
+
+import { Check, Users } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
+import type { MemberView } from '@/lib/api/overview';
+import { formatCompact } from '@/lib/base/format';
+import { pagePaths } from '@/lib/queries/paths';
+import { isServing, type MemberState } from '../member-state';
+import { stateStyles } from '../member-state-badge';
+import { centre, type Point } from './layout';
+
+export interface MemberNodeProps {
+  readonly cluster: string;
+  readonly member: MemberView;
+  readonly state: MemberState;
+  readonly label: string;
+  readonly at: Point;
+  readonly isCrowded: boolean;
+  /** Its place in a running restart. */
+  readonly step: 'done' | 'current' | null;
+}
+
+/** A transform, unlike `left` and `top`, moves smoothly and does not count as a layout shift. */
+export const placedAt = ({ x, y }: Point) => ({ transform: `translate(calc(${x}cqw - 50%), calc(${y}cqh - 50%))` });
+
+/** One member of the picture, which links to its page. It glides to the centre when it becomes the leader. */
+export function MemberNode({ cluster, member, state, label, at, isCrowded, step }: MemberNodeProps) {
+  const t = useTranslations('overview.picture');
+  const roles = useTranslations('roles');
+  const { locale } = useDisplay();
+  const { icon: Icon, color } = stateStyles[state];
+  const { name, connections } = member;
+  const isCentre = at === centre;
+  const count = isServing(state) ? connections : null;
+  const description = [name, roles(state), count !== null && t('connections', { count })].filter(Boolean).join(', ');
+  return (
+    <Link
+      href={pagePaths.member(cluster, name)}
+      aria-label={description}
+      title={description}
+      data-state={state}
+      style={placedAt(at)}
+      className={cx(
+        'group absolute top-0 left-0 flex items-center justify-center !rounded-full bg-surface transition-transform duration-700',
+        isCentre ? 'size-15' : isCrowded ? 'size-9' : 'size-11',
+        color,
+      )}
+    >
+      <span
+        className={cx(
+          'absolute inset-0 rounded-full border-[1.5px] border-current bg-current/10 transition-colors group-hover:bg-current/20',
+          isCentre && 'ring-6 ring-current/8',
+          !isServing(state) && 'border-dashed',
+          state === 'looking' && 'animate-pulse',
+        )}
+      />
+      {step === 'current' && (
+        <span className="absolute -inset-1.5 animate-spin rounded-full border-2 border-accent-text/20 border-t-accent-text" />
+      )}
+      <Icon aria-hidden size={isCentre ? 24 : isCrowded ? 16 : 18} strokeWidth={1.75} className="relative" />
+      {count !== null && (
+        <span className="tnum absolute -top-1.5 left-[68%] flex h-4.5 items-center gap-0.5 rounded-full bg-surface px-1.5 text-xs font-medium text-ink-2 ring-1 ring-line-strong">
+          <Users aria-hidden size={10} />
+          {formatCompact(count, locale)}
+        </span>
+      )}
+      {step === 'done' && (
+        <span className="absolute -bottom-0.5 -left-0.5 flex size-4 items-center justify-center rounded-full bg-good text-surface">
+          <Check aria-hidden size={11} strokeWidth={3} />
+        </span>
+      )}
+      <span
+        className={cx(
+          'absolute left-1/2 flex -translate-x-1/2 flex-col items-center rounded-base bg-surface px-0.5 text-xs whitespace-nowrap',
+          at.y < centre.y ? 'bottom-full mb-2' : 'top-full mt-2',
+          isCrowded ? 'max-w-[22cqw]' : 'max-w-[30cqw]',
+        )}
+      >
+        <span className="tnum max-w-full truncate font-medium text-ink group-hover:underline">{label}</span>
+        <span>{roles(state)}</span>
+      </span>
+    </Link>
+  );
+}

@@ -1,0 +1,67 @@
+'use client';
+
+import { RefreshCw, Shield, ShieldAlert, ShieldCheck, ShieldX } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Term } from '@/components/terms/term';
+import { cx } from '@/components/ui/cx';
+import type { OverviewResponse } from '@/lib/api/overview';
+import { ensembleStatusOf, verdictOf } from './verdict';
+
+const styles = {
+  good: { icon: ShieldCheck, box: '', mark: 'bg-good-soft text-good-text' },
+  neutral: { icon: Shield, box: '', mark: 'bg-sunken text-ink-3' },
+  planned: { icon: RefreshCw, box: '', mark: 'bg-accent-soft text-accent-text' },
+  warn: { icon: ShieldAlert, box: 'bg-warn-soft', mark: 'bg-surface text-warn-text' },
+  danger: { icon: ShieldX, box: 'bg-danger-soft', mark: 'bg-surface text-danger-text' },
+} as const;
+
+/** ZooKeeper's own verdict: whether it works, and how many voters may fail. */
+export function VerdictLine({ overview }: { readonly overview: OverviewResponse }) {
+  const t = useTranslations('overview.verdict');
+  const facts = useTranslations('overview.facts');
+  const { title, detail, tone } = verdictOf(overview);
+  const { voters, votersUp, canLose } = ensembleStatusOf(overview);
+  const { mode, observers, observersUp } = overview.quorum;
+  const { icon: Icon, box, mark } = styles[tone];
+  const counts = { down: voters - votersUp, canLose: canLose ?? 0 };
+  const hasCounts = mode === 'ensemble' && !['unreached', 'strangers', 'reading'].includes(title);
+  return (
+    <section
+      aria-label={t('label')}
+      data-verdict={title}
+      className={cx('flex min-h-13 flex-wrap items-center gap-x-6 gap-y-1.5 px-3 py-2.5', box)}
+    >
+      <div role="status" className="flex min-w-0 grow basis-80 items-center gap-3">
+        <span className={cx('flex size-8 shrink-0 items-center justify-center rounded-full', mark)}>
+          <Icon aria-hidden size={18} />
+        </span>
+        <p className="flex min-w-0 flex-wrap items-baseline gap-x-3">
+          <span className="text-md font-semibold">{t(title, counts)}</span>{' '}
+          <span className="text-ink-2">{t(`detail.${detail}`, counts)}</span>
+        </p>
+      </div>
+      {hasCounts && (
+        <dl className="flex flex-wrap gap-x-5 text-xs max-sm:pl-11">
+          <Fact name={<Term id="quorum">{facts('votersUp')}</Term>}>
+            {facts('of', { up: String(votersUp), all: String(voters) })}
+          </Fact>
+          {observers !== null && observers > 0 && (
+            <Fact name={<Term id="observer">{facts('observersUp')}</Term>}>
+              {facts('of', { up: String(observersUp ?? 0), all: String(observers) })}
+            </Fact>
+          )}
+        </dl>
+      )}
+    </section>
+  );
+}
+
+function Fact({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
+  return (
+    <div className="flex items-baseline gap-1.5">
+      <dt className="text-ink-2">{name}</dt>
+      <dd className="tnum text-sm font-medium">{children}</dd>
+    </div>
+  );
+}

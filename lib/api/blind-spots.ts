@@ -1,0 +1,60 @@
+import type { MemberView, OverviewResponse } from './overview';
+
+const servingRoles: ReadonlySet<string> = new Set(['leader', 'follower', 'observer']);
+
+/** The members that share a reason for missing data, with the configuration line that fixes it. */
+export interface BlindGroup {
+  readonly what: MemberView['blindSpots'][number]['what'] | 'cannotJoin' | 'unlisted' | 'noConfig' | 'noIds';
+  readonly enableWith: string | null;
+  readonly members: readonly string[];
+  /** The original error messages, if no configuration line fixes the problem. */
+  readonly details: readonly string[];
+}
+
+export function blindGroups(members: readonly MemberView[]): BlindGroup[] {
+  const groups = new Map<string, BlindGroup>();
+  const othersServe = members.some(({ role }) => servingRoles.has(role));
+  for (const { name, blindSpots, lastSeen } of members) {
+    for (const { what: spot, enableWith, message } of blindSpots) {
+      // Only a serving member reports a zxid. This one did so on the same port, so TLS or a limit is an unlikely cause.
+      const what = spot === 'closes' && othersServe && lastSeen.zxid !== null ? 'cannotJoin' : spot;
+      const key = `${what} ${enableWith ?? ''}`;
+      const group = groups.get(key);
+      const isExplained = enableWith !== null || what === 'cannotJoin';
+      const details = [...new Set([...(group?.details ?? []), ...(isExplained ? [] : [message])])];
+      groups.set(key, { what, enableWith, details, members: [...(group?.members ?? []), name] });
+    }
+  }
+  return [...groups.values()];
+}
+
+/** Returns the blind spots that concern the ensemble as a whole. */
+export function ensembleBlindGroups(
+  members: readonly MemberView[],
+  { mode, unlisted, configVersion }: OverviewResponse['quorum'],
+): BlindGroup[] {
+  if (mode !== 'ensemble') return [];
+  const group = (what: BlindGroup['what'], names: readonly string[], enableWith: string | null = null) => ({
+    what,
+    enableWith,
+    members: names,
+    details: [],
+  });
+  const nameless = members.filter(({ serverId }) => serverId === null).map(({ name }) => name);
+  return [
+    ...(unlisted.length > 0 ? [group('unlisted', unlisted)] : []),
+    ...(configVersion === null ? [group('noConfig', ['/zookeeper/config'])] : []),
+    ...(configVersion !== null && nameless.length > 0
+      ? [group('noIds', nameless, 'server.N=host:2888:3888;host:2181')]
+      : []),
+  ];
+}
+
+/** These come and go with a failure or an election, which has its own problem, or they hide no metric. */
+const minorSpots: ReadonlySet<BlindGroup['what']> = new Set(['unreachable', 'notServing', 'noConfig', 'noIds']);
+
+/** Returns the blind spots that leave gaps in the Overview. A member that is down gets no advice on its settings. */
+export function lastingBlindGroups({ members, quorum }: Pick<OverviewResponse, 'members' | 'quorum'>): BlindGroup[] {
+  const groups = [...blindGroups(members.filter(({ up }) => up)), ...ensembleBlindGroups(members, quorum)];
+  return groups.filter(({ what }) => !minorSpots.has(what));
+}

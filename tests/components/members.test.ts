@@ -1,0 +1,131 @@
+import { describe, expect, test } from 'vitest';
+import { epochIn, epochOf, lagOf, lagOfMember, newestZxid } from '@/components/members/lag';
+import { downsample } from '@/components/members/latency';
+import { memberStateOf } from '@/components/members/member-state';
+import { centre, orbitPoints, picturedMax, shortNames } from '@/components/members/picture/layout';
+import { blindGroups, ensembleBlindGroups, lastingBlindGroups } from '@/lib/api/blind-spots';
+import type { MemberRole } from '@/lib/api/overview';
+import type { Problem } from '@/lib/api/problems';
+import { ensemble, member, restartOf, unknown, type Quorum } from './member-views';
+
+describe('lag', () => {
+  test('compares counters within one epoch only', () => {
+    expect(lagOf('0x500000001', '0x50000000b')).toEqual({ kind: 'behind', by: 10n });
+    expect(lagOf('0x50000000b', '0x50000000b')).toEqual({ kind: 'inStep' });
+    expect(lagOf('0x4ffffffff', '0x500000001')).toEqual({ kind: 'otherEpoch' });
+    // Just after an election nothing is written in the new epoch, and nobody is behind.
+    expect(lagOf('0x4ffffffff', '0x500000000')).toEqual({ kind: 'inStep' });
+    expect(lagOf(null, '0x1')).toBeNull();
+  });
+  test('the newest zxid is found beyond what a double can tell apart', () => {
+    expect(newestZxid(['0x20000000000001', '0x20000000000002', null])).toBe('0x20000000000002');
+    expect(newestZxid([null])).toBeNull();
+  });
+});
+
+test('members blind for the same reason stand together', () => {
+  const spot = { what: 'mntr', message: '', enableWith: '4lw.commands.whitelist=srvr, mntr' } as const;
+  const members = ['a', 'b'].map((name) => member(name, 'follower', { blindSpots: [spot] }));
+  expect(blindGroups(members)).toEqual([
+    { what: 'mntr', enableWith: spot.enableWith, members: ['a', 'b'], details: [] },
+  ]);
+  const down = { what: 'unreachable', message: 'a speaks HTTP.', enableWith: null } as const;
+  expect(blindGroups([member('a', 'down', { blindSpots: [down] })])[0]!.details).toEqual(['a speaks HTTP.']);
+});
+
+test('a member that closes connections, and served before while others serve on, probably cannot join', () => {
+  const spot = { what: 'closes', message: 'a closes connections.', enableWith: null } as const;
+  const whatOf = (zxid: string | null, other: MemberRole) => {
+    const lastSeen = { role: 'looking' as const, zxid };
+    const closing = member('a', 'unknown', { blindSpots: [spot], lastSeen });
+    return blindGroups([closing, member('b', other)]).map(({ what, details }) => [what, ...details]);
+  };
+  expect(whatOf('0x5', 'leader')).toEqual([['cannotJoin']]);
+  expect(whatOf(null, 'leader')).toEqual([['closes', spot.message]]);
+  expect(whatOf('0x5', 'looking')).toEqual([['closes', spot.message]]);
+});
+
+test('what is hidden of the ensemble as a whole stands beside it', () => {
+  const members = [member('a', 'leader', { serverId: '1' }), member('b', 'follower')];
+  const kinds = (more: Partial<Quorum>) =>
+    ensembleBlindGroups(members, ensemble(3, 2, more)).map(({ what, members: names }) => [what, names]);
+  expect(kinds({ unlisted: ['server.3 c:2181'], configVersion: '0' })).toEqual([
+    ['unlisted', ['server.3 c:2181']],
+    ['noIds', ['b']],
+  ]);
+  expect(kinds({})).toEqual([['noConfig', ['/zookeeper/config']]]);
+  expect(ensembleBlindGroups(members, unknown)).toEqual([]);
+});
+
+test('the epoch is read from the upper half of a zxid', () => {
+  expect(epochOf('0x200000007')).toBe('2');
+  expect(epochOf('0xffffffff00000001')).toBe(String(0xffffffffn));
+  expect(epochOf(null)).toBeNull();
+});
+
+test('a member in step with a new leader is in its epoch, one with less in that of its last transaction', () => {
+  expect(epochIn('0x100000007', '0x200000000')).toBe('2');
+  expect(epochIn('0x100000007', '0x200000001')).toBe('1');
+  expect(epochIn('0x200000001', '0x200000001')).toBe('2');
+  expect(epochIn(null, '0x200000001')).toBeNull();
+});
+
+test('a thinned trend keeps its spikes and its gaps', () => {
+  const values = Array.from({ length: 600 }, (_, index) => (index === 333 ? 99 : index < 100 ? null : 1));
+  const few = downsample(values, 60);
+  expect(few).toHaveLength(60);
+  expect(Math.max(...few.map((value) => value ?? 0))).toBe(99);
+  expect(few.slice(0, 10).every((value) => value === null)).toBe(true);
+});
+
+test('a follower that was only asked a moment before the leader is in step', () => {
+  const newest = '0x50000000b';
+  const zxid = '0x500000009';
+  expect(lagOfMember({ zxid, lag: null }, newest)).toEqual({ kind: 'inStep' });
+  expect(lagOfMember({ zxid, lag: { ms: 40, atLeast: false } }, newest)).toEqual({ kind: 'inStep' });
+  expect(lagOfMember({ zxid, lag: { ms: 4_000, atLeast: false } }, newest)).toEqual({
+    kind: 'behind',
+    by: 2n,
+  });
+});
+
+test('the Overview gives no advice on the settings of a member that is down', () => {
+  const spot = { what: 'mntr', message: '', enableWith: '4lw.commands.whitelist=srvr, mntr' } as const;
+  const members = [member('a', 'leader', { blindSpots: [spot] }), member('b', 'down', { blindSpots: [spot] })];
+  expect(lastingBlindGroups({ members, quorum: ensemble(3, 2) }).map((group) => group.members)).toEqual([['a']]);
+});
+
+test('a member that does not serve is restarting only during its own step', () => {
+  const stateOf = (role: MemberRole, restart: ReturnType<typeof restartOf> | null, problems: Problem[] = []) =>
+    memberStateOf(member('a', role), { restart, problems });
+  expect(stateOf('down', restartOf('a'))).toBe('restarting');
+  expect(stateOf('looking', restartOf('a'))).toBe('restarting');
+  expect(stateOf('follower', restartOf('a'))).toBe('follower');
+  expect(stateOf('down', restartOf('b'))).toBe('down');
+  expect(stateOf('down', restartOf('a', { isStepOpen: false }))).toBe('down');
+  expect(stateOf('down', null, [{ kind: 'outOfReach', member: 'a' } as Problem])).toBe('unreached');
+  expect(stateOf('down', null, [{ kind: 'outOfReach', member: 'b' } as Problem])).toBe('down');
+});
+
+describe('the picture', () => {
+  const counts = Array.from({ length: picturedMax }, (_, index) => index + 1);
+  test.each(counts)('keeps %i members apart on a phone, and off the leader’s label', (count) => {
+    const pixels = [centre, ...orbitPoints(count)].map(({ x, y }) => [x * 3.64, y * 3.54] as const);
+    const gaps = pixels.flatMap(([x, y], index) =>
+      pixels.slice(index + 1).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY)),
+    );
+    expect(Math.min(...gaps)).toBeGreaterThan(64);
+    expect(orbitPoints(count).filter(({ x, y }) => y > centre.y && Math.abs(x - centre.x) < 10)).toEqual([]);
+  });
+
+  test.each([
+    [['zk1:2181', 'zk2:2181'], ['zk1:2181', 'zk2:2181']],
+    [['zk-0.zk.prod.svc:2181', 'zk-1.zk.prod.svc:2181'], ['zk-0', 'zk-1']],
+    [['10.200.30.41:2181', '10.200.30.42:2181'], ['10.200.30.41', '10.200.30.42']],
+    [['[2001:db8::1]:2181', '[2001:db8::2]:2181'], ['[2001:db8::1]', '[2001:db8::2]']],
+    [['zk.example.org:2181', 'zk.example.org:2182'], [':2181', ':2182']],
+    [['zk.east.example:2181', 'zk.west.example:2181'], ['zk.east.example:2181', 'zk.west.example:2181']],
+  ])('names %j as %j', (names, short) => {
+    expect(shortNames(names, 15)).toEqual(short);
+  });
+});
