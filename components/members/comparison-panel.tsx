@@ -121,7 +121,11 @@ function Findings({ reading: { findings, unjudged, members } }: { readonly readi
   const t = useTranslations('members.findings');
   if (findings.length > 0)
     return findings.map(({ kind, member, is, expected }) => (
-      <Line key={`${kind} ${member}`} tone="warn" title={t(kind, { member, is: is ?? '', expected: expected ?? '' })} />
+      <Line
+        key={`${kind} ${member}`}
+        tone="warn"
+        title={t(kind, { member, is: is ?? '', expected: expected ?? '' })}
+      />
     ));
   const note = unjudged.length === 0 ? t('noneNext') : t('unjudged', { members: unjudged.join(', ') });
   const isChecked = unjudged.length < members.length;
@@ -133,7 +137,11 @@ function Pace({ pace: { blamed, judged, windowMs } }: { readonly pace: PaceView 
   const { locale } = useDisplay();
   const note = windowMs === null ? t('sinceStart') : t('window', { time: formatDuration(windowMs, locale) });
   if (blamed.length === 0)
-    return judged ? <Line tone="good" title={t('nobody')} note={note} /> : <Line tone="unknown" title={t('notJudged')} />;
+    return judged ? (
+      <Line tone="good" title={t('nobody')} note={note} />
+    ) : (
+      <Line tone="unknown" title={t('notJudged')} />
+    );
   return blamed.map(({ member, what, value, others }) => {
     const format = (figure: number) => (what === 'behind' ? formatDuration : formatMeasure)(figure, locale);
     const values = { member, value: format(value), others: others === null ? '' : format(others) };

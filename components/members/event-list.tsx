@@ -52,7 +52,11 @@ export function EventList({ cluster, events }: EventListProps) {
     >
       <ol tabIndex={0} aria-label={t('title')} className="max-h-80 overflow-y-auto py-1">
         {events.map((event) => (
-          <EventRow key={`${event.at} ${event.kind} ${event.member} ${event.to}`} cluster={cluster} event={event} />
+          <EventRow
+            key={`${event.at} ${event.kind} ${event.member} ${event.to}`}
+            cluster={cluster}
+            event={event}
+          />
         ))}
       </ol>
     </Panel>

@@ -48,4 +48,3 @@ export function epochOf(zxid: string | null): string | null {
 export function epochIn(zxid: string | null, newest: string | null): string | null {
   return epochOf(lagOf(zxid, newest)?.kind === 'inStep' ? newest : zxid);
 }
-

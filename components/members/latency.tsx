@@ -9,10 +9,15 @@ import { useMetrics } from '@/lib/queries/metrics';
 import { useRefreshChoice } from '@/lib/queries/refresh';
 
 const trendPointsMax = 60;
+const latencySeries = ['readMean', 'updateMean', 'latencyAvg'] as const;
 
 /** Returns each member's latency over the last 15 minutes, downsampled for a sparkline. */
 export function useLatencyTrend(cluster: string): ReadonlyMap<string, readonly (number | null)[]> {
-  const { data } = useMetrics(cluster, { range: '15m', to: null, refresh: useRefreshChoice() });
+  const { data } = useMetrics(
+    cluster,
+    { range: '15m', to: null, refresh: useRefreshChoice() },
+    latencySeries,
+  );
   return new Map(
     data?.members.map(({ name, series }) => [name, downsample(latencyOf(series), trendPointsMax)]),
   );

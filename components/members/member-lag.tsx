@@ -31,8 +31,16 @@ export function useLagText(): (member: MemberView, newest: string | null) => Lag
   };
 }
 
-export function MemberLag({ member, newest }: { readonly member: MemberView; readonly newest: string | null }) {
+export function MemberLag({
+  member,
+  newest,
+}: {
+  readonly member: MemberView;
+  readonly newest: string | null;
+}) {
   const text = useLagText()(member, newest);
   if (text === null) return <Unknown />;
-  return <span className={text.isBehind ? 'tnum font-medium text-warn-text' : 'text-ink-2'}>{text.long}</span>;
+  return (
+    <span className={text.isBehind ? 'tnum font-medium text-warn-text' : 'text-ink-2'}>{text.long}</span>
+  );
 }

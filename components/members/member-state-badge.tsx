@@ -7,7 +7,9 @@ import { cx } from '@/components/ui/cx';
 import { roleStyles } from '@/components/ui/role-badge';
 import type { MemberState } from './member-state';
 
-export const stateStyles: Readonly<Record<MemberState, { readonly icon: LucideIcon; readonly color: string }>> = {
+export const stateStyles: Readonly<
+  Record<MemberState, { readonly icon: LucideIcon; readonly color: string }>
+> = {
   ...roleStyles,
   restarting: { icon: RefreshCw, color: 'text-accent-text' },
   unreached: { icon: Unplug, color: 'text-warn-text' },

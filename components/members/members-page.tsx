@@ -66,7 +66,9 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
       <PageHeader title={t('title')} note={overview && upCount}>
         {mayManage && view !== undefined && (
           <>
-            {(isEnsemble || restart.plan !== null) && <RestartButton cluster={view} restart={restart} url={url} />}
+            {(isEnsemble || restart.plan !== null) && (
+              <RestartButton cluster={view} restart={restart} url={url} />
+            )}
             <Button icon={Users} onClick={() => url.setMembers(true)}>
               {reconfig('open')}…
             </Button>
@@ -83,13 +85,18 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
         />
       </PageHeader>
       {overview === undefined || view === undefined ? (
-        error === null ? <Skeleton className="h-41" /> : <ErrorState error={error} onRetry={refresh} />
+        error === null ? (
+          <Skeleton className="h-41" />
+        ) : (
+          <ErrorState error={error} onRetry={refresh} />
+        )
       ) : (
         <div className="flex flex-col gap-3">
           {error !== null && <ErrorNote error={error} onRetry={refresh} />}
           {mayManage && <RestartPanel cluster={cluster} restart={restart} url={url} />}
           {/* The user may not read the plan, or it belongs to another cluster on the same ensemble. */}
-          {(!mayManage || (restart.newest !== undefined && restart.newest?.startedAt !== overview.restart?.startedAt)) && (
+          {(!mayManage ||
+            (restart.newest !== undefined && restart.newest?.startedAt !== overview.restart?.startedAt)) && (
             <RestartRow cluster={cluster} overview={overview} />
           )}
           <MemberTable cluster={cluster} overview={overview} pace={members.reading?.pace} />
@@ -131,7 +138,9 @@ function Comparison({ overview, members: { reading, error, refresh }, url }: Com
   return (
     <>
       {error !== null && <ErrorNote error={error} onRetry={refresh} />}
-      {reading === null ? error === null && comparisonSkeleton : (
+      {reading === null ? (
+        error === null && comparisonSkeleton
+      ) : (
         <>
           <ComparisonPanel reading={reading} url={url} />
           <ReadingNotes sources={reading.sources.filter(({ member }) => isUp(member))} />

@@ -34,7 +34,7 @@ export interface OverviewParts {
   readonly Members: EnsemblePart;
   readonly BlindSpots: ProblemListProps['blindSpots'];
   readonly Charts: ComponentType<{ readonly cluster: string }>;
-  readonly Changes: ComponentType<{ readonly cluster: string; readonly limit: number }>;
+  readonly Changes?: ComponentType<{ readonly cluster: string; readonly limit: number }>;
 }
 
 interface OverviewPageProps {
@@ -74,7 +74,11 @@ export function OverviewPage({ cluster, parts }: OverviewPageProps) {
   );
 }
 
-function OverviewBody({ cluster, overview, parts }: OverviewPageProps & { readonly overview: OverviewResponse }) {
+function OverviewBody({
+  cluster,
+  overview,
+  parts,
+}: OverviewPageProps & { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.changes');
   const { Restart, Picture, Members, BlindSpots, Charts, Changes } = parts;
   return (
@@ -104,7 +108,7 @@ function OverviewBody({ cluster, overview, parts }: OverviewPageProps & { readon
             </Link>
           }
         >
-          <Changes cluster={cluster} limit={changesShown} />
+          {Changes && <Changes cluster={cluster} limit={changesShown} />}
         </Panel>
         <SystemsCard cluster={cluster} />
       </div>

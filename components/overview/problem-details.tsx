@@ -78,7 +78,9 @@ function ProblemButtons({ cluster, problem, overview: { silences } }: ProblemDet
       <Link href={problemPage(cluster, problem)} className={buttonClass()}>
         {isKerberos && mayTest ? kerberos('test') : pages(problemKinds[problem.kind].page)}
       </Link>
-      {causingChangeKinds[problem.kind] !== undefined && <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />}
+      {causingChangeKinds[problem.kind] !== undefined && (
+        <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />
+      )}
       {silences !== null && problem.tone !== 'note' && (
         <SilenceButton cluster={cluster} problem={problem} silences={silences} />
       )}
@@ -86,7 +88,11 @@ function ProblemButtons({ cluster, problem, overview: { silences } }: ProblemDet
   );
 }
 
-function ChangesLink({ cluster, problem, label }: Omit<ProblemDetailsProps, 'overview'> & { readonly label: string }) {
+function ChangesLink({
+  cluster,
+  problem,
+  label,
+}: Omit<ProblemDetailsProps, 'overview'> & { readonly label: string }) {
   const isRecorded = (useRecorder(cluster).data?.kept ?? null) !== null;
   if (!isRecorded) return null;
   return (

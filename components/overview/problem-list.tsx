@@ -51,10 +51,16 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
         <p className="text-ink-2">{t('setBack.next', { from: setBack.from, to: setBack.to })}</p>
       </ProblemRow>
     ),
-    ...backups.map((backup) => <BackupRow key={`backup ${backup.schedule}`} cluster={cluster} backup={backup} />),
+    ...backups.map((backup) => (
+      <BackupRow key={`backup ${backup.schedule}`} cluster={cluster} backup={backup} />
+    )),
     ...notes.map(rowOf),
     differences.length > 0 && (
-      <ProblemRow key="differences" tone="note" title={t('problems.differences', { count: differences.length })}>
+      <ProblemRow
+        key="differences"
+        tone="note"
+        title={t('problems.differences', { count: differences.length })}
+      >
         <DifferenceList differences={differences} />
       </ProblemRow>
     ),

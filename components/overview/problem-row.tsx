@@ -60,7 +60,9 @@ export function ProblemRow({ tone, title, since, kind, children }: ProblemRowPro
         />
       </button>
       {isOpen && (
-        <div className="flex flex-col items-start gap-1.5 pt-0.5 pr-3 pb-3 pl-9.5 wrap-anywhere">{children}</div>
+        <div className="flex flex-col items-start gap-1.5 pt-0.5 pr-3 pb-3 pl-9.5 wrap-anywhere">
+          {children}
+        </div>
       )}
     </li>
   );

@@ -51,10 +51,18 @@ export function ensembleBlindGroups(
 }
 
 /** These come and go with a failure or an election, which has its own problem, or they hide no metric. */
-const minorSpots: ReadonlySet<BlindGroup['what']> = new Set(['unreachable', 'notServing', 'noConfig', 'noIds']);
+const minorSpots: ReadonlySet<BlindGroup['what']> = new Set([
+  'unreachable',
+  'notServing',
+  'noConfig',
+  'noIds',
+]);
 
 /** Returns the blind spots that leave gaps in the Overview. A member that is down gets no advice on its settings. */
-export function lastingBlindGroups({ members, quorum }: Pick<OverviewResponse, 'members' | 'quorum'>): BlindGroup[] {
+export function lastingBlindGroups({
+  members,
+  quorum,
+}: Pick<OverviewResponse, 'members' | 'quorum'>): BlindGroup[] {
   const groups = [...blindGroups(members.filter(({ up }) => up)), ...ensembleBlindGroups(members, quorum)];
   return groups.filter(({ what }) => !minorSpots.has(what));
 }

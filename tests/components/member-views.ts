@@ -53,5 +53,12 @@ export const ensemble = (voters: number, votersUp: number, more: Partial<Quorum>
 });
 
 export const restartOf = (name: string, more: Partial<RestartProgress> = {}): RestartProgress => ({
-  by: 'sam', startedAt: 0, done: [], steps: 3, member: name, role: 'follower', isStepOpen: true, ...more,
+  by: 'sam',
+  startedAt: 0,
+  done: [],
+  steps: 3,
+  member: name,
+  role: 'follower',
+  isStepOpen: true,
+  ...more,
 });

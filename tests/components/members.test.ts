@@ -91,13 +91,21 @@ test('a follower that was only asked a moment before the leader is in step', () 
 
 test('the Overview gives no advice on the settings of a member that is down', () => {
   const spot = { what: 'mntr', message: '', enableWith: '4lw.commands.whitelist=srvr, mntr' } as const;
-  const members = [member('a', 'leader', { blindSpots: [spot] }), member('b', 'down', { blindSpots: [spot] })];
-  expect(lastingBlindGroups({ members, quorum: ensemble(3, 2) }).map((group) => group.members)).toEqual([['a']]);
+  const members = [
+    member('a', 'leader', { blindSpots: [spot] }),
+    member('b', 'down', { blindSpots: [spot] }),
+  ];
+  expect(lastingBlindGroups({ members, quorum: ensemble(3, 2) }).map((group) => group.members)).toEqual([
+    ['a'],
+  ]);
 });
 
 test('a member that does not serve is restarting only during its own step', () => {
-  const stateOf = (role: MemberRole, restart: ReturnType<typeof restartOf> | null, problems: Problem[] = []) =>
-    memberStateOf(member('a', role), { restart, problems });
+  const stateOf = (
+    role: MemberRole,
+    restart: ReturnType<typeof restartOf> | null,
+    problems: Problem[] = [],
+  ) => memberStateOf(member('a', role), { restart, problems });
   expect(stateOf('down', restartOf('a'))).toBe('restarting');
   expect(stateOf('looking', restartOf('a'))).toBe('restarting');
   expect(stateOf('follower', restartOf('a'))).toBe('follower');
@@ -119,12 +127,30 @@ describe('the picture', () => {
   });
 
   test.each([
-    [['zk1:2181', 'zk2:2181'], ['zk1:2181', 'zk2:2181']],
-    [['zk-0.zk.prod.svc:2181', 'zk-1.zk.prod.svc:2181'], ['zk-0', 'zk-1']],
-    [['10.200.30.41:2181', '10.200.30.42:2181'], ['10.200.30.41', '10.200.30.42']],
-    [['[2001:db8::1]:2181', '[2001:db8::2]:2181'], ['[2001:db8::1]', '[2001:db8::2]']],
-    [['zk.example.org:2181', 'zk.example.org:2182'], [':2181', ':2182']],
-    [['zk.east.example:2181', 'zk.west.example:2181'], ['zk.east.example:2181', 'zk.west.example:2181']],
+    [
+      ['zk1:2181', 'zk2:2181'],
+      ['zk1:2181', 'zk2:2181'],
+    ],
+    [
+      ['zk-0.zk.prod.svc:2181', 'zk-1.zk.prod.svc:2181'],
+      ['zk-0', 'zk-1'],
+    ],
+    [
+      ['10.200.30.41:2181', '10.200.30.42:2181'],
+      ['10.200.30.41', '10.200.30.42'],
+    ],
+    [
+      ['[2001:db8::1]:2181', '[2001:db8::2]:2181'],
+      ['[2001:db8::1]', '[2001:db8::2]'],
+    ],
+    [
+      ['zk.example.org:2181', 'zk.example.org:2182'],
+      [':2181', ':2182'],
+    ],
+    [
+      ['zk.east.example:2181', 'zk.west.example:2181'],
+      ['zk.east.example:2181', 'zk.west.example:2181'],
+    ],
   ])('names %j as %j', (names, short) => {
     expect(shortNames(names, 15)).toEqual(short);
   });

@@ -34,8 +34,14 @@ describe('how the ensemble stands', () => {
 });
 
 describe('the verdict', () => {
-  const problem = (kind: Problem['kind'], tone: Problem['tone'] = 'danger') => ({ kind, tone, member: null }) as Problem;
-  function verdict(roles: MemberRole[], quorum: Quorum, problems: Problem[], restart: RestartProgress | null = null) {
+  const problem = (kind: Problem['kind'], tone: Problem['tone'] = 'danger') =>
+    ({ kind, tone, member: null }) as Problem;
+  function verdict(
+    roles: MemberRole[],
+    quorum: Quorum,
+    problems: Problem[],
+    restart: RestartProgress | null = null,
+  ) {
     const { title, detail, tone } = verdictOf({ members: membersOf(roles), quorum, problems, restart });
     return `${title} ${detail} ${tone}`;
   }
@@ -52,23 +58,37 @@ describe('the verdict', () => {
   });
 
   test('claims nothing about members that the console cannot reach', () => {
-    expect(verdict(['down', 'down', 'down'], ensemble(3, 0), [problem('tunnel')])).toBe('unreached unreached danger');
-    expect(verdict(['down', 'down', 'down'], ensemble(3, 0), [problem('noneAnswers')])).toBe('silent silent danger');
+    expect(verdict(['down', 'down', 'down'], ensemble(3, 0), [problem('tunnel')])).toBe(
+      'unreached unreached danger',
+    );
+    expect(verdict(['down', 'down', 'down'], ensemble(3, 0), [problem('noneAnswers')])).toBe(
+      'silent silent danger',
+    );
   });
 
   test('calls a planned restart planned, and still counts the spare voters', () => {
     expect(verdict(oneDown, ensemble(3, 2), [], restartOf('zk2'))).toBe('restarting noSpare planned');
-    expect(verdict([...allUp, 'follower', 'down'], ensemble(5, 4), [], restartOf('zk4'))).toBe('restarting degraded planned');
+    expect(verdict([...allUp, 'follower', 'down'], ensemble(5, 4), [], restartOf('zk4'))).toBe(
+      'restarting degraded planned',
+    );
     expect(verdict(allUp, ensemble(3, 3), [], restartOf('zk2'))).toBe('safe safe good');
     const leader = restartOf('zk0', { role: 'leader' });
-    expect(verdict(['down', 'looking', 'looking'], ensemble(3, 2), [], leader)).toBe('electing electing planned');
+    expect(verdict(['down', 'looking', 'looking'], ensemble(3, 2), [], leader)).toBe(
+      'electing electing planned',
+    );
   });
 
   test('does not let a restart excuse another failure', () => {
-    expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')], restartOf('zk1'))).toBe('noSpare noSpare warn');
-    expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')], restartOf('zk2'))).toBe('noSpare noSpare warn');
+    expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')], restartOf('zk1'))).toBe(
+      'noSpare noSpare warn',
+    );
+    expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')], restartOf('zk2'))).toBe(
+      'noSpare noSpare warn',
+    );
     const leader = restartOf('zk0', { role: 'leader' });
     expect(verdict(['down', 'down', 'looking'], ensemble(3, 1), [], leader)).toBe('stopped stopped danger');
-    expect(verdict(['down', 'looking', 'looking'], ensemble(3, 2), [problem('noLeader')], leader)).toBe('stopped stopped danger');
+    expect(verdict(['down', 'looking', 'looking'], ensemble(3, 2), [problem('noLeader')], leader)).toBe(
+      'stopped stopped danger',
+    );
   });
 });

@@ -43,7 +43,9 @@ function ProcessFacts({ member }: MemberFactsProps) {
   return (
     <Group title={t('process')}>
       <Row name={table('version')}>{member.version ?? <Unknown />}</Row>
-      <Row name={t('product')}>{product === null ? (productName ?? <Unknown />) : t(`products.${product}`)}</Row>
+      <Row name={t('product')}>
+        {product === null ? (productName ?? <Unknown />) : t(`products.${product}`)}
+      </Row>
       <Row name={table('uptime')}>
         <Uptime member={member} />
       </Row>
@@ -71,7 +73,11 @@ function ReplicationFacts({ member, newest, reading }: MemberFactsProps) {
   return (
     <Group title={t('writes')}>
       <Row name={<Term id="zxid">{t('zxid')}</Term>}>
-        {member.zxid === null ? <Unknown /> : <CopyId id={member.zxid} what={common('zxid')} className="-mr-1.5" />}
+        {member.zxid === null ? (
+          <Unknown />
+        ) : (
+          <CopyId id={member.zxid} what={common('zxid')} className="-mr-1.5" />
+        )}
       </Row>
       <Row name={t('fsync')} hint={t('fsyncHint')}>
         <Milliseconds values={[pace?.fsyncAvg, pace?.fsyncMax]} />
@@ -140,7 +146,9 @@ function DataFacts({ member }: MemberFactsProps) {
       <Row name={<Term id="watch">{t('watches')}</Term>}>
         <Num value={member.watches} />
       </Row>
-      <Row name={t('size')}>{member.dataBytes === null ? <Unknown /> : <Bytes value={member.dataBytes} />}</Row>
+      <Row name={t('size')}>
+        {member.dataBytes === null ? <Unknown /> : <Bytes value={member.dataBytes} />}
+      </Row>
     </Group>
   );
 }
@@ -162,13 +170,23 @@ function Group({ title, children }: { readonly title: string; readonly children:
   );
 }
 
-function Row({ name, hint, children }: { readonly name: ReactNode; readonly hint?: string; readonly children: ReactNode }) {
+function Row({
+  name,
+  hint,
+  children,
+}: {
+  readonly name: ReactNode;
+  readonly hint?: string;
+  readonly children: ReactNode;
+}) {
   return (
     <div className="flex min-h-7 items-center justify-between gap-3">
       <dt title={hint} className="shrink-0 text-xs text-ink-2">
         {name}
       </dt>
-      <dd className="tnum flex min-w-0 items-center justify-end gap-1 text-right wrap-anywhere">{children}</dd>
+      <dd className="tnum flex min-w-0 items-center justify-end gap-1 text-right wrap-anywhere">
+        {children}
+      </dd>
     </div>
   );
 }

@@ -28,10 +28,6 @@ import { useMayManage } from '../use-may-manage';
 import { useMembersReading } from '../use-members-reading';
 import { MemberFacts } from './member-facts';
 
-const MemberClients = dynamic(
-  () => import('@/components/clients/member-clients').then((module) => module.MemberClients),
-  { ssr: false },
-);
 const MemberSettings = dynamic(() => import('./member-settings').then((module) => module.MemberSettings), {
   ssr: false,
 });
@@ -60,7 +56,10 @@ export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
         <ChevronLeft aria-hidden size={13} />
         {t('back')}
       </Link>
-      <PageHeader title={<span className="wrap-anywhere">{name}</span>} note={overview && member && <Identity member={member} overview={overview} />}>
+      <PageHeader
+        title={<span className="wrap-anywhere">{name}</span>}
+        note={overview && member && <Identity member={member} overview={overview} />}
+      >
         <Link href={pagePaths.metrics(cluster, { member: name })} className={buttonClass('quiet')}>
           <ChartLine aria-hidden size={14} />
           {table('toMetrics')}
@@ -79,15 +78,27 @@ export function MemberPage({ cluster, member: name, charts }: MemberPageProps) {
         />
       </PageHeader>
       {overview === undefined ? (
-        error === null ? <Skeleton className="h-56" /> : <ErrorState error={error} onRetry={refresh} />
+        error === null ? (
+          <Skeleton className="h-56" />
+        ) : (
+          <ErrorState error={error} onRetry={refresh} />
+        )
       ) : member === undefined ? (
         <EmptyState icon={ServerOff} title={t('missing')}>
           {t('missingNext')}
         </EmptyState>
       ) : (
         <div className="flex flex-col gap-3">
-          {(error ?? members.error) !== null && <ErrorNote error={error ?? members.error} onRetry={refresh} />}
-          <MemberBody cluster={cluster} member={member} overview={overview} members={members} charts={charts} />
+          {(error ?? members.error) !== null && (
+            <ErrorNote error={error ?? members.error} onRetry={refresh} />
+          )}
+          <MemberBody
+            cluster={cluster}
+            member={member}
+            overview={overview}
+            members={members}
+            charts={charts}
+          />
         </div>
       )}
     </Page>
@@ -124,17 +135,24 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
           <RestartRow cluster={cluster} overview={overview} />
         </div>
       )}
-      {overview.problems.map((problem) => problem.member === name && <MemberProblem key={problem.kind} problem={problem} />)}
-      {up && <MemberFacts member={member} newest={newestZxid(overview.members.map(({ zxid }) => zxid))} reading={reading} />}
+      {overview.problems.map(
+        (problem) => problem.member === name && <MemberProblem key={problem.kind} problem={problem} />,
+      )}
+      {up && (
+        <MemberFacts
+          member={member}
+          newest={newestZxid(overview.members.map(({ zxid }) => zxid))}
+          reading={reading}
+        />
+      )}
       {blind.length > 0 && !isRestarting && (
         <Panel title={t('title')}>
           <BlindSpots groups={blind} />
         </Panel>
       )}
       <div>
-<Charts cluster={cluster} member={name} />
-</div>
-      {up && <MemberClients cluster={cluster} member={name} />}
+        <Charts cluster={cluster} member={name} />
+      </div>
       <EventList cluster={cluster} events={overview.events.filter((event) => event.member === name)} />
       {up && reading !== null && <MemberSettings member={name} reading={reading} />}
     </>
@@ -147,11 +165,16 @@ function MemberProblem({ problem }: { readonly problem: Problem }) {
   return (
     <div
       data-problem={problem.kind}
-      className={cx('rounded-base px-3 py-2 wrap-anywhere', problem.tone === 'danger' ? 'bg-danger-soft' : 'bg-warn-soft')}
+      className={cx(
+        'rounded-base px-3 py-2 wrap-anywhere',
+        problem.tone === 'danger' ? 'bg-danger-soft' : 'bg-warn-soft',
+      )}
     >
       <p className="flex flex-wrap items-baseline justify-between gap-x-4">
         <span className="font-medium">{is(problem)}</span>
-        <span className="text-xs text-ink-2">{t.rich('since', { time: () => <Time at={problem.since} /> })}</span>
+        <span className="text-xs text-ink-2">
+          {t.rich('since', { time: () => <Time at={problem.since} /> })}
+        </span>
       </p>
       <p className="text-ink-2">{next(problem)}</p>
     </div>

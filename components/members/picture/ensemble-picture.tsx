@@ -64,7 +64,10 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
   const around = members.filter((member) => member !== head);
   const points = orbitPoints(around.length);
   const isCrowded = around.length > 5;
-  const labels = shortNames(members.map(({ name }) => name), isCrowded ? 10 : 15);
+  const labels = shortNames(
+    members.map(({ name }) => name),
+    isCrowded ? 10 : 15,
+  );
   const nodes = members.map((member, index) => ({
     member,
     label: labels[index]!,
@@ -72,7 +75,8 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
     at: points[around.indexOf(member)] ?? centre,
     lag: lagTextOf(member, newest),
   }));
-  const linked = head === undefined ? [] : nodes.filter(({ member, state }) => member !== head && state !== 'standalone');
+  const linked =
+    head === undefined ? [] : nodes.filter(({ member, state }) => member !== head && state !== 'standalone');
   const stepOf = (name: string) =>
     restart?.done.includes(name) ? 'done' : restart?.isStepOpen && restart.member === name ? 'current' : null;
   return (
@@ -83,7 +87,13 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
             <ellipse cx="50%" cy="50%" rx={`${orbit.rx}%`} ry={`${orbit.ry}%`} className="stroke-line" />
           )}
           {linked.map(({ member, state, at, lag }) => (
-            <MemberLink key={member.name} to={at} state={state} isBehind={lag?.isBehind ?? false} zxid={member.zxid} />
+            <MemberLink
+              key={member.name}
+              to={at}
+              state={state}
+              isBehind={lag?.isBehind ?? false}
+              zxid={member.zxid}
+            />
           ))}
         </svg>
         {head === undefined && <EmptyCentre states={nodes.map(({ state }) => state)} />}
@@ -94,10 +104,15 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
               <span
                 key={member.name}
                 aria-hidden
-                style={placedAt({ x: centre.x + (at.x - centre.x) * 0.55, y: centre.y + (at.y - centre.y) * 0.55 })}
+                style={placedAt({
+                  x: centre.x + (at.x - centre.x) * 0.55,
+                  y: centre.y + (at.y - centre.y) * 0.55,
+                })}
                 className={cx(
                   'tnum absolute top-0 left-0 rounded-full px-1.5 text-xs whitespace-nowrap',
-                  lag.isBehind ? 'z-10 bg-warn-soft font-medium text-warn-text ring-1 ring-warn' : 'bg-surface text-ink-3',
+                  lag.isBehind
+                    ? 'z-10 bg-warn-soft font-medium text-warn-text ring-1 ring-warn'
+                    : 'bg-surface text-ink-3',
                 )}
               >
                 {lag.short}

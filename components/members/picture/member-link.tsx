@@ -28,7 +28,11 @@ export function MemberLink({ to, state, isBehind, zxid }: MemberLinkProps) {
   }, [zxid]);
   const ends = { x1: `${centre.x}%`, y1: `${centre.y}%`, x2: `${to.x}%`, y2: `${to.y}%` };
   return (
-    <g stroke="currentColor" strokeLinecap="round" className={isBehind ? 'text-warn' : stateStyles[state].color}>
+    <g
+      stroke="currentColor"
+      strokeLinecap="round"
+      className={isBehind ? 'text-warn' : stateStyles[state].color}
+    >
       <line
         {...ends}
         strokeWidth={isBehind ? 2 : 1.5}

@@ -24,7 +24,9 @@ export interface MemberNodeProps {
 }
 
 /** A transform, unlike `left` and `top`, moves smoothly and does not count as a layout shift. */
-export const placedAt = ({ x, y }: Point) => ({ transform: `translate(calc(${x}cqw - 50%), calc(${y}cqh - 50%))` });
+export const placedAt = ({ x, y }: Point) => ({
+  transform: `translate(calc(${x}cqw - 50%), calc(${y}cqh - 50%))`,
+});
 
 /** One member of the picture, which links to its page. It glides to the centre when it becomes the leader. */
 export function MemberNode({ cluster, member, state, label, at, isCrowded, step }: MemberNodeProps) {
@@ -35,7 +37,9 @@ export function MemberNode({ cluster, member, state, label, at, isCrowded, step 
   const { name, connections } = member;
   const isCentre = at === centre;
   const count = isServing(state) ? connections : null;
-  const description = [name, roles(state), count !== null && t('connections', { count })].filter(Boolean).join(', ');
+  const description = [name, roles(state), count !== null && t('connections', { count })]
+    .filter(Boolean)
+    .join(', ');
   return (
     <Link
       href={pagePaths.member(cluster, name)}

@@ -46,7 +46,9 @@ export function RestartButton({ cluster, restart: { plan, action }, url }: Resta
       <Button icon={isRunning ? Square : ListRestart} onClick={press}>
         {t(isRunning ? 'stop' : plan === null ? 'begin' : 'continue')}
       </Button>
-      {isDialogOpen && <RestartDialog cluster={cluster} stopped={plan} onClose={() => setDialogOpen(false)} />}
+      {isDialogOpen && (
+        <RestartDialog cluster={cluster} stopped={plan} onClose={() => setDialogOpen(false)} />
+      )}
     </>
   );
 }

@@ -134,7 +134,9 @@ function Steps({
               <RoleBadge role={role} className="text-xs" />
               {role === 'leader' && <span className="ml-auto text-ink-2">{t('election')}</span>}
               {command !== null && (
-                <span className="mt-1 min-w-0 basis-full pl-5.5"><CopyLine line={command} what={t('command')} /></span>
+                <span className="mt-1 min-w-0 basis-full pl-5.5">
+                  <CopyLine line={command} what={t('command')} />
+                </span>
               )}
             </li>
           ))}

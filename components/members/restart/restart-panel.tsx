@@ -81,7 +81,11 @@ function TrackedRestart({ cluster, since, onEnd }: TrackedRestartProps) {
       actions={<Button onClick={onEnd}>{t('end')}</Button>}
     >
       {error !== null && <ErrorNote error={error} className="m-3" />}
-      {advice !== undefined ? <RestartAdvice advice={advice} /> : error === null && <Skeleton className="m-3 h-24" />}
+      {advice !== undefined ? (
+        <RestartAdvice advice={advice} />
+      ) : (
+        error === null && <Skeleton className="m-3 h-24" />
+      )}
     </Panel>
   );
 }

@@ -9,7 +9,11 @@ export function StepBar({ done, steps }: { readonly done: number; readonly steps
           key={index}
           className={cx(
             'h-1.5 grow rounded-full',
-            index < done ? 'bg-accent-text' : index === done ? 'animate-pulse bg-accent-text/50' : 'bg-line-strong',
+            index < done
+              ? 'bg-accent-text'
+              : index === done
+                ? 'animate-pulse bg-accent-text/50'
+                : 'bg-line-strong',
           )}
         />
       ))}

@@ -147,8 +147,7 @@ export const members = {
     none: 'A member has no digest yet. Members record one every 128 transactions.',
     noCommon: 'The members have no digest at the same zxid yet. Members record one every 128 transactions.',
     oldest: 'Oldest zxid with a difference',
-    refusing:
-      'No digests from {members}. Add these lines to zoo.cfg (the second is the default since 3.6):',
+    refusing: 'No digests from {members}. Add these lines to zoo.cfg (the second is the default since 3.6):',
   },
   findings: {
     none: 'The connection string matches the ensemble',

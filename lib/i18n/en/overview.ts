@@ -22,7 +22,8 @@ export const overview = {
       standaloneUp: 'It is the only server, so clients have no service if it fails.',
       safe: 'Writes continue if {canLose, plural, one {any one voter fails} other {any # voters fail}}.',
       noSpare: 'Writes stop if one more voter fails.',
-      degraded: 'Writes continue if {canLose, plural, one {one more voter fails} other {# more voters fail}}.',
+      degraded:
+        'Writes continue if {canLose, plural, one {one more voter fails} other {# more voters fail}}.',
       partly: 'The connection string does not list all voters, so the number that may fail is unknown.',
       electing: 'Writes pause briefly while the leader restarts.',
       unknown: 'The members answer, but do not report their roles.',
@@ -37,7 +38,8 @@ export const overview = {
     label: 'Problems',
     since: 'since <time></time>',
     tones: { danger: 'Critical', warn: 'Warning', note: 'Note' },
-    differences: '{count, plural, one {One metric has} other {# metrics have}} changed sharply in the last day',
+    differences:
+      '{count, plural, one {One metric has} other {# metrics have}} changed sharply in the last day',
     blind: 'The console cannot read everything from the members',
     pages: {
       metrics: 'Open metrics',
@@ -154,7 +156,8 @@ export const overview = {
     unlisted: 'These servers belong to the ensemble but are missing from the connection string.',
     noConfig:
       'The ensemble’s configuration could not be read. The console counts the voters from their reported roles.',
-    noIds: 'The server ids are unknown, because the members do not answer conf and their server lines have no client address.',
+    noIds:
+      'The server ids are unknown, because the members do not answer conf and their server lines have no client address.',
     sharedAddress:
       'Several members answer at this address. List the address of each member in the connection string.',
     sharedAdminServer:
