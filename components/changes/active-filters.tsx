@@ -8,21 +8,30 @@ import { PlanContext } from '@/components/ui/plan-offer';
 import { Switch } from '@/components/ui/switch';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobRequest } from '@/lib/api/jobs';
-import { hasJournalOnlyFilter, unfiltered, type ChangesParams, type FilterProps } from './use-change-items';
+import { useHomePath } from '@/lib/queries/permissions';
+import {
+  hasJournalOnlyFilter,
+  isHiding,
+  unfiltered,
+  type ChangesParams,
+  type FilterProps,
+} from './use-change-items';
 
 export interface ActiveFiltersProps extends FilterProps {
+  readonly cluster: string;
   /** Whether the listed changes may be undone together. */
   readonly mayUndo: boolean;
 }
 
 /** Shows the active filters as removable chips, and a button that undoes all matching changes. */
-export function ActiveFilters({ params, onParams, mayUndo }: ActiveFiltersProps) {
+export function ActiveFilters({ cluster, params, onParams, mayUndo }: ActiveFiltersProps) {
   const t = useTranslations('changes');
   const plan = useContext(PlanContext);
+  const root = useHomePath(cluster) ?? '/';
   const { path, below, session, client, zxid } = params;
-  const request = mayUndo && plan !== null ? undoRequestOf(params) : null;
+  const request = mayUndo && plan !== null ? undoRequestOf(params, root) : null;
   const ids = { session, client, zxid };
-  if (path === null && !hasJournalOnlyFilter(params)) return null;
+  if (path === null && !hasJournalOnlyFilter(params) && !isHiding(params)) return null;
   return (
     <div
       role="group"
@@ -56,6 +65,7 @@ export function ActiveFilters({ params, onParams, mayUndo }: ActiveFiltersProps)
             </Chip>
           ),
       )}
+      <HiddenChips params={params} onParams={onParams} />
       <span className="ml-auto flex gap-2">
         <Button tone="quiet" icon={X} onClick={() => onParams(unfiltered)}>
           {t('clearFilters')}
@@ -70,13 +80,37 @@ export function ActiveFilters({ params, onParams, mayUndo }: ActiveFiltersProps)
   );
 }
 
+function HiddenChips({ params: { hide, ephemerals }, onParams }: FilterProps) {
+  const t = useTranslations('changes.hide');
+  return (
+    <>
+      {hide.map((path) => (
+        <Chip
+          key={path}
+          name={t('hidden')}
+          remove={t('show', { path })}
+          onRemove={() => onParams({ hide: hide.filter((other) => other !== path) })}
+        >
+          <VisibleText text={path} />
+        </Chip>
+      ))}
+      {!ephemerals && (
+        <Chip name={t('hidden')} remove={t('showEphemerals')} onRemove={() => onParams({ ephemerals: null })}>
+          <span className="font-sans">{t('ephemeralZnodes')}</span>
+        </Chip>
+      )}
+    </>
+  );
+}
+
 /** Returns the request that undoes the filtered changes, or null if an undo job cannot express the filter. */
-function undoRequestOf(params: ChangesParams): JobRequest | null {
+function undoRequestOf(params: ChangesParams, root: string): JobRequest | null {
   const { path, below, session, client, zxid, from, to, kinds, by, q } = params;
   if (!hasJournalOnlyFilter(params) || by === 'console' || q !== '' || (path !== null && !below)) return null;
+  if (isHiding(params)) return null;
   return {
     kind: 'undoChanges',
-    path: path ?? '/',
+    path: path ?? root,
     ...(session !== null && { session }),
     ...(client !== null && { client }),
     ...(zxid !== null && { zxid }),
@@ -96,7 +130,7 @@ interface ChipProps {
 function Chip({ name, remove, onRemove, children }: ChipProps) {
   return (
     <span className="flex min-h-7 max-w-full items-center gap-1.5 rounded-base border border-line-strong bg-sunken pl-2 text-xs">
-      <span className="text-ink-2">{name}</span>
+      <span className="shrink-0 text-ink-2">{name}</span>
       <span className="min-w-0 truncate font-mono">{children}</span>
       <IconButton icon={X} label={remove} onClick={onRemove} className="!h-6 !w-6" />
     </span>

@@ -1,27 +1,32 @@
 'use client';
 
-import { useContext, useRef, useState, type ComponentType, type RefObject } from 'react';
+import { useContext, useRef, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
+import { useChangeAction } from '@/components/ui/change-kinds';
+import { ConfirmButton } from '@/components/ui/confirm-button';
 import { CopyRoute } from '@/components/ui/copy-route';
 import { Dialog } from '@/components/ui/dialog';
+import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import type { ChangeResponse } from '@/lib/api/changes';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { useChange, useUndo } from '@/lib/queries/changes';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
-import { EquivalentCommands } from '@/components/ui/equivalent-commands';
+import { useRestoreDeleted } from '@/lib/queries/deleted-subtree';
 import { undoCommands } from '@/lib/shell/changes';
-import { ChangeFacts, UndoFacts } from './change-facts';
+import { ChangeFacts } from './change-facts';
 import { ChangeMenu } from './change-menu';
 import { Readers } from './readers';
-import { SameClient } from './same-client';
-import { useDeletedTogether } from './use-deleted-together';
+import { SameClient, useSessionChanges } from './same-client';
+import { UndoFacts } from './undo-facts';
+import { undoOfferOf, type UndoOffer } from './undo-offer';
 
 export interface ChangeDialogProps {
   readonly cluster: string;
@@ -29,144 +34,142 @@ export interface ChangeDialogProps {
   readonly onClose: () => void;
   readonly onGo: (path: string) => void;
   readonly onOpen: (id: number) => void;
-  /** Plans the undo of a whole job. Null if that is not offered. */
-  readonly onRestore: ((job: string) => void) | null;
-  readonly onJob: (job: string) => void;
+  readonly onHide?: (path: string) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
 /** Shows the details of a change: time, author, state before and after, other changes by its client, and undo. */
-export function ChangeDialog(props: ChangeDialogProps) {
-  const { cluster, id, onClose } = props;
+export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, valueChange }: ChangeDialogProps) {
   const t = useTranslations('journal');
+  const common = useTranslations('common');
+  const actionOf = useChangeAction();
+  const toast = useToast();
+  const view = useCluster(cluster);
   const query = useChange(cluster, id);
-  const clusters = useClusters().data?.clusters ?? [];
+  const deleted = useRestoreDeleted(cluster, query.data?.change);
+  const ofSession = useSessionChanges(cluster, query.data?.change);
   const undo = useUndo(cluster);
   const [reason, setReason] = useState('');
-  const view = useCluster(cluster);
-  const required = view?.requireReason ?? false;
-  const mayChange = view?.refusesChanges === null;
-  const plans = useContext(PlanContext);
   const close = useRef<HTMLButtonElement>(null);
-  const { data } = query;
-  const canUndo = data !== undefined && data.undo.block === null && mayChange;
-  const plan =
-    plans === null || !mayChange
-      ? null
-      : (request: JobRequest): void => {
-          onClose();
-          plans(request);
-        };
+  // Everything appears at once, so that no button changes or moves under the pointer.
+  const data = deleted === undefined || ofSession.isLoading ? undefined : query.data;
+  const mayChange = view?.refusesChanges === null;
+  const plan = usePlan(mayChange, onClose);
+  const offer = data !== undefined && mayChange ? undoOfferOf(data, deleted ?? null) : null;
+  const required = view?.requireReason ?? false;
+  const undoNow = ({ path }: ChangeRow): void => {
+    const onSuccess = (): void => {
+      toast({ tone: 'good', title: t('undo.done'), detail: path });
+      onClose();
+    };
+    undo.mutate({ id, path, reason }, { onSuccess });
+  };
   return (
     <Dialog
       open
       size="large"
+      cluster={view}
       initialFocus={close}
       onOpenChange={(open) => !open && !undo.isPending && onClose()}
-      title={data === undefined ? t('one') : t(`kinds.${data.change.kind}`)}
-      description={
-        data &&
-        (data.change.copy === null ? (
-          <span className="font-mono wrap-anywhere">{data.change.path}</span>
-        ) : (
-          <CopyRoute copy={data.change.copy} target={cluster} clusters={clusters} />
-        ))
+      title={
+        data === undefined
+          ? t('one')
+          : actionOf(offer?.kind === 'subtree' ? 'deleteTree' : data.change.kind).label
       }
+      description={data === undefined ? '\u00a0' : <Subject cluster={cluster} change={data.change} />}
       footer={
-        <Footer
-          {...props}
-          data={data}
-          undo={undo}
-          reason={reason}
-          canUndo={canUndo}
-          ready={!reasonMissing(required, reason)}
-          plan={plan}
-          closeRef={close}
-        />
+        <>
+          <span className="mr-auto flex gap-2">
+            {data?.change.path.startsWith('/') === true && (
+              <>
+                <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
+                <ChangeMenu cluster={cluster} change={data.change} plan={plan} onHide={onHide} />
+              </>
+            )}
+          </span>
+          <Button ref={close} onClick={onClose}>
+            {common('close')}
+          </Button>
+          {data !== undefined && offer?.kind === 'direct' && (
+            <ConfirmButton
+              cluster={view}
+              busy={undo.isPending}
+              disabled={reasonMissing(required, reason)}
+              onClick={() => undoNow(data.change)}
+            >
+              {t('undo.direct')}
+            </ConfirmButton>
+          )}
+          {offer !== null && offer.kind !== 'direct' && plan !== null && (
+            <PlanButton offer={offer} plan={plan} />
+          )}
+        </>
       }
     >
       <div className="flex flex-col gap-4">
         {query.error !== null && <ErrorNote error={query.error} onRetry={() => void query.refetch()} />}
         {undo.error !== null && <ErrorNote error={undo.error} />}
         {data === undefined ? (
-          query.isPending && <Skeleton className="h-40" />
+          query.error === null && <Skeleton className="h-64" />
         ) : (
-          <ChangeFacts cluster={cluster} data={data} valueChange={props.valueChange} />
-        )}
-        {data !== undefined && (
           <>
+            <ChangeFacts cluster={cluster} data={data} valueChange={valueChange} />
             <Readers cluster={cluster} change={data.change} />
-            <SameClient cluster={cluster} change={data.change} onOpen={props.onOpen} plan={plan} />
-            <UndoFacts undo={data.undo} />
+            <SameClient
+              cluster={cluster}
+              change={data.change}
+              page={ofSession.data}
+              onOpen={onOpen}
+              plan={plan}
+            />
+            <UndoFacts data={data} offer={offer} />
+            {offer?.kind === 'direct' && (
+              <ReasonField required={required} value={reason} onChange={setReason} />
+            )}
+            {offer?.kind === 'direct' && (
+              <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />
+            )}
           </>
         )}
-        {canUndo && <ReasonField required={required} value={reason} onChange={setReason} />}
-        {canUndo && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
       </div>
     </Dialog>
   );
 }
 
-interface FooterProps extends ChangeDialogProps {
-  readonly data: ChangeResponse | undefined;
-  readonly undo: ReturnType<typeof useUndo>;
-  readonly reason: string;
-  /** Whether this change can be undone on its own. */
-  readonly canUndo: boolean;
-  /** False while a required reason is missing. */
-  readonly ready: boolean;
-  readonly plan: ((request: JobRequest) => void) | null;
-  readonly closeRef: RefObject<HTMLButtonElement | null>;
+type Plan = (request: JobRequest) => void;
+
+/** Returns the function that replaces this dialog by a plan, or null if none can be made. */
+function usePlan(mayChange: boolean, onClose: () => void): Plan | null {
+  const plans = useContext(PlanContext);
+  if (plans === null || !mayChange) return null;
+  return (request) => {
+    onClose();
+    plans(request);
+  };
 }
 
-function Footer(props: FooterProps) {
-  const { cluster, id, data, undo, reason, canUndo, ready, plan, closeRef } = props;
-  const { onClose, onGo, onJob, onRestore } = props;
-  const t = useTranslations('journal');
-  const common = useTranslations('common');
-  const toast = useToast();
-  const together = useDeletedTogether(cluster, data?.change);
-  const job = data?.change.items === null ? null : (data?.change.job ?? null);
-  const run = (path: string): void =>
-    undo.mutate(
-      { id, path, reason },
-      {
-        onSuccess: () => {
-          toast({ tone: 'good', title: t('undo.done'), detail: path });
-          onClose();
-        },
-      },
-    );
+function Subject({ cluster, change }: { readonly cluster: string; readonly change: ChangeRow }) {
+  const clusters = useClusters().data?.clusters ?? [];
+  if (change.copy !== null) return <CopyRoute copy={change.copy} target={cluster} clusters={clusters} />;
   return (
-    <>
-      {data !== undefined && data.change.path.startsWith('/') && (
-        <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
-      )}
-      {data?.change.recorded && <ChangeMenu cluster={cluster} change={data.change} plan={plan} />}
-      {job !== null && <Button onClick={() => onJob(job)}>{t('showItems')}</Button>}
-      <Button ref={closeRef} onClick={onClose}>
-        {common('close')}
-      </Button>
-      {job !== null && onRestore !== null && (
-        <Button tone="primary" onClick={() => onRestore(job)}>
-          {t('undo.restore')}…
-        </Button>
-      )}
-      {canUndo && data !== undefined && (
-        <Button
-          tone={together === null ? 'primary' : 'default'}
-          busy={undo.isPending}
-          disabled={!ready}
-          onClick={() => run(data.change.path)}
-        >
-          {t(`undo.does.${data.undo.does ?? 'set'}`)}
-        </Button>
-      )}
-      {together !== null && plan !== null && (
-        <Button tone="primary" onClick={() => plan(together.request)}>
-          {t('undo.withBelow', { count: together.below, more: together.more ? 'yes' : 'no' })}
-        </Button>
-      )}
-    </>
+    <span className="font-mono wrap-anywhere">
+      <VisibleText text={change.path} />
+    </span>
+  );
+}
+
+interface PlanButtonProps {
+  readonly offer: Exclude<UndoOffer, { kind: 'direct' }>;
+  readonly plan: Plan;
+}
+
+function PlanButton({ offer, plan }: PlanButtonProps) {
+  const t = useTranslations('journal.undo');
+  return (
+    <Button tone="primary" onClick={() => plan(offer.request)}>
+      {offer.kind === 'subtree'
+        ? t(offer.more ? 'subtreeOrMore' : 'subtree', { count: offer.count })
+        : t(offer.kind)}
+    </Button>
   );
 }

@@ -3,15 +3,16 @@
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
+import { useChangeAction } from '@/components/ui/change-kinds';
 import { Link } from '@/components/ui/link';
-import { WhoCell } from '@/components/ui/record-cells';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
-import { CopyButton, CopyId, Unknown } from '@/components/ui/values';
+import { CopyButton, CopyId } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
-import { Outcome } from './change-table';
+import { isByConsole, RecordedClient, type ChangeAuthorProps } from './change-author';
+import { ChangeStatus, hasStatus } from './change-status';
 import { ImagePair } from './image-pair';
 
 export interface ChangeFactsProps {
@@ -25,37 +26,32 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const { change } = data;
   return (
     <>
-      <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4 gap-y-1">
+      <dl className="grid grid-cols-[max-content_minmax(0,1fr)] items-baseline gap-x-4 gap-y-1">
         <Fact name={t('at')}>
           <When change={change} />
         </Fact>
-        {change.recorded ? <Client cluster={cluster} change={change} /> : <Person change={change} />}
+        {isByConsole(change) ? (
+          <Person cluster={cluster} change={change} />
+        ) : (
+          <Client cluster={cluster} change={change} />
+        )}
+        {typeof change.zxid === 'string' && (
+          <Fact name={t('recorded.zxid')}>
+            <CopyId id={change.zxid} what="zxid" />
+          </Fact>
+        )}
+        {hasStatus(change) && (
+          <Fact name={t('status')}>
+            <ChangeStatus cluster={cluster} change={change} />
+            {change.message !== null && (
+              <span className="font-mono text-xs wrap-anywhere text-ink-2">{change.message}</span>
+            )}
+          </Fact>
+        )}
       </dl>
       <CertaintyNote certainty={data.certainty} className="rounded-base" />
       <Difference data={data} valueChange={valueChange} />
     </>
-  );
-}
-
-/** Shows whether the change can be undone, and what an undo does not restore. */
-export function UndoFacts({ undo }: Pick<ChangeResponse, 'undo'>) {
-  const t = useTranslations('journal');
-  return (
-    <section className="rounded-base bg-sunken px-3 py-2">
-      <h3 className="text-sm">{t('undo.title')}</h3>
-      {undo.block !== null ? (
-        <p className="text-ink-2">{t(`undo.blocks.${undo.block}`)}</p>
-      ) : (
-        <>
-          <p className="text-ink-2">{t('undo.checked')}</p>
-          <ul className="mt-1 list-disc pl-5 text-ink-2">
-            {undo.loses.map((loss) => (
-              <li key={loss}>{t(`undo.loses.${loss}`)}</li>
-            ))}
-          </ul>
-        </>
-      )}
-    </section>
   );
 }
 
@@ -82,65 +78,54 @@ function When({ change }: { readonly change: ChangeRow }) {
   );
 }
 
-function Person({ change }: { readonly change: ChangeRow }) {
+function Person({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('journal');
+  const author = useTranslations('changes.author');
+  const actionOf = useChangeAction();
+  const { name, address, reason, job, jobKind, items } = change;
   return (
     <>
       <Fact name={t('who')}>
-        <WhoCell name={change.name} address={change.address} />
-        {change.name !== null && <span className="font-mono text-xs text-ink-3">{change.address}</span>}
+        <span className="wrap-anywhere">{name ?? author('console')}</span>
+        {address !== null && <span className="font-mono text-xs text-ink-3">{address}</span>}
       </Fact>
-      <Fact name={t('reason')}>
-        <span className="break-words">{change.reason ?? t('noReason')}</span>
-      </Fact>
-      <Fact name={t('outcome')}>
-        <Outcome row={change} />
-        {change.message !== null && (
-          <span className="font-mono text-xs break-words text-ink-2">{change.message}</span>
-        )}
-      </Fact>
+      {reason !== null && (
+        <Fact name={t('reason')}>
+          <span className="wrap-anywhere">{reason}</span>
+        </Fact>
+      )}
+      {job !== null && (
+        <Fact name={t('job')}>
+          {jobKind !== undefined && actionOf(jobKind).label}
+          <Link href={`${pagePaths.changes(cluster)}?job=${encodeURIComponent(job)}`} className="link">
+            {items === null ? t('showJob') : t('showItems', { count: items })}
+          </Link>
+        </Fact>
+      )}
     </>
   );
 }
 
 /** Shows what the members reported about the external client that made the change. */
-function Client({ cluster, change }: { readonly cluster: string; readonly change: ChangeRow }) {
+function Client({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('journal.recorded');
-  const { client, session, zxid, recorded, undoneBy } = change;
-  const user = recorded?.user ?? null;
+  const { client, session } = change;
   return (
     <>
-      {user !== null && <Fact name={t('user')}>{user}</Fact>}
       <Fact name={t('client')}>
-        {typeof client === 'string' ? (
+        <RecordedClient cluster={cluster} change={change} />
+      </Fact>
+      {typeof client === 'string' && (
+        <Fact name={t('address')}>
           <span className="inline-flex items-center gap-0.5 font-mono text-xs">
             {client}
-            <CopyButton text={client} what={t('client')} />
+            <CopyButton text={client} what={t('address')} />
           </span>
-        ) : (
-          <span className="text-ink-2">{t('noClient')}</span>
-        )}
-      </Fact>
-      <Fact name={t('session')}>
-        {typeof session === 'string' ? (
-          <>
-            <CopyId id={session} what={t('session')} />
-            <Link href={pagePaths.sessions(cluster, { id: session })} className="link">
-              {t('openSession')}
-            </Link>
-          </>
-        ) : (
-          <Unknown />
-        )}
-      </Fact>
-      {typeof zxid === 'string' && (
-        <Fact name={t('zxid')}>
-          <CopyId id={zxid} what="zxid" />
         </Fact>
       )}
-      {undoneBy !== null && (
-        <Fact name={t('outcome')}>
-          <Outcome row={change} />
+      {typeof session === 'string' && (
+        <Fact name={t('session')}>
+          <CopyId id={session} what={t('session')} />
         </Fact>
       )}
     </>

@@ -2,10 +2,11 @@
 
 import { useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { useChangeAction } from '@/components/ui/change-kinds';
 import { SearchInput } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
+import { HideFilter } from './hide-filter';
 import { authorFilters } from './merge';
 import { TimeFilter } from './time-filter';
 import { parseTypedFilter } from './typed-filter';
@@ -14,11 +15,11 @@ import { shownKinds, type FilterProps } from './use-change-items';
 /** Filters by author, kind and time. The text field takes a path, an id, a client address or free text. */
 export function ChangeFilter({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
-  const kinds = useTranslations('journal.kinds');
+  const actionOf = useChangeAction();
   const { by } = params;
   return (
     <>
-      <TypedFilter key={params.q} params={params} onParams={onParams} />
+      <TypedFilter params={params} onParams={onParams} />
       <Segmented
         label={t('by')}
         value={by}
@@ -31,10 +32,11 @@ export function ChangeFilter({ params, onParams }: FilterProps) {
         onChange={(next) => onParams({ kinds: next === 'any' ? null : next })}
         options={[
           { value: 'any', label: t('anyKind') },
-          ...shownKinds.map((value) => ({ value, label: kinds(value) })),
+          ...shownKinds.map((value) => ({ value, label: actionOf(value).label })),
         ]}
       />
       <TimeFilter params={params} onParams={onParams} />
+      <HideFilter params={params} onParams={onParams} />
     </>
   );
 }
@@ -42,6 +44,12 @@ export function ChangeFilter({ params, onParams }: FilterProps) {
 function TypedFilter({ params, onParams }: FilterProps) {
   const t = useTranslations('changes');
   const [typed, setTyped] = useState(params.q);
+  const [applied, setApplied] = useState(params.q);
+  // Follows the address without a new key, which would take the focus from the field.
+  if (applied !== params.q) {
+    setApplied(params.q);
+    setTyped(params.q);
+  }
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     const parsed = parseTypedFilter(typed);
@@ -51,15 +59,17 @@ function TypedFilter({ params, onParams }: FilterProps) {
     setTyped(parsed.q ?? '');
   };
   return (
-    <form onSubmit={submit} className="flex items-center gap-2 max-phone:w-full">
+    <form onSubmit={submit} className="w-68 max-phone:w-full">
       <SearchInput
         label={t('filter')}
         title={t('filterHint')}
         value={typed}
-        onChange={(event) => setTyped(event.target.value)}
-        className="!w-64 max-phone:!w-auto max-phone:grow"
+        enterKeyHint="search"
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (target.value === '' && params.q !== '') onParams({ q: null });
+        }}
       />
-      <Button type="submit">{t('filterNow')}</Button>
     </form>
   );
 }

@@ -1,254 +1,213 @@
 'use client';
 
-import { Cable, TriangleAlert, Undo2, UserRound } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import { EyeOff } from 'lucide-react';
+import { useId, useMemo, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
-import { CopyRoute } from '@/components/ui/copy-route';
-import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
-import { Time } from '@/components/ui/time';
-import { Unknown } from '@/components/ui/values';
-import { VisibleText } from '@/components/ui/visible-text';
-import type { ChangeKind, ChangeRow } from '@/lib/api/changes';
-import type { ZnodeEventKind } from '@/lib/api/live';
-import { useClusters } from '@/lib/queries/clusters';
-import type { EventRow } from '@/lib/queries/live-feed';
-import { Outcome } from './change-table';
-import { eventIcons, useEventDetails, useGapText } from './event-text';
+import type { ChangeRow } from '@/lib/api/changes';
+import { parentPath } from '@/lib/protocol/path';
+import { useCluster } from '@/lib/queries/clusters';
+import { groupChanges, groupOfOne, isGap, mayHaveMore, type ChangeGroup } from './group-changes';
+import { GroupRow } from './group-row';
 import type { ChangeItem } from './merge';
-import { recordedAuthor, useRecordedDetails } from './recorded-text';
+import { useVirtualRows } from './use-virtual-rows';
 
 export interface ChangeGridProps {
   readonly cluster: string;
+  readonly label: string;
   readonly items: readonly ChangeItem[];
+  /** Whether there are older changes than these. */
+  readonly hasOlder: boolean;
+  /** All rows belong to one znode. */
+  readonly isOnePath?: boolean;
   readonly openId: number | null;
   readonly onChange: (id: number) => void;
   readonly onPath: (path: string) => void;
+  readonly onHide?: ((path: string) => void) | undefined;
+  readonly onScrolled: (isScrolled: boolean) => void;
 }
 
-/** Lists changes, newest first. A journal row opens its details; a watch event opens the znode. */
-export function ChangeGrid({ cluster, items, openId, onChange, onPath }: ChangeGridProps) {
-  const t = useTranslations('changes');
-  const newest = items[0]?.key ?? null;
-  // Rows that exist when the list opens are not highlighted as new.
-  const [first] = useState(newest);
-  const columns: WideColumn<ChangeItem>[] = [
-    {
-      key: 'at',
-      head: t('at'),
-      width: 'clamp(64px, 11vw, 150px)',
-      cell: ({ at }) => <Time at={at} className="text-xs" ageClassName="hidden text-ink-3 lg:inline" />,
-    },
-    {
-      key: 'what',
-      head: t('what'),
-      width: 'clamp(92px, 13vw, 170px)',
-      cell: (item) => <KindCell item={item} />,
-    },
-    {
-      key: 'path',
-      head: t('path'),
-      width: 'minmax(190px, 1.3fr)',
-      cell: (item) => <PathCell cluster={cluster} item={item} />,
-    },
-    { key: 'who', head: t('who'), width: 'minmax(168px, 0.7fr)', cell: (item) => <AuthorCell item={item} /> },
-    { key: 'why', head: t('why'), width: 'minmax(150px, 0.9fr)', cell: (item) => <ReasonCell item={item} /> },
-    { key: 'undo', head: t('undo'), width: '88px', cell: (item) => <Undo item={item} /> },
-  ];
-  return (
-    <VirtualTable
-      label={t('title')}
-      columns={columns}
-      rows={items}
-      rowKey={({ key }) => key}
-      sort={null}
-      onSort={() => undefined}
-      onOpen={(item) => {
-        if (item.kind === 'made' && item.change.kind !== 'gap') onChange(item.change.id);
-        else if (item.kind === 'seen') onPath(item.row.event.path);
-      }}
-      openKey={openId === null ? null : `made ${String(openId)}`}
-      glowKey={newest === first ? null : newest}
-      across={(item) => (isGap(item) ? <Gap item={item} /> : null)}
-      minWidthPx={800}
-      className="h-full"
-    />
-  );
+interface Line {
+  readonly group: ChangeGroup;
+  /** The key of the expanded group that this line belongs to. */
+  readonly parent: string | null;
 }
 
-const isGap = (item: ChangeItem): boolean =>
-  item.kind === 'gap' || (item.kind === 'made' && item.change.kind === 'gap');
-
-/** Marks missing changes, with the reason or the time range. */
-function Gap({ item }: { readonly item: ChangeItem }) {
-  const gapText = useGapText();
-  const recordedDetails = useRecordedDetails();
-  if (item.kind === 'seen') return null;
-  const text = item.kind === 'gap' ? gapText(item.row) : recordedDetails(item.change);
-  return (
-    <span className="text-warn-text" title={text}>
-      <TriangleAlert aria-hidden size={14} className="mr-1.5 inline align-[-2px]" />
-      {text}
-    </span>
-  );
+function linesOf(groups: readonly ChangeGroup[], expanded: ReadonlySet<string>): Line[] {
+  return groups.flatMap((group) => {
+    const items = group.kind !== 'single' && expanded.has(group.key) ? group.items : [];
+    return [
+      { group, parent: null },
+      ...items.map((item) => ({ group: groupOfOne(item), parent: group.key })),
+    ];
+  });
 }
 
-/** Maps each change kind to the watch event whose icon it uses. */
-const eventKinds: Readonly<Record<ChangeKind, ZnodeEventKind>> = {
-  create: 'created',
-  createPath: 'created',
-  set: 'dataChanged',
-  quota: 'dataChanged',
-  reconfig: 'dataChanged',
-  command: 'dataChanged',
-  restart: 'dataChanged',
-  acl: 'aclChanged',
-  aclTree: 'aclChanged',
-  delete: 'deleted',
-  deleteTree: 'deleted',
-  copyTree: 'childrenChanged',
-  moveTree: 'childrenChanged',
-  import: 'childrenChanged',
-  restore: 'childrenChanged',
-  undoChanges: 'childrenChanged',
-  bringOver: 'childrenChanged',
-  gap: 'childrenChanged',
-  change: 'dataChanged',
+const steps: Readonly<Record<string, number>> = {
+  ...{ ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 },
+  ...{ Home: -Infinity, End: Infinity },
 };
 
-function KindCell({ item }: { readonly item: ChangeItem }) {
-  const t = useTranslations('changes.seen');
-  const history = useTranslations('journal');
-  if (item.kind === 'gap') return null;
-  const made = item.kind === 'made' ? item.change : null;
-  const seen = item.kind === 'seen' ? item.row.event.kind : eventKinds[item.change.kind];
-  const { icon: Icon, color } = eventIcons[seen];
+/**
+ * Lists changes in groups, newest first. Up and Down move through the rows, Right and Left expand and collapse a group,
+ * and Enter opens a change. A watch event has no details, so it opens its znode.
+ */
+export function ChangeGrid(props: ChangeGridProps) {
+  const { label, items, onChange, onPath, onScrolled } = props;
+  const id = useId();
+  const scroller = useRef<HTMLDivElement>(null);
+  const [expanded, setExpanded] = useState<ReadonlySet<string>>(new Set());
+  const [activeKey, setActiveKey] = useState<string | null>(null);
+  // Rows that exist when the list opens are not highlighted as new.
+  const [openedWith] = useState(items[0]?.at ?? 0);
+  const lines = useMemo(() => linesOf(groupChanges(items), expanded), [items, expanded]);
+  const keys = useMemo(() => lines.map(({ group }) => group.key), [lines]);
+  const rows = useVirtualRows(scroller, keys);
+  const active = keys.indexOf(activeKey ?? '');
+  const expand = (key: string, isOpen: boolean): void =>
+    setExpanded(new Set(isOpen ? [...expanded, key] : [...expanded].filter((one) => one !== key)));
+  const open = ({ key, items: [item] }: ChangeGroup): void => {
+    setActiveKey(key);
+    if (item.kind === 'seen') onPath(item.row.event.path);
+    else if (item.kind === 'made' && !isGap(item)) onChange(item.change.id);
+  };
+  const moveTo = (index: number): void => {
+    setActiveKey(keys[index] ?? null);
+    rows.scrollTo(index);
+  };
+  const onKey = (event: KeyboardEvent): void => {
+    if (event.target !== event.currentTarget || event.altKey || event.ctrlKey || event.metaKey) return;
+    const [line, step] = [lines[active], steps[event.key]];
+    if (step !== undefined) moveTo(Math.max(0, Math.min(keys.length - 1, active + step)));
+    else if (line === undefined) return;
+    else if (event.key === 'Enter') open(line.group);
+    else if (event.key === 'ArrowLeft' && line.parent !== null) moveTo(keys.indexOf(line.parent));
+    else if (event.key === 'ArrowLeft' || event.key === 'ArrowRight')
+      expand(line.group.key, event.key === 'ArrowRight');
+    else return;
+    event.preventDefault();
+  };
   return (
-    <span>
-      <Icon aria-hidden size={13} className={cx('mr-1.5 inline align-[-2px]', color)} />
-      {made === null ? t(seen) : history(`kinds.${made.kind}`)}
-      {made !== null && made.undoes !== null && (
-        <Undo2 aria-label={history('isUndo')} size={13} className="ml-1 inline align-[-2px] text-ink-3" />
+    <div
+      ref={scroller}
+      role="grid"
+      aria-label={label}
+      aria-rowcount={lines.length}
+      aria-activedescendant={rows.indexes.includes(active) ? `${id}-${active}` : undefined}
+      tabIndex={0}
+      onKeyDown={onKey}
+      onScroll={({ currentTarget }) => onScrolled(currentTarget.scrollTop > 0)}
+      className={cx(
+        'group/grid @container h-full overflow-x-hidden overflow-y-auto [overflow-anchor:none]',
+        active < 0 ? 'focus-visible:-outline-offset-2' : 'focus-visible:outline-none',
       )}
-      {made !== null && made.items !== null && (
-        <span className="tnum text-xs text-ink-3"> {history('items', { count: made.items })}</span>
+    >
+      <div role="rowgroup" className="relative" style={{ height: rows.totalPx }}>
+        {rows.indexes.map((index) => (
+          <GridRow
+            key={keys[index]}
+            grid={props}
+            id={`${id}-${index}`}
+            line={lines[index]!}
+            index={index}
+            heightPx={rows.heightPx}
+            isActive={index === active}
+            isNew={index === 0 && lines[0]!.group.items[0].at > openedWith}
+            isExpanded={expanded.has(keys[index]!)}
+            onExpand={expand}
+            onOpen={open}
+          />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+interface GridRowProps {
+  readonly grid: ChangeGridProps;
+  readonly id: string;
+  readonly line: Line;
+  readonly index: number;
+  readonly heightPx: number;
+  readonly isActive: boolean;
+  readonly isNew: boolean;
+  readonly isExpanded: boolean;
+  readonly onExpand: (key: string, isOpen: boolean) => void;
+  readonly onOpen: (group: ChangeGroup) => void;
+}
+
+function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen, ...state }: GridRowProps) {
+  const { cluster, items, hasOlder, isOnePath = false, openId } = grid;
+  const { group, parent } = line;
+  const [item] = group.items;
+  const isOpen = item.kind === 'made' && item.change.id === openId;
+  const onClick = ({ target }: MouseEvent): void => {
+    if ((target as Element).closest('a, button') === null) onOpen(group);
+  };
+  return (
+    // The grid handles the keyboard. This click is the pointer's equivalent of Enter.
+    <div
+      id={id}
+      role="row"
+      aria-rowindex={index + 1}
+      aria-selected={isOpen}
+      data-glow={state.isNew ? '' : undefined}
+      onClick={onClick}
+      style={{ height: heightPx, transform: `translateY(${index * heightPx}px)` }}
+      className={cx(
+        'group/row absolute top-0 left-0 w-full overflow-hidden border-b border-line',
+        !isGap(item) && 'cursor-pointer hover:bg-hover',
+        isOpen ? '!bg-selected' : parent !== null && 'bg-sunken',
+        state.isActive &&
+          'group-focus-visible/grid:outline-2 group-focus-visible/grid:-outline-offset-2 group-focus-visible/grid:outline-accent-text',
+      )}
+    >
+      <div role="gridcell">
+        <GroupRow
+          cluster={cluster}
+          group={group}
+          without={isOnePath ? 'subject' : undefined}
+          isNested={parent !== null}
+          hasMore={mayHaveMore(group, hasOlder ? items.at(-1)!.at : null)}
+          expanded={isExpanded}
+          onToggle={() => onExpand(group.key, !isExpanded)}
+          actions={<HoverActions grid={grid} group={group} />}
+        />
+      </div>
+    </div>
+  );
+}
+
+/** Shortcuts for the pointer. The details of a change have the same actions. */
+function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonly group: ChangeGroup }) {
+  const t = useTranslations('changes');
+  const mayChange = useCluster(grid.cluster)?.refusesChanges === null;
+  const { subject, items } = group;
+  const path = items.length > 1 && subject.endsWith('*') ? parentPath(subject) : subject;
+  const { onHide } = grid;
+  return (
+    <span className="hidden items-center gap-2 @min-[880px]:group-hover/row:flex">
+      {onHide !== undefined && /^\/./.test(path) && (
+        <button
+          type="button"
+          tabIndex={-1}
+          aria-label={t('hide.path', { path })}
+          title={t('hide.path', { path })}
+          onClick={() => onHide(path)}
+          className="flex size-6 items-center justify-center rounded-base text-ink-3 hover:bg-selected hover:text-ink"
+        >
+          <EyeOff aria-hidden size={14} />
+        </button>
+      )}
+      {mayChange && items[0].kind === 'made' && mayUndo(items[0].change) && (
+        <span className="font-medium text-accent-text">{t('undoIt')}</span>
       )}
     </span>
-  );
-}
-
-function PathCell({ cluster, item }: { readonly cluster: string; readonly item: ChangeItem }) {
-  const clusters = useClusters().data?.clusters ?? [];
-  if (item.kind === 'gap') return null;
-  if (item.kind === 'made' && item.change.copy !== null) {
-    return (
-      <span className="[&_span]:!flex-nowrap [&_span]:whitespace-nowrap">
-        <CopyRoute copy={item.change.copy} target={cluster} clusters={clusters} />
-      </span>
-    );
-  }
-  const path = item.kind === 'seen' ? item.row.event.path : item.change.path;
-  return (
-    <span className="font-mono text-xs" title={path}>
-      <VisibleText text={path} />
-    </span>
-  );
-}
-
-/** The icon distinguishes console users from other clients, because they may have the same address. */
-function Author({ isOwn, title, children }: { isOwn: boolean; title?: string; children: ReactNode }) {
-  const t = useTranslations('changes');
-  const Icon = isOwn ? UserRound : Cable;
-  return (
-    <span title={title} className={isOwn ? undefined : 'text-ink-2'}>
-      <Icon
-        aria-label={t(isOwn ? 'makers.console' : 'other')}
-        size={13}
-        className="mr-1.5 inline align-[-2px] text-ink-3"
-      />
-      {children}
-    </span>
-  );
-}
-
-function AuthorCell({ item }: { readonly item: ChangeItem }) {
-  const t = useTranslations('changes');
-  if (item.kind === 'gap') return null;
-  if (item.kind === 'made') {
-    const { name, address, recorded, client, session } = item.change;
-    const isOwn = !recorded;
-    const who = isOwn ? (name ?? address) : recordedAuthor(item.change);
-    const title = isOwn ? address : [client, session].filter((one) => typeof one === 'string').join(' · ');
-    return (
-      <Author isOwn={isOwn} title={title ?? undefined}>
-        {who ?? <Unknown />}
-      </Author>
-    );
-  }
-  // The creator of an ephemeral znode is its owner. For other events, members do not report the client.
-  const { kind, stat } = item.row.event;
-  const owner =
-    kind === 'created' && stat !== null && stat.ephemeralOwner !== '0x0' ? stat.ephemeralOwner : null;
-  return (
-    <Author isOwn={false} title={owner === null ? t('otherHint') : undefined}>
-      {owner === null ? t('other') : t('session', { id: owner })}
-    </Author>
-  );
-}
-
-function ReasonCell({ item }: { readonly item: ChangeItem }) {
-  const recordedDetails = useRecordedDetails();
-  if (item.kind === 'gap') return null;
-  if (item.kind === 'seen') return <Details row={item.row} />;
-  const { reason, recorded } = item.change;
-  if (recorded) {
-    const details = recordedDetails(item.change);
-    return (
-      <span className="tnum text-xs text-ink-2" title={details}>
-        {details}
-      </span>
-    );
-  }
-  return reason === null ? <Unknown /> : <span title={reason}>{reason}</span>;
-}
-
-function Details({ row }: { readonly row: EventRow }) {
-  const details = useEventDetails(row);
-  const { zxid } = row.event;
-  const text = zxid === null ? details : `${details}${details === '' ? '' : ' · '}zxid ${zxid}`;
-  return (
-    <span className="tnum text-xs text-ink-2" title={text}>
-      {text}
-    </span>
-  );
-}
-
-function Undo({ item }: { readonly item: ChangeItem }) {
-  const t = useTranslations('changes');
-  const blocks = useTranslations('journal.undo.blocks');
-  if (item.kind === 'gap') return null;
-  const ended = item.kind === 'made' && item.change.recorded?.sessionEnded === true;
-  if (item.kind === 'seen' || ended) {
-    return (
-      <span className="text-ink-3" title={ended ? blocks('ephemeral') : t('undoHint')}>
-        –
-      </span>
-    );
-  }
-  return mayUndo(item.change) ? (
-    <span className="font-medium text-accent-text">{t('undoIt')}</span>
-  ) : (
-    <Outcome row={item.change} />
   );
 }
 
 /** Whether the details may offer an undo; they also check the znode. A bulk change is undone through its job. */
-function mayUndo({ kind, outcome, undoneBy, items, job }: ChangeRow): boolean {
-  const hasDetails = items === null || job !== null;
-  return (
-    outcome === 'done' &&
-    undoneBy === null &&
-    hasDetails &&
-    !['reconfig', 'command', 'restart'].includes(kind)
-  );
+function mayUndo({ kind, items, job, recorded }: ChangeRow): boolean {
+  const isKept = (items === null || job !== null) && recorded?.sessionEnded !== true;
+  return isKept && !['reconfig', 'command', 'restart'].includes(kind);
 }

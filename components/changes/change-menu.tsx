@@ -1,6 +1,6 @@
 'use client';
 
-import { Cable, ChevronDown, FolderClock, Layers, Undo2 } from 'lucide-react';
+import { Cable, ChevronDown, EyeOff, FolderClock, Layers, Undo2 } from 'lucide-react';
 import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
@@ -8,23 +8,30 @@ import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { JobRequest } from '@/lib/api/jobs';
 import { pagePaths } from '@/lib/queries/paths';
+import { useHomePath } from '@/lib/queries/permissions';
+import { isByConsole } from './change-author';
 
 export interface ChangeMenuProps {
   readonly cluster: string;
   readonly change: ChangeRow;
   readonly plan: ((request: JobRequest) => void) | null;
+  readonly onHide: ((path: string) => void) | undefined;
 }
 
 /** Links a recorded change to its transaction, its client's host, and the tree before it. */
-export function ChangeMenu({ cluster, change, plan }: ChangeMenuProps) {
+export function ChangeMenu({ cluster, change, plan, onHide }: ChangeMenuProps) {
   const t = useTranslations('journal.recorded');
   const router = useRouter();
-  const { client, zxid, path, at, recorded } = change;
+  const root = useHomePath(cluster) ?? '/';
+  const { path, at, recorded, undoneBy } = change;
+  const zxid = change.zxid ?? null;
+  const client = isByConsole(change) ? null : (change.client ?? null);
   // The tree at a point in time excludes the changes made at exactly that time.
   const before = recorded?.since ?? at;
+  const mayHide = onHide !== undefined && path !== '/';
+  if (!recorded && !mayHide) return null;
   return (
     <Menu
-      align="end"
       trigger={
         <Button>
           {t('more')}
@@ -32,15 +39,17 @@ export function ChangeMenu({ cluster, change, plan }: ChangeMenuProps) {
         </Button>
       }
     >
-      <MenuItem icon={FolderClock} onSelect={() => router.push(pagePaths.tree(cluster, path, before))}>
-        {t('treeBefore')}
-      </MenuItem>
-      {typeof zxid === 'string' && (
+      {recorded && (
+        <MenuItem icon={FolderClock} onSelect={() => router.push(pagePaths.tree(cluster, path, before))}>
+          {t('treeBefore')}
+        </MenuItem>
+      )}
+      {zxid !== null && (
         <MenuItem icon={Layers} onSelect={() => router.push(pagePaths.changes(cluster, undefined, { zxid }))}>
           {t('showTransaction')}
         </MenuItem>
       )}
-      {typeof client === 'string' && (
+      {client !== null && (
         <MenuItem
           icon={Cable}
           onSelect={() => router.push(pagePaths.changes(cluster, undefined, { client }))}
@@ -48,16 +57,23 @@ export function ChangeMenu({ cluster, change, plan }: ChangeMenuProps) {
           {t('showClient', { client })}
         </MenuItem>
       )}
-      {plan !== null && <MenuSeparator />}
-      {plan !== null && typeof zxid === 'string' && (
-        <MenuItem icon={Undo2} onSelect={() => plan({ kind: 'undoChanges', path: '/', zxid })}>
-          {t('undoTransaction')}
+      {mayHide && (
+        <MenuItem icon={EyeOff} onSelect={() => onHide(path)}>
+          {t('hide')}
         </MenuItem>
       )}
-      {plan !== null && typeof client === 'string' && (
-        <MenuItem icon={Undo2} onSelect={() => plan({ kind: 'undoChanges', path: '/', client })}>
-          {t('undoClient', { client })}
-        </MenuItem>
+      {plan !== null && zxid !== null && undoneBy === null && (
+        <>
+          <MenuSeparator />
+          <MenuItem icon={Undo2} onSelect={() => plan({ kind: 'undoChanges', path: root, zxid })}>
+            {t('undoTransaction')}
+          </MenuItem>
+          {client !== null && (
+            <MenuItem icon={Undo2} onSelect={() => plan({ kind: 'undoChanges', path: root, client })}>
+              {t('undoClient', { client })}
+            </MenuItem>
+          )}
+        </>
       )}
     </Menu>
   );

@@ -1,63 +1,71 @@
 'use client';
 
-import { Download, Pause, Play, X } from 'lucide-react';
+import { Download, Eye, X } from 'lucide-react';
+import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import type { ComponentType, ReactNode } from 'react';
+import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, buttonClass } from '@/components/ui/button';
 import { CertaintyNote } from '@/components/ui/certainty-note';
-import { useDisplay } from '@/components/ui/display';
-import { Skeleton } from '@/components/ui/panel';
+import { Link } from '@/components/ui/link';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { Time } from '@/components/ui/time';
 import type { RecorderView } from '@/lib/api/recorder';
-import { formatNumber } from '@/lib/base/format';
 import { useCluster } from '@/lib/queries/clusters';
-import { useFeedState, useLive } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
 import { isRecorderActive, useRecorder } from '@/lib/queries/recorder';
+import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { ActiveFilters } from './active-filters';
-import { ChangeDialog } from './change-dialog';
 import { ChangeFilter } from './change-filter';
 import { ChangeGrid } from './change-grid';
-import { JournalRetention } from './change-list';
+import { ListFooter } from './list-footer';
 import { LiveBadge } from './live-badge';
 import { NoChanges } from './no-changes';
+import { RowsSkeleton } from './recent-changes';
 import { RecorderOffer } from './recorder-offer';
 import { RecorderState } from './recorder-state';
 import { saveChanges } from './save-changes';
 import {
-  isFiltered,
   hasJournalOnlyFilter,
+  hiding,
+  isFiltered,
   unfiltered,
   useChangeItems,
   useChangesParams,
-  type ParamsUpdate,
   type ChangeItems,
-  type ChangesParams,
+  type FilterProps,
+  type ParamsUpdate,
 } from './use-change-items';
-import { useWatched } from './use-watched';
-import { WatchList } from './watch-list';
+import { useLiveChanges, type LiveChanges } from './use-live-changes';
+
+const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {
+  ssr: false,
+});
 
 export interface ChangesPageProps {
   readonly cluster: string;
-  /** The switch between changes and jobs. */
-  readonly views: ReactNode;
-  /** Plans the undo of a whole job. Null if changes are not allowed. */
-  readonly onRestore: ((job: string) => void) | null;
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
 /** Lists the changes of all clients if the recorder is on, otherwise this console's changes and watch events. */
-export function ChangesPage(props: ChangesPageProps) {
-  const { cluster, views } = props;
+export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
   const t = useTranslations('changes');
+  const router = useRouter();
   const recorder = useRecorder(cluster);
+  const [params, setParams] = useChangesParams();
   const view = recorder.data;
-  // Users who see only part of the tree get no recorder status, but they get the same list.
   const isLoaded = !recorder.isPending;
   const isRecorded = view !== undefined && isRecorderActive(view);
+  // Another filter starts at the top of a new list.
+  const listKey = JSON.stringify({ ...params, change: null });
+  const [scrolledList, setScrolledList] = useState<string | null>(null);
+  if (scrolledList !== null && scrolledList !== listKey) setScrolledList(null);
+  const isHeld = scrolledList === listKey;
+  const live = useLiveChanges(cluster, params.path, isLoaded && !isRecorded);
+  const list = useChangeItems(cluster, params, { isRecorded, feed: live.feed.rows, isHeld });
+  const onParams = (next: ParamsUpdate): void => void setParams(next);
+  const go = (path: string): void => router.push(pagePaths.tree(cluster, path));
   return (
     <div className="flex h-full min-h-[480px] flex-col px-3 py-4 sm:px-5">
       <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
@@ -65,161 +73,127 @@ export function ChangesPage(props: ChangesPageProps) {
         {isRecorded ? (
           <RecorderState cluster={cluster} view={view} />
         ) : (
-          isLoaded && <LiveBadge cluster={cluster} />
+          isLoaded && <LiveBadge cluster={cluster} live={live} />
         )}
-        <div className="ml-auto">{views}</div>
+        <HeaderControls cluster={cluster} list={list} />
       </header>
       <div className="flex min-h-0 grow flex-col overflow-hidden rounded-base border border-line bg-surface">
         {view !== undefined && !isRecorded && <RecorderOffer cluster={cluster} view={view} />}
-        {isLoaded ? <List {...props} recorder={view ?? null} /> : <Skeleton className="m-3 h-32" />}
-      </div>
-    </div>
-  );
-}
-
-interface ListProps extends ChangesPageProps {
-  readonly recorder: RecorderView | null;
-}
-
-function List({ cluster, recorder, onRestore, valueChange }: ListProps) {
-  const router = useRouter();
-  const [params, setParams] = useChangesParams();
-  const isRecorded = recorder !== null && isRecorderActive(recorder);
-  const watched = useWatched(cluster, params.path, !isRecorded);
-  const list = useChangeItems(cluster, params, isRecorded);
-  const mayChange = useCluster(cluster)?.refusesChanges === null;
-  const { change, job } = params;
-  const go = (at: string): void => router.push(pagePaths.tree(cluster, at));
-  const onParams = (next: ParamsUpdate): void => void setParams(next);
-  return (
-    <>
-      <Toolbar params={params} onParams={onParams} waiting={list.waiting} />
-      {job === null && (
-        <ActiveFilters
-          params={params}
-          onParams={onParams}
-          mayUndo={mayChange && (recorder?.kept ?? null) !== null && list.items.length > 0}
-        />
-      )}
-      {job === null && !isRecorded && params.by !== 'console' && (
-        <WatchList targets={watched.targets} onChange={watched.set} />
-      )}
-      {/* The unfiltered list already has a row for each gap. */}
-      {(hasJournalOnlyFilter(params) || params.kinds !== null || list.items.length === 0) && (
-        <CertaintyNote certainty={list.kept?.certainty} className="border-b border-line" />
-      )}
-      {list.error !== null && <ErrorNote error={list.error} onRetry={list.retry} className="m-3" />}
-      <div className="min-h-0 grow">
-        {list.isLoading ? (
-          <Skeleton className="m-3 h-32" />
-        ) : list.items.length === 0 ? (
-          <NoChanges
-            isFiltered={isFiltered(params)}
-            watched={isRecorded ? null : watched}
-            onShowAll={() => onParams(unfiltered)}
+        {isLoaded ? (
+          <List
+            {...{ cluster, params, onParams, list, listKey, isHeld }}
+            recorder={view ?? null}
+            live={isRecorded ? null : live}
+            onPath={go}
+            onScrolled={(isScrolled) => setScrolledList(isScrolled ? listKey : null)}
           />
         ) : (
-          <ChangeGrid
-            cluster={cluster}
-            items={list.items}
-            openId={change}
-            onChange={(id) => onParams({ change: id })}
-            onPath={go}
-          />
+          <RowsSkeleton count={6} />
         )}
       </div>
-      <Footer cluster={cluster} list={list} recorder={recorder} />
-      {change !== null && (
+      {params.change !== null && (
         <ChangeDialog
-          key={change}
+          key={params.change}
           cluster={cluster}
-          id={change}
+          id={params.change}
           valueChange={valueChange}
           onClose={() => onParams({ change: null })}
           onGo={go}
           onOpen={(id) => onParams({ change: id })}
-          onRestore={
-            onRestore &&
-            ((jobId) => {
-              onParams({ change: null });
-              onRestore(jobId);
-            })
-          }
-          onJob={(jobId) => onParams({ change: null, job: jobId })}
+          onHide={(path) => onParams({ ...hiding(params, path), change: null })}
         />
       )}
-    </>
-  );
-}
-
-interface ToolbarProps {
-  readonly params: ChangesParams;
-  readonly onParams: (next: ParamsUpdate) => void;
-  readonly waiting: number;
-}
-
-function Toolbar({ params, onParams, waiting }: ToolbarProps) {
-  const t = useTranslations('changes');
-  return (
-    <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
-      {params.job !== null ? (
-        <Button icon={X} onClick={() => onParams({ job: null })}>
-          {t('leaveJob')}
-        </Button>
-      ) : (
-        <ChangeFilter params={params} onParams={onParams} />
-      )}
-      <PauseButton waiting={waiting} />
     </div>
   );
 }
 
-function PauseButton({ waiting }: { readonly waiting: number }) {
-  const t = useTranslations('live');
-  const { locale } = useDisplay();
-  const { feed } = useLive();
-  const isPaused = useFeedState(feed).pausedAt !== null;
+function HeaderControls({ cluster, list }: { readonly cluster: string; readonly list: ChangeItems }) {
+  const t = useTranslations('changes');
+  const { query, everyMs } = list;
   return (
-    <Button
-      icon={isPaused ? Play : Pause}
-      tone={isPaused ? 'primary' : 'default'}
-      onClick={() => feed.dispatch({ kind: isPaused ? 'resume' : 'pause' })}
-      className="ml-auto"
-    >
-      {!isPaused
-        ? t('pause')
-        : waiting > 0
-          ? t('resumeNew', { count: formatNumber(waiting, locale) })
-          : t('resume')}
-    </Button>
+    <div className="ml-auto flex items-center gap-2 max-sm:w-full max-sm:justify-between">
+      <Link href={pagePaths.watches(cluster)} className={buttonClass('default', 'sm:order-last')}>
+        <Eye aria-hidden size={14} />
+        {t('watches')}
+      </Link>
+      <RefreshControl
+        at={query.dataUpdatedAt}
+        busy={query.isFetching}
+        onRefresh={() => void query.refetch()}
+        everyMs={everyMs}
+        choice={useRefreshChoice()}
+        onChoice={setRefreshChoice}
+      />
+    </div>
   );
 }
 
-interface FooterProps {
+interface ListProps extends FilterProps {
   readonly cluster: string;
-  readonly list: ChangeItems;
   readonly recorder: RecorderView | null;
+  readonly live: LiveChanges | null;
+  readonly list: ChangeItems;
+  readonly listKey: string;
+  readonly isHeld: boolean;
+  readonly onPath: (path: string) => void;
+  readonly onScrolled: (isScrolled: boolean) => void;
 }
 
-function Footer({ cluster, list, recorder }: FooterProps) {
+function List({ cluster, params, onParams, recorder, live, list, listKey, isHeld, ...grid }: ListProps) {
   const t = useTranslations('changes');
-  const tRecorder = useTranslations('recorder');
-  const { locale } = useDisplay();
-  const { items, evicted, kept, older } = list;
+  const mayChange = useCluster(cluster)?.refusesChanges === null;
+  const { items, query } = list;
+  const since = recorder?.kept?.since ?? null;
+  const hasUndoable = items.some((item) => item.kind === 'made' && item.change.undoneBy === null);
   return (
-    <footer className="flex flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5">
-      <span role="status" className="tnum text-xs text-ink-2">
-        {t('count', { count: formatNumber(items.length, locale) })}
-        {evicted > 0 && ` · ${t('displaced', { count: formatNumber(evicted, locale) })}`}
-      </span>
-      {recorder !== null && recorder.kept !== null ? (
-        <span className="text-xs text-ink-3">
-          {tRecorder('oldest')} <Time at={recorder.kept.since} />
-        </span>
-      ) : (
-        kept !== undefined && <JournalRetention kept={kept.kept} durable={kept.durable} />
+    <>
+      <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-2">
+        {params.job === null ? (
+          <ChangeFilter params={params} onParams={onParams} />
+        ) : (
+          <>
+            <span className="grow text-ink-2">{t('ofJob')}</span>
+            <Button icon={X} onClick={() => onParams({ job: null })}>
+              {t('leaveJob')}
+            </Button>
+          </>
+        )}
+      </div>
+      {params.job === null && (
+        <ActiveFilters
+          {...{ cluster, params, onParams }}
+          mayUndo={mayChange && since !== null && hasUndoable}
+        />
       )}
-      <span className="ml-auto flex gap-2">
+      {/* The unfiltered list already has a row for each gap. */}
+      {(hasJournalOnlyFilter(params) || params.kinds !== null || items.length === 0) && (
+        <CertaintyNote certainty={query.data?.pages[0]?.certainty} className="border-b border-line" />
+      )}
+      {query.error !== null && (
+        <ErrorNote error={query.error} onRetry={() => void query.refetch()} className="m-3" />
+      )}
+      <div className="min-h-0 grow basis-0 overflow-hidden">
+        {items.length > 0 ? (
+          <ChangeGrid
+            {...grid}
+            key={listKey}
+            cluster={cluster}
+            label={t('title')}
+            items={items}
+            hasOlder={query.hasNextPage}
+            openId={params.change}
+            onChange={(id) => onParams({ change: id })}
+            onHide={params.job === null ? (path) => onParams(hiding(params, path)) : undefined}
+          />
+        ) : query.isPending ? (
+          <RowsSkeleton count={6} />
+        ) : (
+          query.isSuccess && (
+            <NoChanges isFiltered={isFiltered(params)} live={live} onShowAll={() => onParams(unfiltered)} />
+          )
+        )}
+      </div>
+      <ListFooter items={items} query={query} since={since} isHeld={isHeld} evicted={live?.feed.evicted}>
         <Button
           icon={Download}
           tone="quiet"
@@ -228,12 +202,7 @@ function Footer({ cluster, list, recorder }: FooterProps) {
         >
           {t('csv')}
         </Button>
-        {older !== null && (
-          <Button busy={older.isLoading} onClick={older.load}>
-            {t('older')}
-          </Button>
-        )}
-      </span>
-    </footer>
+      </ListFooter>
+    </>
   );
 }

@@ -1,9 +1,24 @@
 'use client';
 
-import { useState, type ComponentType } from 'react';
+import { History } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useMemo, useState, type ComponentType } from 'react';
+import { useTranslations } from 'use-intl';
+import { EmptyState, ErrorState } from '@/components/ui/states';
+import { Time } from '@/components/ui/time';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { ChangeDialog } from './change-dialog';
-import { ChangeList } from './change-list';
+import { useChanges } from '@/lib/queries/changes';
+import { useRecorder } from '@/lib/queries/recorder';
+import { ChangeGrid } from './change-grid';
+import { ListFooter } from './list-footer';
+import { madeItem } from './merge';
+import { RowsSkeleton } from './recent-changes';
+
+const ChangeDialog = dynamic(() => import('./change-dialog').then((module) => module.ChangeDialog), {
+  ssr: false,
+});
+
+const pollMs = 5_000;
 
 export interface JournalTabProps {
   readonly cluster: string;
@@ -12,11 +27,42 @@ export interface JournalTabProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
+/** Lists the changes of one znode. */
 export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps) {
+  const t = useTranslations('journal');
   const [shown, setShown] = useState<number | null>(null);
+  const [isScrolled, setScrolled] = useState(false);
+  const query = useChanges(cluster, { by: 'all', path }, !isScrolled && pollMs);
+  const since = useRecorder(cluster).data?.kept?.since ?? null;
+  const pages = query.data?.pages;
+  const items = useMemo(() => pages?.flatMap(({ changes }) => changes.map(madeItem)) ?? [], [pages]);
+  if (pages === undefined) {
+    if (query.error === null) return <RowsSkeleton count={3} />;
+    return <ErrorState error={query.error} onRetry={() => void query.refetch()} />;
+  }
   return (
-    <div className="h-full overflow-auto">
-      <ChangeList cluster={cluster} filter={{ by: 'all', path }} withPath={false} onOpen={setShown} />
+    <div className="flex h-full flex-col">
+      <div className="min-h-24 grow basis-0">
+        {items.length === 0 ? (
+          <EmptyState icon={History} title={t('empty')}>
+            {since === null ? t('emptyNext') : t.rich('emptySince', { time: () => <Time at={since} /> })}
+          </EmptyState>
+        ) : (
+          <ChangeGrid
+            key={path}
+            cluster={cluster}
+            label={t('title')}
+            items={items}
+            hasOlder={query.hasNextPage}
+            isOnePath
+            openId={shown}
+            onChange={setShown}
+            onPath={onGo}
+            onScrolled={setScrolled}
+          />
+        )}
+      </div>
+      <ListFooter items={items} query={query} since={since} isHeld={isScrolled} />
       {shown !== null && (
         <ChangeDialog
           key={shown}
@@ -29,8 +75,6 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
             onGo(at);
           }}
           onOpen={setShown}
-          onRestore={null}
-          onJob={() => setShown(null)}
         />
       )}
     </div>

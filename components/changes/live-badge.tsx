@@ -1,21 +1,39 @@
 'use client';
 
-import { Radio } from 'lucide-react';
+import { Eye, Radio } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
+import { Button } from '@/components/ui/button';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLiveState } from '@/lib/queries/live';
+import { watchKey } from '@/lib/queries/live-client';
+import type { LiveChanges } from './use-live-changes';
 
-export function LiveBadge({ cluster }: { readonly cluster: string }) {
-  const t = useTranslations('live.state');
-  const { connection } = useLiveState();
+/** Says whether a watch reports other clients' changes, on a cluster without a recorder. */
+export function LiveBadge({ cluster, live }: { readonly cluster: string; readonly live: LiveChanges }) {
+  const t = useTranslations('changes.live');
+  const { connection, watches } = useLiveState();
   const session = useCluster(cluster)?.session.state;
+  const { target, tooMany } = live;
+  if (target === null)
+    return (
+      <Button
+        tone="quiet"
+        icon={Eye}
+        title={tooMany === null ? undefined : t('tooMany', { rate: Math.round(tooMany) })}
+        onClick={live.watchAll}
+      >
+        {t('watchAll')}
+      </Button>
+    );
+  const status = watches.get(watchKey(target));
+  const watch = status === undefined ? 'connecting' : status.active ? 'open' : 'inactive';
   // The stream to the browser stays open even when the ZooKeeper session is down.
   const isDown = session === 'disconnected' || session === 'authFailed';
-  const shown = connection === 'open' && isDown ? 'noSession' : connection;
+  const shown = connection !== 'open' ? connection : isDown ? 'noSession' : watch;
   return (
-    <Badge tone={shown === 'open' ? 'good' : 'warn'} icon={Radio}>
-      {t(shown)}
+    <Badge tone={shown === 'open' ? 'good' : 'warn'} icon={Radio} title={t('hint', { path: target.path })}>
+      {t(`states.${shown}`)}
     </Badge>
   );
 }

@@ -23,6 +23,9 @@ export interface ItemFilter {
   readonly text: string;
   readonly by: AuthorFilter;
   readonly kinds: 'create' | 'set' | 'acl' | 'delete' | null;
+  /** Subtrees to omit. */
+  readonly hide: readonly string[];
+  readonly ephemerals: boolean;
 }
 
 export interface ChangeSources {
@@ -50,7 +53,7 @@ export function mergeChanges({ changes, hasOlder, feed }: ChangeSources, filter:
   return items;
 }
 
-const madeItem = (change: ChangeRow): ChangeItem => ({
+export const madeItem = (change: ChangeRow): ChangeItem => ({
   kind: 'made',
   key: `made ${String(change.id)}`,
   at: change.at,
@@ -70,11 +73,14 @@ const timeOf = (row: FeedRow): number => (row.kind === 'gap' ? row.at : row.even
 function isWanted(row: FeedRow, filter: ItemFilter): boolean {
   if (row.kind === 'gap') return true;
   const { path, own, kind } = row.event;
-  if (filter.kinds !== null && kindOf[kind] !== filter.kinds) return false;
+  if (filter.kinds !== null && kindOfEvent[kind] !== filter.kinds) return false;
+  const owner = (row.event.stat ?? row.before)?.ephemeralOwner ?? '0x0';
+  if (!filter.ephemerals && owner !== '0x0') return false;
+  if (filter.hide.some((root) => matchesPath(path, { path: root, below: true }))) return false;
   return !own && matchesPath(path, filter) && matches(filter, [path]);
 }
 
-const kindOf: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
+export const kindOfEvent: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
   created: 'create',
   dataChanged: 'set',
   aclChanged: 'acl',
@@ -82,7 +88,7 @@ const kindOf: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> = {
   childrenChanged: null,
 };
 
-function matchesPath(path: string, filter: ItemFilter): boolean {
+function matchesPath(path: string, filter: Pick<ItemFilter, 'path' | 'below'>): boolean {
   if (filter.path === null || path === filter.path) return true;
   return filter.below && path.startsWith(filter.path === '/' ? '/' : `${filter.path}/`);
 }

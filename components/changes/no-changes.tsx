@@ -1,23 +1,20 @@
 'use client';
 
-import { Eye, History, X } from 'lucide-react';
+import { History, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { useDisplay } from '@/components/ui/display';
 import { EmptyState } from '@/components/ui/states';
-import { formatNumber } from '@/lib/base/format';
-import { wholeTree, type Watched } from './use-watched';
+import type { LiveChanges } from './use-live-changes';
 
 export interface NoChangesProps {
   readonly isFiltered: boolean;
   /** Null if the recorder records other clients' changes. */
-  readonly watched: Watched | null;
+  readonly live: LiveChanges | null;
   readonly onShowAll: () => void;
 }
 
-export function NoChanges({ isFiltered, watched, onShowAll }: NoChangesProps) {
+export function NoChanges({ isFiltered, live, onShowAll }: NoChangesProps) {
   const t = useTranslations('changes');
-  const { locale } = useDisplay();
   if (isFiltered) {
     return (
       <EmptyState
@@ -31,26 +28,12 @@ export function NoChanges({ isFiltered, watched, onShowAll }: NoChangesProps) {
       />
     );
   }
-  if (watched === null || watched.targets.length > 0) {
-    return (
-      <EmptyState icon={History} title={t('empty')}>
-        {watched === null ? t('emptyRecorded') : t('emptyNext')}
-      </EmptyState>
-    );
-  }
+  const text = live === null ? 'emptyRecorded' : live.target === null ? 'emptyUnwatched' : 'emptyWatched';
+  const rate = live?.target === null ? live.tooMany : null;
   return (
-    <EmptyState
-      icon={History}
-      title={t('empty')}
-      actions={
-        <Button icon={Eye} onClick={() => watched.set(wholeTree)}>
-          {t('watchAll')}
-        </Button>
-      }
-    >
-      {watched.tooMany === null
-        ? t('unwatched')
-        : t('tooMany', { rate: formatNumber(Math.round(watched.tooMany), locale) })}
+    <EmptyState icon={History} title={t('empty')}>
+      <p>{t(text)}</p>
+      {rate !== null && <p>{t('live.tooMany', { rate: Math.round(rate) })}</p>}
     </EmptyState>
   );
 }

@@ -2,14 +2,13 @@
 
 import { Eye } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
-import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
-import { pagePaths } from '@/lib/queries/paths';
 import { useReaders } from '@/lib/queries/readers';
 import { usePermissions } from '@/lib/queries/permissions';
 
@@ -73,10 +72,8 @@ function ReadersReport({ cluster, data }: { readonly cluster: string; readonly d
         <ul className="max-h-48 divide-y divide-line overflow-y-auto rounded-base border border-line">
           {readers.map(({ session, client, state }) => (
             <li key={session} className="flex min-h-7 flex-wrap items-center gap-x-3 px-2 text-xs">
-              <Link href={pagePaths.sessions(cluster, { id: session })} className="link font-mono">
-                {session}
-              </Link>
-              <span className="grow font-mono text-ink-2">{client}</span>
+              <ClientName cluster={cluster} session={session} address={client} />
+              <span className="grow font-mono text-ink-3">{session}</span>
               <Badge tone={tones[state]}>{t(`states.${state}`)}</Badge>
             </li>
           ))}

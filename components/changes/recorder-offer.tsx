@@ -14,6 +14,7 @@ import { pathError } from '@/lib/protocol/path';
 import { browserStore } from '@/lib/queries/browser-store';
 import { useSetRecorder } from '@/lib/queries/recorder';
 import { usePermissions } from '@/lib/queries/permissions';
+import { TechnicalReason } from './technical-reason';
 
 const store = browserStore('recorderOffer', (text) => text === 'closed');
 
@@ -55,7 +56,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
       <div className="min-w-0 grow basis-96">
         <h2 className="text-sm font-medium">{t('offer.title')}</h2>
         {fault !== null && <p>{t(`faults.${fault}`)}</p>}
-        {reason !== null && <p className="font-mono text-xs wrap-anywhere text-ink-2">{reason}</p>}
+        <TechnicalReason reason={reason} />
         {!isFailing && (
           <>
             <p className="text-ink-2">{t('offer.what')}</p>
@@ -79,7 +80,7 @@ export function RecorderOffer({ cluster, view }: RecorderOfferProps) {
             icon={isFailing ? CircleStop : Radio}
             busy={set.isPending}
             disabled={!mayStart}
-            title={mayStart ? undefined : t('offer.noRight')}
+            title={mayStart ? undefined : t('offer.noPermission')}
             onClick={() => set.mutate({ on: !isFailing })}
           >
             {isFailing ? t('stop') : t('offer.start')}

@@ -11,6 +11,7 @@ import type { RecorderView } from '@/lib/api/recorder';
 import { formatBytes, formatList, formatNumber } from '@/lib/base/format';
 import { useSetRecorder } from '@/lib/queries/recorder';
 import { usePermissions } from '@/lib/queries/permissions';
+import { TechnicalReason } from './technical-reason';
 
 export interface RecorderStateProps {
   readonly cluster: string;
@@ -60,7 +61,7 @@ function RecorderFacts({ cluster, view }: RecorderStateProps) {
         </>
       )}
       {fault !== null && <p>{t(`faults.${fault}`)}</p>}
-      {reason !== null && <p className="font-mono text-xs wrap-anywhere">{reason}</p>}
+      <TechnicalReason reason={reason} />
       {source === 'watch' && <p>{t('byWatch')}</p>}
       {kept !== null && (
         <>

@@ -1,6 +1,7 @@
 'use client';
 
 import {
+  parseAsArrayOf,
   parseAsBoolean,
   parseAsInteger,
   parseAsString,
@@ -8,11 +9,11 @@ import {
   useQueryStates,
   type inferParserType,
 } from 'nuqs';
-import { useMemo } from 'react';
-import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
+import { useMemo, useState } from 'react';
+import type { ChangesQuery } from '@/lib/api/changes';
 import { useChanges, type ChangesFilter } from '@/lib/queries/changes';
-import { useFeedState, useLive } from '@/lib/queries/live';
-import { shownRows } from '@/lib/queries/live-feed';
+import type { FeedRow } from '@/lib/queries/live-feed';
+import { useRefreshChoice } from '@/lib/queries/refresh';
 import { authorFilters, mergeChanges, type ChangeItem } from './merge';
 
 // Repeats the API contract's values, because importing its module would add its parser to the bundle.
@@ -33,6 +34,9 @@ const parsers = {
   zxid: parseAsString.withOptions(push),
   from: parseAsInteger,
   to: parseAsInteger,
+  /** Subtrees that the list omits. */
+  hide: parseAsArrayOf(parseAsString).withDefault([]).withOptions(push),
+  ephemerals: parseAsBoolean.withDefault(true),
   /** Shows the znodes of this job. */
   job: parseAsString,
   /** The change whose details are open. */
@@ -60,20 +64,29 @@ export const unfiltered: ParamsUpdate = {
   zxid: null,
   from: null,
   to: null,
+  hide: null,
+  ephemerals: null,
 };
 
 /** Whether a filter on session, client, zxid or time is set. Watch events cannot be filtered by these. */
 export const hasJournalOnlyFilter = ({ session, client, zxid, from, to }: ChangesParams): boolean =>
   [session, client, zxid, from, to].some((one) => one !== null);
 
+export const isHiding = ({ hide, ephemerals }: ChangesParams): boolean => hide.length > 0 || !ephemerals;
+
+export const hiding = ({ hide }: ChangesParams, path: string): ParamsUpdate => ({
+  hide: [...new Set([...hide, path])],
+});
+
 export function isFiltered(params: ChangesParams): boolean {
   const { path, q, by, kinds } = params;
-  return path !== null || q !== '' || by !== 'all' || kinds !== null || hasJournalOnlyFilter(params);
+  const isNarrowed = path !== null || q !== '' || by !== 'all' || kinds !== null;
+  return isNarrowed || hasJournalOnlyFilter(params) || isHiding(params);
 }
 
 function filterOf(params: ChangesParams): ChangesFilter {
-  const { path, below, by, kinds, session, client, zxid, from, to, job } = params;
-  if (job !== null) return { job };
+  const { path, below, by, kinds, session, client, zxid, from, to, job, hide, ephemerals } = params;
+  if (job !== null) return { by: 'console', job };
   return {
     by,
     ...(path !== null && { path, below }),
@@ -83,50 +96,43 @@ function filterOf(params: ChangesParams): ChangesFilter {
     ...(zxid !== null && { zxid }),
     ...(from !== null && { from }),
     ...(to !== null && { to }),
+    ...(hide.length > 0 && { hide }),
+    ...(!ephemerals && { ephemerals: '0' as const }),
   };
 }
 
 export interface ChangeItems {
   readonly items: readonly ChangeItem[];
-  readonly isLoading: boolean;
-  readonly error: Error | null;
-  readonly retry: () => void;
-  /** The number of watch events buffered while the list is paused. */
-  readonly waiting: number;
-  /** The number of watch events evicted by newer ones. */
-  readonly evicted: number;
-  readonly kept: ChangesResponse | undefined;
-  /** Null if the journal has no more pages. */
-  readonly older: { readonly isLoading: boolean; readonly load: () => void } | null;
+  readonly query: ReturnType<typeof useChanges>;
+  readonly everyMs: number;
 }
 
-/** Returns the changes that match the URL's filters. Includes watch events while the recorder is off. */
-export function useChangeItems(cluster: string, params: ChangesParams, isRecorded: boolean): ChangeItems {
-  const { path, below, q, by, job, kinds } = params;
-  const feed = useFeedState(useLive().feed);
-  const polling = isRecorded ? 'followsClosely' : 'follows';
-  const query = useChanges(cluster, filterOf(params), feed.pausedAt === null ? polling : 'once');
+export interface ChangeSource {
+  readonly isRecorded: boolean;
+  /** Watch events. They are listed while the recorder is off. */
+  readonly feed: readonly FeedRow[];
+  /** Keeps the list as it is, so that rows do not move under the reader. */
+  readonly isHeld: boolean;
+}
+
+/** Returns the changes that match the URL's filters. */
+export function useChangeItems(cluster: string, params: ChangesParams, source: ChangeSource): ChangeItems {
+  const { path, below, q, by, job, kinds, hide, ephemerals } = params;
+  // A recorder has every change at once. Hidden changes make a response expensive, because they are all scanned.
+  const everyMs = source.isRecorded && !isHiding(params) ? 2_000 : 5_000;
+  const query = useChanges(cluster, filterOf(params), !source.isHeld && everyMs);
+  const { hasNextPage, dataUpdatedAt } = query;
   const pages = query.data?.pages;
-  const { rows, waiting } = useMemo(() => shownRows(feed, ''), [feed]);
-  const usesFeed = !isRecorded && !hasJournalOnlyFilter(params);
+  const isFrozen = useRefreshChoice() === 'off' || source.isHeld;
+  const [shown, setShown] = useState({ feed: source.feed, at: dataUpdatedAt });
+  // Frozen events are released together with the next response.
+  if (shown.at !== dataUpdatedAt || (!isFrozen && shown.feed !== source.feed))
+    setShown({ feed: source.feed, at: dataUpdatedAt });
+  const feed = source.isRecorded || hasJournalOnlyFilter(params) || job !== null ? null : shown.feed;
   const items = useMemo(() => {
     const changes = pages?.flatMap((page) => page.changes) ?? [];
-    const filter =
-      job === null
-        ? { path, below, text: q, by, kinds }
-        : { path: null, below, text: '', by: 'console' as const, kinds: null };
-    return mergeChanges({ changes, hasOlder: query.hasNextPage, feed: usesFeed ? rows : [] }, filter);
-  }, [pages, query.hasNextPage, rows, usesFeed, path, below, q, by, job, kinds]);
-  return {
-    items,
-    isLoading: query.isPending && items.length === 0,
-    error: query.error,
-    retry: () => void query.refetch(),
-    waiting: usesFeed ? waiting : 0,
-    evicted: usesFeed ? feed.evicted : 0,
-    kept: pages?.[0],
-    older: query.hasNextPage
-      ? { isLoading: query.isFetchingNextPage, load: () => void query.fetchNextPage() }
-      : null,
-  };
+    const filter = { path, below, text: job === null ? q : '', by, kinds, hide, ephemerals };
+    return mergeChanges({ changes, hasOlder: hasNextPage, feed: feed ?? [] }, filter);
+  }, [pages, hasNextPage, feed, path, below, q, by, job, kinds, hide, ephemerals]);
+  return { items, query, everyMs };
 }

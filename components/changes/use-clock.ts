@@ -2,12 +2,11 @@
 
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
-import { dayMs } from '@/lib/base/duration';
-import { formatClock } from '@/lib/base/format';
+import { formatTime } from '@/lib/base/format';
 
-/** Formats the time of day, and adds the date if the time is 24 hours ago or more. */
+/** Formats a time like `Time`, but without its age, for use inside a sentence. */
 export function useClock(): (at: number) => string {
-  const { locale, zone } = useDisplay();
+  const { zone } = useDisplay();
   const now = useNow();
-  return (at) => formatClock(at, locale, zone, now - at < dayMs ? 'seconds' : 'days');
+  return (at) => formatTime(at, now, zone);
 }

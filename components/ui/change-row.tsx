@@ -1,5 +1,6 @@
 'use client';
 
+import { ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { formatNumber } from '@/lib/base/format';
@@ -14,10 +15,17 @@ import { VisibleText } from './visible-text';
 export interface ChangeRowProps {
   readonly at: number;
   readonly action: ChangeAction;
-  /** A path, or whatever else was changed. */
+  /** A path, or whatever else was changed. Null in a list about one znode. */
   readonly subject: ReactNode;
   /** The number of equal changes that the row represents. */
   readonly repeats?: number;
+  /** There may be more repeats than were counted. */
+  readonly hasMore?: boolean;
+  /** Makes the number of repeats a button that shows and hides them. */
+  readonly onToggle?: () => void;
+  readonly expanded?: boolean;
+  /** The row is one of the repeats of the row above. */
+  readonly isNested?: boolean;
   /** The old and the new value, a count of znodes, or a reason. */
   readonly detail?: ReactNode;
   readonly who?: ReactNode;
@@ -30,6 +38,9 @@ export interface ChangeRowProps {
   readonly href?: string;
 }
 
+/** A row has one line in a container of at least this width, and two lines in a narrower one. */
+export const oneLineWidthPx = 880;
+
 const colors: Readonly<Record<Tone, string>> = {
   neutral: 'text-ink-3',
   accent: 'text-accent-text',
@@ -38,71 +49,90 @@ const colors: Readonly<Record<Tone, string>> = {
   good: 'text-good-text',
 };
 
-/** One line in a container of at least 880 px, and two lines in a narrower one. */
+/** With two lines, `::after` is the line break. */
 const layout = cx(
-  'relative flex min-h-13 flex-wrap content-center items-center gap-x-3 px-3 text-sm after:order-4 after:basis-full',
-  '@min-[880px]:grid @min-[880px]:min-h-8 @min-[880px]:grid-cols-[152px_168px_minmax(0,1.1fr)_minmax(0,1fr)_minmax(0,0.7fr)_96px] @min-[880px]:after:hidden',
+  'relative flex min-h-13 flex-wrap content-center items-center gap-x-3 px-3 text-sm after:order-4 after:h-0.5 after:basis-full',
+  '@min-[880px]:grid @min-[880px]:min-h-8 @min-[880px]:grid-cols-[144px_172px_minmax(0,1.15fr)_minmax(0,1.1fr)_minmax(0,1fr)] @min-[880px]:after:hidden',
 );
 const cell = 'min-w-0 truncate @min-[880px]:order-none';
 const second = 'text-xs text-ink-2 @max-[880px]:empty:hidden';
 /** Links and buttons in a cell stay above the row's own. */
 const controls = '[&_:is(a,button)]:relative';
 
+const isAbsent = (node: ReactNode): boolean => node === undefined || node === null || node === false;
+
 /** The row of every list of changes: Changes, a znode's history, jobs, watches, the timeline and the audit log. */
 export function ChangeRow(props: ChangeRowProps) {
-  const { at, subject, detail, who, status, isUndone = false } = props;
-  const isPath = typeof subject === 'string' && subject.startsWith('/');
+  const { at, subject, detail, who, status } = props;
+  const wide = '@min-[880px]:col-span-2';
   return (
     <div data-change className={cx(layout, (props.onOpen ?? props.href) !== undefined && 'hover:bg-hover')}>
+      {/* An age that does not fit wraps out of sight, instead of being cut. */}
       <Time
         at={at}
-        className={cx(cell, second, 'order-5 shrink-0')}
-        ageClassName="text-ink-3 max-sm:hidden"
+        className="order-5 h-4 shrink-0 overflow-hidden text-xs text-ink-2 @min-[880px]:order-none"
+        ageClassName="text-ink-3 @max-[520px]:hidden"
       />
       <Action {...props} />
-      <span
-        title={typeof subject === 'string' ? subject : undefined}
-        className={cx(
-          cell,
-          controls,
-          'order-2 flex-1',
-          isPath && 'font-mono text-xs',
-          isUndone && 'text-ink-3 line-through',
-        )}
-      >
-        {typeof subject === 'string' ? <VisibleText text={subject} /> : subject}
-      </span>
-      <span
-        title={typeof detail === 'string' ? detail : undefined}
-        className={cx(cell, second, controls, 'order-6 flex-1')}
-      >
-        {detail}
-      </span>
-      <span className={cx(cell, second, controls, 'order-7 @max-[880px]:max-w-[35%]')}>{who}</span>
-      <span
-        className={cx(
-          'order-3 text-right text-xs whitespace-nowrap @max-[880px]:empty:hidden @min-[880px]:order-none',
-          controls,
-        )}
-      >
-        {status}
+      {!isAbsent(subject) && <Subject {...props} className={isAbsent(detail) ? wide : undefined} />}
+      {(!isAbsent(detail) || isAbsent(subject)) && (
+        <span
+          title={typeof detail === 'string' ? detail : undefined}
+          className={cx(cell, second, controls, 'order-6 flex-1', isAbsent(subject) && wide)}
+        >
+          {detail}
+        </span>
+      )}
+      <span className="contents min-w-0 items-center gap-3 @min-[880px]:flex">
+        <span className={cx(cell, second, controls, 'order-7 @max-[880px]:ml-auto @max-[880px]:max-w-[38%]')}>
+          {who}
+        </span>
+        <span
+          className={cx(
+            'order-3 ml-auto max-w-[45%] shrink-0 truncate text-xs empty:hidden @min-[880px]:order-none @min-[880px]:max-w-3/4',
+            controls,
+          )}
+        >
+          {status}
+        </span>
       </span>
     </div>
   );
 }
 
-function Action({ action, subject, repeats = 1, onOpen, href }: ChangeRowProps) {
+function Subject({ subject, isUndone = false, className }: ChangeRowProps & { readonly className?: string }) {
+  const classes = cx(cell, controls, 'order-2 flex-1', isUndone && 'text-ink-3 line-through', className);
+  if (typeof subject !== 'string') return <span className={classes}>{subject}</span>;
+  const isPath = subject.startsWith('/');
+  return (
+    // A long path loses its beginning, because its end tells it from its neighbours.
+    <span
+      title={subject}
+      dir={isPath ? 'rtl' : undefined}
+      className={cx(classes, isPath && 'text-left font-mono text-xs')}
+    >
+      <bdi dir="ltr">
+        <VisibleText text={subject} />
+      </bdi>
+    </span>
+  );
+}
+
+function Action(props: ChangeRowProps) {
+  const { action, subject, repeats = 1, isNested = false, onOpen, href } = props;
   const t = useTranslations('changeRow');
-  const { locale } = useDisplay();
   const { icon: Icon, label, tone } = action;
   const name = typeof subject === 'string' ? t('open', { action: label, subject }) : undefined;
   // The control's ::before covers the row, so that a click anywhere opens it.
   const control =
-    'min-w-0 truncate text-left font-medium before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text';
+    'min-w-0 truncate text-left before:absolute before:inset-0 focus-visible:outline-none focus-visible:before:outline-2 focus-visible:before:-outline-offset-2 focus-visible:before:outline-accent-text';
   return (
     <span
       title={label}
-      className="order-1 flex min-w-0 items-center gap-1.5 @max-[880px]:max-w-1/2 @min-[880px]:order-none"
+      className={cx(
+        'order-1 flex min-w-0 items-center gap-1.5 @max-[880px]:max-w-[55%] @min-[880px]:order-none',
+        isNested && 'pl-5 text-ink-2',
+      )}
     >
       <Icon aria-hidden size={14} className={cx('shrink-0', colors[tone])} />
       {href !== undefined ? (
@@ -114,14 +144,35 @@ function Action({ action, subject, repeats = 1, onOpen, href }: ChangeRowProps) 
           {label}
         </button>
       ) : (
-        <span className="min-w-0 truncate font-medium">{label}</span>
+        <span className="min-w-0 truncate">{label}</span>
       )}
-      {repeats > 1 && (
-        <span className="tnum shrink-0 rounded-base bg-sunken px-1 text-xs text-ink-2 ring-1 ring-line ring-inset">
-          ×{formatNumber(repeats, locale)}
-        </span>
-      )}
+      {repeats > 1 && <Repeats {...props} repeats={repeats} />}
     </span>
+  );
+}
+
+function Repeats({
+  repeats,
+  hasMore,
+  expanded = false,
+  onToggle,
+}: ChangeRowProps & { readonly repeats: number }) {
+  const t = useTranslations('changeRow');
+  const { locale } = useDisplay();
+  const text = `×${formatNumber(repeats, locale)}${hasMore === true ? '+' : ''}`;
+  const chip = 'tnum shrink-0 rounded-base bg-sunken px-1 text-xs text-ink-2 ring-1 ring-line ring-inset';
+  if (onToggle === undefined) return <span className={chip}>{text}</span>;
+  return (
+    <button
+      type="button"
+      aria-expanded={expanded}
+      title={t(expanded ? 'collapse' : 'expand')}
+      onClick={onToggle}
+      className={cx(chip, 'relative flex h-6 items-center pr-0.5 hover:text-ink hover:ring-line-strong')}
+    >
+      {text}
+      <ChevronRight aria-hidden size={12} className={expanded ? 'rotate-90' : undefined} />
+    </button>
   );
 }
 
@@ -146,31 +197,50 @@ export function ChangeRows<Item>({ label, items, itemKey, children }: ChangeRows
 }
 
 export interface OldNewProps {
+  /** The field of a structured value that the texts belong to. */
+  readonly field?: string;
   /** Undefined if there was no value, or it is unknown. */
   readonly before?: string;
   readonly after?: string;
+  /** The number of other fields that changed. */
+  readonly more?: number;
 }
 
 /** Shows a short old and new value on one line. */
-export function OldNew({ before, after }: OldNewProps) {
-  const t = useTranslations('common');
+export function OldNew({ field, before, after, more = 0 }: OldNewProps) {
+  const t = useTranslations('changeRow');
+  const common = useTranslations('common');
+  const values = [before, after].filter((text) => text !== undefined).join(' → ');
   return (
-    <span className="flex min-w-0 items-center gap-1 font-mono text-xs">
+    <span
+      title={field === undefined ? values : `${field}: ${values}`}
+      className="flex min-w-0 items-center gap-1 font-mono text-xs"
+    >
+      {field !== undefined && (
+        <span className="max-w-2/5 shrink-0 truncate text-ink-2">
+          <VisibleText text={field} />
+        </span>
+      )}
       {before !== undefined && (
-        <del className="min-w-0 truncate rounded-base bg-danger-soft px-1 text-danger-text no-underline">
+        <del className={cx(sideClass(before), 'bg-danger-soft text-danger-text')}>
           <VisibleText text={before} />
         </del>
       )}
       {before !== undefined && after !== undefined && (
-        <span role="img" aria-label={t('to')} className="text-ink-3">
+        <span role="img" aria-label={common('to')} className="text-ink-3">
           →
         </span>
       )}
       {after !== undefined && (
-        <ins className="min-w-0 truncate rounded-base bg-good-soft px-1 text-good-text no-underline">
+        <ins className={cx(sideClass(after), 'bg-good-soft text-good-text')}>
           <VisibleText text={after} />
         </ins>
       )}
+      {more > 0 && <span className="shrink-0 font-sans text-ink-3">{t('more', { count: more })}</span>}
     </span>
   );
 }
+
+/** A short value stays whole beside a long one. */
+const sideClass = (text: string): string =>
+  cx('min-w-0 truncate rounded-base px-1 no-underline', text.length <= 5 && 'shrink-0');

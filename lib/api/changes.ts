@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
+import { previewIdsMax } from './change-limits';
 import { changesPageMax } from './limits';
 
 /**
@@ -96,6 +97,10 @@ export const changeRow = z.object({
   /** The change that this one undoes, and the one that undid this one. */
   undoes: z.int().nullable(),
   undoneBy: z.int().nullable(),
+  /** With `by`, and in the details of a change: when it was undone, and by whom. */
+  undone: z.object({ at: epochMs, name: z.string().nullable(), address: z.string().nullable() }).optional(),
+  /** With `by`, and in the details of a change: the kind of the job, on the row of one of its znodes. */
+  jobKind: z.enum(changeKinds).optional(),
   /** Details from the recorder, in lists that include other clients' changes (docs/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),
@@ -110,6 +115,8 @@ export const changeRow = z.object({
       since: epochMs.nullable(),
       /** The user, if the members' audit logs record one. */
       user: z.string().nullable(),
+      /** Set if this console made the change. */
+      own: z.literal(true).optional(),
     })
     .nullable()
     .optional(),
@@ -143,6 +150,14 @@ export const changesQuery = z.object({
     .transform((text) => text.split(','))
     .pipe(z.array(z.enum(shownKinds)))
     .optional(),
+  /** Omits these subtrees. Line feeds separate the paths. */
+  hide: z
+    .string()
+    .max(10_000)
+    .transform((text) => text.split('\n'))
+    .optional(),
+  /** `0` omits changes of ephemeral znodes. */
+  ephemerals: z.enum(['0', '1']).optional(),
   path: z.string().max(1_000_000).optional(),
   below: z.enum(['0', '1']).default('0'),
   job: z.string().max(100).optional(),
@@ -164,6 +179,32 @@ export const changesResponse = z.object({
   certainty: certainty.optional(),
 });
 export type ChangesResponse = z.infer<typeof changesResponse>;
+
+/** GET /changes/previews?ids=7,9 */
+export const previewsQuery = z.object({
+  ids: z
+    .string()
+    .regex(/^[\d,]*$/)
+    .transform((text) => (text.match(/\d+/g) ?? []).map(Number))
+    .pipe(z.array(z.int()).max(previewIdsMax))
+    .optional(),
+});
+
+/** One line about a change of a value or an ACL. Long texts are shortened. */
+export const changePreview = z.object({
+  id: z.int(),
+  /** The first field that differs, in JSON or properties. `more` counts the other ones. */
+  field: z.string().optional(),
+  more: z.int().optional(),
+  before: z.string().optional(),
+  after: z.string().optional(),
+  /** Why there are no texts. */
+  omitted: z.enum(['tooLarge', 'noAuth', 'masked', 'same']).optional(),
+});
+export type ChangePreview = z.infer<typeof changePreview>;
+/** Has no entry for an unknown or hidden change, or for one without a value. */
+export const previewsResponse = z.object({ previews: z.array(changePreview) });
+export type PreviewsResponse = z.infer<typeof previewsResponse>;
 
 export const undoBlock = z.enum([
   'notDone',
@@ -210,6 +251,8 @@ export const changeResponse = z.object({
     block: undoBlock.nullable(),
     loses: z.array(undoLoss),
   }),
+  /** Set if an undo must be planned as a job, and approved. */
+  needsApproval: z.literal(true).optional(),
 });
 export type ChangeResponse = z.infer<typeof changeResponse>;
 

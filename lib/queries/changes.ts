@@ -1,5 +1,6 @@
 import { skipToken, useInfiniteQuery, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ChangeResponse, ChangesQuery, ChangesResponse, UndoResponse } from '@/lib/api/changes';
+import { changesPageMax } from '@/lib/api/limits';
 import { refreshEvery } from '@/lib/base/refresh';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
@@ -9,7 +10,8 @@ import { parentPath } from '@/lib/protocol/path';
 
 /** Queries for a cluster's changes: this console's, and other clients' if they are recorded. */
 
-const pageRows = 50;
+/** Large, because repeats and subtree deletions collapse into few rows. */
+const pageRows = changesPageMax;
 
 /** Mirrors the API's `changesQuery`. */
 export interface ChangesFilter {
@@ -27,28 +29,24 @@ export interface ChangesFilter {
   readonly kinds?: readonly NonNullable<ChangesQuery['kinds']>[number][];
   readonly from?: number;
   readonly to?: number;
+  /** Subtrees to omit. */
+  readonly hide?: readonly string[];
+  readonly ephemerals?: '0';
 }
 
 function readChanges(
   cluster: string,
-  { below, kinds, ...filter }: ChangesFilter,
+  { below, kinds, hide, ...filter }: ChangesFilter,
   page: { readonly before?: number; readonly limit: number },
   signal: AbortSignal,
 ): Promise<ChangesResponse> {
-  const query = { ...filter, below: below === true ? 1 : undefined, kinds: kinds?.join(), ...page };
+  const lists = { kinds: kinds?.join(), hide: hide?.join('\n') };
+  const query = { ...filter, below: below === true ? 1 : undefined, ...lists, ...page };
   return request<ChangesResponse>(apiPaths.of(cluster, 'changes', query), { signal });
 }
 
-/** The poll interval of the Changes page. Other lists are read once. */
-const pollMs = 5_000;
-/** The poll interval with a recorder, which gets every change immediately. */
-const fastPollMs = 2_000;
-
-export function useChanges(
-  cluster: string,
-  filter: ChangesFilter,
-  how: 'once' | 'follows' | 'followsClosely' = 'once',
-) {
+/** `everyMs` is the default poll interval, or false to keep the list as it is. */
+export function useChanges(cluster: string, filter: ChangesFilter, everyMs: number | false) {
   const choice = useRefreshChoice();
   return useInfiniteQuery({
     queryKey: ['changes', cluster, filter],
@@ -57,7 +55,8 @@ export function useChanges(
     initialPageParam: undefined as number | undefined,
     getNextPageParam: (page) => (page.more ? (page.next ?? page.changes.at(-1)?.id) : undefined),
     staleTime: 0,
-    refetchInterval: how !== 'once' && refreshEvery(choice, how === 'followsClosely' ? fastPollMs : pollMs),
+    refetchInterval: everyMs !== false && refreshEvery(choice, everyMs),
+    refetchOnWindowFocus: everyMs !== false,
   });
 }
 

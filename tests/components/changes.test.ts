@@ -20,7 +20,15 @@ const gap = (key: number, at: number): FeedRow => ({
   ...{ kind: 'gap', key, at },
   gap: { count: null, reason: 'slow' },
 });
-const all: ItemFilter = { path: null, below: true, text: '', by: 'all', kinds: null };
+const all: ItemFilter = {
+  path: null,
+  below: true,
+  text: '',
+  by: 'all',
+  kinds: null,
+  hide: [],
+  ephemerals: true,
+};
 
 describe('the list of changes', () => {
   test('has the history and what watches report, newest first', () => {

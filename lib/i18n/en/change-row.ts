@@ -1,5 +1,8 @@
 export const changeRow = {
   open: '{action}: {subject}',
+  expand: 'Show each change',
+  collapse: 'Collapse',
+  more: '+{count, number} more',
   kinds: {
     create: 'Created',
     createPath: 'Created path',

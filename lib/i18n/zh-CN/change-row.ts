@@ -3,6 +3,9 @@ import type { Translation } from '../shape';
 
 export const changeRow: Translation<typeof source> = {
   open: '{action}：{subject}',
+  expand: '展开每项变更',
+  collapse: '收起',
+  more: '另有 {count, number} 处',
   kinds: {
     create: '创建',
     createPath: '创建路径',

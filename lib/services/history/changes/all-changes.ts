@@ -2,12 +2,17 @@ import 'server-only';
 import { certaintyOf } from '@/lib/api/certainty';
 import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { listChanges, visibleChange } from '@/lib/services/core/journal/visible-changes';
+import { isOfEphemeral } from '@/lib/services/core/journal/change-facts';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { isBelow } from '@/lib/data/subtree/roots';
+import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
 import { idAfter } from '../recorder/transactions';
@@ -15,6 +20,7 @@ import { journalIsDurable } from '@/lib/services/core/databases/journal-database
 import { completenessOf, type Completeness } from './completeness';
 import { merged, type Step } from './merge';
 import { OwnRows } from './own-rows';
+import { withUndoAndJob } from './undone';
 import { inZxidOrder } from './zxid-order';
 
 /** Lists the changes of all clients: the console's own, with author and reason, and those that a recorder captured. */
@@ -28,6 +34,15 @@ const journalPageRows = 200;
 const slackMs = 1_000;
 
 type Steps = AsyncGenerator<Step<ChangeRow>, void>;
+
+const isHiddenPath = ({ hide = [] }: ChangesQuery, path: string): boolean =>
+  hide.some((root) => path === root || (root.startsWith('/') && isBelow(path, root)));
+
+function isHiddenChange(cluster: ClusterSettings, query: ChangesQuery, change: StoredChange): boolean {
+  const owner = (change.after ?? change.before)?.stat.ephemeralOwner ?? 0n;
+  if (query.ephemerals === '0' && (change.kind === 'sessionEnd' || isEphemeral(owner))) return true;
+  return query.hide !== undefined && isHiddenPath(query, belowChroot(cluster, change.path) ?? '');
+}
 
 async function* recorded(
   cluster: ClusterSettings,
@@ -51,7 +66,7 @@ async function* recorded(
         if (wanted !== null && change.zxid !== 0n && change.zxid < wanted) return;
         continue;
       }
-      const row = own.rowOf(change);
+      const row = isHiddenChange(cluster, query, change) ? null : own.rowOf(change);
       if (row !== null && sees(row.path)) yield row;
       await slice.yieldIfDue();
     }
@@ -89,7 +104,8 @@ async function* ownChanges(cluster: ClusterSettings, query: ChangesQuery, own: O
     for (const row of page.changes) {
       const seen = visibleChange(cluster.id, row);
       const full = seen === null ? null : own.withTransaction(seen);
-      if (full !== null && own.has(full)) yield full;
+      const isWanted = full !== null && own.has(full) && !isHiddenPath(query, full.path);
+      if (isWanted && !(query.ephemerals === '0' && isOfEphemeral(full.id))) yield full;
       await slice.yieldIfDue();
     }
     const last = page.changes.at(-1);
@@ -103,7 +119,12 @@ export async function listAllChanges(
   cluster: ClusterSettings,
   request: ChangesQuery,
 ): Promise<ChangesResponse> {
-  if (request.by === undefined || request.job !== undefined) return listChanges(cluster, request);
+  if (request.by === undefined) return listChanges(cluster, request);
+  const page = await (request.job === undefined ? mergedChanges : listChanges)(cluster, request);
+  return { ...page, changes: page.changes.map((row) => withUndoAndJob(cluster.id, row)) };
+}
+
+async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): Promise<ChangesResponse> {
   const { isWhole, showsName: shows } = currentVisibility(cluster.id);
   const durable = journalIsDurable();
   if (request.path !== undefined && !shows(request.path))

@@ -10,6 +10,7 @@ import { limitsPath, parseLimits } from '@/lib/protocol/quota';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { makerOf } from '@/lib/data/history/change-ids';
 import { currentPermissions } from '@/lib/services/core/access/decide';
+import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -31,6 +32,7 @@ import { Coverage } from '../recorder/coverage';
 import { keptChangeOf } from '../recorder/recorded-rows';
 import { journalEntryOf, withVisibleClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
+import { withUndoAndJob } from './undone';
 import { planUndo, type UndoTargetState, type UndoView } from './undo-plan';
 
 /** Undoes a change, conditional on the version that it left, so that later changes are not overwritten. */
@@ -42,7 +44,7 @@ function find(cluster: ClusterSettings, id: number): JournalEntry {
   if (change === null || row === null) {
     throw new ApiError('UNKNOWN_CHANGE', `The journal has no change ${id} of the cluster ${cluster.id}.`);
   }
-  return { ...change, row };
+  return { ...change, row: withUndoAndJob(cluster.id, row) };
 }
 
 function recordedChange(cluster: ClusterSettings, id: number): JournalEntry | null {
@@ -53,8 +55,8 @@ function recordedChange(cluster: ClusterSettings, id: number): JournalEntry | nu
   if (!isOwnSession(cluster.id, recorded!.session)) return { ...change, row: { ...change.row, undoneBy } };
   // It may be an item of one of the console's own jobs.
   const own = journalEntryOf(cluster, change.row)?.row;
-  const { name = null, address = null, reason = null } = own ?? {};
-  const author = { name, address, reason, undoneBy: undoneBy ?? own?.undoneBy ?? null };
+  const { name = null, address = null, reason = null, job = null } = own ?? {};
+  const author = { name, address, reason, job, undoneBy: undoneBy ?? own?.undoneBy ?? null };
   return { ...change, row: { ...change.row, ...author } };
 }
 
@@ -124,7 +126,7 @@ async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise
 }
 
 /** Whether its images may contain data that only a recorder can see. */
-function isRecorded({ row }: JournalEntry): boolean {
+export function isRecorded({ row }: JournalEntry): boolean {
   const { id, undoes, job } = row;
   if (makerOf(id) === 'recorder' || (undoes !== null && makerOf(undoes) === 'recorder')) return true;
   const kind = job === null ? null : journal().head(job)?.row.kind;
@@ -143,6 +145,8 @@ export function readChange(cluster: ClusterSettings, id: number): Promise<Change
       after: await gate.image(row.path, change.after, origin),
       certainty: certaintyOf(doubtsOfChange(cluster, change)),
       undo: await undoView(cluster, change),
+      ...(row.kind !== 'quota' &&
+        pathNeedsApproval(cluster.id, row.path) && { needsApproval: true as const }),
     };
   });
 }

@@ -6,6 +6,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage, RecordedKind } from '@/lib/data/history/changes';
 import type { HistoryQuery, ReadChange } from '@/lib/data/history/reader';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { imageOf } from '@/lib/services/core/journal/image';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { clientOf, sessionsOf } from './session-clients';
@@ -53,6 +54,7 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
       thinned: change.thinned,
       since: change.sinceMs,
       user: client?.user ?? null,
+      ...(change.kind !== 'sessionEnd' && isOwnSession(cluster.id, change.session) && { own: true as const }),
     },
   };
 }

@@ -1,0 +1,91 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { OldNew } from '@/components/ui/change-row';
+import { useDisplay } from '@/components/ui/display';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { ChangeRow, CopyEndpoints } from '@/lib/api/changes';
+import { formatBytes } from '@/lib/base/format';
+import { useChangePreview } from '@/lib/queries/change-previews';
+import { useCluster } from '@/lib/queries/clusters';
+import type { EventRow } from '@/lib/queries/live-feed';
+import { useClock } from './use-clock';
+
+interface ChangeDetailProps {
+  readonly cluster: string;
+  readonly change: ChangeRow;
+}
+
+const withValues: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete', 'quota', 'reconfig']);
+
+/** Shows the effect of a change: old → new, or the number of znodes of a job. */
+export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
+  const t = useTranslations('changes.detail');
+  const clock = useClock();
+  const { id, at, kind, items, copy, outcome, code, message, recorded } = change;
+  if (copy !== null) return <CopySource cluster={cluster} from={copy.from} count={items ?? 0} />;
+  if (items !== null) return t('znodes', { count: items });
+  if (outcome !== 'done') return <span title={message ?? undefined}>{code}</span>;
+  if (recorded?.sessionEnded === true) return t('sessionEnded');
+  const { since = null, thinned = 0 } = recorded ?? {};
+  const note =
+    since !== null
+      ? t('between', { from: clock(since), to: clock(at) })
+      : thinned > 0
+        ? t('thinned', { count: thinned })
+        : null;
+  return (
+    <span className="flex items-center gap-2">
+      {withValues.has(kind) && <Preview cluster={cluster} id={id} />}
+      {note !== null && (
+        <span title={note} className="min-w-6 shrink-100 truncate text-ink-3">
+          {note}
+        </span>
+      )}
+    </span>
+  );
+}
+
+function Preview({ cluster, id }: { readonly cluster: string; readonly id: number }) {
+  const t = useTranslations('changes.detail.omitted');
+  const preview = useChangePreview(cluster, id);
+  if (preview === null) return null;
+  const { field, before, after, more, omitted } = preview;
+  if (omitted !== undefined) return <span className="truncate text-ink-3">{t(omitted)}</span>;
+  return <OldNew field={field} before={before} after={after} more={more} />;
+}
+
+interface CopySourceProps {
+  readonly cluster: string;
+  readonly from: CopyEndpoints['from'];
+  readonly count: number;
+}
+
+/** The row's subject is the destination, so that a long source cannot push it out of sight. */
+function CopySource({ cluster, from, count }: CopySourceProps) {
+  const t = useTranslations('changes.detail');
+  const label = useCluster(from.cluster)?.label ?? from.cluster;
+  const source = from.cluster === cluster ? from.path : `${label} ${from.path}`;
+  const text = t('copied', { count, source });
+  return (
+    <span title={text}>
+      <VisibleText text={text} />
+    </span>
+  );
+}
+
+/** A watch reports no values, so this shows what the Stat says. */
+export function EventDetail({ row: { event, before } }: { readonly row: EventRow }) {
+  const t = useTranslations('changes.detail');
+  const { locale } = useDisplay();
+  const { kind, stat, folded } = event;
+  const parts: string[] = [];
+  if (stat !== null && (kind === 'dataChanged' || kind === 'created')) {
+    const [from, to] = [before ?? stat, stat].map(({ dataLength }) => formatBytes(dataLength, locale));
+    parts.push(t('version', { version: String(stat.version) }));
+    parts.push(from === to || kind === 'created' ? to! : `${from} → ${to}`);
+  } else if (stat !== null && kind === 'childrenChanged')
+    parts.push(t('children', { count: stat.numChildren }));
+  if (folded > 0) parts.push(t('folded', { count: folded }));
+  return <span className="tnum">{parts.join(' · ')}</span>;
+}

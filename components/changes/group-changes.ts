@@ -1,0 +1,159 @@
+import { minuteMs } from '@/lib/base/duration';
+import { parentPath } from '@/lib/protocol/path';
+import { kindOfEvent, type ChangeItem } from './merge';
+
+/** Groups repeated changes, and the deletions of a subtree, which clients make one znode at a time. Pure. */
+
+export interface ChangeGroup {
+  /** It stays the same while the group grows. */
+  readonly key: string;
+  readonly kind: 'single' | 'repeats' | 'subtree';
+  /** Newest first. The first item of a subtree is its root. */
+  readonly items: readonly [ChangeItem, ...ChangeItem[]];
+  /** The path, or a pattern such as `/queue/item-*` for sequential znodes. */
+  readonly subject: string;
+}
+
+/** A longer pause between two changes ends their group. */
+export const pauseMaxMs = { repeats: 10 * minuteMs, subtree: minuteMs } as const;
+export const repeatsMin = 3;
+
+interface Facts {
+  readonly kind: string | null;
+  readonly path: string;
+  /** The author, the outcome and the reason. A row shows them once, so they are equal within a group. */
+  readonly origin: string;
+  readonly isDeletion: boolean;
+}
+
+/** Returns null for an item that is never grouped. */
+function factsOf(item: ChangeItem): Facts | null {
+  if (item.kind === 'gap') return null;
+  if (item.kind === 'seen') {
+    const { kind, path } = item.row.event;
+    return { kind: kindOfEvent[kind], path, origin: 'watch', isDeletion: kind === 'deleted' };
+  }
+  const { kind, path, items, outcome, recorded, session, name, address, reason, job } = item.change;
+  if (kind === 'gap' || items !== null) return null;
+  const { undoneBy, undone, undoes } = item.change;
+  const undo = [undoneBy !== null, undone?.name, undone?.address, undoes !== null];
+  const isEnded = recorded?.sessionEnded === true;
+  const author = recorded ? [session, recorded.own, recorded.since, isEnded] : [];
+  const origin = JSON.stringify([author, name, address, reason, job, outcome, undo]);
+  return { kind, path, origin, isDeletion: kind === 'delete' && outcome === 'done' && !isEnded };
+}
+
+const pathOf = (item: ChangeItem): string =>
+  item.kind === 'made' ? item.change.path : item.kind === 'seen' ? item.row.event.path : '/';
+
+export const isGap = (item: ChangeItem): boolean =>
+  item.kind === 'gap' || (item.kind === 'made' && item.change.kind === 'gap');
+
+/** Replaces a sequence number, and the random prefix that Curator puts before it. */
+const patternOf = (path: string): string =>
+  /\d{10}$/.test(path) ? `${path.slice(0, -10).replace(/_c_[0-9a-f-]{36}-(?=[^/]*$)/, '*')}*` : path;
+
+type Run = [ChangeItem, ...ChangeItem[]];
+
+const continues = (run: Run | undefined, item: ChangeItem, pauseMs: number): run is Run =>
+  run !== undefined && run.at(-1)!.at - item.at <= pauseMs;
+
+/** Returns a run for each item that is not part of a subtree that was deleted after it. */
+function withSubtrees(items: readonly ChangeItem[]): Run[] {
+  const runs: Run[] = [];
+  const roots = new Map<string, Run>();
+  const rootOf = (item: ChangeItem, { origin, path }: Facts): Run | undefined => {
+    for (let at = path; at.lastIndexOf('/') > 0;) {
+      at = parentPath(at);
+      const run = roots.get(origin + at);
+      if (continues(run, item, pauseMaxMs.subtree)) return run;
+    }
+    return undefined;
+  };
+  for (const item of items) {
+    if (isGap(item)) roots.clear();
+    const facts = factsOf(item);
+    const root = facts?.isDeletion === true ? rootOf(item, facts) : undefined;
+    if (root !== undefined) root.push(item);
+    else {
+      runs.push([item]);
+      if (facts?.isDeletion === true) roots.set(facts.origin + facts.path, runs.at(-1)!);
+    }
+  }
+  return runs;
+}
+
+interface Series {
+  readonly key: string;
+  readonly items: Run;
+}
+
+/** Returns the series of equal changes that each single item belongs to. */
+function seriesOf(runs: readonly Run[]): Map<ChangeItem, Series> {
+  const found = new Map<ChangeItem, Series>();
+  const open = new Map<string, Series>();
+  const counts = new Map<string, number>();
+  for (const [item, ...below] of runs) {
+    if (isGap(item)) open.clear();
+    const facts = below.length > 0 ? null : factsOf(item);
+    if (facts === null) continue;
+    // Only the names of new and deleted znodes follow a pattern: updates of different znodes are not repeats.
+    const path = facts.kind === 'create' || facts.kind === 'delete' ? patternOf(facts.path) : facts.path;
+    const signature = JSON.stringify([facts.kind, path, facts.origin]);
+    const run = open.get(signature)?.items;
+    if (continues(run, item, pauseMaxMs.repeats)) run.push(item);
+    else {
+      counts.set(signature, (counts.get(signature) ?? 0) + 1);
+      open.set(signature, { key: `${signature} ${counts.get(signature)}`, items: [item] });
+    }
+    found.set(item, open.get(signature)!);
+  }
+  return found;
+}
+
+/** Series that are all still running would overtake each other with every refresh, so they get a fixed order. */
+function withSteadyTop(groups: ChangeGroup[]): ChangeGroup[] {
+  let count = 0;
+  let startedAt = -Infinity;
+  for (const { kind, items } of groups) {
+    if (kind !== 'repeats' || items[0].at < startedAt) break;
+    startedAt = Math.max(startedAt, items.at(-1)!.at);
+    count += 1;
+  }
+  const top = groups.slice(0, count).sort((one, other) => (one.key < other.key ? -1 : 1));
+  return [...top, ...groups.slice(count)];
+}
+
+/** Takes items newest first. Each is in exactly one group, which is at the position of its newest item. */
+export function groupChanges(items: readonly ChangeItem[]): ChangeGroup[] {
+  const runs = withSubtrees(items);
+  const series = seriesOf(runs);
+  const groups = runs.flatMap((run): ChangeGroup[] => {
+    const [item] = run;
+    const path = pathOf(item);
+    const repeats = series.get(item);
+    if (repeats === undefined || repeats.items.length < repeatsMin)
+      return [{ key: item.key, kind: run.length > 1 ? 'subtree' : 'single', items: run, subject: path }];
+    if (repeats.items[0] !== item) return [];
+    const subject = repeats.items.every((one) => pathOf(one) === path) ? path : patternOf(path);
+    return [{ key: repeats.key, kind: 'repeats', items: repeats.items, subject }];
+  });
+  return withSteadyTop(groups);
+}
+
+/** Returns an item of an expanded group as a group of its own. */
+export const groupOfOne = (item: ChangeItem): ChangeGroup => ({
+  key: `in ${item.key}`,
+  kind: 'single',
+  items: [item],
+  subject: pathOf(item),
+});
+
+/** Whether a group may have more changes: omitted ones, or some before `loadedFrom`, where the loaded part begins. */
+export function mayHaveMore({ kind, items }: ChangeGroup, loadedFrom: number | null): boolean {
+  if (kind === 'single') return false;
+  if (items.some((item) => item.kind === 'made' && (item.change.recorded?.thinned ?? 0) > 0)) return true;
+  // A subtree is deleted at once, so it ended long ago unless its oldest deletion is at the edge.
+  const reachMs = kind === 'repeats' ? pauseMaxMs.repeats : 1_000;
+  return loadedFrom !== null && items.at(-1)!.at - loadedFrom <= reachMs;
+}

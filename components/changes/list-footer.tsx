@@ -1,0 +1,49 @@
+'use client';
+
+import type { ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { Time } from '@/components/ui/time';
+import type { useChanges } from '@/lib/queries/changes';
+import { isGap } from './group-changes';
+import type { ChangeItem } from './merge';
+
+export interface ListFooterProps {
+  readonly items: readonly ChangeItem[];
+  readonly query: ReturnType<typeof useChanges>;
+  /** The start of the recorded history, or null without one. */
+  readonly since: number | null;
+  /** The list is not updated, because it is scrolled. */
+  readonly isHeld: boolean;
+  /** The number of watch events that newer ones evicted. */
+  readonly evicted?: number;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** Says how many changes a list has and how far back they go, and loads older ones. */
+export function ListFooter({ items, query, since, isHeld, evicted = 0, children }: ListFooterProps) {
+  const t = useTranslations('changes.footer');
+  const { hasNextPage, isFetchingNextPage } = query;
+  const page = query.data?.pages[0];
+  const count = items.filter((item) => !isGap(item)).length;
+  return (
+    <footer className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5 text-xs text-ink-3">
+      <span className="tnum text-ink-2">{page && t(hasNextPage ? 'newest' : 'count', { count })}</span>
+      <span className="min-w-0 flex-1 basis-24 truncate">
+        {isHeld ? t('held') : since !== null && t.rich('since', { time: () => <Time at={since} /> })}
+      </span>
+      {evicted > 0 && <span>{t('evicted', { count: evicted })}</span>}
+      {!hasNextPage && (page?.kept?.dropped ?? 0) > 0 && <span>{t('dropped')}</span>}
+      {page?.durable === false && <span className="text-warn-text">{t('notDurable')}</span>}
+      <span className="ml-auto flex gap-2">
+        {children}
+        {hasNextPage && (
+          <Button busy={isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+            {t('older')}
+          </Button>
+        )}
+      </span>
+    </footer>
+  );
+}

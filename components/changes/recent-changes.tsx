@@ -1,0 +1,76 @@
+'use client';
+
+import { History } from 'lucide-react';
+import { useMemo } from 'react';
+import { useTranslations } from 'use-intl';
+import { ChangeRows } from '@/components/ui/change-row';
+import { Skeleton } from '@/components/ui/panel';
+import { CompactEmptyState, ErrorNote } from '@/components/ui/states';
+import { changesPageMax } from '@/lib/api/limits';
+import { refreshEvery } from '@/lib/base/refresh';
+import { useNewestChanges } from '@/lib/queries/changes';
+import { pagePaths } from '@/lib/queries/paths';
+import { useRefreshChoice } from '@/lib/queries/refresh';
+import { groupChanges, mayHaveMore } from './group-changes';
+import { GroupRow } from './group-row';
+import { madeItem } from './merge';
+
+const pollMs = 10_000;
+
+export interface RecentChangesProps {
+  readonly cluster: string;
+  /** The number of rows, after grouping. */
+  readonly limit: number;
+  /** Only the changes of this session, or of the clients at this address. */
+  readonly session?: string | undefined;
+  readonly address?: string | undefined;
+}
+
+/** Lists the newest changes, for a panel of another page. Each row links to its details. */
+export function RecentChanges({ cluster, limit, session, address }: RecentChangesProps) {
+  const t = useTranslations('changes');
+  const everyMs = refreshEvery(useRefreshChoice(), pollMs);
+  const filter = { by: 'all', session, client: address } as const;
+  const query = useNewestChanges(cluster, filter, changesPageMax, { again: () => everyMs });
+  const { data } = query;
+  const groups = useMemo(() => groupChanges(data?.changes.map(madeItem) ?? []), [data]);
+  if (data === undefined) {
+    if (query.error === null) return <RowsSkeleton count={limit} />;
+    return <ErrorNote error={query.error} onRetry={() => void query.refetch()} className="m-3" />;
+  }
+  if (groups.length === 0)
+    return (
+      <CompactEmptyState icon={History} title={t('recent.empty')}>
+        {/* Only a recorded history has a certainty. */}
+        {data.certainty === undefined ? t('recent.notRecorded') : undefined}
+      </CompactEmptyState>
+    );
+  const loadedFrom = data.more ? (data.changes.at(-1)?.at ?? null) : null;
+  return (
+    <ChangeRows label={t('recent.title')} items={groups.slice(0, limit)} itemKey={({ key }) => key}>
+      {(group) => (
+        <GroupRow
+          cluster={cluster}
+          group={group}
+          without={session === undefined ? undefined : 'who'}
+          hasMore={mayHaveMore(group, loadedFrom)}
+          href={
+            group.items[0].kind === 'made' ? pagePaths.change(cluster, group.items[0].change.id) : undefined
+          }
+        />
+      )}
+    </ChangeRows>
+  );
+}
+
+export function RowsSkeleton({ count }: { readonly count: number }) {
+  return (
+    <div className="@container divide-y divide-line">
+      {Array.from({ length: count }, (_, index) => (
+        <div key={index} className="box-content flex h-13 items-center px-3 @min-[880px]:h-8">
+          <Skeleton className="h-4 w-full" />
+        </div>
+      ))}
+    </div>
+  );
+}

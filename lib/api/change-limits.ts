@@ -1,0 +1,2 @@
+/** Separate from the schemas, so that the browser does not load their parser. */
+export const previewIdsMax = 30;

@@ -1,0 +1,62 @@
+import 'server-only';
+import type { ChangeKind, ChangeRow } from '@/lib/api/changes';
+import { isEphemeral } from '@/lib/protocol/owners';
+import { journalDatabase } from '../databases/journal-database';
+import { columns, rowOf, type StoredRow } from './journal-store';
+
+/** Reads facts about journal entries without loading their values. */
+
+function rowWhere(where: string, ...values: readonly (string | number)[]): ChangeRow | null {
+  const select = journalDatabase().prepare(`SELECT ${columns} FROM changes c WHERE ${where}`);
+  const row = select.get(...values) as StoredRow | undefined;
+  return row === undefined ? null : rowOf(row);
+}
+
+export const journalRow = (cluster: string, id: number): ChangeRow | null =>
+  rowWhere('c.cluster = ? AND c.id = ?', cluster, id);
+
+/** Only large images are compressed, and stored as blobs. */
+export function hasLargeImage(id: number): boolean {
+  const large = `SELECT 1 FROM changes WHERE id = ? AND 'blob' IN (typeof(before), typeof(after))`;
+  return journalDatabase().prepare(large).get(id) !== undefined;
+}
+
+/** A znode with a large value is not checked, and counts as persistent. */
+export function isOfEphemeral(id: number): boolean {
+  const owner = (image: string): string =>
+    `CASE typeof(${image}) WHEN 'text' THEN json_extract(${image}, '$.ephemeralOwner') END`;
+  const row = journalDatabase()
+    .prepare(`SELECT coalesce(${owner('after')}, ${owner('before')}) AS owner FROM changes WHERE id = ?`)
+    .get(id) as { owner: string | null } | undefined;
+  return isEphemeral(BigInt(row?.owner ?? '0x0'));
+}
+
+/** Returns the kind of a job. Its summary row is its first entry, unless that was evicted. */
+export function kindOfJob(job: string): ChangeKind | null {
+  const first = journalDatabase()
+    .prepare('SELECT kind, head FROM changes WHERE job = ? ORDER BY id LIMIT 1')
+    .get(job) as { kind: ChangeKind; head: 0 | 1 } | undefined;
+  return first?.head === 1 ? first.kind : null;
+}
+
+/** The number of later entries of a znode that are searched for an undo. */
+const laterEntriesMax = 200;
+
+/**
+ * Returns the write of an `undoChanges` job that covers this change. It names only the oldest change that it undid,
+ * but it also undid the later ones of that znode. A new value does not undo a change of the ACL, and the reverse.
+ */
+export function coveringUndo(cluster: string, { id, path, kind }: ChangeRow): ChangeRow | null {
+  const later = `SELECT id FROM changes WHERE cluster = ? AND path = ? AND id > ? ORDER BY id LIMIT ${laterEntriesMax}`;
+  const covers = `c.undoes <= ? AND c.head = 0 AND c.outcome = 'done' AND c.kind <> ?`;
+  const other = kind === 'acl' ? 'set' : 'acl';
+  const undo = rowWhere(
+    `c.id IN (${later}) AND ${covers} ORDER BY c.id LIMIT 1`,
+    cluster,
+    path,
+    id,
+    id,
+    other,
+  );
+  return undo !== null && kindOfJob(undo.job ?? '') === 'undoChanges' ? undo : null;
+}

@@ -1,0 +1,40 @@
+import 'server-only';
+import { shownKinds, type ChangeRow } from '@/lib/api/changes';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
+import { coveringUndo, journalRow, kindOfJob } from '@/lib/services/core/journal/change-facts';
+import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { visibleChange } from '@/lib/services/core/journal/visible-changes';
+import { rowOf } from '../recorder/recorded-rows';
+import { journalEntryOf } from './own-rows';
+
+/** Connects a change with the job that made it, and with the change that undid it. */
+
+function undoOf(cluster: string, row: ChangeRow): ChangeRow | null {
+  if (row.undoneBy !== null) return journalRow(cluster, row.undoneBy);
+  const isSingle = (shownKinds as readonly string[]).includes(row.kind);
+  return isSingle && row.outcome === 'done' ? coveringUndo(cluster, row) : null;
+}
+
+export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
+  const undo = undoOf(cluster, row);
+  const seen = undo && visibleChange(cluster, undo);
+  const jobKind = row.job !== null && row.items === null ? kindOfJob(row.job) : null;
+  return {
+    ...row,
+    ...(seen !== null && {
+      undoneBy: seen.id,
+      undone: { at: seen.at, name: seen.name, address: seen.address },
+    }),
+    ...(jobKind !== null && { jobKind }),
+  };
+}
+
+/** A change of this console has one id in the journal and one in the history. Returns the lower one. */
+export function listedIdOf(cluster: ClusterSettings, recordedId: number): number {
+  const change = recordedHistoryOf(cluster).get(recordedId);
+  const row = change !== null && isOwnSession(cluster.id, change.session) ? rowOf(cluster, change) : null;
+  const own = row && journalEntryOf(cluster, row)?.row;
+  // The summary row of a job stands for other znodes too.
+  return own?.items === null ? Math.min(own.id, recordedId) : recordedId;
+}
