@@ -74,10 +74,10 @@ export function summaryCharts(members: Members): SummaryChart[] {
 /** The number of znodes from which a change counts as large. */
 const largeChangeMin = 100;
 
-/** Whether an entry is an election, a restart or a large change. With `member`, restarts of others do not count. */
+/** Whether an entry is an election, a restart, an outage or a large change. With `member`, outages of others do not count. */
 export function isMarked(entry: TimelineEntry, member: string | undefined): boolean {
   if (entry.kind === 'change') return (entry.change.items ?? 0) >= largeChangeMin;
-  if (entry.kind !== 'member') return entry.kind === 'leader';
+  if (entry.kind !== 'member') return ['leader', 'restart', 'deletion'].includes(entry.kind);
   return entry.what !== 'role' && (member === undefined || (entry.member ?? member) === member);
 }
 

@@ -1,0 +1,175 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import {
+  drawnRange,
+  memberLineStyles,
+  tickLabel,
+  timeTicks,
+  toggledMembers,
+  valueAt,
+  type Unit,
+} from '@/components/metrics/chart-data';
+import { matchingKeys, parseChartedKeys } from '@/components/metrics/charted-keys';
+import { markGroups, summaryCharts } from '@/components/metrics/summary-data';
+import { axisLabel, valueAxis } from '@/components/metrics/value-axis';
+import { parseZoom, zoomBetween, zoomText } from '@/components/metrics/zoom';
+import { windowOf, type MetricsResponse } from '@/lib/api/metrics';
+import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
+
+const noon = Date.UTC(2026, 10, 22, 12);
+
+describe('the value axis', () => {
+  const labels = (high: number, unit: Unit) => {
+    const axis = valueAxis([high], unit, 4);
+    return axis.ticks.map((tick) => axisLabel(tick, axis, 'en'));
+  };
+
+  test('labels are round, and whole for counts', () => {
+    expect(labels(27, 'ms')).toEqual(['0', '10', '20', '30']);
+    expect(labels(0.27, 'ms')).toEqual(['0', '0.1', '0.2', '0.3']);
+    expect(labels(1, 'count')).toEqual(['0', '1']);
+    expect(labels(0, 'count')).toEqual(['0', '1']);
+    expect(labels(1_400, 'count')).toEqual(['0', '500', '1K', '1.5K']);
+    expect(labels(1_400_000, 'bytes')).toEqual(['0', '0.5 MiB', '1 MiB', '1.5 MiB']);
+    expect(labels(50_000, 'bytes')).toEqual(['0', '20 KiB', '40 KiB', '60 KiB']);
+  });
+
+  test('it covers zero and every value with a few round steps', () => {
+    const value = fc.tuple(fc.integer({ min: -999, max: 9_999 }), fc.integer({ min: -9, max: 15 }));
+    const units = fc.constantFrom<Unit>('ms', 'count', 'bytes', 'number');
+    fc.assert(
+      fc.property(fc.array(value), units, fc.integer({ min: 2, max: 8 }), (pairs, unit, intervalsMax) => {
+        const values = pairs.map(([digits, exponent]) => Number(`${digits}e${exponent}`));
+        const { ticks, scale } = valueAxis(values, unit, intervalsMax);
+        expect(ticks.length).toBeGreaterThan(1);
+        expect(ticks.length).toBeLessThanOrEqual(intervalsMax + 1);
+        expect(ticks).toContain(0);
+        expect(values.filter((one) => one < ticks[0]! || one > ticks.at(-1)!)).toEqual([]);
+        expect(((ticks[1]! - ticks[0]!) / scale).toExponential(3)).toMatch(/^[125]\.000e/);
+      }),
+    );
+  });
+});
+
+describe('the time axis', () => {
+  const labels = (spanMs: number) => {
+    const ticks = timeTicks(noon + 1, noon + spanMs, 4, 0);
+    return ticks.map((at) => tickLabel(at, ticks, 'en', 'utc'));
+  };
+
+  test('labels are as precise as the range needs', () => {
+    expect(labels(minuteMs)).toEqual(['12:00:15', '12:00:30', '12:00:45', '12:01:00']);
+    expect(labels(hourMs)).toEqual(['12:15', '12:30', '12:45', '13:00']);
+    expect(labels(dayMs)).toEqual(['18:00', '11-23', '06:00', '12:00']);
+    expect(labels(4 * dayMs)).toEqual(['11-23', '11-24', '11-25', '11-26']);
+  });
+
+  test('it starts at the first value only if the history begins within the range', () => {
+    const members = [{ name: 'a', series: { znodes: [null, 5, 5] } }];
+    const metrics = { from: 10, to: 35, stepMs: 10, times: [10, 20, 30], members };
+    expect(drawnRange({ ...metrics, oldest: 20 } as MetricsResponse)).toEqual({ from: 20, to: 35 });
+    expect(drawnRange({ ...metrics, oldest: 1 } as MetricsResponse)).toEqual({ from: 10, to: 35 });
+  });
+
+  test('a time long before the first point has no value', () => {
+    expect([85, 95].map((at) => valueAt([100, 110], [1, 2], at))).toEqual([null, 1]);
+  });
+});
+
+describe('the address', () => {
+  test('every zoom survives it, and the API accepts it', () => {
+    const time = fc.double({ min: noon - 90 * dayMs, max: noon + 90 * dayMs, noNaN: true });
+    fc.assert(
+      fc.property(time, time, (one, other) => {
+        const zoom = zoomBetween(one, other, noon);
+        expect(parseZoom(zoomText(zoom))).toEqual(zoom);
+        expect(windowOf({ range: '5m', ...zoom }, noon)).toEqual(zoom);
+        expect(zoom.to).toBeLessThanOrEqual(noon);
+      }),
+    );
+    expect(zoomBetween(noon, noon - minuteMs, noon + hourMs)).toEqual({ from: noon - minuteMs, to: noon });
+  });
+
+  test('malformed zooms and keys are ignored', () => {
+    expect(['', '5', '9-3', '0-3', `1-${noon}`].map(parseZoom)).toEqual([null, null, null, null, null]);
+    expect(parseChartedKeys(['zk_a', 'value:zk_b', 'rate:zk_b', 'rate:'])).toEqual([
+      { name: 'zk_b', mode: 'rate' },
+    ]);
+  });
+});
+
+test('the search for keys takes words in any order, and puts the exact name first', () => {
+  const keys = ['zk_learner_commit_received_count', 'zk_commit_count', 'zk_uptime'].map((name) => ({ name }));
+  expect(matchingKeys(keys, 'Count commit')).toEqual([keys[0], keys[1]]);
+  expect(matchingKeys(keys, 'commit count')).toEqual([keys[1], keys[0]]);
+});
+
+describe('legends', () => {
+  test.each([
+    [
+      ['zk1.example.com:2181', 'zk2.example.com:2181'],
+      ['zk1', 'zk2'],
+    ],
+    [
+      ['zk.a.com:2181', 'zk.b.com:2181'],
+      ['zk.a.com', 'zk.b.com'],
+    ],
+    [
+      ['10.0.0.1:2181', '11.0.0.1:2181'],
+      ['10.0.0.1', '11.0.0.1'],
+    ],
+    [
+      ['zk.a.com:2181', 'zk.a.com:2182'],
+      ['zk.a.com:2181', 'zk.a.com:2182'],
+    ],
+    [['zk1:2181'], ['zk1:2181']],
+  ])('%j are named %j', (names, labels) => {
+    expect(memberLineStyles(names).map(({ label }) => label)).toEqual(labels);
+  });
+
+  test('hiding the last member shows all', () => {
+    const all = [{ name: 'a' }, { name: 'b' }];
+    expect(toggledMembers(all, ['a', 'b'], 'a')).toEqual(['b']);
+    expect(toggledMembers(all, ['b'], 'a')).toBeNull();
+    expect(toggledMembers(all, ['b'], 'b')).toBeNull();
+  });
+});
+
+describe('summary charts', () => {
+  const chartsOf = (...all: MetricsResponse['members'][number]['series'][]) =>
+    summaryCharts(all.map((series, index) => ({ name: `zk${index}`, series })));
+
+  test('connections add up, znodes do not, and a gap stays a gap', () => {
+    const [, , connections, znodes] = chartsOf(
+      { connections: [1, 2, null], znodes: [7, 8, null] },
+      { connections: [4, null, null], znodes: [7, 9, null] },
+    );
+    expect(connections!.lines.map(({ values }) => values)).toEqual([[5, 2, null]]);
+    expect(znodes!.lines.map(({ values }) => values)).toEqual([[7, 9, null]]);
+  });
+
+  test('latency is labelled as what the members report', () => {
+    const latency = (series: Parameters<typeof chartsOf>[0]) => {
+      const { id, lines } = chartsOf(series)[1]!;
+      return [id, ...lines.map(({ label }) => label)];
+    };
+    const reads = { readP50: [1], readP99: [2] };
+    expect(latency({ ...reads, updateP50: [3], updateP99: [9], updateMean: [4] })).toEqual([
+      'updates',
+      'p50',
+      'p99',
+      'mean',
+    ]);
+    expect(latency({ ...reads, updateP50: [0], updateP99: [0] })).toEqual(['reads', 'p50', 'p99']);
+    expect(latency({ latencyAvg: [1], latencyMax: [9] })).toEqual(['latency', 'average', 'most']);
+  });
+
+  test('marks that would overlap share a link', () => {
+    const groups = markGroups(
+      [55, 200, 10, 19, 20].map((at) => ({ at })),
+      { from: 0, to: 100 },
+      0.1,
+    );
+    expect(groups.map((group) => group.map(({ at }) => at))).toEqual([[10, 19], [20], [55]]);
+  });
+});

@@ -1,0 +1,59 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { chartsQuery, windowOf, type ChartsQuery } from '@/lib/api/metrics';
+import { dayMs, minuteMs } from '@/lib/base/duration';
+import { openDatabase } from '@/lib/services/core/databases/database';
+import { readMetrics } from '@/lib/services/ensemble/metrics/metrics';
+import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
+
+const start = Date.UTC(2026, 10, 22, 12, 0, 3);
+const now = start + 2 * minuteMs;
+
+/** Reads a cluster that has been sampled for two minutes. Each sample has one znode more. */
+function read(query: ChartsQuery) {
+  const db = openDatabase(':memory:');
+  onTestFinished(() => void db.close());
+  const rows = Array.from({ length: 12 }, (_, index) => ({
+    at: start + index * 10_000,
+    member: 'zk1:2181',
+    sample: { znodes: index, watches: 1 },
+  }));
+  new SampleStore(db).add('main', rows);
+  const cluster = { id: 'main', members: [{ host: 'zk1', port: 2181 }] };
+  const reply = readMetrics(db, cluster, query, { now, sampleEveryMs: 10_000 });
+  return { ...reply, series: reply.members[0]!.series };
+}
+
+test('a fitted week of a young cluster has every sample, from the first on', () => {
+  expect(read({ range: '7d' }).from).toBe(now - 7 * dayMs);
+  expect(read({ range: '7d', fit: 'true' }).series.znodes).toEqual([
+    0,
+    1,
+    2,
+    3,
+    4,
+    5,
+    6,
+    7,
+    8,
+    9,
+    10,
+    11,
+    null,
+  ]);
+});
+
+test('a range before the first sample is not fitted', () => {
+  expect(read({ range: '5m', to: start - 1, fit: 'true' }).from).toBe(start - 1 - 5 * minuteMs);
+});
+
+test('from replaces the range, and series selects', () => {
+  const zoomed = read({ range: '7d', from: start + 15_000, to: start + 45_000, series: 'znodes' });
+  expect(zoomed.series).toEqual({ znodes: [2, 3, 4] });
+  expect(read({ range: '5m', series: '' }).series).toEqual({});
+});
+
+test('an empty, reversed or too long range and an unknown series are rejected', () => {
+  for (const from of [now, now + 1, now - 30 * dayMs - 1])
+    expect(() => windowOf({ range: '5m', from }, now)).toThrow('from must be before to');
+  expect(chartsQuery.safeParse({ series: 'znodes,nothing' }).success).toBe(false);
+});
