@@ -1,14 +1,17 @@
 'use client';
 
-import { Lock } from 'lucide-react';
+import { Lock, SearchX } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
+import { useNameSearch } from '@/components/clients/use-name-search';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
+import { SearchInput } from '@/components/ui/input';
 import { NodeName } from '@/components/ui/node-name';
-import { Panel } from '@/components/ui/panel';
+import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Since, Unknown } from '@/components/ui/values';
@@ -17,8 +20,10 @@ import { sequenceNearEnd } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
 import { Deadlock } from './deadlock';
 import { LongWait } from './long-wait';
+import { matchingLocks } from './matching-locks';
 import { OwnerCell, SessionEnd } from './owner-cell';
 import type { LockRelease } from './release';
+import { useLocksUrlState } from './use-locks-url-state';
 
 export interface LockListProps {
   readonly cluster: string;
@@ -32,8 +37,12 @@ export interface LockListProps {
 export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
   const t = useTranslations('locks');
   const { locale } = useDisplay();
-  const locks = list.locks.filter(({ kind }) => kind !== 'member');
-  const groups = list.locks.filter(({ kind }) => kind === 'member');
+  const { q, setQ } = useLocksUrlState();
+  const { namesOf, isPending } = useNameSearch(cluster, q);
+  const matching = matchingLocks(list.locks, q, namesOf);
+  const total = list.locks.filter(({ kind }) => kind !== 'member').length;
+  const locks = matching.filter(({ kind }) => kind !== 'member');
+  const groups = matching.filter(({ kind }) => kind === 'member');
   const lockColumns = useLockColumns(cluster, onOpen, onRelease);
   const path = usePathColumn(onOpen);
   const groupColumns = useMemo(
@@ -51,16 +60,38 @@ export function LockList({ cluster, list, onOpen, onRelease }: LockListProps) {
   const rowKey = (row: LockRow) => `${row.path} ${row.family} ${row.kind}`;
   return (
     <>
-      <Panel flush title={t('locks')} note={t('found', { count: locks.length })}>
+      <Panel flush>
+        {list.locks.length > 0 && (
+          <div className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5">
+            <SearchInput
+              label={t('filter')}
+              value={q}
+              onChange={(event) => setQ(event.target.value)}
+              className="w-full max-w-80"
+            />
+            <span role="status" className="tnum text-xs text-ink-3">
+              {t(locks.length === total ? 'countAll' : 'count', { shown: locks.length, total })}
+            </span>
+          </div>
+        )}
         {list.deadlocks.map((cycle) => (
-          <Deadlock key={cycle.map(({ session }) => session).join()} cycle={cycle} />
+          <Deadlock cluster={cluster} key={cycle.map(({ session }) => session).join()} cycle={cycle} />
         ))}
-        {locks.length === 0 ? (
+        {total === 0 ? (
           <EmptyState icon={Lock} title={t('noLocks')}>
             {t('noLocksNext')}
           </EmptyState>
+        ) : locks.length === 0 ? (
+          isPending ? (
+            <Skeleton className="m-3 h-24" />
+          ) : (
+            <EmptyState
+              icon={SearchX}
+              title={<span className="wrap-anywhere">{t('noMatch', { filter: q })}</span>}
+            />
+          )
         ) : (
-          <Table label={t('locks')} columns={lockColumns} rows={locks} rowKey={rowKey} />
+          <Table label={t('title')} columns={lockColumns} rows={locks} rowKey={rowKey} />
         )}
         {list.locks.length < list.total && (
           <p className="border-t border-line px-3 py-1.5 text-xs text-ink-3">
@@ -86,9 +117,9 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
   return useMemo(
     () => ({
       key: 'path',
-      head: t('columns.lock'),
+      head: t('columns.node'),
       className: 'max-w-40 sm:max-w-96',
-      cell: ({ path, kind, family, holder, numbersUsed, longWait }) => (
+      cell: ({ path, kind, use, family, holder, numbersUsed, longWait }) => (
         <>
           <button
             type="button"
@@ -100,7 +131,7 @@ function usePathColumn(onOpen: (path: string) => void): Column<LockRow> {
             <NodeName name={kind === 'leader' ? joinPath(path, holder.name) : path} />
           </button>
           <span className="block text-xs text-ink-3">
-            {t(`kinds.${kind}`)}
+            {t(`kinds.${use}`)}
             {family !== 'plain' && ` · ${t(`families.${family}`)}`}
           </span>
           {longWait !== null && <LongWait since={longWait} />}
@@ -126,8 +157,9 @@ function useLockColumns(
   return useMemo((): readonly Column<LockRow>[] => {
     const release: Column<LockRow> = {
       key: 'release',
-      head: t('columns.action'),
+      head: <span className="sr-only">{t('columns.action')}</span>,
       numeric: true,
+      phone: 'aside',
       cell: (row) => (
         <Button
           aria-label={t('release.of', { path: row.path })}
@@ -135,7 +167,7 @@ function useLockColumns(
             onRelease?.({
               path: row.path,
               holder: row.holder,
-              next: row.next.map(({ address, session }) => address ?? session),
+              next: row.next,
               waiting: row.waiting,
             })
           }
@@ -167,22 +199,26 @@ function useLockColumns(
       {
         key: 'ends',
         head: t('columns.ends'),
+        phone: 'hidden',
         className: 'text-xs',
         cell: ({ holder }) => <SessionEnd owner={holder} />,
       },
       {
         key: 'next',
         head: t('columns.next'),
-        className: 'text-xs',
+        phone: 'hidden',
+        className: 'max-w-56',
         cell: ({ next, waiting }) =>
           waiting === 0 ? (
-            <span className="text-ink-3">{t('nobodyWaits')}</span>
+            <span className="text-xs text-ink-3">{t('nobodyWaits')}</span>
           ) : (
             <>
-              <span className="block font-mono break-all">
-                {next.map(({ address, session }) => address ?? session).join(', ')}
-              </span>
-              <span className="text-ink-3">{t('waitingCount', { count: waiting })}</span>
+              {next.slice(0, 2).map(({ session, address }, index) => (
+                <span key={index} className="block py-0.5">
+                  <ClientName cluster={cluster} session={session} address={address} />
+                </span>
+              ))}
+              <span className="text-xs text-ink-3">{t('waitingCount', { count: waiting })}</span>
             </>
           ),
       },

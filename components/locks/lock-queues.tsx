@@ -1,6 +1,6 @@
 'use client';
 
-import { ArrowLeft, EyeOff, ListOrdered, RotateCw } from 'lucide-react';
+import { ArrowLeft, EyeOff, ListOrdered } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
@@ -11,11 +11,13 @@ import { formatNumber } from '@/lib/base/format';
 import { NodeName } from '@/components/ui/node-name';
 import { SequenceLimitNote } from '@/components/ui/sequence-limit-note';
 import { Panel } from '@/components/ui/panel';
-import { useAgo } from '@/components/ui/reading-notes';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
+import { Time } from '@/components/ui/time';
 import { Since, Unknown } from '@/components/ui/values';
 import type { LockEntry, LockQueue, LocksResponse } from '@/lib/api/locks';
+import { mayWarn } from '@/lib/base/readings';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen, useWatchesBytes } from '@/lib/queries/read-on-open';
@@ -29,6 +31,7 @@ export interface LockQueuesProps {
   readonly locks: LocksResponse;
   /** Search results are already shown above, so do not suggest a search. */
   readonly searched: boolean;
+  readonly busy: boolean;
   readonly onRefresh: () => void;
   readonly onBack: () => void;
   /** Null if the cluster does not allow changes. */
@@ -36,16 +39,14 @@ export interface LockQueuesProps {
 }
 
 export function LockQueues(props: LockQueuesProps) {
-  const { cluster, locks, searched, onRefresh, onBack, onRelease } = props;
+  const { cluster, locks, searched, busy, onRefresh, onBack, onRelease } = props;
   const t = useTranslations('locks');
-  const common = useTranslations('common');
   const words = useTranslations('sessions');
   const watches = useReadWatches(cluster);
   const waits = locks.queues.some(({ entries }) => entries.some(({ waitsFor }) => waitsFor !== null));
   const bytes = useWatchesBytes(cluster);
   const needsConfirmation = useReadOnOpen(watches, cluster, waits ? bytes : undefined);
   const { locale } = useDisplay();
-  const ago = useAgo();
   const entries = locks.queues.reduce((sum, queue) => sum + queue.entries.length, 0);
   return (
     <>
@@ -58,26 +59,20 @@ export function LockQueues(props: LockQueuesProps) {
             <NodeName name={locks.path} />
           </Link>
         </h2>
-        <span className="tnum text-xs text-ink-3">
-          {t('readAgo', { ago: ago(locks.at) })}
-          {locks.sessionsAt !== null && ` · ${t('sessionsAgo', { ago: ago(locks.sessionsAt) })}`}
-          {locks.watchesAt !== null && ` · ${t('watchesAgo', { ago: ago(locks.watchesAt) })}`}
-        </span>
-        <span className="ml-auto flex flex-wrap gap-2">
+        <span className="ml-auto flex flex-wrap items-center gap-2">
           {needsConfirmation && (
             <Button busy={watches.isPending} title={words('watches.cost')} onClick={() => watches.mutate()}>
               {t('readWatches')}
             </Button>
           )}
-          <Button
-            icon={RotateCw}
-            onClick={() => {
+          <RefreshControl
+            at={locks.at}
+            busy={busy}
+            onRefresh={() => {
               onRefresh();
               if (waits && !needsConfirmation) watches.mutate();
             }}
-          >
-            {common('refresh')}
-          </Button>
+          />
         </span>
       </div>
       <SequenceLimitNote used={locks.numbersUsed} className="rounded-base" />
@@ -91,6 +86,11 @@ export function LockQueues(props: LockQueuesProps) {
           onRelease={onRelease}
         />
       ))}
+      {locks.queues.length > 0 && locks.sessionsAt !== null && !mayWarn(locks.sessionsAt, locks.at) && (
+        <p className="text-xs text-ink-3">
+          {t.rich('sessionsAt', { time: () => <Time at={locks.sessionsAt!} /> })}
+        </p>
+      )}
       {locks.queues.length === 0 && (
         <EmptyState icon={ListOrdered} title={t('none', { path: locks.path })}>
           {t('noneNext', { count: locks.children })} {!searched && t('noneSearch')}
@@ -115,7 +115,11 @@ interface QueueProps {
   readonly onRelease: LockQueuesProps['onRelease'];
 }
 
-const queuedKinds = new Set(['lock', 'readWrite', 'latch', 'plain']);
+/** Only two recipes prove an election. For the others, the note says that the path suggests it. */
+function noteOf({ kind, use }: LockQueue) {
+  if (kind === 'latch' || kind === 'leader') return kind;
+  return use === 'lock' && kind === 'readWrite' ? 'exclusive' : use;
+}
 
 function QueuePanel(props: QueueProps) {
   const { queue } = props;
@@ -123,14 +127,12 @@ function QueuePanel(props: QueueProps) {
   const holders = queue.entries.filter(({ holds }) => holds);
   const columns = useColumns(props);
   const counts = { holders: holders.length, waiting: queue.entries.length - holders.length };
-  // If there are other holders, no waiter takes over when one holder leaves.
-  const describedHolders = holders.filter(({ next }) => next.length > 0 || counts.waiting === 0);
   return (
     <Panel
       flush
       title={
         <>
-          {t(`kinds.${queue.kind}`)}{' '}
+          {t(`kinds.${queue.use}`)}{' '}
           <span className="font-normal text-ink-2">{t(`families.${queue.family}`)}</span>
         </>
       }
@@ -138,26 +140,15 @@ function QueuePanel(props: QueueProps) {
     >
       <p className="flex flex-wrap items-center gap-2 border-b border-line px-3 py-1.5 text-xs text-ink-2">
         {queue.longWait !== null && <LongWait since={queue.longWait} />}
-        {t(`kindNotes.${queue.kind}`)}
+        {t(`kindNotes.${noteOf(queue)}`)}
       </p>
       <Table
-        label={t(`kinds.${queue.kind}`)}
+        label={t(`kinds.${queue.use}`)}
         columns={columns}
         rows={queue.entries}
         rowKey={({ name }) => name}
         className="max-h-[max(320px,calc(100dvh-300px))]"
       />
-      {queuedKinds.has(queue.kind) && (
-        <ul className="border-t border-line px-3 py-1.5 text-xs text-ink-2">
-          {describedHolders.slice(0, 5).map(({ name, next }) => (
-            <li key={name} className="wrap-anywhere">
-              {next.length === 0
-                ? t('nextNobody', { name })
-                : t('next', { name, next: next.slice(0, 10).join(', ') })}
-            </li>
-          ))}
-        </ul>
-      )}
     </Panel>
   );
 }
@@ -171,14 +162,16 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
     const watches: Column<LockEntry> = {
       key: 'watches',
       head: t('columns.watches'),
+      phone: 'hidden',
       className: 'text-xs',
       cell: (entry) => <WatchCell entry={entry} />,
     };
     const byName = new Map(queue.entries.map((entry) => [entry.name, entry]));
     const release: Column<LockEntry> = {
       key: 'release',
-      head: t('columns.action'),
+      head: <span className="sr-only">{t('columns.action')}</span>,
       numeric: true,
+      phone: 'aside',
       cell: (entry) =>
         entry.holds && (
           <Button
@@ -186,7 +179,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
               onRelease?.({
                 path,
                 holder: entry,
-                next: entry.next.map((name) => byName.get(name)?.address ?? name),
+                next: entry.next.flatMap((name) => byName.get(name) ?? []),
                 waiting: queue.entries.filter(({ holds }) => !holds).length,
               })
             }
@@ -207,12 +200,12 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
               {queue.kind === 'member'
                 ? t('serves')
                 : holds
-                  ? t('holds')
+                  ? t(queue.use === 'election' ? 'leads' : 'holds')
                   : next.has(name)
                     ? t('isNext')
                     : t('waits')}
             </Badge>
-            {queue.kind === 'readWrite' && (
+            {queue.use === 'readWrite' && (
               <span className="text-xs text-ink-2">{reads ? t('reads') : t('writes')}</span>
             )}
           </span>
@@ -221,13 +214,15 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
       {
         key: 'client',
         head: t('columns.client'),
+        phone: 'title',
         cell: (entry) => (
-          <OwnerCell cluster={cluster} owner={entry} value={entry.value} hidden={entry.hidden} />
+          <OwnerCell detailed cluster={cluster} owner={entry} value={entry.value} hidden={entry.hidden} />
         ),
       },
       {
         key: 'node',
         head: t('columns.node'),
+        phone: 'hidden',
         className: 'max-w-72',
         cell: ({ name }) => (
           <Link href={pagePaths.tree(cluster, joinPath(path, name))} className="link block">

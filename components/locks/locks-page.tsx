@@ -4,19 +4,17 @@ import { Lock } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
 import { Term } from '@/components/terms/term';
-import { useDisplay } from '@/components/ui/display';
-import { formatBytes } from '@/lib/base/format';
-import { OnRequest, ReadButton } from '@/components/ui/on-request';
+import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
-import { ReadAgo, ReadingNotes } from '@/components/ui/reading-notes';
+import { ReadingNotes } from '@/components/ui/reading-notes';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { ReadingSource } from '@/lib/api/reading';
-import { ownReadBytesMax } from '@/lib/base/readings';
 import { useCluster } from '@/lib/queries/clusters';
 import { useLockList, useLocks, useStartLockScan } from '@/lib/queries/locks';
-import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
-import { useReadSessions, useSessions } from '@/lib/queries/sessions';
+import { useSessions } from '@/lib/queries/sessions';
 import { PathForm } from './path-form';
 import type { LockRelease } from './release';
 import { useLocksUrlState } from './use-locks-url-state';
@@ -40,15 +38,11 @@ const ScanPanel = dynamic(() => import('./scan-panel').then((module) => module.S
 
 export function LocksPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('locks');
-  const words = useTranslations('sessions');
   const url = useLocksUrlState();
   const [release, setRelease] = useState<LockRelease | null>(null);
   const view = useCluster(cluster);
   const sessions = useSessions(cluster);
-  const read = useReadSessions(cluster);
-  const bytes = useSessionsBytes(cluster);
-  const needsConfirmation = useReadOnOpen(read, cluster, sessions.isPending ? undefined : bytes);
-  const readPrompt = useReadPrompt(bytes);
+  const { read, needsConfirmation, refresh, prompt } = useFreshSessions(cluster, !sessions.isPending);
   const start = useStartLockScan(cluster);
   const scan = (path: string) => start.mutate(path, { onSuccess: ({ id }) => url.setScan(id) });
   const onRelease = view?.refusesChanges === null ? setRelease : null;
@@ -56,11 +50,8 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
   const isList = url.path === null;
   return (
     <Page>
-      <PageHeader
-        title={<Term id="lock">{t('title')}</Term>}
-        note={isList && reading !== null && <ReadAgo at={reading.at} />}
-      >
-        {isList && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={words} />}
+      <PageHeader title={<Term id="lock">{t('title')}</Term>}>
+        {isList && <RefreshControl at={reading?.at} {...refresh} />}
       </PageHeader>
       <div className="flex flex-col gap-3">
         {url.scan !== null && (
@@ -83,7 +74,13 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
           />
         ) : (
           url.scan === null && (
-            <OnRequest query={sessions} read={read} prompt={needsConfirmation ? readPrompt : null}>
+            <OnRequest
+              query={sessions}
+              read={read}
+              prompt={
+                needsConfirmation ? { ...prompt, icon: Lock, title: t('notRead'), action: t('load') } : null
+              }
+            >
               {reading !== null && (
                 <AllLocks
                   cluster={cluster}
@@ -117,15 +114,6 @@ export function LocksPage({ cluster }: { readonly cluster: string }) {
       )}
     </Page>
   );
-}
-
-/** Returns the prompt that the page shows before an expensive read. */
-function useReadPrompt(bytes: number | null | undefined): { icon: typeof Lock; title: string; next: string } {
-  const t = useTranslations('locks');
-  const words = useTranslations('sessions');
-  const { locale } = useDisplay();
-  const sizes = { size: formatBytes(bytes ?? 0, locale), limit: formatBytes(ownReadBytesMax, locale) };
-  return { icon: Lock, title: t('notRead'), next: bytes === null ? words('cost') : words('large', sizes) };
 }
 
 interface AllLocksProps {
@@ -164,11 +152,11 @@ function OneLock(props: {
   readonly onRelease: ((release: LockRelease) => void) | null;
 }) {
   const { cluster, path } = props;
-  const { data, error, refetch } = useLocks(cluster, path);
+  const { data, error, refetch, isFetching } = useLocks(cluster, path);
   const refresh = () => {
     void refetch();
     props.onRefresh();
   };
-  if (data !== undefined) return <LockQueues {...props} locks={data} onRefresh={refresh} />;
+  if (data !== undefined) return <LockQueues {...props} locks={data} busy={isFetching} onRefresh={refresh} />;
   return error === null ? loading() : <ErrorState error={error} subject={path} onRetry={refresh} />;
 }

@@ -2,15 +2,14 @@
 
 import { HeartOff, Unplug } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
-import { Link } from '@/components/ui/link';
 import { formatDuration } from '@/lib/base/format';
 import { Time } from '@/components/ui/time';
 import { Duration } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LockOwner } from '@/lib/api/locks';
-import { pagePaths } from '@/lib/queries/paths';
 
 interface OwnerCellProps {
   readonly cluster: string;
@@ -18,12 +17,13 @@ interface OwnerCellProps {
   /** The znode's value, which by convention is the owner's name. */
   readonly value: string | null;
   readonly hidden?: boolean;
+  /** Adds the session id and the member. */
+  readonly detailed?: boolean;
 }
 
-/** Shows a znode's owner: its host, self-reported name and session, and whether the client may be dead. */
-export function OwnerCell({ cluster, owner, value, hidden = false }: OwnerCellProps) {
+/** Shows a znode's owner: its client, the name that it stored, and whether the client may be dead. */
+export function OwnerCell({ cluster, owner, value, hidden = false, detailed = false }: OwnerCellProps) {
   const t = useTranslations('locks');
-  const common = useTranslations('common');
   const { address, member, session, persists } = owner;
   if (hidden) {
     return (
@@ -33,27 +33,23 @@ export function OwnerCell({ cluster, owner, value, hidden = false }: OwnerCellPr
     );
   }
   return (
-    <span className="flex max-w-72 min-w-36 flex-col items-start py-0.5 text-xs">
-      {address !== null && <span className="font-mono break-all">{address}</span>}
-      {value !== null && (
-        <span className="line-clamp-2 break-all text-ink-2" title={value}>
-          <VisibleText text={value} />
-        </span>
-      )}
+    <span className="flex max-w-96 min-w-36 flex-col items-start gap-0.5 py-0.5">
       {persists ? (
         <Badge tone="warn" icon={Unplug} title={t('persistsHint')}>
           {t('persists')}
         </Badge>
       ) : (
-        <Link
-          href={pagePaths.sessions(cluster, { id: session })}
-          aria-label={`${common('sessionId')} ${session}`}
-          className="link tnum font-mono"
-        >
-          {session}
-        </Link>
+        <ClientName withAddress cluster={cluster} session={session} address={address} />
       )}
-      {member !== null && <span className="text-ink-3">{t('onMember', { member })}</span>}
+      <span className="flex flex-wrap gap-x-2 text-xs text-ink-3 empty:hidden">
+        {value !== null && (
+          <span className="line-clamp-2 text-ink-2 wrap-anywhere" title={t('value', { value })}>
+            <VisibleText text={value} />
+          </span>
+        )}
+        {detailed && address !== null && <span className="tnum font-mono">{session}</span>}
+        {detailed && member !== null && <span className="wrap-anywhere">{t('onMember', { member })}</span>}
+      </span>
       <ClientState owner={owner} />
     </span>
   );

@@ -33,6 +33,7 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
       onSubmit={submit}
       className="flex flex-wrap items-start gap-2 rounded-base border border-line bg-surface px-3 py-2"
     >
+      <p className="w-full text-xs text-ink-2">{t('pathHelp')}</p>
       <div className="min-w-48 grow sm:max-w-xl">
         <Input
           mono
@@ -48,9 +49,7 @@ export function PathForm({ initial, searching, onShow, onScan }: PathFormProps) 
           </p>
         )}
       </div>
-      <Button type="submit" tone="primary">
-        {t('show')}
-      </Button>
+      <Button type="submit">{t('show')}</Button>
       <Button icon={Search} busy={searching} onClick={() => ifValid(onScan)}>
         {t('scan')}
       </Button>

@@ -2,8 +2,9 @@
 
 import { useRef, useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
-import { ClusterName } from '@/components/ui/cluster-name';
+import { ConfirmButton } from '@/components/ui/confirm-button';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { formatDuration } from '@/lib/base/format';
@@ -25,8 +26,8 @@ export interface LockRelease {
   /** The lock's path, which is the parent of its queue. */
   readonly path: string;
   readonly holder: LockOwner & { readonly name: string; readonly value: string | null };
-  /** The waiters that get the lock next, by client address if known. */
-  readonly next: readonly string[];
+  /** The waiters that get the lock next. */
+  readonly next: readonly Pick<LockOwner, 'session' | 'address'>[];
   /** The number of waiters. With several holders, none gets the lock until the last holder has left. */
   readonly waiting: number;
 }
@@ -69,45 +70,67 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
       open
       onOpenChange={(open) => !open && close()}
       title={t('title')}
+      cluster={cluster}
       initialFocus={cancel}
       footer={
         <>
           <Button ref={cancel} onClick={close}>
             {common('cancel')}
           </Button>
-          <Button
-            tone="danger"
+          <ConfirmButton
+            danger
+            cluster={cluster}
             busy={step.isPending || state === 'running'}
             disabled={
               state !== 'planned' || view?.items === 0 || reasonMissing(cluster.requireReason, reason)
             }
             onClick={run}
           >
-            {t('run', { cluster: cluster.label })}
-          </Button>
+            {t('run')}
+          </ConfirmButton>
         </>
       }
     >
       <div className="flex flex-col gap-3 text-sm">
         <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2">
-          <dt className="text-ink-2">{t('cluster')}</dt>
-          <dd>
-            <ClusterName cluster={cluster} />
-          </dd>
           <dt className="text-ink-2">{t('deletes')}</dt>
           <dd className="font-mono text-xs break-all">
             <VisibleText text={znode} />
           </dd>
           <dt className="text-ink-2">{t('holder')}</dt>
           <dd className="break-all">
-            {[holder.value, holder.address, holder.persists ? t('noSession') : holder.session]
-              .filter((part) => part !== null)
-              .join(' · ')}
+            {holder.persists ? (
+              t('noSession')
+            ) : (
+              <ClientName
+                plain
+                withAddress
+                cluster={cluster.id}
+                session={holder.session}
+                address={holder.address}
+              />
+            )}
+            {holder.value !== null && (
+              <span className="block text-xs text-ink-2">
+                <VisibleText text={holder.value} />
+              </span>
+            )}
           </dd>
           <dt className="text-ink-2">{t('next')}</dt>
-          <dd className="break-all">
+          <dd className="flex flex-col items-start">
             {next.length > 0
-              ? next.slice(0, 5).join(', ')
+              ? next
+                  .slice(0, 5)
+                  .map(({ session, address }, index) => (
+                    <ClientName
+                      key={index}
+                      plain
+                      withAddress
+                      cluster={cluster.id}
+                      session={session}
+                      address={address}
+                    />
+                  ))
               : waiting === 0
                 ? t('nobody')
                 : t('others', { count: waiting })}

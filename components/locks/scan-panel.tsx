@@ -72,7 +72,7 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
         )
       }
     >
-      <ScanNotes scan={scan} />
+      <ScanNotes cluster={cluster} scan={scan} />
       {scan.found.length > 0 && (
         <Table
           label={t('found', { count: scan.found.length })}
@@ -90,12 +90,12 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
   );
 }
 
-function ScanNotes({ scan }: { readonly scan: ScanView }) {
+function ScanNotes({ cluster, scan }: { readonly cluster: string; readonly scan: ScanView }) {
   const t = useTranslations('locks');
   return (
     <>
       {scan.deadlocks.map((cycle) => (
-        <Deadlock key={cycle.map(({ session }) => session).join()} cycle={cycle} />
+        <Deadlock cluster={cluster} key={cycle.map(({ session }) => session).join()} cycle={cycle} />
       ))}
       {scan.fault !== null && <p className="px-3 py-1.5 text-sm text-danger-text">{scan.fault}</p>}
       {scan.limited && <p className="bg-warn-soft px-3 py-1.5 text-xs text-warn-text">{t('limited')}</p>}
@@ -129,11 +129,11 @@ function useColumns(onOpen: (path: string) => void): readonly Column<Found>[] {
       },
       {
         key: 'recipe',
-        head: t('recipe'),
+        head: t('type'),
         className: 'whitespace-nowrap',
-        cell: ({ kind, family }) => (
+        cell: ({ use, family }) => (
           <>
-            {t(`kinds.${kind}`)} <span className="text-xs text-ink-3">{t(`families.${family}`)}</span>
+            {t(`kinds.${use}`)} <span className="text-xs text-ink-3">{t(`families.${family}`)}</span>
           </>
         ),
       },
@@ -142,6 +142,7 @@ function useColumns(onOpen: (path: string) => void): readonly Column<Found>[] {
       {
         key: 'oldest',
         head: t('oldest'),
+        phone: 'hidden',
         numeric: true,
         cell: ({ waitingSince }) => (waitingSince === null ? null : <Since at={waitingSince} />),
       },

@@ -1,20 +1,22 @@
 'use client';
 
+import { useRouter } from 'next/navigation';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { useDisplay } from '@/components/ui/display';
 import { sortRows, type Sort } from '@/components/ui/sort';
 import { Num } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { SessionRow } from '@/lib/api/sessions';
+import { pagePaths } from '@/lib/queries/paths';
 import { byHost, type HostRow } from './session-rows';
 
 export interface HostTableProps {
+  readonly cluster: string;
   readonly rows: readonly SessionRow[];
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;
-  /** The host is null for disconnected sessions. */
-  readonly onOpen: (host: string | null) => void;
 }
 
 const counts = [
@@ -28,30 +30,32 @@ const counts = [
   ['sent', '92px'],
 ] as const satisfies readonly (readonly [keyof HostRow, string])[];
 
-export function HostTable({ rows, sort, onSort, onOpen }: HostTableProps) {
+export function HostTable({ cluster, rows, sort, onSort }: HostTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
+  const router = useRouter();
   const hosts = useMemo(() => byHost(rows), [rows]);
   const columns = useMemo(
     (): readonly WideColumn<HostRow>[] => [
       {
         key: 'host',
         head: t('columns.host'),
-        width: 'minmax(150px, 1fr)',
+        width: 'minmax(220px, 1fr)',
         sortKey: ({ host }) => host,
-        className: 'font-mono text-xs',
-        cell: ({ host }) => host ?? t('noHost'),
+        cell: ({ host }) =>
+          host === null ? t('noHost') : <ClientName plain withAddress cluster={cluster} address={host} />,
       },
       ...counts.map(([key, width]): WideColumn<HostRow> => ({
         key,
         head: t(`columns.${key === 'maxLatencyMs' ? 'maxLatency' : key}`),
         width,
         numeric: true,
+        phone: key === 'sessions' || key === 'ephemerals' || key === 'received' ? 'labelled' : 'hidden',
         sortKey: (row) => row[key],
         cell: (row) => <Num value={row[key]} />,
       })),
     ],
-    [t],
+    [t, cluster],
   );
   const shownSort = sort ?? { column: 'sessions', descending: true };
   const column = columns.find(({ key }) => key === shownSort.column) ?? columns[1];
@@ -64,8 +68,12 @@ export function HostTable({ rows, sort, onSort, onOpen }: HostTableProps) {
       rowKey={({ host }) => host ?? ''}
       sort={shownSort}
       onSort={onSort}
-      onOpen={({ host }) => onOpen(host)}
-      minWidthPx={860}
+      onOpen={({ host }) =>
+        router.push(
+          host === null ? pagePaths.sessions(cluster) : pagePaths.client(cluster, { address: host }),
+        )
+      }
+      minWidthPx={932}
       className="max-h-[max(320px,calc(100dvh-232px))]"
     />
   );

@@ -4,8 +4,10 @@ import { ChevronDown, ChevronUp, Zap } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { CopyId, Duration } from '@/components/ui/values';
@@ -13,7 +15,6 @@ import type { StatView } from '@/lib/api/common';
 import type { SessionResponse } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadSessions, useSession } from '@/lib/queries/sessions';
-import { ReadAgo, useAgo } from '@/components/ui/reading-notes';
 
 const SessionFacts = dynamic(() => import('./session-facts').then((module) => module.SessionFacts), {
   ssr: false,
@@ -28,7 +29,7 @@ const ReadingNotes = dynamic(
 /** Shows the session that owns an ephemeral znode. Its client and member come from the last read, started by a button. */
 export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readonly stat: StatView }) {
   const t = useTranslations('sessions.owner');
-  const words = useTranslations('sessions');
+  const words = useTranslations('clients.reading');
   const id = stat.ephemeralOwner;
   const { data } = useSession(cluster, id);
   const read = useReadSessions(cluster);
@@ -43,7 +44,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
         <span className="text-xs text-ink-3">
           {t('created')} <Time at={stat.ctime} />
         </span>
-        <span className="ml-auto flex flex-wrap gap-1">
+        <span className="ml-auto flex flex-wrap items-center gap-1">
           {(data?.session ?? null) !== null && (
             <Button
               tone="quiet"
@@ -54,11 +55,20 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
               {t('details')}
             </Button>
           )}
-          <Button busy={read.isPending} title={words('cost')} onClick={() => read.mutate()}>
-            {head === null ? t('ask') : words('readAgain')}
-          </Button>
+          {head === null ? (
+            <Button busy={read.isPending} title={words('cost')} onClick={() => read.mutate()}>
+              {t('ask')}
+            </Button>
+          ) : (
+            <RefreshControl
+              at={head.at}
+              busy={read.isPending}
+              cost={words('cost')}
+              onRefresh={() => read.mutate()}
+            />
+          )}
         </span>
-        {data !== undefined && <Holder details={data} />}
+        {data !== undefined && <Holder cluster={cluster} details={data} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} className="mx-3 mb-2" />}
       {head !== null && head.sources.some(({ fault, truncated }) => fault !== null || truncated) && (
@@ -75,7 +85,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
         >
           <SessionFacts cluster={cluster} details={data} />
           <p className="px-3 pb-2">
-            <Link href={pagePaths.sessions(cluster, { id })} className="link text-sm">
+            <Link href={pagePaths.client(cluster, { session: id })} className="link text-sm">
               {t('page')}
             </Link>
           </p>
@@ -85,20 +95,19 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
   );
 }
 
-function Holder({ details }: { readonly details: SessionResponse }) {
+function Holder({ cluster, details }: { readonly cluster: string; readonly details: SessionResponse }) {
   const t = useTranslations('sessions.owner');
-  const ago = useAgo();
   const { session, head, ephemerals } = details;
   if (details.own) return <span className="w-full">{t('own')}</span>;
   if (head === null) return null;
-  if (session === null)
-    return <span className="w-full text-warn-text">{t('unknown', { ago: ago(head.at) })}</span>;
+  if (session === null) return <span className="w-full text-warn-text">{t('unknown')}</span>;
   return (
-    <span className="flex w-full flex-wrap items-baseline gap-x-2">
+    <span className="flex w-full flex-wrap items-center gap-x-2">
+      <ClientName withAddress cluster={cluster} session={session.id} address={session.address} />
       {session.address === null || session.member === null ? (
         <span className="text-warn-text">{t('gone')}</span>
       ) : (
-        <span className="font-medium">{t('at', { address: session.address, member: session.member })}</span>
+        <span className="text-ink-2 wrap-anywhere">{t('at', { member: session.member })}</span>
       )}
       {session.silent && session.idleMs !== null && (
         <span className="text-warn-text" title={t('silentHint')}>
@@ -112,8 +121,6 @@ function Holder({ details }: { readonly details: SessionResponse }) {
           </>
         )}
         {ephemerals !== null && ` · ${t('others', { count: Math.max(0, ephemerals.total - 1) })}`}
-        {' · '}
-        <ReadAgo at={head.at} />
       </span>
     </span>
   );

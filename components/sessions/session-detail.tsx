@@ -1,14 +1,17 @@
 'use client';
 
-import { SearchX, X } from 'lucide-react';
+import { X } from 'lucide-react';
 import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { IconButton } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Skeleton } from '@/components/ui/panel';
-import { EmptyState, ErrorState } from '@/components/ui/states';
+import { ErrorState } from '@/components/ui/states';
 import { CopyButton } from '@/components/ui/values';
+import { pagePaths } from '@/lib/queries/paths';
 import { useSession } from '@/lib/queries/sessions';
-import { useAgo } from '@/components/ui/reading-notes';
+import { AbsentSession } from './client/absent-session';
 import { SessionFacts } from './session-facts';
 
 export interface SessionDetailProps {
@@ -21,7 +24,6 @@ export interface SessionDetailProps {
 export function SessionDetail({ cluster, id, onClose }: SessionDetailProps) {
   const t = useTranslations('sessions.detail');
   const { data, error, refetch } = useSession(cluster, id);
-  const ago = useAgo();
   const section = useRef<HTMLElement>(null);
   // On narrow screens the panel is above the clicked row, and may be off screen.
   useEffect(() => {
@@ -40,6 +42,23 @@ export function SessionDetail({ cluster, id, onClose }: SessionDetailProps) {
         <CopyButton text={data?.id ?? id} what={t('title', { id })} />
         <IconButton icon={X} label={t('close')} onClick={onClose} className="ml-auto" />
       </header>
+      {data !== undefined && (
+        <div className="flex flex-col gap-1 border-b border-line px-3 py-2">
+          {data.session !== null && (
+            <p className="font-medium">
+              <ClientName plain cluster={cluster} session={data.id} address={data.session.address} />
+            </p>
+          )}
+          <p className="flex flex-wrap gap-x-3">
+            <Link href={pagePaths.client(cluster, { session: data.id })} className="link">
+              {t('openClient')}
+            </Link>
+            <Link href={pagePaths.changes(cluster, undefined, { session: data.id })} className="link">
+              {t('showChanges')}
+            </Link>
+          </p>
+        </div>
+      )}
       {data === undefined ? (
         error === null ? (
           <Skeleton className="m-3 h-40" />
@@ -47,9 +66,7 @@ export function SessionDetail({ cluster, id, onClose }: SessionDetailProps) {
           <ErrorState error={error} subject={id} onRetry={() => void refetch()} />
         )
       ) : data.session === null && data.head !== null ? (
-        <EmptyState icon={SearchX} title={t('unknown', { ago: ago(data.head.at) })} className="!py-6">
-          {t('unknownNext')}
-        </EmptyState>
+        <AbsentSession cluster={cluster} id={data.id} />
       ) : (
         <SessionFacts cluster={cluster} details={data} />
       )}

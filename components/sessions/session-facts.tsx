@@ -7,13 +7,13 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { Link } from '@/components/ui/link';
 import { formatAbsolute, formatDuration, formatNumber } from '@/lib/base/format';
-import { NodeName } from '@/components/ui/node-name';
 import { Time } from '@/components/ui/time';
-import { CopyButton, CopyId, Duration, Num, Unknown } from '@/components/ui/values';
+import { CopyButton, Duration, Num, Unknown } from '@/components/ui/values';
 import type { SessionResponse, SessionRow, TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
-import { ReadAgo } from '@/components/ui/reading-notes';
+import { Fact, Facts } from './facts';
+import { PathList } from './path-list';
 
 export function SessionFacts({
   cluster,
@@ -26,20 +26,21 @@ export function SessionFacts({
   const { session } = details;
   return (
     <div className="flex flex-col">
-      {details.own && <p className="px-3 pt-2 text-sm text-accent-text">{t('own')}</p>}
       {session?.local === true && <p className="px-3 pt-2 text-sm text-ink-2">{t('local')}</p>}
       {session !== null && session.address === null && (
         <p className="px-3 pt-2 text-sm text-warn-text">{t('notConnected')}</p>
       )}
-      <dl className="grid grid-cols-[minmax(104px,auto)_minmax(0,1fr)] gap-x-3 gap-y-1 px-3 py-2 text-sm">
+      <Facts>
         <Fact name={t('decimal')}>
           <span className="tnum inline-flex items-center gap-0.5 font-mono text-xs">
             {details.decimal}
             <CopyButton text={details.decimal} what={t('decimal')} />
           </span>
         </Fact>
-        {session !== null && <RowFacts session={session} readAt={details.head?.at ?? null} />}
-      </dl>
+        {session !== null && (
+          <ConnectionFacts cluster={cluster} session={session} readAt={details.head?.at ?? null} />
+        )}
+      </Facts>
       <SessionPaths
         cluster={cluster}
         title={<Term id="ephemeral">{t('ephemerals')}</Term>}
@@ -53,7 +54,7 @@ export function SessionFacts({
         title={<Term id="watch">{t('watches')}</Term>}
         paths={details.watches}
         empty={t('noWatches')}
-        note={details.watchesAt !== null && <ReadAgo at={details.watchesAt} />}
+        note={details.watchesAt !== null && <Time at={details.watchesAt} />}
       >
         <UnreadWatches cluster={cluster} />
       </SessionPaths>
@@ -61,12 +62,13 @@ export function SessionFacts({
   );
 }
 
-interface RowFactsProps {
+interface ConnectionFactsProps {
+  readonly cluster: string;
   readonly session: SessionRow;
   readonly readAt: number | null;
 }
 
-function RowFacts({ session, readAt }: RowFactsProps) {
+export function ConnectionFacts({ cluster, session, readAt }: ConnectionFactsProps) {
   const t = useTranslations('sessions.detail');
   const { locale, zone } = useDisplay();
   const number = (value: number | null) => (value === null ? '–' : formatNumber(value, locale, 1));
@@ -74,12 +76,20 @@ function RowFacts({ session, readAt }: RowFactsProps) {
     <>
       {session.address !== null && (
         <Fact name={t('client')}>
-          <CopyId id={session.address} what={t('client')} />
+          <span className="flex items-center gap-0.5 font-mono text-xs wrap-anywhere">
+            {session.address}
+            <CopyButton text={session.address} what={t('client')} />
+          </span>
         </Fact>
       )}
       {session.member !== null && (
         <Fact name={t('member')}>
-          <span className="font-mono text-xs">{session.member}</span>
+          <Link
+            href={pagePaths.member(cluster, session.member)}
+            className="link font-mono text-xs wrap-anywhere"
+          >
+            {session.member}
+          </Link>
         </Fact>
       )}
       <Fact name={<Term id="sessionTimeout">{t('timeout')}</Term>}>
@@ -133,15 +143,6 @@ function RowFacts({ session, readAt }: RowFactsProps) {
   );
 }
 
-function Fact({ name, children }: { readonly name: ReactNode; readonly children: ReactNode }) {
-  return (
-    <>
-      <dt className="text-ink-2">{name}</dt>
-      <dd className="tnum min-w-0">{children}</dd>
-    </>
-  );
-}
-
 function UnreadWatches({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions.detail');
   const words = useTranslations('sessions.watches');
@@ -167,34 +168,20 @@ interface SessionPathsProps {
 }
 
 function SessionPaths({ cluster, title, paths, empty, note, children }: SessionPathsProps) {
-  const t = useTranslations('sessions.detail');
   const { locale } = useDisplay();
-  const more = paths === null ? 0 : paths.total - paths.outside - paths.paths.length;
   return (
     <section className="border-t border-line px-3 py-2">
       <h3 className="flex items-baseline gap-2 text-xs font-medium text-ink-2">
         {title}
         {paths !== null && <span className="tnum text-ink-3">{formatNumber(paths.total, locale)}</span>}
-        {note !== undefined && <span className="font-normal text-ink-3">{note}</span>}
+        {note !== undefined && <span className="ml-auto font-normal text-ink-3">{note}</span>}
       </h3>
       {paths === null ? (
         <div className="text-sm text-ink-2">{children}</div>
       ) : paths.total === 0 ? (
         <p className="text-sm text-ink-2">{empty}</p>
       ) : (
-        <ul className="mt-1 flex flex-col gap-0.5">
-          {paths.paths.map((path) => (
-            <li key={path}>
-              <Link href={pagePaths.tree(cluster, path)} className="link block max-w-full">
-                <NodeName name={path} />
-              </Link>
-            </li>
-          ))}
-        </ul>
-      )}
-      {more > 0 && <p className="text-xs text-ink-3">{t('more', { count: formatNumber(more, locale) })}</p>}
-      {paths !== null && paths.outside > 0 && (
-        <p className="text-xs text-ink-3">{t('outside', { count: formatNumber(paths.outside, locale) })}</p>
+        <PathList cluster={cluster} paths={paths} />
       )}
     </section>
   );

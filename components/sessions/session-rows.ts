@@ -3,9 +3,13 @@ import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 
 /**
  * Filters sessions by a text. A complete ID, in hex (`0x…`) or in decimal as other programs log it, matches only that
- * session. Any other text is searched in IDs, client addresses and members.
+ * session. Any other text is searched in IDs, client names and addresses, and members.
  */
-export function matchingSessions(rows: readonly SessionRow[], text: string): readonly SessionRow[] {
+export function matchingSessions(
+  rows: readonly SessionRow[],
+  text: string,
+  namesOf: (session: string) => string = () => '',
+): readonly SessionRow[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return rows;
   const parsed = parseSessionId(wanted);
@@ -16,7 +20,8 @@ export function matchingSessions(rows: readonly SessionRow[], text: string): rea
     ({ id, address, member }) =>
       id.includes(wanted) ||
       address?.toLowerCase().includes(wanted) ||
-      member?.toLowerCase().includes(wanted),
+      member?.toLowerCase().includes(wanted) ||
+      namesOf(id).toLowerCase().includes(wanted),
   );
 }
 

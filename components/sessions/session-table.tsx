@@ -2,6 +2,7 @@
 
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Badge } from '@/components/ui/badge';
 import { useDisplay } from '@/components/ui/display';
 import { sortRows, type Sort } from '@/components/ui/sort';
@@ -10,6 +11,7 @@ import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { SessionRow } from '@/lib/api/sessions';
 
 export interface SessionTableProps {
+  readonly cluster: string;
   readonly rows: readonly SessionRow[];
   readonly sort: Sort | null;
   readonly onSort: (sort: Sort | null) => void;
@@ -17,10 +19,10 @@ export interface SessionTableProps {
   readonly onOpen: (id: string) => void;
 }
 
-export function SessionTable({ rows, sort, onSort, openId, onOpen }: SessionTableProps) {
+export function SessionTable({ cluster, rows, sort, onSort, openId, onOpen }: SessionTableProps) {
   const t = useTranslations('sessions');
   const { locale } = useDisplay();
-  const columns = useColumns();
+  const columns = useColumns(cluster);
   const ordered = useMemo(() => {
     const column = columns.find(({ key }) => key === sort?.column);
     return sort === null || column?.sortKey === undefined
@@ -38,7 +40,7 @@ export function SessionTable({ rows, sort, onSort, openId, onOpen }: SessionTabl
       openKey={openId}
       onOpen={({ id }) => onOpen(id)}
       // The sum of the columns, gaps and row padding. Any narrower, and the last column would touch the edge.
-      minWidthPx={1012}
+      minWidthPx={1032}
       className="max-h-[max(320px,calc(100dvh-232px))]"
     />
   );
@@ -47,7 +49,7 @@ export function SessionTable({ rows, sort, onSort, openId, onOpen }: SessionTabl
 type SessionColumn = WideColumn<SessionRow>;
 type CountKey = 'queued' | 'avgLatencyMs' | 'maxLatencyMs' | 'watches' | 'ephemerals';
 
-function useColumns(): readonly SessionColumn[] {
+function useColumns(cluster: string): readonly SessionColumn[] {
   const t = useTranslations('sessions');
   return useMemo(() => {
     const count = (key: CountKey, head: string, width: string, hint?: string): SessionColumn => ({
@@ -55,11 +57,12 @@ function useColumns(): readonly SessionColumn[] {
       head: <span title={hint}>{head}</span>,
       width,
       numeric: true,
+      phone: key === 'ephemerals' ? 'labelled' : 'hidden',
       sortKey: (row) => row[key],
       cell: (row) => <Num value={row[key]} measure={key === 'avgLatencyMs'} />,
     });
     return [
-      ...identityColumns(t),
+      ...identityColumns(cluster, t),
       count('queued', t('columns.queued'), '54px', t('columns.queuedHint')),
       count('avgLatencyMs', t('columns.avgLatency'), '54px'),
       count('maxLatencyMs', t('columns.maxLatency'), '54px'),
@@ -69,62 +72,64 @@ function useColumns(): readonly SessionColumn[] {
         key: 'idle',
         head: <span title={t('columns.idleHint')}>{t('columns.idle')}</span>,
         width: '56px',
+        phone: 'hidden',
         numeric: true,
         sortKey: (row) => row.idleMs,
         cell: (row) => (row.idleMs === null ? <Unknown /> : <Duration ms={row.idleMs} />),
       },
       {
         key: 'lastOp',
-        head: t('columns.lastOp'),
-        width: '60px',
+        head: <span className="pl-2">{t('columns.lastOp')}</span>,
+        width: '64px',
+        phone: 'hidden',
         sortKey: (row) => row.lastOp,
-        className: 'font-mono text-xs',
+        className: 'pl-2 font-mono text-xs',
         cell: (row) => row.lastOp ?? <Unknown />,
       },
       {
         key: 'timeout',
         head: t('columns.timeout'),
         width: '58px',
+        phone: 'hidden',
         numeric: true,
         sortKey: (row) => row.timeoutMs,
         cell: (row) => (row.timeoutMs === null ? <Unknown /> : <Duration ms={row.timeoutMs} />),
       },
     ];
-  }, [t]);
+  }, [cluster, t]);
 }
 
-function identityColumns(t: ReturnType<typeof useTranslations<'sessions'>>): SessionColumn[] {
+function identityColumns(
+  cluster: string,
+  t: ReturnType<typeof useTranslations<'sessions'>>,
+): SessionColumn[] {
   return [
     {
-      key: 'id',
-      head: t('columns.id'),
-      width: '190px',
-      sortKey: ({ id }) => BigInt(id),
-      cell: ({ id, own, local }) => (
+      key: 'client',
+      head: t('columns.client'),
+      width: 'minmax(180px, 2fr)',
+      sortKey: ({ address }) => address,
+      cell: ({ id, address, local }) => (
         <span className="flex items-center gap-1.5">
-          <span className="tnum font-mono text-xs">{id}</span>
-          {own && <Badge tone="accent">{t('own')}</Badge>}
+          <ClientName plain withAddress cluster={cluster} session={id} address={address} />
+          {address === null && <Badge tone="warn">{t('gone')}</Badge>}
           {local && <Badge>{t('local')}</Badge>}
         </span>
       ),
     },
     {
-      key: 'client',
-      head: t('columns.client'),
-      width: 'minmax(124px, 1fr)',
-      sortKey: ({ address }) => address,
-      className: 'font-mono text-xs',
-      cell: ({ address }) =>
-        address ?? (
-          <Badge tone="warn" className="font-sans">
-            {t('gone')}
-          </Badge>
-        ),
+      key: 'id',
+      head: t('columns.id'),
+      width: '136px',
+      sortKey: ({ id }) => BigInt(id),
+      className: 'tnum font-mono text-xs',
+      cell: ({ id }) => id,
     },
     {
       key: 'member',
       head: t('columns.member'),
       width: 'minmax(116px, 0.8fr)',
+      phone: 'hidden',
       sortKey: ({ member }) => member,
       className: 'font-mono text-xs',
       cell: ({ member }) => member ?? <Unknown />,

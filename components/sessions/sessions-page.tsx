@@ -4,22 +4,26 @@ import { SearchX, Users } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
+import { useNameSearch } from '@/components/clients/use-name-search';
+import { Button, buttonClass } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import { formatBytes, formatNumber } from '@/lib/base/format';
+import { formatNumber } from '@/lib/base/format';
 import { Term } from '@/components/terms/term';
 import { SearchInput } from '@/components/ui/input';
-import { OnRequest, ReadButton } from '@/components/ui/on-request';
+import { Link } from '@/components/ui/link';
+import { OnRequest } from '@/components/ui/on-request';
 import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
 import type { SessionsReading } from '@/lib/api/sessions';
-import { ownReadBytesMax } from '@/lib/base/readings';
+import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
+import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
-import { useReadOnOpen, useSessionsBytes } from '@/lib/queries/read-on-open';
-import { useReadSessions, useSessions } from '@/lib/queries/sessions';
-import { ReadAgo, ReadingNotes } from '@/components/ui/reading-notes';
+import { useSessions } from '@/lib/queries/sessions';
+import { ReadingNotes } from '@/components/ui/reading-notes';
 import { matchingSessions } from './session-rows';
 import {
   sessionViews,
@@ -44,45 +48,39 @@ const WatchesView = dynamic(() => import('./watches-view').then((module) => modu
   ssr: false,
   loading,
 });
+const LabelsView = dynamic(() => import('./labels/labels-view').then((module) => module.LabelsView), {
+  ssr: false,
+  loading,
+});
 
 export function SessionsPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('sessions');
   const url = useSessionsUrlState();
   const query = useSessions(cluster);
-  const read = useReadSessions(cluster);
   const reading = query.data?.reading ?? null;
-  const isWatches = url.view === 'watches';
-  const { locale } = useDisplay();
-  const bytes = useSessionsBytes(cluster);
-  const needsConfirmation = useReadOnOpen(read, cluster, query.isPending || isWatches ? undefined : bytes);
-  const sizes = { size: formatBytes(bytes ?? 0, locale), limit: formatBytes(ownReadBytesMax, locale) };
+  const isList = url.view === 'clients' || url.view === 'hosts';
+  const { read, needsConfirmation, refresh, prompt } = useFreshSessions(
+    cluster,
+    !query.isPending && url.view !== 'labels',
+  );
+  const seesAll = usePermissions(cluster).hasAll('clients');
+  const views = sessionViews.filter((view) => view !== 'labels' || seesAll);
   return (
     <Page>
-      <PageHeader
-        title={<Term id="session">{t('title')}</Term>}
-        note={!isWatches && reading !== null && <ReadAgo at={reading.at} />}
-      >
+      <PageHeader title={<Term id="session">{t('title')}</Term>}>
+        {isList && <RefreshControl at={reading?.at} {...refresh} />}
         <Segmented<SessionView>
           label={t('views.label')}
           value={url.view}
           onChange={url.setView}
-          options={sessionViews.map((value) => ({ value, label: t(`views.${value}`) }))}
+          options={views.map((value) => ({ value, label: t(`views.${value}`) }))}
         />
-        {!isWatches && <ReadButton read={read} again={!needsConfirmation || reading !== null} text={t} />}
       </PageHeader>
-      {isWatches ? (
-        <WatchesView cluster={cluster} address={url} />
-      ) : (
+      {url.view === 'watches' && <WatchesView cluster={cluster} address={url} />}
+      {url.view === 'labels' && <LabelsView cluster={cluster} />}
+      {isList && (
         <div className="flex flex-col gap-3">
-          <OnRequest
-            query={query}
-            read={read}
-            prompt={
-              needsConfirmation
-                ? { icon: Users, title: t('notRead'), next: bytes === null ? t('cost') : t('large', sizes) }
-                : null
-            }
-          >
+          <OnRequest query={query} read={read} prompt={needsConfirmation ? { ...prompt, icon: Users } : null}>
             {reading !== null && <SessionsBody cluster={cluster} reading={reading} url={url} />}
           </OnRequest>
         </div>
@@ -101,9 +99,10 @@ function SessionsBody(props: {
   const { locale } = useDisplay();
   const isPartial = !usePermissions(cluster).hasAll('clients');
   const filter = useDeferredValue(url.q);
-  const rows = useMemo(() => matchingSessions(reading.sessions, filter), [reading, filter]);
+  const { namesOf, isPending } = useNameSearch(cluster, filter);
+  const rows = useMemo(() => matchingSessions(reading.sessions, filter, namesOf), [reading, filter, namesOf]);
   const number = (value: number) => formatNumber(value, locale);
-  const counts = { shown: number(rows.length), total: number(reading.total) };
+  const counts = { shown: rows.length, total: reading.total };
   return (
     <>
       <ReadingNotes sources={reading.sources} />
@@ -117,11 +116,14 @@ function SessionsBody(props: {
               className="w-full max-w-80"
             />
             <span role="status" className="tnum text-xs text-ink-3">
-              {t('count', counts)}
+              {t(rows.length === reading.total ? 'countAll' : 'count', counts)}
             </span>
           </div>
-          {rows.length === 0 ? (
+          {rows.length === 0 && isPending ? (
+            loading()
+          ) : rows.length === 0 ? (
             <NoSessions
+              cluster={cluster}
               filter={filter}
               total={reading.total}
               answered={reading.sources.some(({ fault }) => fault === null)}
@@ -129,14 +131,10 @@ function SessionsBody(props: {
               onClear={() => url.setQ('')}
             />
           ) : url.view === 'hosts' ? (
-            <HostTable
-              rows={rows}
-              sort={url.sort}
-              onSort={url.setSort}
-              onOpen={(host) => url.showHost(host ?? '')}
-            />
+            <HostTable cluster={cluster} rows={rows} sort={url.sort} onSort={url.setSort} />
           ) : (
             <SessionTable
+              cluster={cluster}
               rows={rows}
               sort={url.sort}
               onSort={url.setSort}
@@ -161,6 +159,7 @@ function SessionsBody(props: {
 }
 
 function NoSessions(props: {
+  readonly cluster: string;
   readonly filter: string;
   readonly total: number;
   readonly answered: boolean;
@@ -176,11 +175,25 @@ function NoSessions(props: {
       </EmptyState>
     );
   }
+  // A short number is more likely a part of an address or a name.
+  const id = props.filter.trim().length >= 10 ? parseSessionId(props.filter) : null;
   return (
     <EmptyState
       icon={SearchX}
-      title={t('noMatch', { filter: props.filter })}
-      actions={<Button onClick={props.onClear}>{t('clear')}</Button>}
+      title={<span className="wrap-anywhere">{t('noMatch', { filter: props.filter })}</span>}
+      actions={
+        <>
+          <Button onClick={props.onClear}>{t('clear')}</Button>
+          {id !== null && (
+            <Link
+              href={pagePaths.client(props.cluster, { session: formatSessionId(id) })}
+              className={buttonClass()}
+            >
+              {t('detail.openClient')}
+            </Link>
+          )}
+        </>
+      }
     >
       {t('noMatchNext')}
     </EmptyState>

@@ -3,7 +3,7 @@
 import { parseAsString, parseAsStringLiteral, useQueryStates } from 'nuqs';
 import { sortFromText, sortToText, type Sort } from '@/components/ui/sort';
 
-export const sessionViews = ['clients', 'hosts', 'watches'] as const;
+export const sessionViews = ['clients', 'hosts', 'watches', 'labels'] as const;
 export type SessionView = (typeof sessionViews)[number];
 export const watchSides = ['path', 'session'] as const;
 export type WatchSide = (typeof watchSides)[number];
@@ -33,8 +33,6 @@ export function useSessionsUrlState() {
     setId: (id: string | null) => void setQuery({ id }, { history: 'push' }),
     setBy: (by: WatchSide) => void setQuery({ by, sort: null, watched: null, id: null }, { history: 'push' }),
     setWatched: (watched: string | null) => void setQuery({ watched }, { history: 'push' }),
-    showHost: (host: string) =>
-      void setQuery({ view: 'clients', q: host === '' ? null : host, sort: null }, { history: 'push' }),
   };
 }
 

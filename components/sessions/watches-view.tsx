@@ -1,8 +1,9 @@
 'use client';
 
-import { Eye, RotateCw, SearchX, X } from 'lucide-react';
+import { Eye, SearchX, X } from 'lucide-react';
 import { useDeferredValue, useMemo } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Button, buttonClass, IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
@@ -11,6 +12,7 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { NodeName } from '@/components/ui/node-name';
 import { Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
 import { Segmented } from '@/components/ui/segmented';
 import { sortRows } from '@/components/ui/sort';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
@@ -21,7 +23,7 @@ import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen } from '@/lib/queries/read-on-open';
 import { useReadWatches, useWatchers, useWatchReading } from '@/lib/queries/watches';
-import { ReadAgo, ReadingNotes, useAgo } from '@/components/ui/reading-notes';
+import { ReadingNotes } from '@/components/ui/reading-notes';
 import { SessionDetail } from './session-detail';
 import { watchSides, type SessionsUrlState, type WatchSide } from './use-sessions-url-state';
 
@@ -45,22 +47,22 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
   const { counts, reading } = data;
   return (
     <div className="flex flex-col gap-3">
-      <div className="flex flex-wrap items-center gap-x-3 gap-y-2 rounded-base border border-line bg-surface px-3 py-2">
+      <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
         <Counts counts={counts} reading={reading} />
-        {reading !== null && (
-          <span className="text-xs text-ink-3">
-            <ReadAgo at={reading.at} />
-          </span>
-        )}
-        <Button
-          tone={needsConfirmation && reading === null ? 'primary' : 'default'}
-          icon={RotateCw}
-          busy={read.isPending}
-          className="ml-auto"
-          onClick={() => read.mutate()}
-        >
-          {t(needsConfirmation && reading === null ? 'read' : 'readAgain')}
-        </Button>
+        <span className="ml-auto">
+          {needsConfirmation && reading === null ? (
+            <Button tone="primary" busy={read.isPending} onClick={() => read.mutate()}>
+              {t('read')}
+            </Button>
+          ) : (
+            <RefreshControl
+              at={reading?.at}
+              busy={read.isPending}
+              cost={t('cost')}
+              onRefresh={() => read.mutate()}
+            />
+          )}
+        </span>
         {needsConfirmation && <CostNote counts={counts} />}
       </div>
       {read.error !== null && <ErrorNote error={read.error} />}
@@ -79,28 +81,19 @@ export function WatchesView(props: { readonly cluster: string; readonly address:
 function Counts(props: { readonly counts: WatchCounts; readonly reading: WatchesReading | null }) {
   const { counts, reading } = props;
   const t = useTranslations('sessions.watches');
-  const { locale } = useDisplay();
-  const ago = useAgo();
-  const number = (value: number) => formatNumber(value, locale);
   if (reading !== null) {
     // The members' own counts include a path once for each member that has a watch on it.
     const { watches, sessions, paths } = reading;
-    return (
-      <span className="tnum text-sm">
-        {t('listed', { watches: number(watches), sessions: number(sessions), paths: number(paths) })}
-      </span>
-    );
+    return <span className="tnum text-sm">{t('listed', { watches, sessions, paths })}</span>;
   }
   if (counts.sources.every(({ fault }) => fault !== null)) return <span>{t('uncounted')}</span>;
   return (
-    <span className="tnum text-sm">
-      {t('count', { watches: number(counts.watches), sessions: number(counts.sessions) })}{' '}
-      <span className="text-xs text-ink-3">{t('counted', { ago: ago(counts.at) })}</span>
-    </span>
+    <span className="tnum text-sm">{t('count', { watches: counts.watches, sessions: counts.sessions })}</span>
   );
 }
 
 function CostNote({ counts }: { readonly counts: WatchCounts }) {
+  const words = useTranslations('clients.reading');
   const t = useTranslations('sessions.watches');
   const { locale } = useDisplay();
   const known = counts.sources.some(({ fault }) => fault === null);
@@ -110,7 +103,7 @@ function CostNote({ counts }: { readonly counts: WatchCounts }) {
   };
   return (
     <p className="w-full text-xs text-ink-2">
-      {t('large', sizes)} {t('cost')}
+      {words('large', sizes)} {t('cost')}
     </p>
   );
 }
@@ -162,7 +155,7 @@ function WatchTables({ cluster, reading, filter, address }: WatchTablesProps) {
         ) : byPath ? (
           <PathTable reading={reading} address={address} />
         ) : (
-          <WatcherTable reading={reading} address={address} />
+          <WatcherTable cluster={cluster} reading={reading} address={address} />
         )}
       </div>
       {byPath && address.watched !== null && (
@@ -227,26 +220,36 @@ function PathTable({ reading, address }: TableProps) {
   );
 }
 
-function WatcherTable({ reading, address }: TableProps) {
+function WatcherTable({ cluster, reading, address }: TableProps & { readonly cluster: string }) {
   const t = useTranslations('sessions');
   const columns = useMemo(
     (): readonly WideColumn<WatcherRow>[] => [
       {
+        key: 'address',
+        head: t('columns.client'),
+        width: 'minmax(180px, 2fr)',
+        sortKey: ({ address }) => address,
+        cell: ({ id, address }) => (
+          <ClientName plain withAddress cluster={cluster} session={id} address={address} />
+        ),
+      },
+      {
         key: 'id',
         head: t('columns.id'),
-        width: '150px',
+        width: '136px',
         sortKey: ({ id }) => BigInt(id),
         className: 'tnum font-mono text-xs',
         cell: ({ id }) => id,
       },
-      ...(['address', 'member'] as const).map((key) => ({
-        key,
-        head: t(key === 'address' ? 'columns.client' : 'columns.member'),
+      {
+        key: 'member',
+        head: t('columns.member'),
         width: 'minmax(128px, 1fr)',
-        sortKey: (row: WatcherRow) => row[key],
+        phone: 'hidden',
+        sortKey: ({ member }) => member,
         className: 'font-mono text-xs',
-        cell: (row: WatcherRow) => row[key] ?? <Unknown />,
-      })),
+        cell: ({ member }) => member ?? <Unknown />,
+      },
       {
         key: 'watches',
         head: t('columns.watches'),
@@ -256,7 +259,7 @@ function WatcherTable({ reading, address }: TableProps) {
         cell: ({ watches }) => <Num value={watches} />,
       },
     ],
-    [t],
+    [cluster, t],
   );
   const rows = useOrdered(reading.bySession, columns, address);
   return (
@@ -269,7 +272,7 @@ function WatcherTable({ reading, address }: TableProps) {
       onSort={address.setSort}
       openKey={address.id}
       onOpen={({ id }) => address.setId(id)}
-      minWidthPx={560}
+      minWidthPx={584}
       className={tableHeight}
     />
   );
@@ -311,11 +314,9 @@ function Watchers(props: { readonly cluster: string; readonly path: string; read
           <p>{t('fires', { count: data.total })}</p>
           <ul className="flex flex-col gap-0.5">
             {data.watchers.map(({ id, address }) => (
-              <li key={id} className="flex flex-wrap gap-x-2 font-mono text-xs">
-                <Link href={pagePaths.sessions(cluster, { id })} className="link">
-                  {id}
-                </Link>
-                <span className="text-ink-2">{address}</span>
+              <li key={id} className="flex items-center justify-between gap-x-2 py-0.5">
+                <ClientName cluster={cluster} session={id} address={address} />
+                {address !== null && <span className="font-mono text-xs text-ink-3">{id}</span>}
               </li>
             ))}
           </ul>

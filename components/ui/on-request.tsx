@@ -40,10 +40,16 @@ export function OnRequest(props: {
   readonly query: { readonly isPending: boolean; readonly error: Error | null; refetch(): unknown };
   readonly read: Read;
   /** The prompt to show if the page waits for the user. Null if it reads automatically. */
-  readonly prompt: { readonly icon: LucideIcon; readonly title: string; readonly next: string } | null;
+  readonly prompt: {
+    readonly icon: LucideIcon;
+    readonly title: string;
+    readonly next: string;
+    readonly action: string;
+  } | null;
+  readonly skeletonClassName?: string;
   readonly children: ReactNode | false;
 }) {
-  const { query, read, prompt, children } = props;
+  const { query, read, prompt, skeletonClassName = 'h-96', children } = props;
   return (
     <>
       {read.error !== null && <ErrorNote error={read.error} />}
@@ -52,11 +58,19 @@ export function OnRequest(props: {
       ) : query.error !== null ? (
         <ErrorState error={query.error} onRetry={() => void query.refetch()} />
       ) : prompt !== null && !query.isPending && !read.isPending ? (
-        <EmptyState icon={prompt.icon} title={prompt.title}>
+        <EmptyState
+          icon={prompt.icon}
+          title={prompt.title}
+          actions={
+            <Button tone="primary" onClick={() => read.mutate()}>
+              {prompt.action}
+            </Button>
+          }
+        >
           {prompt.next}
         </EmptyState>
       ) : (
-        read.error === null && <Skeleton className="h-96" />
+        read.error === null && <Skeleton className={skeletonClassName} />
       )}
     </>
   );

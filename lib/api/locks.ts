@@ -22,6 +22,8 @@ export const lockFamily = z.enum([
   'plain',
 ]);
 export const lockKind = z.enum(['lock', 'readWrite', 'latch', 'leader', 'lease', 'member', 'plain']);
+/** What a queue is used for. Several recipes give elections and locks the same names, so the path also counts. */
+export const lockUse = z.enum(['lock', 'readWrite', 'election', 'lease', 'member', 'plain']);
 
 /** A deadlock: each session waits at its path for the next one in the cycle. */
 const deadlockCycle = z.array(z.object({ session: hexId, address: z.string().nullable(), path: z.string() }));
@@ -72,6 +74,7 @@ const longWait = epochMs.nullable();
 export const lockQueue = z.object({
   family: lockFamily,
   kind: lockKind,
+  use: lockUse,
   longWait,
   entries: z.array(lockEntry),
 });
@@ -105,6 +108,7 @@ export const lockListResponse = z.object({
       path: z.string(),
       family: lockFamily,
       kind: lockKind,
+      use: lockUse,
       /** The first holder. `createdAt` is null if its znode was not read. */
       holder: lockOwner.extend({
         name: z.string(),
@@ -149,6 +153,7 @@ export const scanView = z.object({
       path: z.string(),
       family: lockFamily,
       kind: lockKind,
+      use: lockUse,
       holders: z.int(),
       waiting: z.int(),
       /** When the oldest waiter joined. */

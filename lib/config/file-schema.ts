@@ -180,6 +180,7 @@ export const configFile = z
     login: login.optional(),
     requireLogin: z.boolean().default(false),
     mcp: z.boolean().default(false),
+    reverseDns: z.boolean().default(true),
     roles,
     masked: accessScopeEntries,
     approval: accessScopeEntries,

@@ -80,6 +80,7 @@ const defaultMetricsProvider = 'http://{host}:7000/metrics';
 
 const textPort = z.string().regex(/^\d+$/, { error: 'must be a whole number' }).transform(Number).pipe(port);
 const textYesNo = z.enum(['0', '1', 'true', 'false']).transform((text) => text === '1' || text === 'true');
+const textSwitch = z.enum(['1', '0'], { error: 'must be 1 or 0' }).transform((text) => text === '1');
 const textSeconds = z
   .string()
   .regex(/^\d+$/, { error: 'must be a whole number of seconds' })
@@ -134,6 +135,10 @@ export function resolveConfig(inputs: ConfigInputs): Resolved {
     access: openAccess,
     audit: file?.content.audit ?? defaultAudit,
     mcp: file?.content.mcp ?? false,
+    reverseDns:
+      collect.pick(textSwitch, [['ZOODECK_REVERSE_DNS', env.ZOODECK_REVERSE_DNS]]) ??
+      file?.content.reverseDns ??
+      true,
     dataDir: dataDirOf(inputs),
     sampleEveryMs:
       1000 *

@@ -105,6 +105,8 @@ export interface ConsoleSettings {
   readonly access: AccessSettings;
   readonly audit: AuditSettings;
   readonly mcp: boolean;
+  /** Whether the host names of clients are looked up. */
+  readonly reverseDns: boolean;
   /** The absolute path of the data folder. */
   readonly dataDir: string;
   readonly sampleEveryMs: number;

@@ -1,5 +1,6 @@
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { SessionResponse, SessionsResponse } from '@/lib/api/sessions';
+import { refreshClientNames } from './client-names';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
@@ -30,7 +31,10 @@ export function useReadSessions(cluster: string) {
   return useMutation({
     mutationFn: () =>
       request<SessionsResponse>(apiPaths.of(cluster, 'sessions'), { method: 'POST', body: {} }),
-    onSuccess: (response) => client.setQueryData(sessionsQuery(cluster).queryKey, response),
+    onSuccess(response) {
+      client.setQueryData(sessionsQuery(cluster).queryKey, response);
+      refreshClientNames(cluster);
+    },
     onSettled: () =>
       Promise.all(
         ['session', 'watches', 'watchers', 'locks'].map((name) =>

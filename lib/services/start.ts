@@ -5,6 +5,7 @@ import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
 import { startChecks } from '@/lib/services/health/checks/rounds';
 import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
 import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
+import { startRememberingClients } from '@/lib/services/health/clients/remember';
 import { startLenses } from '@/lib/services/health/lenses/rounds';
 import { settleOnEachSession } from '@/lib/services/core/journal/unsettled';
 import { startRestoringSceneValue } from '@/lib/services/entry/sample/borrowed-value';
@@ -28,6 +29,7 @@ export function startBackgroundWork(): void {
   uploads();
   startRecorders();
   startLenses();
+  startRememberingClients();
   startChecks();
   startSavedComparisons();
 }

@@ -182,6 +182,7 @@ export const descriptions: Descriptions = {
   publicUrl: 'URL of the console in browsers; required for `login.oidc`.',
   requireLogin: 'Refuses to start without `login`, unless the console listens only on a loopback address.',
   mcp: 'Enables the MCP endpoint for AI assistants.',
+  reverseDns: 'Looks up the host names of [clients](clients.md) in DNS.',
   sampleEverySeconds: "Interval between samples of the members' metrics.",
   backupFolders: 'Additional folders that schedules created on the Backups page may write to.',
 
@@ -290,6 +291,7 @@ export const startOptions: readonly (readonly [string | null, string | null, str
   ['--base-path <path>', 'ZOODECK_BASE_PATH', 'Overrides `basePath`.'],
   [null, 'ZOODECK_ALLOWED_HOSTS', 'Adds to `allowedHosts`; separate the names with commas.'],
   [null, 'ZOODECK_TRUSTED_PROXIES', 'Adds to `trustedProxies`; separate the addresses with commas.'],
+  [null, 'ZOODECK_REVERSE_DNS', 'Overrides `reverseDns`: `1` or `0`.'],
   [null, 'ZOODECK_SAMPLE_SECONDS', 'Overrides `sampleEverySeconds`.'],
   [null, 'ZOODECK_LOG_LEVEL', '`debug`, `info` (the default), `warn` or `error`.'],
   [

@@ -97,6 +97,7 @@ export function startServices(
       access,
       audit: defaultAudit,
       mcp: false,
+      reverseDns: false,
       dataDir,
       sampleEveryMs: 60_000,
       backupFolders: [],

@@ -68,7 +68,8 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
     const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...options.env };
     const started = startChild(process.execPath, [...program, ...args], {
       cwd: root,
-      env: { ...env, ZOODECK_TEST_CLOCK_PORT: String(clockPort) },
+      // Tests must not query the machine's name servers.
+      env: { ...env, ZOODECK_REVERSE_DNS: '0', ZOODECK_TEST_CLOCK_PORT: String(clockPort) },
     });
     await answers(started);
     return started;

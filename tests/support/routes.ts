@@ -81,6 +81,8 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'PUT clusters/[cluster]/notes/[id]': { at: 1, text: 'x' },
   'DELETE clusters/[cluster]/notes/[id]': null,
   'POST clusters/[cluster]/notes/[id]': null,
+  'POST clusters/[cluster]/client-names': { clients: [{ session: '0x1' }, { address: '127.0.0.1' }] },
+  'PUT clusters/[cluster]/client-labels': { range: '127.0.0.0/8', label: 'loopback' },
   'POST clusters/[cluster]/sessions': null,
   'POST clusters/[cluster]/watches': null,
   'POST clusters/[cluster]/sizes': node,

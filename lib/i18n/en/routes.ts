@@ -27,6 +27,7 @@ export const routes = {
   },
   changes: {
     'GET clusters/[cluster]/changes': 'Lists the changes made in this console, or by all clients',
+    'GET clusters/[cluster]/changes/previews': 'Returns the old and new value of up to 30 changes, shortened',
     'GET clusters/[cluster]/changes/[id]': 'Returns a change with the znode before and after it',
     'POST clusters/[cluster]/changes/[id]/undo': 'Undoes a change',
     'GET clusters/[cluster]/recorder': 'Reports whether the changes of all clients are recorded',
@@ -132,6 +133,12 @@ export const routes = {
     'POST clusters/[cluster]/reconfig': 'Adds, removes or changes members',
   },
   clients: {
+    'GET clusters/[cluster]/client':
+      'Returns the names, sessions, ephemerals, watches and locks of one session or address',
+    'GET clusters/[cluster]/client-names': 'Returns the names of the sessions that were loaded last',
+    'POST clusters/[cluster]/client-names': 'Returns the names of up to 1,000 sessions or addresses',
+    'GET clusters/[cluster]/client-labels': 'Lists the labels of addresses and ranges',
+    'PUT clusters/[cluster]/client-labels': 'Sets or deletes the label of an address or a range',
     'GET clusters/[cluster]/sessions': 'Returns the sessions that were loaded last',
     'POST clusters/[cluster]/sessions': 'Loads the sessions from the members',
     'GET clusters/[cluster]/sessions/[id]': 'Returns a session with its ephemerals and watches',

@@ -29,6 +29,7 @@ export const routes: Translation<typeof source> = {
   },
   changes: {
     'GET clusters/[cluster]/changes': '列出本控制台或所有客户端的变更',
+    'GET clusters/[cluster]/changes/previews': '返回最多 30 项变更的新旧值摘要',
     'GET clusters/[cluster]/changes/[id]': '返回一项变更及 znode 变更前后的状态',
     'POST clusters/[cluster]/changes/[id]/undo': '撤销变更',
     'GET clusters/[cluster]/recorder': '返回是否正在记录所有客户端的变更',
@@ -124,6 +125,11 @@ export const routes: Translation<typeof source> = {
     'POST clusters/[cluster]/reconfig': '添加、移除或修改成员',
   },
   clients: {
+    'GET clusters/[cluster]/client': '返回某个会话或地址的名称、会话、临时 znode、监听和锁',
+    'GET clusters/[cluster]/client-names': '返回最近加载的会话的名称',
+    'POST clusters/[cluster]/client-names': '返回最多 1,000 个会话或地址的名称',
+    'GET clusters/[cluster]/client-labels': '列出地址和网段的标签',
+    'PUT clusters/[cluster]/client-labels': '设置或删除地址或网段的标签',
     'GET clusters/[cluster]/sessions': '返回最近加载的会话',
     'POST clusters/[cluster]/sessions': '从成员加载会话',
     'GET clusters/[cluster]/sessions/[id]': '返回会话及其临时 znode 和监听',

@@ -140,4 +140,17 @@ export const journalMigrations: readonly string[] = [
    INSERT INTO jobItems SELECT * FROM oldJobItems;
    DROP TABLE oldJobItems;
    CREATE INDEX jobItemsByState ON jobItems (job, state, seq);`,
+  // The labels of addresses and ranges, and the address and application of each session that a reading listed.
+  `CREATE TABLE clientLabels (
+     cluster TEXT NOT NULL, network TEXT NOT NULL, label TEXT NOT NULL, at INTEGER NOT NULL, author TEXT,
+     PRIMARY KEY (cluster, network)
+   ) WITHOUT ROWID;
+   CREATE TABLE seenClients (
+     cluster TEXT NOT NULL, session TEXT NOT NULL, at INTEGER NOT NULL, address TEXT,
+     nameEn TEXT, nameZh TEXT, path TEXT, root TEXT, PRIMARY KEY (cluster, session)
+   ) WITHOUT ROWID;
+   CREATE INDEX seenClientsByAddress ON seenClients (cluster, address);
+   CREATE INDEX seenClientsByTime ON seenClients (cluster, at);`,
+  // The time of the backup, or the point in time, that a job restored.
+  'ALTER TABLE changes ADD COLUMN restoredTo INTEGER;',
 ];

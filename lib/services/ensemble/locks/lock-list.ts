@@ -7,6 +7,7 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf, type HeldLock } from './model/deadlocks';
 import { locksAmong } from './model/ephemerals';
+import { lockUseOf } from './model/long-waits';
 import { maySequenceOverflow, nextAfter, type Queue } from './model/queue';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
@@ -80,6 +81,7 @@ async function rowOf(
     path,
     family: queue.family,
     kind: queue.kind,
+    use: lockUseOf({ path, queue: now.queue }),
     holder: {
       ...ownerOf(holder.owner),
       name: holder.name,

@@ -4,6 +4,7 @@ import type { ScanView } from '@/lib/api/locks';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { deadlocksOf } from './model/deadlocks';
+import { lockUseOf } from './model/long-waits';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { requirePath } from '@/lib/services/core/clusters/views';
@@ -37,13 +38,15 @@ class Scan extends Run {
       fault: error?.message ?? null,
       state: error !== null ? 'failed' : state === 'stopped' ? 'cancelled' : state,
       ...progress,
-      found: found.map(({ path: at, queue: { family, kind, entries } }) => {
+      found: found.map(({ path: at, queue }) => {
+        const { family, kind, entries } = queue;
         const waiting = entries.filter(({ holds }) => !holds);
         const since = waiting.flatMap(({ createdAt }) => createdAt ?? []);
         return {
           path: at,
           family,
           kind,
+          use: lockUseOf({ path: at, queue }),
           holders: entries.length - waiting.length,
           waiting: waiting.length,
           waitingSince: since.length === 0 ? null : Math.min(...since),

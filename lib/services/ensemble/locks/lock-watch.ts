@@ -224,6 +224,10 @@ class LockWatch {
       }));
   }
 
+  withOwnerless(lock: HeldLock): HeldLock {
+    return withOwnerless(lock, this.uses);
+  }
+
   list(now: number): WaitedLock[] {
     const ownerOf = ownersAt(this.reading, now);
     const steady = this.longWaiting(now).filter(({ wait }) => wait.isSteady);
@@ -261,6 +265,10 @@ const watchOf = perCluster('lockWatches', (cluster: ClusterSettings) => new Lock
 
 /** Monitors a lock that a user viewed, even if the cluster has too many locks to read them all. */
 export const followLock = (cluster: ClusterSettings, path: string): void => watchOf(cluster).note(path);
+
+/** Adds the persistent znodes that were seen in the lock's queue, which a reading of sessions lacks. */
+export const withKnownOwnerless = (cluster: ClusterSettings, lock: HeldLock): HeldLock =>
+  watchOf(cluster).withOwnerless(lock);
 
 /** Returns a lookup for the start of a lock's unusually long wait, or null. */
 export function longWaits(cluster: ClusterSettings, now: number): (lock: HeldLock) => number | null {

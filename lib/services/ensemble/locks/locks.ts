@@ -7,6 +7,7 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { lockUseOf } from './model/long-waits';
 import { nextAfter, type Queue, type QueueEntry } from './model/queue';
 import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
@@ -41,6 +42,7 @@ function queueView(
   return {
     family: queue.family,
     kind: queue.kind,
+    use: lockUseOf({ path, queue }),
     longWait: longWaits(cluster, now)({ path, queue }),
     entries: queue.entries.map((entry) => {
       return {

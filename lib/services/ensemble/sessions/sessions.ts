@@ -98,7 +98,7 @@ export async function readSessions(cluster: ClusterSettings): Promise<SessionsRe
   return lastSessions(cluster);
 }
 
-function truncated(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
+export function truncated(cluster: ClusterSettings, all: readonly string[]): TruncatedPaths {
   const inside = all.map((path) => belowChroot(cluster, path)).filter((path) => path !== null);
   return {
     total: all.length,
@@ -107,30 +107,42 @@ function truncated(cluster: ClusterSettings, all: readonly string[]): TruncatedP
   };
 }
 
+/** Returns a lookup by unsigned id. It returns null for a session that is not in the reading. */
+export function sessionRows(
+  cluster: ClusterSettings,
+  reading: SessionReading | null,
+): (id: bigint) => SessionRow | null {
+  const watches = visibleWatches(cluster);
+  return (id) => {
+    const facts = reading?.sessions.get(id);
+    if (reading === null || facts === undefined) return null;
+    return rowOf(facts, reading, watches, isOwnSession(cluster.id, id), mayWarn(reading.at, clock.now()));
+  };
+}
+
+export function requireSessionId(text: string): bigint {
+  const parsed = parseSessionId(text);
+  if (parsed !== null) return parsed;
+  throw new ApiError(
+    'BAD_REQUEST',
+    `"${text.slice(0, 100)}" is not a valid session id. Use 0x… or a decimal number.`,
+  );
+}
+
 /** Returns one session from the last reading, without querying a member. */
 export function readSession(cluster: ClusterSettings, text: string): SessionResponse {
-  const parsed = parseSessionId(text);
-  if (parsed === null) {
-    throw new ApiError(
-      'BAD_REQUEST',
-      `"${text.slice(0, 100)}" is not a valid session id. Use 0x… or a decimal number.`,
-    );
-  }
+  const parsed = requireSessionId(text);
   const key = BigInt.asUintN(64, parsed);
   const id = formatSessionId(parsed);
   const reading = visibleSessions(cluster);
   const watches = visibleWatches(cluster);
   const isOwn = isOwnSession(cluster.id, parsed);
-  const facts = reading?.sessions.get(key);
   return {
     id,
     decimal: parsed.toString(),
     own: isOwn,
     head: reading === null ? null : { at: reading.at, sources: [...reading.sources] },
-    session:
-      reading === null || facts === undefined
-        ? null
-        : rowOf(facts, reading, watches, isOwn, mayWarn(reading.at, clock.now())),
+    session: sessionRows(cluster, reading)(key),
     ephemerals: reading?.ephemerals ? truncated(cluster, reading.ephemerals.get(key) ?? []) : null,
     watches: watches === null ? null : truncated(cluster, watches.bySession.get(key) ?? []),
     watchesAt: watches?.at ?? null,

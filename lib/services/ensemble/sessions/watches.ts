@@ -22,7 +22,15 @@ function connectionLookup(
   };
 }
 
-function readingView(cluster: ClusterSettings, reading: WatchReading, filter: string): WatchesReading {
+/** Returns the names of a session's client, which the filter also searches. */
+type NamesOf = (session: string) => string;
+
+function readingView(
+  cluster: ClusterSettings,
+  reading: WatchReading,
+  filter: string,
+  namesOf?: NamesOf,
+): WatchesReading {
   const wanted = filter.trim().toLowerCase();
   const connectionOf = connectionLookup(cluster);
   let outside = 0;
@@ -36,7 +44,8 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
   for (const [key, watched] of reading.bySession) {
     const id = formatSessionId(key);
     const { address, member } = connectionOf(key);
-    if (!`${id} ${address ?? ''}`.includes(wanted)) continue;
+    if (!`${id} ${address ?? ''}`.includes(wanted) && namesOf?.(id).toLowerCase().includes(wanted) !== true)
+      continue;
     sessions.push({ id, address, member, watches: watched.length });
   }
   return {
@@ -57,15 +66,23 @@ function readingView(cluster: ClusterSettings, reading: WatchReading, filter: st
   };
 }
 
-export async function lastWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
+export async function lastWatches(
+  cluster: ClusterSettings,
+  filter: string,
+  namesOf?: NamesOf,
+): Promise<WatchListResponse> {
   const counts = await clusterWatchCounts(cluster).fresh(clock.now());
   const reading = visibleWatches(cluster);
-  return { counts, reading: reading === null ? null : readingView(cluster, reading, filter) };
+  return { counts, reading: reading === null ? null : readingView(cluster, reading, filter, namesOf) };
 }
 
-export async function readWatches(cluster: ClusterSettings, filter: string): Promise<WatchListResponse> {
+export async function readWatches(
+  cluster: ClusterSettings,
+  filter: string,
+  namesOf?: NamesOf,
+): Promise<WatchListResponse> {
   await clusterWatches(cluster).fresh(clock.now());
-  return lastWatches(cluster, filter);
+  return lastWatches(cluster, filter, namesOf);
 }
 
 const watchersMax = 500;

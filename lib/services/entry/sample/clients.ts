@@ -17,8 +17,11 @@ export class ClientsProcess {
   private lastWords = '';
   readonly ended: Promise<void>;
 
-  /** `connection` ends with the path of the sample tree. */
-  constructor(connection: string) {
+  /** `connection` ends with the path of the sample tree. `onSession` is called for each new session. */
+  constructor(
+    connection: string,
+    private readonly onSession: (session: string, actor: SampleActor) => void,
+  ) {
     const { startProgram, log } = consoleHost();
     this.child = startProgram('living/main', [connection]);
     this.child.stderr?.on('data', (text: Buffer) => {
@@ -80,6 +83,9 @@ export class ClientsProcess {
   }
 
   private changed(actors: readonly SampleActor[]): void {
+    for (const actor of actors)
+      if (actor.session !== null && !this.known.some(({ session }) => session === actor.session))
+        this.onSession(actor.session, actor);
     this.known = actors;
     for (const listener of this.listeners) listener();
   }

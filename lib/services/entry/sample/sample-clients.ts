@@ -6,6 +6,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requireBundled } from '@/lib/services/core/access/bundled';
+import { rememberApplication } from '@/lib/services/health/clients/remember';
 import { loadSampleIfMissing, removeSample } from '@/lib/services/tree/edit/sample';
 import { ClientsProcess } from './clients';
 
@@ -36,7 +37,15 @@ class SampleClients {
     return this.enqueue(async () => {
       await loadSampleIfMissing(this.cluster);
       if (this.clients === null) {
-        const clients = new ClientsProcess(this.cluster.members.map(memberName).join(',') + samplePath);
+        const clients = new ClientsProcess(
+          this.cluster.members.map(memberName).join(',') + samplePath,
+          (session, { name, path }) =>
+            rememberApplication(this.cluster.id, session, {
+              name: { en: name, zh: name },
+              path,
+              root: samplePath,
+            }),
+        );
         this.clients = clients;
         void clients.ended.then(() => {
           if (this.clients === clients) this.clients = null;

@@ -1,5 +1,6 @@
 import { median } from '@/lib/base/median';
 import { sequenceMax } from '@/lib/base/sequence-numbers';
+import type { RecipeKind } from './names';
 import { isOrderedQueue, isOwnerless } from './queue';
 import { waitedSince, waitingIn, type LockUse, type LockUses } from './uses';
 
@@ -31,9 +32,24 @@ const electionName =
   /leader(?!board)|election|elector|failover|standby|(?:^|[-_.])(?:elect|master|primary|coordinator|scheduler|controller)$/i;
 const lockName = /(?:^|[^a-z])(?:locks?|mutex(?:es)?)(?:[^a-z]|$)/i;
 
+const hasElectionName = (path: string): boolean => path.split('/').some((name) => electionName.test(name));
+
+/** Returns what a queue is used for. Zoodeck's recipes name every lock like the writer of a read-write lock. */
+export function lockUseOf({
+  path,
+  queue,
+}: Pick<LockUse, 'path' | 'queue'>): 'election' | Exclude<RecipeKind, 'latch' | 'leader'> {
+  const { family, kind, entries } = queue;
+  if (kind === 'latch' || kind === 'leader') return 'election';
+  if (kind === 'lease' || kind === 'member') return kind;
+  if (kind === 'readWrite' && (family !== 'zoodeck' || entries.some(({ reads }) => reads))) return kind;
+  if (hasElectionName(path)) return 'election';
+  return kind === 'plain' ? kind : 'lock';
+}
+
 /** Decides by the recipe and by the names in the path. */
 export function isLock({ path, queue }: Pick<LockUse, 'path' | 'queue'>): boolean {
-  if (path.split('/').some((name) => electionName.test(name))) return false;
+  if (hasElectionName(path)) return false;
   if (queue.kind === 'plain') return lockName.test(path);
   return queue.kind === 'lock' || queue.kind === 'readWrite';
 }

@@ -115,6 +115,7 @@ function queriesFor({ id, handler }: Route, path: string): string[] {
   const given = Object.entries({ path, role: 'worker', name: 'a.proto', by: 'all', below: '1', node: '/' });
   const base = new URLSearchParams(given.filter(([name]) => name in shape)).toString();
   if (id.endsWith('/export')) return exportFormats.map((format) => `${base}&format=${format}`);
+  if (id.endsWith('/client')) return ['address=127.0.0.1', `session=${known['sessions']![0]}`];
   const times = 'at' in shape && 'path' in shape ? [base, `${base}&at=${scene.times.before}`] : [base];
   return 'reveal' in shape ? times.flatMap((query) => [query, `${query}&reveal=1`]) : times;
 }

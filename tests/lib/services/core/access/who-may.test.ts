@@ -37,7 +37,13 @@ DELETE clusters/[cluster]/backups/[id]/files/[name]     login      no         ye
 GET    clusters/[cluster]/changes                       login      yes        yes        yes        yes
 GET    clusters/[cluster]/changes/[id]                  login      yes        yes        yes        yes
 POST   clusters/[cluster]/changes/[id]/undo             login      yes        yes        yes        yes
+GET    clusters/[cluster]/changes/previews              login      yes        yes        yes        yes
 GET    clusters/[cluster]/children                      login      yes        no         yes        yes
+GET    clusters/[cluster]/client                        login      no         yes        yes        yes
+GET    clusters/[cluster]/client-labels                 login      no         no         no         yes
+PUT    clusters/[cluster]/client-labels                 login      no         no         no         yes
+GET    clusters/[cluster]/client-names                  login      no         yes        yes        yes
+POST   clusters/[cluster]/client-names                  login      no         yes        yes        yes
 POST   clusters/[cluster]/commands                      login      no         no         no         yes
 POST   clusters/[cluster]/comparisons                   login      yes        no         yes        yes
 GET    clusters/[cluster]/comparisons/[id]              login      yes        yes        yes        yes

@@ -75,6 +75,7 @@ beforeEach(async () => {
       access: openAccess,
       audit: defaultAudit,
       mcp: false,
+      reverseDns: false,
       dataDir,
       sampleEveryMs: 10_000,
       backupFolders: [],

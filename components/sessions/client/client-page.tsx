@@ -1,0 +1,95 @@
+'use client';
+
+import { ChevronLeft, Tag } from 'lucide-react';
+import dynamic from 'next/dynamic';
+import { useSearchParams } from 'next/navigation';
+import { useTranslations } from 'use-intl';
+import { useNameText } from '@/components/clients/name-sources';
+import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
+import { Button } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
+import { RefreshControl } from '@/components/ui/refresh-control';
+import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
+import { ApiError } from '@/lib/api/errors';
+import { visibleName } from '@/lib/base/visible-name';
+import { useClient } from '@/lib/queries/client-details';
+import { useCluster } from '@/lib/queries/clusters';
+import { pagePaths } from '@/lib/queries/paths';
+import { usePermissions } from '@/lib/queries/permissions';
+import { useLabelDialog } from '../labels/use-label-dialog';
+import type { ClientBodyProps, ClientKey } from './client-body';
+import { SessionState } from './session-state';
+
+const loading = () => <Skeleton className="h-96" />;
+const ClientBody = dynamic(() => import('./client-body').then((module) => module.ClientBody), {
+  ssr: false,
+  loading,
+});
+
+type ClientPageProps = Pick<ClientBodyProps, 'cluster' | 'changes'>;
+
+/** The page of one session, or of all sessions from one address. It also works after they have ended. */
+export function ClientPage({ cluster, changes }: ClientPageProps) {
+  const t = useTranslations('clients.page');
+  const query = useSearchParams();
+  const isKnown = useCluster(cluster) !== undefined;
+  const isAllowed = usePermissions(cluster).has('clients');
+  const [session, address] = [query.get('session'), query.get('address')];
+  const client = session ? { session } : address ? { address } : null;
+  if (!isAllowed) return <ErrorState error={new ApiError('FORBIDDEN', '', { right: 'clients', cluster })} />;
+  return (
+    <Page>
+      <Link href={pagePaths.sessions(cluster)} className="link mb-1 flex w-fit items-center py-1 text-xs">
+        <ChevronLeft aria-hidden size={13} />
+        {t('back')}
+      </Link>
+      {client === null ? (
+        <EmptyState heading="h1" title={t('noClient')} />
+      ) : (
+        isKnown && <OneClient key={session || address} cluster={cluster} client={client} changes={changes} />
+      )}
+    </Page>
+  );
+}
+
+function OneClient({ cluster, client, changes }: ClientPageProps & { readonly client: ClientKey }) {
+  const t = useTranslations('clients');
+  const textOf = useNameText();
+  const { data, error, refetch } = useClient(cluster, client);
+  const { read, refresh } = useFreshSessions(cluster, data !== undefined);
+  const { open, dialog } = useLabelDialog(cluster);
+  const [name] = data?.names ?? [];
+  const title =
+    name !== undefined
+      ? textOf(name)
+      : 'session' in client
+        ? t('page.session', { id: data?.session ?? client.session })
+        : client.address;
+  const label = data?.names.find(({ source }) => source === 'label')?.name ?? null;
+  const address = data?.address ?? null;
+  return (
+    <>
+      <PageHeader
+        title={<span className="wrap-anywhere">{visibleName(title)}</span>}
+        note={data !== undefined && data.session !== null && <SessionState session={data.sessions[0]!} />}
+      >
+        {open !== null && address !== null && (
+          <Button icon={Tag} onClick={() => open({ range: address, label })}>
+            {t(label === null ? 'labels.add' : 'labels.edit')}
+          </Button>
+        )}
+        <RefreshControl at={data?.head?.at} {...refresh} />
+      </PageHeader>
+      {read.error !== null && <ErrorNote error={read.error} className="mb-3" />}
+      {data !== undefined ? (
+        <ClientBody cluster={cluster} client={data} changes={changes} />
+      ) : error === null ? (
+        loading()
+      ) : (
+        <ErrorState error={error} onRetry={() => void refetch()} />
+      )}
+      {dialog}
+    </>
+  );
+}

@@ -1,0 +1,109 @@
+import 'server-only';
+import { clientRowsMax, type ClientQuery, type ClientResponse, type ClientSession } from '@/lib/api/clients';
+import { ApiError } from '@/lib/api/errors';
+import { clientHost } from '@/lib/base/client-host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { Locale } from '@/lib/i18n/locale';
+import { formatSessionId } from '@/lib/protocol/session-id';
+import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { withKnownOwnerless } from '@/lib/services/ensemble/locks/lock-watch';
+import { locksAmong } from '@/lib/services/ensemble/locks/model/ephemerals';
+import { lockUseOf } from '@/lib/services/ensemble/locks/model/long-waits';
+import { waitingIn } from '@/lib/services/ensemble/locks/model/uses';
+import { requireSessionId, sessionRows, truncated } from '@/lib/services/ensemble/sessions/sessions';
+import { visibleWatches } from '@/lib/services/ensemble/sessions/visible-clients';
+import { ClientDirectory, spellingsOf } from './names';
+import { storedSessionsAt } from './seen-store';
+
+/** Collects all that the console knows about one session or one address. It queries no member. */
+
+/** Returns the sessions in the last reading, and then the stored ones. */
+function sessionsAt(cluster: string, directory: ClientDirectory, host: string): bigint[] {
+  const spellings = spellingsOf(host);
+  const stored = storedSessionsAt(cluster, spellings).map((id) => BigInt(id));
+  const isStored = new Set(stored);
+  const current = [...(directory.reading?.sessions.values() ?? [])]
+    .filter(({ id, connection }) =>
+      connection === null ? isStored.has(id) : spellings.includes(clientHost(connection.address)),
+    )
+    .map(({ id }) => id);
+  const seesAll = directory.access.hasAll('clients');
+  const earlier = stored.filter(
+    (id) => directory.reading?.sessions.has(id) !== true && (seesAll || directory.stored(id) !== null),
+  );
+  return [...current, ...earlier];
+}
+
+function sessionViews(
+  cluster: ClusterSettings,
+  directory: ClientDirectory,
+  ids: readonly bigint[],
+): ClientSession[] {
+  const { reading, access } = directory;
+  const rowOf = sessionRows(cluster, reading);
+  // A filtered reading lacks the sessions that have only stopped using the caller's znodes.
+  const isComplete =
+    access.hasAll('clients') &&
+    reading?.sources.every(({ fault, truncated }) => fault === null && !truncated) === true;
+  return ids.map((key) => {
+    const id = formatSessionId(key);
+    const row = rowOf(key);
+    if (row !== null)
+      return { id, row, state: row.address === null ? 'disconnected' : 'connected', seenAt: reading!.at };
+    const seenAt = directory.stored(key)?.at ?? null;
+    return {
+      id,
+      row,
+      seenAt,
+      state: isComplete && seenAt !== null && seenAt < reading!.at ? 'ended' : 'unknown',
+    };
+  });
+}
+
+function locksOf(
+  cluster: ClusterSettings,
+  { reading, access }: ClientDirectory,
+  ids: ReadonlySet<bigint>,
+): ClientResponse['locks'] {
+  return locksAmong(reading?.ephemerals ?? new Map(), (path) => belowChroot(cluster, path))
+    .filter(({ path, queue }) => queue.kind !== 'member' && access.below('clients', path))
+    .map((lock) => withKnownOwnerless(cluster, lock))
+    .flatMap((lock) => {
+      const common = { path: lock.path, use: lockUseOf(lock), waiting: waitingIn(lock.queue).length };
+      return lock.queue.entries.flatMap(({ owner, name, holds }) =>
+        owner !== null && ids.has(owner) ? [{ ...common, name, holds, session: formatSessionId(owner) }] : [],
+      );
+    })
+    .sort((left, right) => Number(right.holds) - Number(left.holds) || (left.path < right.path ? -1 : 1));
+}
+
+export function readClient(cluster: ClusterSettings, query: ClientQuery, locale: Locale): ClientResponse {
+  if ((query.session === undefined) === (query.address === undefined))
+    throw new ApiError('BAD_REQUEST', 'The query needs either "session" or "address".');
+  const id = query.session === undefined ? null : BigInt.asUintN(64, requireSessionId(query.session));
+  const directory = new ClientDirectory(cluster, locale);
+  const { reading } = directory;
+  const asked = clientHost(query.address ?? '');
+  const ids = id === null ? sessionsAt(cluster.id, directory, asked) : [id];
+  // The members' spelling of the address is the one that finds its changes.
+  const address = (ids[0] === undefined ? null : directory.hostOf(ids[0])) ?? (id === null ? asked : null);
+  const session = id === null ? null : formatSessionId(id);
+  const names = directory.namesOf(session === null ? { address: asked } : { session });
+  const pathsIn = (bySession: ReadonlyMap<bigint, readonly string[]> | null | undefined) =>
+    bySession ? truncated(cluster, [...new Set(ids.flatMap((one) => bySession.get(one) ?? []))]) : null;
+  const locks = locksOf(cluster, directory, new Set(ids));
+  return {
+    session,
+    address,
+    names,
+    pending: directory.pending,
+    head: reading === null ? null : { at: reading.at, sources: [...reading.sources] },
+    sessions: sessionViews(cluster, directory, ids.slice(0, clientRowsMax)),
+    current: ids.filter((one) => reading?.sessions.has(one)).length,
+    total: ids.length,
+    ephemerals: pathsIn(reading?.ephemerals),
+    watches: pathsIn(visibleWatches(cluster)?.bySession),
+    locks: locks.slice(0, clientRowsMax),
+    locksTotal: locks.length,
+  };
+}
