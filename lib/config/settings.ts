@@ -105,8 +105,8 @@ export interface ConsoleSettings {
   readonly access: AccessSettings;
   readonly audit: AuditSettings;
   readonly mcp: boolean;
-  /** Whether the host names of clients are looked up. */
-  readonly reverseDns: boolean;
+  /** Whether the host names of clients are looked up. Absent means no. */
+  readonly reverseDns?: boolean;
   /** The absolute path of the data folder. */
   readonly dataDir: string;
   readonly sampleEveryMs: number;

@@ -97,7 +97,6 @@ export function startServices(
       access,
       audit: defaultAudit,
       mcp: false,
-      reverseDns: false,
       dataDir,
       sampleEveryMs: 60_000,
       backupFolders: [],

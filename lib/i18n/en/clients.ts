@@ -83,7 +83,7 @@ export const clients = {
     count: '{count, plural, one {# session} other {# sessions}}',
     none: 'No clients are connected to this member.',
     noneShown: 'None of the clients that you can see here are connected to this member.',
-    busiest: 'Showing the {count} clients with the most requests.',
+    busiest: 'Showing the {count, number} clients with the most requests.',
     all: 'Show all sessions',
   },
 } as const;

@@ -85,7 +85,7 @@ export const clients: Translation<typeof source> = {
     count: '{count, plural, other {# 个会话}}',
     none: '没有客户端连接到该成员。',
     noneShown: '您在此可见的客户端均未连接到该成员。',
-    busiest: '仅显示请求最多的 {count} 个客户端。',
+    busiest: '仅显示请求最多的 {count, number} 个客户端。',
     all: '查看全部会话',
   },
 };

@@ -127,7 +127,7 @@ export class ClientDirectory {
         origin: label.range,
       });
     // Behind a tunnel, the address belongs to a network that the console's resolver does not know.
-    if (!consoleHost().settings.reverseDns || hasTunnel(this.cluster)) return names;
+    if (consoleHost().settings.reverseDns !== true || hasTunnel(this.cluster)) return names;
     // Only addresses that a member reported are looked up, so callers cannot use the console to explore its network.
     if (!isClient && !isStoredAddress(this.cluster.id, spellingsOf(host))) return names;
     const name = reverseDns().nameOf(canonical);

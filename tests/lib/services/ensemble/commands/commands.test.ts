@@ -75,7 +75,6 @@ beforeEach(async () => {
       access: openAccess,
       audit: defaultAudit,
       mcp: false,
-      reverseDns: false,
       dataDir,
       sampleEveryMs: 10_000,
       backupFolders: [],
