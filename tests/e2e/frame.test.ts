@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
 import { startMember } from '../support/member';
+import { freePorts } from '../support/ports';
 import { axeFaults } from './axe';
 import { setStage, type Stage } from './scene';
 
@@ -8,8 +9,8 @@ import { setStage, type Stage } from './scene';
 let stage: Stage;
 beforeAll(async () => {
   const member = await startMember('zoodeck');
-  // Nothing listens on port 1.
-  const clusters = `[{ id: up, connect: '${member.address}' }, { id: down, label: Orders, connect: '127.0.0.1:1' }]`;
+  const [unused] = await freePorts(1);
+  const clusters = `[{ id: up, connect: '${member.address}' }, { id: down, label: Orders, connect: '127.0.0.1:${unused}' }]`;
   stage = await setStage([member], { config: `clusters: ${clusters}\n` });
 });
 afterAll(() => stage?.stop());

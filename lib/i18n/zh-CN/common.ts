@@ -4,7 +4,7 @@ import type { Translation } from '../shape';
 export const common: Translation<typeof source> = {
   reason: '变更原因',
   reasonOptional: '变更原因（可选）',
-  onCluster: '在 {cluster} 上{action}',
+  onCluster: '{action}（{cluster}）',
   showDetails: '查看详情',
   hideDetails: '收起详情',
   reasonHelp: '该集群要求说明原因，变更历史会一并保存。',
