@@ -28,6 +28,7 @@ export function AclConflict({ cluster, base, save, onKeep, onDiscard }: AclConfl
   return (
     <Dialog
       open
+      cluster={cluster}
       onOpenChange={(open) => !open && save.close()}
       size="wide"
       title={t('title')}
@@ -35,8 +36,8 @@ export function AclConflict({ cluster, base, save, onKeep, onDiscard }: AclConfl
       footer={
         <>
           <Button onClick={onDiscard}>{t('discard')}</Button>
-          <Button tone="danger" onClick={() => void save.send(version)}>
-            {t('overwrite')}
+          <Button className="!text-danger-text" onClick={() => void save.send(version)}>
+            {t(save.submission.mode === 'request' ? 'requestOverwrite' : 'overwrite')}
           </Button>
           <Button tone="primary" onClick={() => onKeep(theirs, version)}>
             {t('keep')}

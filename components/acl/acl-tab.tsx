@@ -1,16 +1,18 @@
 'use client';
 
+import { PencilLine } from 'lucide-react';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/states';
+import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { useToast } from '@/components/ui/toast';
 import { aclEntryErrors, sameAcl } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { AclConflict } from './acl-conflict';
-import { AclSentence } from './acl-sentence';
+import { AclSummary } from './acl-summary';
 import { AclTable } from './acl-table';
 import { AclToolbar } from './acl-toolbar';
 import { SaveAclDialog } from './save-acl-dialog';
@@ -58,10 +60,13 @@ function AclEditor({
   const system = node.stat.aversion < 0;
   const locked = system ? t('system') : readOnly;
   const faults = aclEntryErrors(entries);
-  const save = useSaveAcl(cluster.id, node.path, () => {
+  const save = useSaveAcl(cluster, node.path, () => {
     setEdited(null);
-    toast({ tone: 'good', title: t('save.saved'), detail: node.path });
+    if (save.submission.mode !== 'direct') announce(node.path);
+    else toast({ tone: 'good', title: t('save.saved'), detail: node.path });
   });
+  const announce = useSubmittedToast(save.submission);
+  const isComplete = entries.length > 0 && faults.every((fault) => fault === null);
   const change = (next: readonly AclEntry[]): void => setEdited({ base, entries: next });
   const isStale = dirty && node.stat.aversion !== base.aversion;
   return (
@@ -79,18 +84,24 @@ function AclEditor({
         </p>
       )}
       <div className="min-h-0 grow overflow-auto" tabIndex={0} role="region" aria-label={t('label')}>
-        <AclSentence entries={entries} />
         <AclTable entries={entries} faults={faults} locked={locked !== null} onChange={change} />
-        {entries.length === 0 && <p className="px-3 py-2 text-sm text-danger-text">{t('empty')}</p>}
+        {entries.length === 0 ? (
+          <p className="px-3 py-2 text-sm text-ink-2">{t('empty')}</p>
+        ) : (
+          <AclSummary entries={entries} isDraft={dirty} className="m-3 rounded-base bg-sunken px-3 py-2" />
+        )}
         {locked !== null && <p className="px-3 py-2 text-xs text-ink-3">{locked}</p>}
       </div>
       {dirty && (
         <div className="flex flex-wrap items-center gap-2 border-t border-line bg-accent-soft px-3 py-2">
-          <span className="grow text-sm font-medium text-accent-text">{t('unsaved')}</span>
+          <PencilLine aria-hidden size={14} className="text-accent-text" />
+          <span className="grow text-sm font-medium text-accent-text">
+            {t(isComplete ? 'unsaved' : 'incomplete')}
+          </span>
           <Button onClick={() => setEdited(null)}>{t('discard')}</Button>
           <Button
             tone="primary"
-            disabled={locked !== null || entries.length === 0 || faults.some((fault) => fault !== null)}
+            disabled={locked !== null || !isComplete}
             onClick={() => save.review(entries)}
           >
             {t('review')}

@@ -1,7 +1,7 @@
 'use client';
 
 import { X } from 'lucide-react';
-import { useId } from 'react';
+import { useId, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
@@ -11,6 +11,7 @@ import { MoreAbout, TermSummary } from '@/components/terms/term';
 import { Tooltip } from '@/components/ui/tooltip';
 import { allPermissions, isScheme, schemes, type AclEntryError } from '@/lib/api/acl-rules';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
+import { hasMaskedHash } from './acl-access';
 
 export interface AclTableProps {
   readonly entries: readonly AclEntry[];
@@ -50,11 +51,21 @@ interface AclRowProps {
   readonly onChange: (entry: AclEntry | null) => void;
 }
 
+const placeholders: Readonly<Record<string, string>> = {
+  digest: 'user:hash',
+  ip: '10.0.0.0/8',
+  sasl: 'kafka',
+  x509: 'CN=app,O=Example',
+};
+
 function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclRowProps) {
   const t = useTranslations('acl');
-  // Members mask the hash as `user:x` for clients that may not change the ACL. That is not an input error.
-  const isMasked = found === 'digestHash' && entry.id.endsWith(':x');
+  const isMasked = found === 'digestHash' && hasMaskedHash(entry);
   const fault = isMasked ? null : found;
+  // An id that is empty or being typed is only incomplete, so its message is a hint and not an error.
+  const [isTyping, setTyping] = useState(false);
+  const isError =
+    fault === 'noPermissions' || (fault !== null && !isTyping && (entry.id !== '' || fault === 'duplicate'));
   const id = useId();
   const known = isScheme(entry.scheme);
   const options = known ? schemes : [...schemes, entry.scheme];
@@ -80,10 +91,17 @@ function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclR
           mono
           aria-label={t('id')}
           aria-describedby={`${id}-help`}
-          aria-invalid={fault !== null || undefined}
+          aria-invalid={(isError && fault !== 'noPermissions') || undefined}
+          // Only an entry that was just added has no id.
+          autoFocus={!locked && entry.id === '' && entry.scheme === 'digest'}
+          placeholder={placeholders[entry.scheme]}
+          onBlur={() => setTyping(false)}
           readOnly={locked || entry.scheme === 'world' || entry.scheme === 'auth'}
           value={entry.id}
-          onChange={(event) => onChange({ ...entry, id: event.target.value })}
+          onChange={(event) => {
+            setTyping(true);
+            onChange({ ...entry, id: event.target.value });
+          }}
           className="min-w-40 flex-1"
         />
         <Permissions entry={entry} locked={locked} onChange={onChange} />
@@ -95,10 +113,10 @@ function AclRow({ number, entry, isFirst, fault: found, locked, onChange }: AclR
           />
         )}
       </div>
-      <p id={`${id}-help`} className={cx('text-xs', fault === null ? 'text-ink-3' : 'text-danger-text')}>
+      <p id={`${id}-help`} className={cx('text-xs', isError ? 'text-danger-text' : 'text-ink-3')}>
         {isMasked ? (
           t('masked')
-        ) : fault === null ? (
+        ) : fault === null || (entry.id === '' && !isError) ? (
           <SchemeHelp scheme={entry.scheme} isFirst={isFirst} />
         ) : (
           t(`faults.${fault}`)

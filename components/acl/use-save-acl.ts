@@ -1,11 +1,12 @@
 'use client';
 
 import { useState } from 'react';
+import type { ClusterView } from '@/lib/api/clusters';
 import type { AclEntry } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { ConflictDetails } from '@/lib/api/znodes';
-import { useReasonRequired } from '@/lib/queries/clusters';
+import { useSubmission, type Submission } from '@/lib/queries/submission';
 import { useSetAcl } from '@/lib/queries/znodes';
 
 export type AclStep =
@@ -25,11 +26,7 @@ export type AclStep =
   | { readonly kind: 'conflict'; readonly entries: readonly AclEntry[]; readonly details: ConflictDetails };
 
 export interface SaveAcl {
-  readonly reason: {
-    readonly required: boolean;
-    readonly text: string;
-    readonly set: (text: string) => void;
-  };
+  readonly submission: Submission;
   readonly step: AclStep;
   readonly review: (entries: readonly AclEntry[]) => void;
   readonly send: (aversion: number, allowLockout?: boolean) => Promise<void>;
@@ -37,11 +34,10 @@ export interface SaveAcl {
 }
 
 /** Tracks an ACL save from the review to success, an error, a lockout warning or a version conflict. */
-export function useSaveAcl(cluster: string, path: string, onSaved: () => void): SaveAcl {
+export function useSaveAcl(cluster: ClusterView, path: string, onSaved: () => void): SaveAcl {
   const [step, setStep] = useState<AclStep>({ kind: 'idle' });
-  const [reason, setReason] = useState('');
-  const required = useReasonRequired(cluster);
-  const setAcl = useSetAcl(cluster);
+  const submission = useSubmission(cluster, [path]);
+  const setAcl = useSetAcl(cluster.id);
   const reviewing = (entries: readonly AclEntry[], rest: { busy?: boolean; error?: unknown }): AclStep => ({
     kind: 'review',
     entries,
@@ -54,11 +50,13 @@ export function useSaveAcl(cluster: string, path: string, onSaved: () => void): 
     setStep(step.kind === 'lockout' ? { ...step, busy: true } : reviewing(entries, { busy: true }));
     const finish = (): void => {
       setStep({ kind: 'idle' });
-      setReason('');
+      submission.reset();
       onSaved();
     };
     try {
-      await setAcl.mutateAsync({ path, acl: [...entries], aversion, allowLockout, reason });
+      const change = { path, acl: [...entries], aversion };
+      if (submission.mode !== 'direct') await submission.submit({ op: 'acl', ...change }, allowLockout);
+      else await setAcl.mutateAsync({ ...change, allowLockout, reason: submission.reason });
       finish();
     } catch (error) {
       if (outcomeCheckOf(error)?.found === 'applied') return finish();
@@ -70,7 +68,7 @@ export function useSaveAcl(cluster: string, path: string, onSaved: () => void): 
     }
   };
   return {
-    reason: { required, text: reason, set: setReason },
+    submission,
     step,
     review: (entries) => setStep(reviewing(entries, {})),
     send,

@@ -10,7 +10,7 @@ import { sortedMax } from './use-child-order';
 export function childColumns(isMeasured: boolean): string {
   const columns = isMeasured
     ? 'grid-cols-[minmax(160px,1fr)_76px_76px_84px_96px_68px_68px]'
-    : 'grid-cols-[minmax(180px,1fr)_96px_68px_68px_60px_104px]';
+    : 'grid-cols-[minmax(140px,1fr)_96px_64px_64px_56px_184px]';
   return `grid ${columns} items-center gap-x-2 px-3`;
 }
 

@@ -3,25 +3,30 @@
 import { useQueryClient } from '@tanstack/react-query';
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { EyeOff, ListTree, Zap } from 'lucide-react';
-import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { CertaintyMark } from '@/components/ui/certainty-note';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { clockOf, formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
+import { phoneRowClass } from '@/components/ui/phone-row';
 import { Skeleton } from '@/components/ui/panel';
 import { SiblingName, namesAround } from '@/components/ui/sibling-name';
 import type { Sort } from '@/components/ui/sort';
 import { EmptyState, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
+import { usePhone } from '@/components/ui/use-phone';
 import { Bytes, Num } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { nameHas } from '@/lib/base/readable-names';
 import { joinPath } from '@/lib/protocol/path';
 import { useChildren } from '@/lib/queries/children';
+import { useLingeringLists } from '@/lib/queries/deleted-children';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useRowStats } from '@/lib/queries/live';
 import { useSizes } from '@/lib/queries/sizes';
 import type { RowStat } from '@/lib/queries/row-stats';
@@ -29,7 +34,8 @@ import { childColumns, ChildrenHead } from './children-head';
 import { SubtreeSizes } from './subtree-sizes';
 import { useChildOrder } from './use-child-order';
 
-const rowHeightPx = 30;
+const wideRowPx = 30;
+const phoneRowPx = 52;
 const debounceMs = 80;
 
 export interface ChildrenTabProps {
@@ -53,15 +59,22 @@ export function ChildrenTab(props: ChildrenTabProps) {
   const sizes = useSizes(cluster, path);
   const measured = sizes.view?.state === 'done' ? sizes.view.children : null;
   const needle = useDeferredValue(filter.trim().toLowerCase());
-  const names = useMemo(
-    () => (data?.names ?? []).filter((name) => needle === '' || nameHas(name, needle, clock)),
-    [data, needle, clock],
+  const complete = useMemo(
+    () => new Map(data !== undefined && data.names.length === data.total ? [[path, data.names]] : []),
+    [data, path],
   );
+  const lingering = useLingeringLists(usePointInTime()?.at, complete).get(path);
+  const listed = (lingering ?? data)?.names;
+  const names = useMemo(
+    () => (listed ?? []).filter((name) => needle === '' || nameHas(name, needle, clock)),
+    [listed, needle, clock],
+  );
+  const deleted = [...(lingering?.deleted.keys() ?? [])].filter((name) => names.includes(name));
   if (data === undefined && error !== null) {
     return <ErrorState error={error} subject={path} onRetry={() => void refetch()} />;
   }
   if (data === undefined) return <ChildrenSkeleton />;
-  if (data.total === 0) {
+  if (data.total === 0 && deleted.length === 0) {
     return (
       <EmptyState
         icon={ListTree}
@@ -86,7 +99,7 @@ export function ChildrenTab(props: ChildrenTabProps) {
           className="w-56"
         />
         <span role="status" className="tnum text-xs text-ink-3">
-          {t('count', { shown: number(names.length), total: number(data.total) })}
+          {t('count', { shown: number(names.length - deleted.length), total: number(data.total) })}
           {data.names.length < data.matching &&
             ` · ${t('reading', { count: number(data.names.length), total: number(data.matching) })}`}
         </span>
@@ -100,7 +113,7 @@ export function ChildrenTab(props: ChildrenTabProps) {
           {t('noMatchNext', { total: number(data.total) })}
         </EmptyState>
       ) : (
-        <ChildRows path={path} names={names} sizes={measured} onOpen={props.onOpen} />
+        <ChildRows path={path} names={names} deleted={deleted} sizes={measured} onOpen={props.onOpen} />
       )}
     </div>
   );
@@ -114,6 +127,8 @@ function CreateButton({ onCreate }: { readonly onCreate: () => void }) {
 function ChildRows(props: {
   readonly path: string;
   readonly names: readonly string[];
+  /** Those of the names that were just deleted. */
+  readonly deleted: readonly string[];
   /** Null until the user has measured the subtrees. */
   readonly sizes: SizesView['children'] | null;
   readonly onOpen: (path: string) => void;
@@ -124,6 +139,7 @@ function ChildRows(props: {
   const t = useTranslations('node.children');
   const scroller = useRef<HTMLDivElement>(null);
   const { rows, revision } = useRowStats();
+  const rowHeightPx = usePhone() ? phoneRowPx : wideRowPx;
   // eslint-disable-next-line react-hooks/incompatible-library -- its functions are called in this render only
   const virtualizer = useVirtualizer({
     count: names.length,
@@ -131,6 +147,7 @@ function ChildRows(props: {
     estimateSize: () => rowHeightPx,
     overscan: 20,
   });
+  useEffect(() => virtualizer.measure(), [virtualizer, rowHeightPx]);
   const first = virtualizer.range?.startIndex ?? 0;
   const last = virtualizer.range?.endIndex ?? 0;
   useEffect(() => {
@@ -148,26 +165,33 @@ function ChildRows(props: {
       tabIndex={0}
       className="min-h-0 grow overflow-auto"
     >
-      <div role="table" aria-label={t('label')} aria-rowcount={names.length + 1} className="min-w-[620px]">
-        <div role="rowgroup">
+      <div role="table" aria-label={t('label')} aria-rowcount={names.length + 1} className="sm:min-w-[680px]">
+        <div role="rowgroup" className="max-sm:sr-only">
           <ChildrenHead sort={sort} onSort={setSort} count={props.names.length} isMeasured={sizes !== null} />
         </div>
         <div role="rowgroup" className="relative" style={{ height: virtualizer.getTotalSize() }}>
           {virtualizer.getVirtualItems().map((item) => {
             const name = names[item.index] as string;
             const child = joinPath(path, name);
+            const isDeleted = props.deleted.includes(name);
             return (
               <div
                 key={child}
                 role="row"
                 aria-rowindex={item.index + 2}
                 style={{ height: rowHeightPx, transform: `translateY(${item.start}px)` }}
-                className={`${childColumns(sizes !== null)} absolute top-0 left-0 w-full border-b border-line text-sm hover:bg-hover`}
+                className={cx(
+                  childColumns(sizes !== null),
+                  'absolute top-0 left-0 w-full border-b border-line text-sm max-sm:content-center',
+                  phoneRowClass,
+                  isDeleted ? 'bg-danger-soft' : 'hover:bg-hover',
+                )}
               >
                 <ChildCells
                   name={name}
                   around={namesAround(names, item.index)}
-                  row={rows.get(child)}
+                  row={isDeleted ? undefined : rows.get(child)}
+                  isDeleted={isDeleted}
                   size={sizes === null ? null : (sizes[name] ?? 'later')}
                   onOpen={() => onOpen(child)}
                 />
@@ -184,12 +208,14 @@ function ChildCells({
   name,
   around,
   row,
+  isDeleted,
   size,
   onOpen,
 }: {
   readonly name: string;
   readonly around: string;
   readonly row: RowStat | undefined;
+  readonly isDeleted: boolean;
   /** Null if nothing was measured. `later` if the child was created after the measurement. */
   readonly size: SubtreeSize | 'later' | null;
   readonly onOpen: () => void;
@@ -198,21 +224,26 @@ function ChildCells({
   const stat = row?.stat ?? null;
   return (
     <>
-      <span role="cell" className="relative min-w-0">
+      <span role="cell" className="relative min-w-0 max-sm:-order-3 max-sm:flex-1">
         {row !== undefined && row.changes > 0 && (
           <span key={row.changes} data-glow aria-hidden className="absolute inset-0" />
         )}
-        <button type="button" onClick={onOpen} className="link relative block max-w-full">
+        <button
+          type="button"
+          onClick={onOpen}
+          className={cx('relative block max-w-full', isDeleted ? 'text-danger-text line-through' : 'link')}
+        >
           <SiblingName name={name} around={around} />
         </button>
       </span>
       {size !== null && <SizeCells size={size === 'later' ? null : size} />}
-      <span role="cell">
+      <span role="cell" className="max-sm:-order-2">
         {stat !== null && stat.ephemeralOwner !== '0x0' && (
           <Badge tone="accent" icon={Zap} title={stat.ephemeralOwner}>
             {t('ephemeral')}
           </Badge>
         )}
+        {isDeleted && <span className="text-xs font-medium text-danger-text">{t('deleted')}</span>}
         <CertaintyMark certainty={row?.certainty} />
         {row !== undefined && row.fault !== null && row.certainty?.level !== 'unknown' && (
           <Badge tone="warn" icon={EyeOff} title={row.fault.message}>
@@ -220,20 +251,20 @@ function ChildCells({
           </Badge>
         )}
       </span>
-      <span role="cell" className="text-right text-ink-2">
-        {stat !== null && <Bytes value={stat.dataLength} />}
-      </span>
-      <span role="cell" className="text-right text-ink-2">
-        {stat !== null && <Num value={stat.numChildren} />}
-      </span>
+      <Figure label={t('size')} isMinor={size !== null}>
+        {stat && <Bytes value={stat.dataLength} />}
+      </Figure>
+      <Figure label={t('children')} isMinor={size !== null}>
+        {stat && <Num value={stat.numChildren} />}
+      </Figure>
       {size === null && (
         <>
-          <span role="cell" className="text-right text-ink-2">
-            {stat !== null && <Num value={stat.version} />}
-          </span>
-          <span role="cell" className="text-right text-ink-2">
-            {stat !== null && stat.mtime > 0 && <Time at={stat.mtime} />}
-          </span>
+          <Figure isMinor>{stat && <Num value={stat.version} />}</Figure>
+          <Figure>
+            {stat !== null && stat.mtime > 0 && (
+              <Time at={stat.mtime} className="text-xs" ageClassName="text-ink-3 max-sm:hidden" />
+            )}
+          </Figure>
         </>
       )}
     </>
@@ -241,18 +272,37 @@ function ChildCells({
 }
 
 function SizeCells({ size }: { readonly size: SubtreeSize | null }) {
+  const t = useTranslations('node.children');
   return (
     <>
-      <span role="cell" className="text-right text-ink-2">
-        {size && <Num value={size.znodes} />}
-      </span>
-      <span role="cell" className="text-right text-ink-2">
-        {size && <Bytes value={size.bytes} />}
-      </span>
-      <span role="cell" className="text-right text-ink-2">
-        {size && <Num value={size.newZnodes} />}
-      </span>
+      <Figure label={t('znodes')}>{size && <Num value={size.znodes} />}</Figure>
+      <Figure label={t('bytes')}>{size && <Bytes value={size.bytes} />}</Figure>
+      <Figure isMinor>{size && <Num value={size.newZnodes} />}</Figure>
     </>
+  );
+}
+
+interface FigureProps {
+  /** Shown on a phone, where the table has no header. */
+  readonly label?: string;
+  /** Omitted on a phone. */
+  readonly isMinor?: boolean;
+  readonly children: ReactNode;
+}
+
+function Figure({ label, isMinor = false, children }: FigureProps) {
+  return (
+    <span
+      role="cell"
+      className={cx('truncate text-right text-ink-2 max-sm:text-xs', isMinor && 'max-sm:hidden')}
+    >
+      {label !== undefined && children !== null && (
+        <span aria-hidden className="mr-1 text-ink-3 sm:hidden">
+          {label}
+        </span>
+      )}
+      {children}
+    </span>
   );
 }
 

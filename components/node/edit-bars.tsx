@@ -4,6 +4,7 @@ import { CircleAlert, PencilLine } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import type { NodeResponse } from '@/lib/api/znodes';
+import { NoticeBar } from './notice-bar';
 import type { ValueDraft } from './value/use-value-draft';
 
 export interface ChangedBannerProps {
@@ -17,18 +18,20 @@ export function ChangedBanner({ value, node, onCompare }: ChangedBannerProps) {
   if (value.newerVersion === null || value.draft === null) return null;
   const versions = { from: String(value.draft.version), to: String(node.stat.version) };
   return (
-    <div
+    <NoticeBar
       role="alert"
-      className="flex flex-wrap items-center gap-2 border-b border-line bg-warn-soft px-3 py-2 text-sm"
+      tone="warn"
+      icon={CircleAlert}
+      title={t('title')}
+      actions={
+        <>
+          <Button onClick={onCompare}>{t('compare')}</Button>
+          <Button onClick={value.discard}>{t('discard')}</Button>
+        </>
+      }
     >
-      <CircleAlert aria-hidden size={15} className="shrink-0 text-warn-text" />
-      <p className="min-w-48 grow basis-0">
-        <span className="block font-medium text-warn-text">{t('title')}</span>
-        <span className="block text-ink-2">{t('versions', versions)}</span>
-      </p>
-      <Button onClick={onCompare}>{t('compare')}</Button>
-      <Button onClick={value.discard}>{t('discard')}</Button>
-    </div>
+      {t('versions', versions)}
+    </NoticeBar>
   );
 }
 

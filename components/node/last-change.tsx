@@ -1,46 +1,75 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { Link } from '@/components/ui/link';
 import { Time } from '@/components/ui/time';
+import { VisibleText } from '@/components/ui/visible-text';
 import type { ChangeRow } from '@/lib/api/changes';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
-
-export interface LastChangeProps {
-  readonly cluster: string;
-  readonly path: string;
-  /** The zxid of the znode's last change. Null if the znode does not exist. */
-  readonly mzxid: string | null;
-}
 
 /** The recorder normally has a change within this time. */
 const retryDelayMs = 500;
 const attemptsMax = 4;
 
-const isLatestChange = (row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow =>
-  row !== undefined &&
-  (mzxid === null
-    ? row.kind === 'delete'
-    : typeof row.zxid === 'string' && BigInt(row.zxid) >= BigInt(mzxid));
+function isLatestChange(row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow {
+  if (row === undefined || row.outcome === 'failed') return false;
+  if (mzxid === null) return row.kind === 'delete' || row.kind === 'deleteTree';
+  return typeof row.zxid === 'string' && BigInt(row.zxid) >= BigInt(mzxid);
+}
 
-/** Shows who last changed or deleted the znode, if known, and links to the change. */
-export function LastChange({ cluster, path, mzxid }: LastChangeProps) {
-  const t = useTranslations('node.last');
-  const { data } = useNewestChanges(cluster, { by: 'all', path }, 1, {
+/**
+ * Returns the change that led to the znode's present state: undefined while loading, and null if the history lacks it.
+ * `mzxid` is null if the znode does not exist.
+ */
+export function useLastChange(
+  cluster: string,
+  path: string,
+  mzxid: string | null,
+): ChangeRow | null | undefined {
+  const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, 1, {
     mark: mzxid,
     again: ({ changes: [row] }, attempts) =>
       !isLatestChange(row, mzxid) && attempts < attemptsMax && retryDelayMs,
   });
   const row = data?.changes[0];
-  if (!isLatestChange(row, mzxid)) return null;
-  const who = row.name ?? row.address ?? row.recorded?.user ?? row.client ?? row.session ?? null;
-  return (
-    <Link href={pagePaths.change(cluster, row.id)} className="link">
-      {who === null
-        ? t(mzxid === null ? 'deleted' : 'changed')
-        : t(mzxid === null ? 'deletedBy' : 'changedBy', { who })}{' '}
-      <Time at={row.at} />
-    </Link>
-  );
+  return isPending ? undefined : isLatestChange(row, mzxid) ? row : null;
+}
+
+export interface LastChangeProps {
+  readonly cluster: string;
+  readonly row: ChangeRow;
+  readonly what: 'changed' | 'deleted';
+}
+
+/** Says who changed or deleted a znode and when. The time links to the change. */
+export function LastChange({ cluster, row, what }: LastChangeProps) {
+  const t = useTranslations('node.last');
+  const { name, address, session, client, recorded } = row;
+  const isKnown = (name ?? address ?? session ?? client ?? recorded?.user ?? null) !== null;
+  const verb = recorded?.sessionEnded === true ? 'ended' : what;
+  const since = recorded?.since ?? null;
+  return t.rich(isKnown ? `${verb}By` : verb, {
+    who: () => (
+      <span className="font-medium wrap-anywhere">
+        {name !== null ? (
+          <VisibleText text={name} />
+        ) : address !== null ? (
+          t('console', { address })
+        ) : (
+          <ClientName cluster={cluster} session={session} address={client} user={recorded?.user} />
+        )}
+      </span>
+    ),
+    time: () => (
+      <Link href={pagePaths.change(cluster, row.id)} className="link">
+        {since === null ? (
+          <Time at={row.at} />
+        ) : (
+          t.rich('between', { from: () => <Time at={since} />, to: () => <Time at={row.at} /> })
+        )}
+      </Link>
+    ),
+  });
 }

@@ -1,31 +1,26 @@
 'use client';
 
-import { Ellipsis, FilePlus2, RotateCw } from 'lucide-react';
-import { Fragment } from 'react';
+import { Ellipsis, FilePlus2 } from 'lucide-react';
+import { Fragment, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
 import { Button, IconButton } from '@/components/ui/button';
-import { cx } from '@/components/ui/cx';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
 import { Tooltip } from '@/components/ui/tooltip';
 import type { NodeActionGroups } from './use-node-actions';
 
 export interface NodeActionsProps {
   readonly actions: NodeActionGroups;
-  readonly refreshing: boolean;
+  /** Shown before the menu. */
+  readonly children: ReactNode;
 }
 
 /** Delete is in the menu, so that it always takes more than one click. */
-export function NodeActions({ actions, refreshing }: NodeActionsProps) {
+export function NodeActions({ actions, children }: NodeActionsProps) {
   const t = useTranslations('node.actions');
   return (
     <div className="flex shrink-0 items-center gap-1 @max-lg:ml-auto">
-      <IconButton
-        icon={RotateCw}
-        label={actions.refresh.label}
-        onClick={actions.refresh.run}
-        className={cx(refreshing && 'text-accent-text')}
-      />
+      {children}
       <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
         {actions.menu.map((group, index) => (
           <Fragment key={group[0]?.id}>

@@ -15,17 +15,16 @@ import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { nextSequence } from '@/lib/base/sequence-numbers';
 import { useLiveNode } from '@/lib/queries/live';
+import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useReadersBaseline } from '@/lib/queries/readers';
 import { isAncestorOnlyError, useNode } from '@/lib/queries/znodes';
 import { ChangedBanner, UnsavedBar } from './edit-bars';
-import { GoneState } from './gone-state';
-import { LastChange } from './last-change';
 import { NodeActions } from './node-actions';
 import { PastNote } from './past-note';
 import { PathBar } from './path-bar';
 import { ProvenanceLine } from './provenance-line';
-import { useBookmark } from './use-bookmark';
-import { useNodeActions } from './use-node-actions';
+import { useBookmark, type BookmarkState } from './use-bookmark';
+import { useNodeActions, type NodeActionGroups } from './use-node-actions';
 import { useRefusal } from './use-refusal';
 import type { LeaveGuard } from './use-leave-guard';
 import { useLastNode } from './use-last-node';
@@ -41,6 +40,13 @@ const RestrictedState = dynamic(() => import('./restricted-state').then((module)
   ssr: false,
   loading: () => <ValueSkeleton />,
 });
+const GoneState = dynamic(() => import('./gone-state').then((module) => module.GoneState), { ssr: false });
+const NodeSummary = dynamic(() => import('./node-status').then((module) => module.NodeSummary), {
+  ssr: false,
+});
+const NodeNotices = dynamic(() => import('./node-status').then((module) => module.NodeNotices), {
+  ssr: false,
+});
 const SaveFlow = dynamic(() => import('./save/save-flow').then((module) => module.SaveFlow), { ssr: false });
 
 export const nodeTabs = ['value', 'stat', 'acl', 'children', 'history'] as const;
@@ -55,7 +61,9 @@ export interface NodePaneProps {
   readonly filter: string;
   readonly onFilter: (filter: string) => void;
   readonly onGo: (path: string) => void;
-  readonly onWatch: (path: string) => void;
+  readonly watchButton: ReactNode;
+  readonly watchActions: readonly Action[];
+  readonly onChanges: (path: string) => void;
   readonly onLocks: (path: string) => void;
   readonly onWatchers: (path: string) => void;
   readonly onSession: (id: string) => void;
@@ -73,7 +81,6 @@ export interface NodePaneProps {
 
 export function NodePane(props: NodePaneProps) {
   const { cluster, path } = props;
-  const t = useTranslations('node');
   const [full, setFull] = useState<string | null>(null);
   const [sync, setSync] = useState(false);
   /** The value is masked again as soon as the user leaves the znode. */
@@ -82,11 +89,10 @@ export function NodePane(props: NodePaneProps) {
   const query = useNode(cluster.id, path, { full: full === path, sync, reveal: revealed === path });
   // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
   useLiveNode(path);
+  const refresh = (): void => void query.refetch();
   const gone = isApiError(query.error, 'NO_NODE');
   const node = useLastNode(path, query.data);
   const refusal = useRefusal(cluster);
-  const readOnly = refusal('edit', 'at', path);
-  const canCreate = refusal('edit', 'child', path) === null;
   const [editingAt, setEditingAt] = useState<string | null>(null);
   const present = gone ? undefined : node;
   const bookmark = useBookmark(cluster.id, path, present !== undefined);
@@ -98,31 +104,28 @@ export function NodePane(props: NodePaneProps) {
     bookmark,
     sync,
     onSync: setSync,
-    onRefresh: () => void query.refetch(),
+    onRefresh: refresh,
     onEdit: () => {
       props.onTab('value');
       setEditingAt(path);
     },
     onCreate: () => props.onCreate(path),
     onDelete: () => props.onDelete(path),
-    onWatch: () => props.onWatch(path),
+    watch: props.watchActions,
+    onChanges: () => props.onChanges(path),
     onLocks: () => props.onLocks(path),
     onWatchers: () => props.onWatchers(path),
     onSession: props.onSession,
     more: props.moreActions(present),
   });
+  const hasStatus = usePointInTime() === null && (gone || node !== undefined);
+  const status = { cluster, path, node: present };
   return (
     <section aria-label={path} className="flex h-full min-h-0 flex-col bg-surface">
-      <header className="@container flex flex-col gap-1 border-b border-line px-3 py-2">
-        <div className="flex items-start gap-x-2 gap-y-1 @max-lg:flex-wrap">
-          <IconButton icon={ArrowLeft} label={t('path.back')} className="md:hidden" onClick={props.onBack} />
-          <PathBar key={path} path={path} onGo={props.onGo} bookmark={bookmark} />
-          <NodeActions actions={actions} refreshing={query.isFetching} />
-        </div>
-        <ProvenanceLine node={node} pending={query.isPending} sync={sync} onSync={setSync}>
-          {present && <LastChange cluster={cluster.id} path={path} mzxid={present.stat.mzxid} />}
-        </ProvenanceLine>
-      </header>
+      <PaneHeader {...props} actions={actions} bookmark={bookmark}>
+        {hasStatus && <NodeSummary {...status} />}
+      </PaneHeader>
+      {hasStatus && <NodeNotices {...status} />}
       {node !== undefined && !gone && <PastNote node={node} />}
       {node !== undefined && !gone && node.stat.ephemeralOwner !== '0x0' && props.owner(node)}
       {node !== undefined && !gone && (
@@ -130,23 +133,25 @@ export function NodePane(props: NodePaneProps) {
       )}
       {gone && (
         <GoneState
+          key={path}
           cluster={cluster.id}
           path={path}
           seen={node !== undefined}
           bookmark={bookmark}
-          onCreate={readOnly === null ? props.onCreate : null}
+          refusal={refusal}
+          onCreate={props.onCreate}
           onGo={props.onGo}
         />
       )}
       {!gone && query.error !== null && node !== undefined && (
-        <ErrorNote error={query.error} subject={path} onRetry={() => void query.refetch()} className="m-2" />
+        <ErrorNote error={query.error} subject={path} onRetry={refresh} className="m-2" />
       )}
       {node !== undefined ? (
         <NodeTabs
           {...props}
           node={node}
-          readOnly={readOnly}
-          canCreate={canCreate}
+          readOnly={refusal('edit', 'at', path)}
+          canCreate={refusal('edit', 'child', path) === null}
           editing={editingAt === path}
           onEditing={() => setEditingAt(null)}
           onLoadFull={() => setFull(path)}
@@ -154,11 +159,38 @@ export function NodePane(props: NodePaneProps) {
           loadingFull={query.isFetching}
         />
       ) : query.error !== null && !gone ? (
-        <ReadError {...props} error={query.error} onRetry={() => void query.refetch()} />
+        <ReadError {...props} error={query.error} onRetry={refresh} />
       ) : (
         !gone && <ValueSkeleton />
       )}
+      <ProvenanceLine
+        node={present}
+        busy={query.isFetching}
+        onRefresh={refresh}
+        sync={sync}
+        onSync={setSync}
+      />
     </section>
+  );
+}
+
+interface PaneHeaderProps extends NodePaneProps {
+  readonly actions: NodeActionGroups;
+  readonly bookmark: BookmarkState;
+  readonly children: ReactNode;
+}
+
+function PaneHeader({ path, actions, bookmark, watchButton, onBack, onGo, children }: PaneHeaderProps) {
+  const t = useTranslations('node.path');
+  return (
+    <header className="@container flex flex-col gap-1 border-b border-line px-3 py-2">
+      <div className="flex items-start gap-x-2 gap-y-1 @max-lg:flex-wrap">
+        <IconButton icon={ArrowLeft} label={t('back')} className="md:hidden" onClick={onBack} />
+        <PathBar key={path} path={path} onGo={onGo} bookmark={bookmark} />
+        <NodeActions actions={actions}>{watchButton}</NodeActions>
+      </div>
+      <div className="flex min-h-5 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">{children}</div>
+    </header>
   );
 }
 

@@ -4,9 +4,9 @@ import {
   Copy,
   Eye,
   FilePlus2,
+  History,
   Lock,
   PencilLine,
-  Radio,
   RefreshCcwDot,
   RotateCw,
   Star,
@@ -35,16 +35,17 @@ export interface NodeActionsInput {
   readonly onEdit: () => void;
   readonly onCreate: () => void;
   readonly onDelete: () => void;
-  readonly onWatch: () => void;
+  readonly onChanges: () => void;
   readonly onLocks: () => void;
   readonly onWatchers: () => void;
   readonly onSession: (id: string) => void;
   readonly more: readonly Action[];
+  /** For the command palette only, because the pane has a button for them. */
+  readonly watch: readonly Action[];
 }
 
 export interface NodeActionGroups {
   readonly create: Action;
-  readonly refresh: Action;
   readonly menu: readonly (readonly Action[])[];
 }
 
@@ -102,7 +103,7 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
   };
   const viewActions: Action[] = [
     { id: 'copyPath', icon: Copy, label: t('copyPath'), run: () => void copyText(path) },
-    { id: 'watch', icon: Radio, label: t('watch'), run: input.onWatch },
+    { id: 'changes', icon: History, label: t('changes'), run: input.onChanges },
     { id: 'watchers', icon: Eye, label: t('watchers'), ...clientsGate, run: input.onWatchers },
     { id: 'locks', icon: Lock, label: t('locks'), ...clientsGate, run: input.onLocks },
     ...(owner === null
@@ -111,7 +112,7 @@ export function useNodeActions(input: NodeActionsInput): NodeActionGroups {
   ];
   useRegisterActions({
     subject: path,
-    actions: [create, edit, ...viewActions, ...input.more, bookmark, refresh, sync, remove],
+    actions: [create, edit, ...input.watch, ...viewActions, ...input.more, bookmark, refresh, sync, remove],
   });
-  return { create, refresh, menu: [viewActions, input.more, [remove]] };
+  return { create, menu: [viewActions, input.more, [remove]] };
 }

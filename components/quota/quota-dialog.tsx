@@ -3,7 +3,7 @@
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/change-target-note';
+import { ConfirmButton } from '@/components/ui/confirm-button';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
@@ -35,6 +35,7 @@ export function QuotaDialog(props: QuotaDialogProps) {
   return (
     <Dialog
       open
+      cluster={props.cluster}
       onOpenChange={(open) => !open && props.onClose()}
       title={t('title', { path: props.path })}
       footer={<Button onClick={props.onClose}>{common('close')}</Button>}
@@ -82,6 +83,7 @@ function QuotaEditor({
     <>
       <Dialog
         open
+        cluster={cluster}
         onOpenChange={(open) => !open && !save.isPending && onClose()}
         title={t('title', { path })}
         description={t('description')}
@@ -90,7 +92,7 @@ function QuotaEditor({
           <>
             {quota.limits !== null && (
               <Button
-                tone="danger"
+                className="mr-auto !text-danger-text"
                 disabled={refused !== null || save.isPending || needsReason}
                 onClick={() => setDeleting(true)}
               >
@@ -98,9 +100,15 @@ function QuotaEditor({
               </Button>
             )}
             <Button onClick={onClose}>{common('cancel')}</Button>
-            <Button type="submit" form="quota" tone="primary" busy={save.isPending} disabled={!ready}>
+            <ConfirmButton
+              type="submit"
+              form="quota"
+              cluster={cluster}
+              busy={save.isPending}
+              disabled={!ready}
+            >
               {t('save')}
-            </Button>
+            </ConfirmButton>
           </>
         }
       >
@@ -112,7 +120,6 @@ function QuotaEditor({
             if (ready) send(plan.limits);
           }}
         >
-          <ChangeTargetNote cluster={cluster} path={path} />
           <QuotaUsageFacts quota={quota} />
           <OtherQuotas quota={quota} />
           {refused !== null && <p className="text-sm text-ink-2">{refused}</p>}
@@ -153,6 +160,7 @@ function ConfirmDelete({ cluster, path, open, busy, onClose, onConfirm }: Confir
   return (
     <AlertDialog
       open={open}
+      cluster={cluster}
       onOpenChange={(next) => !next && !busy && onClose()}
       title={t('deleteTitle', { path })}
       confirm={t('delete')}

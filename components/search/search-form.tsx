@@ -35,9 +35,11 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
   };
   return (
     <form onSubmit={submit} className="flex flex-col gap-3">
-      <div className="grid gap-3 md:grid-cols-2">
+      <div className="grid gap-3 md:grid-cols-[3fr_2fr]">
         <Field label={t('text')}>
           <Input
+            autoFocus={choice.text === ''}
+            placeholder={t('placeholder')}
             value={form.text}
             maxLength={1_000}
             onChange={(event) => set({ text: event.target.value })}
@@ -48,6 +50,7 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
         </Field>
       </div>
       <div className="flex flex-wrap items-center gap-x-5 gap-y-1">
+        <span className="text-xs font-medium text-ink-2 max-sm:w-full">{t('searchIn')}</span>
         <Switch checked={form.name} onChange={(name) => set({ name })}>
           {t('places.name')}
         </Switch>
@@ -57,7 +60,11 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
         <Switch checked={form.value} onChange={(value) => set({ value })}>
           {t('places.value')}
         </Switch>
-        <Switch checked={form.case} onChange={(matchCase) => set({ case: matchCase })}>
+        <Switch
+          className="sm:border-l sm:border-line sm:pl-5"
+          checked={form.case}
+          onChange={(matchCase) => set({ case: matchCase })}
+        >
           {t('matchCase')}
         </Switch>
         <Button

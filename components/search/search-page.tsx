@@ -1,20 +1,18 @@
 'use client';
 
-import { FolderTree, Search } from 'lucide-react';
+import { Search } from 'lucide-react';
 import { parseAsBoolean, parseAsString, useQueryState, useQueryStates } from 'nuqs';
 import { useTranslations } from 'use-intl';
-import { Button, buttonClass } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
-import { Link } from '@/components/ui/link';
 import { formatNumber } from '@/lib/base/format';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { isApiError } from '@/lib/api/errors';
 import type { SearchView } from '@/lib/api/searches';
-import { pagePaths } from '@/lib/queries/paths';
 import { useSearch, useStartSearch, useStopSearch } from '@/lib/queries/searches';
 import { SearchForm, type SearchChoice } from './search-form';
-import { SearchResults } from './search-results';
+import { CsvButton, SearchResults } from './search-results';
 
 /** Searches by name, path or value. The URL holds the search and its run, so Back and reload keep the results. */
 export function SearchPage({ cluster }: { readonly cluster: string }) {
@@ -50,27 +48,22 @@ export function SearchPage({ cluster }: { readonly cluster: string }) {
   };
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('note')}>
-        <Link href={pagePaths.tree(cluster, choice.path)} className={buttonClass('default')}>
-          <FolderTree aria-hidden size={15} />
-          {t('tree')}
-        </Link>
-      </PageHeader>
-      <SearchForm key={JSON.stringify(choice)} choice={choice} busy={start.isPending} onSearch={search} />
+      <PageHeader title={t('title')} note={t('note')} />
+      <Panel>
+        <SearchForm key={JSON.stringify(choice)} choice={choice} busy={start.isPending} onSearch={search} />
+      </Panel>
       {start.error !== null && <ErrorNote error={start.error} className="mt-3" />}
       {query.error !== null && !isExpired && <ErrorNote error={query.error} className="mt-3" />}
-      <Panel flush className="mt-3">
-        {view === undefined ? (
-          <EmptyState icon={Search} title={isExpired ? t('forgotten') : t('idle')}>
-            {t('idleNext')}
-          </EmptyState>
-        ) : (
-          <>
-            <StatusLine view={view} onStop={() => stop.mutate(view.id)} />
-            <SearchResults cluster={cluster} view={view} />
-          </>
-        )}
-      </Panel>
+      {view === undefined ? (
+        <EmptyState icon={Search} title={isExpired ? t('forgotten') : t('idle')}>
+          {t('idleNext')}
+        </EmptyState>
+      ) : (
+        <Panel flush className="mt-3">
+          <StatusLine view={view} onStop={() => stop.mutate(view.id)} />
+          <SearchResults cluster={cluster} view={view} />
+        </Panel>
+      )}
     </Page>
   );
 }
@@ -80,14 +73,15 @@ function StatusLine({ view, onStop }: { readonly view: SearchView; readonly onSt
   const { locale } = useDisplay();
   const counts = { found: formatNumber(view.results.length, locale), read: view.read };
   return (
-    <div className="flex min-h-9 flex-wrap items-center gap-3 border-b border-line px-3 py-1">
-      <p role="status" className="tnum text-sm">
+    <div className="flex min-h-9.25 flex-wrap items-center gap-x-3 border-b border-line px-3 py-1">
+      <p role="status" className="tnum text-sm font-medium">
         {view.full ? t('full', counts) : t(`states.${view.state}`, counts)}
       </p>
       {view.unreadable > 0 && (
         <p className="text-sm text-warn-text">{t('unreadable', { count: view.unreadable })}</p>
       )}
       {view.error !== null && <p className="text-sm text-danger-text">{view.error.message}</p>}
+      {view.state !== 'running' && view.results.length > 0 && <CsvButton view={view} />}
       {view.state === 'running' && (
         <Button className="ml-auto" onClick={onStop}>
           {t('stop')}

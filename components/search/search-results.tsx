@@ -44,15 +44,23 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
           places.map((place) => t(`places.${place}`)),
           locale,
         ),
-      className: 'whitespace-nowrap',
+      className: 'whitespace-nowrap text-ink-2',
+      phone: 'hidden',
     },
     {
       key: 'excerpt',
       head: t('excerpt'),
-      cell: ({ excerpt }) => <span className="font-mono text-xs wrap-anywhere">{excerpt}</span>,
+      cell: ({ excerpt }) =>
+        excerpt && <span className="font-mono text-xs text-ink-2 wrap-anywhere">{excerpt}</span>,
       className: 'min-w-40',
     },
-    { key: 'bytes', head: t('bytes'), numeric: true, cell: ({ bytes }) => <Bytes value={bytes} /> },
+    {
+      key: 'bytes',
+      head: t('bytes'),
+      numeric: true,
+      phone: 'aside',
+      cell: ({ bytes }) => <Bytes value={bytes} />,
+    },
     {
       key: 'modified',
       head: t('modified'),
@@ -64,15 +72,23 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
     if (view.state === 'running') return null;
     return <EmptyState title={t('nothing')}>{t('nothingNext')}</EmptyState>;
   }
+  const hasExcerpts = view.results.some(({ excerpt }) => excerpt !== null);
   return (
-    <>
-      <Table label={t('results')} columns={columns} rows={view.results} rowKey={({ path }) => path} />
-      <div className="flex justify-end border-t border-line px-3 py-1.5">
-        <Button icon={Download} onClick={() => save(view)}>
-          {t('csv')}
-        </Button>
-      </div>
-    </>
+    <Table
+      label={t('results')}
+      columns={columns.filter(({ key }) => key !== 'excerpt' || hasExcerpts)}
+      rows={view.results}
+      rowKey={({ path }) => path}
+    />
+  );
+}
+
+export function CsvButton({ view }: { readonly view: SearchView }) {
+  const t = useTranslations('search');
+  return (
+    <Button tone="quiet" icon={Download} className="ml-auto" onClick={() => save(view)}>
+      {t('csv')}
+    </Button>
   );
 }
 

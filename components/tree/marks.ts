@@ -22,7 +22,7 @@ export function toggled(marks: Marks, path: string): Marks {
 
 export function pathsBetweenRows(rows: readonly TreeRow[], from: number, to: number): string[] {
   const part = rows.slice(Math.min(from, to), Math.max(from, to) + 1);
-  const paths = part.flatMap((row) => (row.kind === 'node' ? [row.path] : []));
+  const paths = part.flatMap((row) => (row.kind === 'node' && row.isDeleted !== true ? [row.path] : []));
   return from <= to ? paths : paths.reverse();
 }
 

@@ -1,6 +1,6 @@
 'use client';
 
-import { FolderClock, History, Undo2, X } from 'lucide-react';
+import { ArchiveRestore, FolderClock, History, X } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { Time } from '@/components/ui/time';
@@ -45,12 +45,12 @@ export function PointInTimeBar({ cluster, at, path, onTime, refused, onRestore }
           />
         )}
         <Button
-          icon={Undo2}
+          icon={ArchiveRestore}
           disabled={refused !== null}
-          title={refused ?? t('bringBackHint', { path })}
+          title={refused ?? t('restoreHint', { path })}
           onClick={onRestore}
         >
-          {t('bringBack')}
+          {t('restore')}
         </Button>
         <Button tone="primary" icon={X} onClick={() => onTime(null)}>
           {t('now')}

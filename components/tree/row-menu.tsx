@@ -7,7 +7,6 @@ import {
   ChevronRight,
   Copy,
   FilePlus2,
-  Radio,
   RotateCw,
   SquareArrowOutUpRight,
   Trash2,
@@ -15,6 +14,7 @@ import {
 } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import type { Action } from '@/components/ui/actions';
 import { cx } from '@/components/ui/cx';
 import { copyText } from '@/components/ui/values';
 import { isSystem } from '@/lib/protocol/path';
@@ -25,7 +25,7 @@ import type { Marking } from './use-marks';
 export interface TreeMenuActions {
   readonly open: (path: string) => void;
   readonly refresh: (path: string) => void;
-  readonly watch: (path: string) => void;
+  readonly watch: (path: string) => readonly Action[];
   readonly create: (path: string) => void;
   /** Returns why no child can be created, or null if one can. */
   readonly createRefusal: (path: string) => string | null;
@@ -95,9 +95,18 @@ export function RowMenu({ target, open, onOpenChange, actions, marking, ...props
             <Item icon={Copy} onSelect={() => void copyText(row.name)}>
               {t('copyName')}
             </Item>
-            <Item icon={Radio} onSelect={() => actions.watch(row.path)}>
-              {t('watch')}
-            </Item>
+            <Separator />
+            {actions.watch(row.path).map(({ id, icon, label, disabled, hint, run }) => (
+              <Item
+                key={id}
+                icon={icon}
+                disabled={disabled}
+                refused={disabled === true ? hint : null}
+                onSelect={run}
+              >
+                {label}
+              </Item>
+            ))}
             <Separator />
             <Item
               icon={FilePlus2}

@@ -1,5 +1,6 @@
 import { nameHas, shortNameMax, utcClock, type Clock } from '@/lib/base/readable-names';
 import { joinPath } from '@/lib/protocol/path';
+import type { LingeringList } from '@/lib/queries/deleted-children';
 
 /**
  * Computes the tree's rows from the expanded paths and the loaded children. Pure, so that filtering, counting and
@@ -36,6 +37,8 @@ export interface NodeRow {
   readonly posInSet: number;
   readonly setSize: number;
   readonly expanded: boolean;
+  /** The znode was just deleted, and its row is about to go. */
+  readonly isDeleted?: boolean;
 }
 
 export type NoteKind = 'loading' | 'loadingMore' | 'empty' | 'noMatch' | 'fault';
@@ -58,6 +61,8 @@ export interface TreeInput {
   readonly root: string;
   readonly expanded: ReadonlySet<string>;
   readonly folders: ReadonlyMap<string, Folder>;
+  /** Replaces the names of a folder whose children were just deleted. */
+  readonly lingering?: ReadonlyMap<string, LingeringList>;
   /** Case-insensitive substring of a name; empty shows everything. */
   readonly filter: string;
   /** Formats timestamps in names. */
@@ -125,13 +130,24 @@ function appendNames(
 ): number {
   const kept = new Set<number>();
   const first = rows.length;
-  for (const name of folder.names) {
+  const lingering = input.lingering?.get(parent);
+  for (const name of (lingering ?? folder).names) {
     const path = joinPath(parent, name);
-    const expanded = input.expanded.has(path);
+    const isDeleted = lingering?.deleted.has(name) === true;
+    const expanded = !isDeleted && input.expanded.has(path);
     const matches = filter === '' || nameHas(name, filter, input.clock ?? utcClock);
     if (!matches && !expanded) continue;
     const at = rows.length;
-    rows.push({ kind: 'node', path, name, level, posInSet: 0, setSize: 0, expanded });
+    rows.push({
+      kind: 'node',
+      path,
+      name,
+      level,
+      posInSet: 0,
+      setSize: 0,
+      expanded,
+      ...(isDeleted && { isDeleted }),
+    });
     const below = expanded ? appendChildren(rows, input, path, level + 1, filter) : 0;
     // A znode that does not match is kept only if a descendant matches.
     if (matches || below > 0) kept.add(at);
@@ -152,7 +168,10 @@ function appendNames(
 
 /** Counts the shown and the known znodes, for the status line below the tree. */
 export function countRows(rows: readonly TreeRow[], input: TreeInput): TreeCounts {
-  const shown = rows.reduce((count, row) => (row.kind === 'node' ? count + 1 : count), 0);
+  const shown = rows.reduce(
+    (count, row) => (row.kind === 'node' && row.isDeleted !== true ? count + 1 : count),
+    0,
+  );
   let known = 1;
   for (const path of reachable(input)) known += input.folders.get(path)?.total ?? 0;
   return { shown, known };

@@ -76,7 +76,10 @@ export function TreePane(props: TreePaneProps) {
           menu={props.menu}
         />
       </div>
-      <p role="status" className="tnum border-t border-line px-3 py-1 text-xs text-ink-3">
+      <p
+        role="status"
+        className="tnum flex h-8 shrink-0 items-center border-t border-line px-3 text-xs text-ink-3"
+      >
         {filter.trim() === '' ? t('counts', counts) : t('countsFiltered', counts)}
       </p>
     </div>

@@ -1,7 +1,18 @@
 'use client';
 
-import { CheckSquare, ChevronRight, CircleAlert, LoaderCircle, RotateCw } from 'lucide-react';
-import { memo } from 'react';
+import {
+  CheckSquare,
+  ChevronRight,
+  CircleAlert,
+  File,
+  FileText,
+  Folder,
+  FolderOpen,
+  LoaderCircle,
+  RotateCw,
+  Trash2,
+} from 'lucide-react';
+import { memo, type CSSProperties } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
@@ -12,16 +23,32 @@ import { RowMarks, sequenceOf } from './row-marks';
 import type { NodeRow, NoteRow } from './tree-model';
 
 export const rowHeightPx = 28;
-const indentPx = 14;
+const indentPx = 16;
 /** Indentation shrinks beyond `deepLevel` and stops growing at `deepestLevel`, so that deep names stay readable. */
 const deepLevel = 10;
 const deepestLevel = 26;
 const deepIndentPx = 3;
 
-function indent(level: number): { paddingLeft: number } {
+/** Indents a row, and draws a guide line below the chevron of each ancestor. */
+function indent(level: number): CSSProperties {
   const plain = Math.min(level, deepLevel) - 1;
   const deep = Math.max(0, Math.min(level, deepestLevel) - deepLevel);
-  return { paddingLeft: 6 + plain * indentPx + deep * deepIndentPx };
+  return {
+    paddingLeft: 6 + plain * indentPx + deep * deepIndentPx,
+    backgroundImage: `repeating-linear-gradient(to right, var(--line) 0 1px, transparent 1px ${indentPx}px)`,
+    backgroundPosition: '15px 0',
+    backgroundSize: `${plain * indentPx}px 100%`,
+    backgroundRepeat: 'no-repeat',
+  };
+}
+
+function iconOf({ expanded, isDeleted }: NodeRow, stat: RowStat | undefined, leaf: boolean) {
+  if (isDeleted === true) return <Trash2 aria-hidden size={14} />;
+  if (expanded) return <FolderOpen aria-hidden size={14} />;
+  // Until its Stat is read, a row could be either.
+  if (stat?.stat === undefined || stat.stat === null) return null;
+  if (!leaf) return <Folder aria-hidden size={14} />;
+  return stat.stat.dataLength > 0 ? <FileText aria-hidden size={14} /> : <File aria-hidden size={14} />;
 }
 
 /** Outlines the active row while the tree has the focus. */
@@ -51,6 +78,7 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
   const { id, row, label, around, stat, leaf, loading, shown, selected, marked, active, top, index } = props;
   const t = useTranslations('tree');
   const changes = stat?.changes ?? 0;
+  const isDeleted = row.isDeleted === true;
   return (
     <div
       id={id}
@@ -65,7 +93,13 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       style={{ transform: `translateY(${top}px)`, height: rowHeightPx, ...indent(row.level) }}
       className={cx(
         '@container absolute top-0 left-0 flex w-full items-center pr-2 text-sm',
-        shown ? 'bg-selected' : marked ? 'bg-accent-soft' : 'hover:bg-hover',
+        isDeleted
+          ? 'bg-danger-soft text-danger-text'
+          : shown
+            ? 'bg-selected'
+            : marked
+              ? 'bg-accent-soft'
+              : 'hover:bg-hover',
         active && activeClass,
       )}
     >
@@ -86,11 +120,22 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
           )
         )}
       </span>
-      {marked && <CheckSquare aria-hidden size={13} className="relative mr-1 shrink-0 text-accent-text" />}
-      <Name name={row.name} around={around} />
+      <span
+        className={cx(
+          'relative mr-1.5 w-3.5 shrink-0',
+          !isDeleted && (shown || marked ? 'text-accent-text' : 'text-ink-3'),
+        )}
+      >
+        {marked ? <CheckSquare aria-hidden size={14} /> : iconOf(row, stat, leaf)}
+      </span>
+      <Name name={row.name} around={around} isDeleted={isDeleted} />
       {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
       <span className="relative ml-auto flex shrink-0 items-center">
-        <RowMarks path={row.path} name={row.name} row={stat} />
+        {isDeleted ? (
+          <span className="pl-2 text-xs">{t('deleted')}</span>
+        ) : (
+          <RowMarks path={row.path} name={row.name} row={stat} />
+        )}
         {changes > 0 && <span className="sr-only">{t('changed')}</span>}
       </span>
     </div>
@@ -98,10 +143,11 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
 });
 
 /** Dims the digits of a sequential name, so that its prefix is easier to read. */
-function Name({ name, around }: { readonly name: string; readonly around: string }) {
+function Name(props: { readonly name: string; readonly around: string; readonly isDeleted: boolean }) {
+  const { name, around } = props;
   const sequence = sequenceOf(name);
   return (
-    <span className="relative min-w-0">
+    <span className={cx('relative min-w-0', props.isDeleted && 'line-through')}>
       <SiblingName name={name} around={around} quiet={sequence?.length ?? 0} />
     </span>
   );

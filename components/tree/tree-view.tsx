@@ -65,7 +65,8 @@ export function TreeView(props: TreeViewProps) {
   useVisibleWatches(rows, range?.startIndex ?? 0, range?.endIndex ?? 0, stats, revision);
   useReveal(selected, rows, setActive, scroller, virtualizer.scrollToIndex);
   const isLeaf = useCallback(
-    (row: NodeRow) => !row.expanded && stats.get(row.path)?.stat?.numChildren === 0,
+    (row: NodeRow) =>
+      row.isDeleted === true || (!row.expanded && stats.get(row.path)?.stat?.numChildren === 0),
     [stats],
   );
   const { perform, toggle, onClick } = useTreeCommands(props, active, setActive, virtualizer.scrollToIndex);

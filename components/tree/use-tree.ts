@@ -6,6 +6,7 @@ import { useDisplay } from '@/components/ui/display';
 import { clockOf } from '@/lib/base/format';
 import { ApiError } from '@/lib/api/errors';
 import { childrenKey, listsKey, useChildLists, type ChildList } from '@/lib/queries/children';
+import { useLingeringLists } from '@/lib/queries/deleted-children';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { countRows, reachable, visibleRows, type Folder, type TreeCounts, type TreeRow } from './tree-model';
 
@@ -43,9 +44,19 @@ export function useTree(cluster: string, root: string, expanded: ReadonlySet<str
   );
   const found = useChildLists(client, cluster, searched);
   const folders = useFolders(open, whole, searched, found);
+  const complete = useMemo(
+    () =>
+      new Map(
+        [...folders].flatMap(([path, { names, total, fault }]) =>
+          fault === null && names.length === total ? [[path, names]] : [],
+        ),
+      ),
+    [folders],
+  );
+  const lingering = useLingeringLists(at, complete);
   const input = useMemo(
-    () => ({ root, expanded, folders, filter: deferredFilter, clock: clockOf(zone) }),
-    [root, expanded, folders, deferredFilter, zone],
+    () => ({ root, expanded, folders, lingering, filter: deferredFilter, clock: clockOf(zone) }),
+    [root, expanded, folders, lingering, deferredFilter, zone],
   );
   const rows = useMemo(() => visibleRows(input), [input]);
   const counts = useMemo(() => countRows(rows, input), [rows, input]);

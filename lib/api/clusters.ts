@@ -71,6 +71,8 @@ export const clusterView = z.object({
   /** The caller's permissions. Null if the console has no login, so that everything is allowed. */
   grants: z.array(grant).nullable(),
   requireReason: z.boolean(),
+  /** Patterns of the paths whose changes need approval, limited to those that the caller may read. */
+  approvalPaths: z.array(z.string()).default([]),
   /** True for the server that `npm start` launched. */
   bundled: z.boolean(),
   members: z.array(z.string()),

@@ -10,7 +10,6 @@ import {
   type UseQueryResult,
 } from '@tanstack/react-query';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import type { PlannedChange } from '@/lib/api/jobs';
 import type {
   CreateModesResponse,
   CreateNodeRequest,
@@ -106,25 +105,11 @@ export function useInvalidateNode(cluster: string): (path: string) => void {
   return useCallback((path) => void invalidateNode(client, cluster, path), [client, cluster]);
 }
 
-/** If a change needs approval, adds it to the error as a plan that can be submitted for approval. */
-async function orPlanned<T>(answer: Promise<T>, change: PlannedChange | null): Promise<T> {
-  try {
-    return await answer;
-  } catch (error) {
-    if (change === null || !isApiError(error, 'APPROVAL_REQUIRED')) throw error;
-    const details = { ...error.details, plan: { kind: 'change', change } };
-    throw new ApiError(error.code, error.message, details, { cause: error });
-  }
-}
-
 export function useSetData(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: SetDataRequest & WithReason) =>
-      orPlanned(request<SetDataResponse>(apiPaths.of(cluster, 'data'), { method: 'PUT', body, reason }), {
-        op: 'set',
-        ...body,
-      }),
+      request<SetDataResponse>(apiPaths.of(cluster, 'data'), { method: 'PUT', body, reason }),
     onSettled: (_answer, _error, body) => client.invalidateQueries({ queryKey: nodeKey(cluster, body.path) }),
   });
 }
@@ -133,12 +118,7 @@ export function useSetAcl(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: SetAclRequest & WithReason) =>
-      orPlanned(request<SetAclResponse>(apiPaths.of(cluster, 'acl'), { method: 'PUT', body, reason }), {
-        op: 'acl',
-        path: body.path,
-        acl: body.acl,
-        aversion: body.aversion,
-      }),
+      request<SetAclResponse>(apiPaths.of(cluster, 'acl'), { method: 'PUT', body, reason }),
     onSettled: (_answer, _error, body) => client.invalidateQueries({ queryKey: nodeKey(cluster, body.path) }),
   });
 }
@@ -180,10 +160,7 @@ export function useCreateNode(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: CreateNodeRequest & WithReason) =>
-      orPlanned(
-        request<CreateNodeResponse>(apiPaths.of(cluster, 'node'), { method: 'POST', body, reason }),
-        body.mode === 'persistent' ? { op: 'create', path: body.path, data: body.data, acl: body.acl } : null,
-      ),
+      request<CreateNodeResponse>(apiPaths.of(cluster, 'node'), { method: 'POST', body, reason }),
     onSettled: (_answer, _error, { path, parents }) => {
       // The topmost new parent changes the children of a znode further up, so all lists are invalidated.
       if (parents === true) return client.invalidateQueries({ queryKey: ['children', cluster] });

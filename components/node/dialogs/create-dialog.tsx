@@ -1,26 +1,29 @@
 'use client';
 
+import { useMutation } from '@tanstack/react-query';
 import { useDeferredValue, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Field, Input, Textarea } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
-import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
+import { SubmitButton, SubmitFields, useSubmittedToast } from '@/components/ui/submit-fields';
 import { MoreAbout } from '@/components/terms/term';
 import { Switch } from '@/components/ui/switch';
 import { useToast } from '@/components/ui/toast';
 import { CopyLine } from '@/components/ui/values';
+import { VisibleText } from '@/components/ui/visible-text';
 import { presetNames, type PresetName } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
+import type { CreateNodeRequest } from '@/lib/api/znodes';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
 import { parentPath, pathError } from '@/lib/protocol/path';
+import { useSubmission } from '@/lib/queries/submission';
 import { useCreateModes, useCreateNode, useMissingParents } from '@/lib/queries/znodes';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { createCommands } from '@/lib/shell/changes';
@@ -51,20 +54,22 @@ export interface CreateDialogProps {
 }
 
 /** The form for a new znode. It is remounted each time it opens. */
-export function CreateDialog({ cluster, parent, name, onClose, onCreated }: CreateDialogProps) {
+export function CreateDialog(props: CreateDialogProps) {
+  const { cluster, parent, name, onClose } = props;
   const t = useTranslations('node.create');
   const common = useTranslations('common');
-  const toast = useToast();
   const [form, setForm] = useState<CreateForm>({ ...emptyForm, name: name ?? '' });
   const [tried, setTried] = useState(false);
-  const [reason, setReason] = useState('');
   const nameInput = useRef<HTMLInputElement>(null);
-  const create = useCreateNode(cluster.id);
   const faults = validateCreateForm(parent, form);
   const missingParents = useMissingParentPaths(cluster.id, parent, form);
   const [withParents, setWithParents] = useState(false);
   const nearest = missingParents[0] === undefined ? parent : parentPath(missingParents[0]);
-  const blocked = reasonMissing(cluster.requireReason, reason) || (missingParents.length > 0 && !withParents);
+  // Until the name is complete, `*` represents it: only rules for any child match that.
+  const named = form.name === '' || isSequential(form.mode) ? { ...form, name: `${form.name}*` } : form;
+  const { submission, create } = useCreate(props, [...missingParents, targetPath(parent, named)]);
+  const isModeRefused = submission.mode !== 'direct' && form.mode !== 'persistent';
+  const blocked = isModeRefused || (missingParents.length > 0 && !withParents);
   const set = (change: Partial<CreateForm>): void => setForm((prev) => ({ ...prev, ...change }));
   const commands = () =>
     isValid(faults)
@@ -74,40 +79,32 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
     event.preventDefault();
     setTried(true);
     if (!isValid(faults)) return nameInput.current?.focus();
-    const finish = (path: string): void => {
-      onClose();
-      toast({ tone: 'good', title: t('created', { path }) });
-      onCreated(path);
-    };
-    create.mutate(
-      { ...requestOf(parent, form, withParents && missingParents.length > 0), reason },
-      {
-        onSuccess: ({ path }) => finish(path),
-        onError: (error) => {
-          // The response was lost, but the console may have found the znode afterwards.
-          const check = outcomeCheckOf(error);
-          if (check?.found === 'applied' && check.path !== null) finish(check.path);
-        },
-      },
-    );
+    create.mutate(requestOf(parent, form, withParents && missingParents.length > 0));
   };
   return (
     <Dialog
       open
+      cluster={cluster}
       onOpenChange={(open) => !open && !create.isPending && onClose()}
       title={t('title', { path: parent })}
       initialFocus={nameInput}
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
-          <Button type="submit" form="create-node" tone="primary" busy={create.isPending} disabled={blocked}>
+          <SubmitButton
+            type="submit"
+            form="create-node"
+            cluster={cluster}
+            submission={submission}
+            busy={create.isPending}
+            disabled={blocked}
+          >
             {t('submit')}
-          </Button>
+          </SubmitButton>
         </>
       }
     >
       <form id="create-node" onSubmit={submit} className="flex flex-col gap-4">
-        <ChangeTargetNote cluster={cluster} path={form.name === '' ? parent : targetPath(parent, form)} />
         <Field
           label={t('name')}
           help={t('nameHelp')}
@@ -129,15 +126,51 @@ export function CreateDialog({ cluster, parent, name, onClose, onCreated }: Crea
           />
         )}
         <ModeField cluster={cluster} parent={nearest} form={form} set={set} ttlFault={tried && faults.ttl} />
+        {isModeRefused && (
+          <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
+            {t('persistentOnly')}
+          </p>
+        )}
         <DataField form={form} set={set} faults={faults.data} />
         <AclField cluster={cluster} preset={form.preset} onChange={(preset) => set({ preset })} />
-        <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+        <SubmitFields submission={submission} />
         <ResultLine parent={parent} form={form} />
         <EquivalentCommands cluster={cluster} commands={commands} />
         {create.error !== null && <ErrorNote error={create.error} subject={targetPath(parent, form)} />}
       </form>
     </Dialog>
   );
+}
+
+/** Creates the znode, or submits its creation if one of the paths needs approval. Closes the dialog on success. */
+function useCreate({ cluster, onClose, onCreated }: CreateDialogProps, paths: readonly string[]) {
+  const t = useTranslations('node.create');
+  const toast = useToast();
+  const submission = useSubmission(cluster, paths);
+  const announce = useSubmittedToast(submission);
+  const direct = useCreateNode(cluster.id);
+  const finish = (path: string): void => {
+    onClose();
+    if (submission.mode === 'request') return announce(path);
+    toast({ tone: 'good', title: t('created', { path }) });
+    onCreated(path);
+  };
+  const create = useMutation({
+    mutationFn: async (request: CreateNodeRequest): Promise<string> => {
+      const { mode, reason, submit } = submission;
+      if (mode === 'direct') return (await direct.mutateAsync({ ...request, reason })).path;
+      const { path, data, acl } = request;
+      await submit({ op: 'create', path, data, acl });
+      return path;
+    },
+    onSuccess: finish,
+    onError: (error) => {
+      // The response was lost, but the console may have found the znode afterwards.
+      const check = outcomeCheckOf(error);
+      if (check?.found === 'applied' && check.path !== null) finish(check.path);
+    },
+  });
+  return { submission, create };
 }
 
 /** Returns the missing parents of the new znode, or none while its path is invalid. */
@@ -344,7 +377,7 @@ function ResultLine({ parent, form }: { readonly parent: string; readonly form: 
     <p className="text-xs text-ink-2" role="status">
       {t('result')}{' '}
       <span className="font-mono break-all text-ink">
-        {targetPath(parent, form)}
+        <VisibleText text={targetPath(parent, form)} />
         {sequential && <span className="text-ink-3">0000000000</span>}
       </span>
       {sequential && <> ({t('resultSequence')})</>}

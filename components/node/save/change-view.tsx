@@ -46,23 +46,31 @@ export function ChangeView({
     };
   }, [before, after, how]);
   if (opened === null) return null;
-  const sizes = t('bytes', {
-    before: before === null ? 'null' : formatBytes(before.length, locale),
-    after: after === null ? 'null' : formatBytes(after.length, locale),
-  });
+  const size = (bytes: Uint8Array): string => formatBytes(bytes.length, locale);
+  const sizes =
+    before !== null && after !== null
+      ? t('bytes', { before: size(before), after: size(after) })
+      : t(before === null ? 'bytesNew' : 'bytesRemoved', { size: size(before ?? after ?? noBytes) });
+  // A value that is only added or only removed has nothing to be compared with.
+  const only = (before === null) === (after === null) ? null : before === null ? 'after' : 'before';
   const shape = asked ?? shapeOf(opened);
   const texts = textsOf(opened, shape);
   return (
     <div className="flex flex-col gap-2">
       <p className="tnum text-sm text-ink-2">{sameBytes(before, after) ? t('same') : sizes}</p>
       {texts !== null ? (
-        <>
-          <div className="grid grid-cols-2 text-xs font-medium text-ink-2">
-            <span>{beforeLabel}</span>
-            <span>{afterLabel}</span>
-          </div>
-          <LazyDiffView {...texts} beforeLabel={beforeLabel} afterLabel={afterLabel} shape={shape} />
-        </>
+        <LazyDiffView
+          {...texts}
+          beforeLabel={beforeLabel}
+          afterLabel={afterLabel}
+          shape={shape}
+          only={only}
+        />
+      ) : only !== null ? (
+        <BytesBox
+          label={only === 'before' ? beforeLabel : afterLabel}
+          hex={hexText((before ?? after ?? noBytes).subarray(0, spanShownBytes))}
+        />
       ) : (
         <ByteChange
           before={before ?? noBytes}

@@ -100,6 +100,8 @@ export interface ConflictChoicesProps {
   readonly details: ConflictDetails;
   readonly primary: RefObject<HTMLButtonElement | null>;
   readonly needsReason: boolean;
+  /** Overwriting only requests approval. */
+  readonly isRequest: boolean;
   readonly onKeep: () => void;
   readonly onOverwrite: () => void;
   readonly onDiscard: () => void;
@@ -117,7 +119,7 @@ export function ConflictChoices(props: ConflictChoicesProps) {
         <>
           <Tooltip content={t('overwriteHint', { version: String(stat.version) })}>
             <Button className="!text-danger-text" disabled={needsReason} onClick={onOverwrite}>
-              {t('overwrite')}
+              {t(props.isRequest ? 'requestOverwrite' : 'overwrite')}
             </Button>
           </Tooltip>
           <Tooltip content={t('keepHint')}>

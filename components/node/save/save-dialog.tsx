@@ -6,8 +6,8 @@ import { SystemWarnings } from '@/components/lenses/system-warnings';
 import { Button } from '@/components/ui/button';
 import { ChangeTargetNote } from '@/components/ui/change-target-note';
 import { Dialog } from '@/components/ui/dialog';
-import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { ErrorNote } from '@/components/ui/states';
+import { SubmitButton, SubmitFields } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { fromBase64 } from '@/lib/data/values/bytes';
@@ -38,21 +38,24 @@ export function SaveDialog(props: SaveDialogProps) {
   const primary = useRef<HTMLButtonElement>(null);
   return (
     <Dialog
+      cluster={cluster}
       initialFocus={primary}
       open={step.kind !== 'idle'}
       onOpenChange={(open) => !open && step.kind !== 'saving' && save.close()}
       size={step.kind === 'conflict' ? 'wide' : step.kind === 'unknown' ? 'small' : 'large'}
       title={titleOf(t, step, draft)}
-      description={<Description step={step} draft={draft} />}
+      description={
+        <>
+          <ChangeTargetNote path={draft.path} />
+          <Description step={step} draft={draft} />
+        </>
+      }
       footer={<Footer {...props} primary={primary} />}
     >
       <div className="flex flex-col gap-3">
-        <ChangeTargetNote cluster={cluster} path={draft.path} />
         {step.kind !== 'idle' && <SystemWarnings cluster={cluster.id} path={draft.path} />}
         <Body draft={draft} step={step} />
-        {step.kind !== 'unknown' && (
-          <ReasonField required={save.reason.required} value={save.reason.text} onChange={save.reason.set} />
-        )}
+        {step.kind !== 'unknown' && <SubmitFields submission={save.submission} />}
         {step.kind !== 'idle' && step.kind !== 'unknown' && (
           <EquivalentCommands
             cluster={cluster}
@@ -144,18 +147,19 @@ interface FooterProps extends SaveDialogProps {
   readonly primary: RefObject<HTMLButtonElement | null>;
 }
 
-function Footer({ draft, save, onKeep, onDiscard, onRecreate, primary }: FooterProps) {
+function Footer({ cluster, draft, save, onKeep, onDiscard, onRecreate, primary }: FooterProps) {
   const t = useTranslations('node');
   const common = useTranslations('common');
   const { step } = save;
-  const needsReason = reasonMissing(save.reason.required, save.reason.text);
+  const { submission } = save;
   if (step.kind === 'conflict') {
     const { stat, data } = step.details;
     return (
       <ConflictChoices
         details={step.details}
         primary={primary}
-        needsReason={needsReason}
+        needsReason={!submission.isReady}
+        isRequest={submission.mode === 'request'}
         onDiscard={onDiscard}
         onKeep={() => onKeep(data === null ? null : fromBase64(data), stat?.version ?? draft.version)}
         onOverwrite={() => void save.send(stat?.version ?? draft.version)}
@@ -175,21 +179,15 @@ function Footer({ draft, save, onKeep, onDiscard, onRecreate, primary }: FooterP
       <Button onClick={save.close} disabled={step.kind === 'saving'}>
         {common('cancel')}
       </Button>
-      {gone ? (
-        <Button ref={primary} tone="primary" disabled={needsReason} onClick={() => onRecreate(step.stored)}>
-          {t('save.recreate')}
-        </Button>
-      ) : (
-        <Button
-          ref={primary}
-          tone="primary"
-          busy={step.kind === 'saving'}
-          disabled={needsReason}
-          onClick={() => void save.send(draft.version)}
-        >
-          {t('save.confirm')}
-        </Button>
-      )}
+      <SubmitButton
+        ref={primary}
+        cluster={cluster}
+        submission={submission}
+        busy={step.kind === 'saving'}
+        onClick={() => (gone ? onRecreate(step.stored) : void save.send(draft.version))}
+      >
+        {t(gone ? 'save.recreate' : 'save.confirm')}
+      </SubmitButton>
     </>
   );
 }

@@ -3,6 +3,7 @@
 import dynamic from 'next/dynamic';
 import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
+import { useSubmittedToast } from '@/components/ui/submit-fields';
 import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
@@ -30,10 +31,25 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
   const t = useTranslations('node.save');
   const toast = useToast();
   const create = useCreateNode(cluster.id);
-  const save = useSave(cluster.id, draft, (answer, stored) => {
-    toast({ tone: 'good', title: t('saved', { version: String(answer.stat.version) }), detail: answer.path });
-    value.markSaved(stored, answer.stat);
-  });
+  const save = useSave(
+    cluster,
+    draft,
+    (answer, stored) => {
+      toast({
+        tone: 'good',
+        title: t('saved', { version: String(answer.stat.version) }),
+        detail: answer.path,
+      });
+      value.markSaved(stored, answer.stat);
+    },
+    () => submitted(),
+  );
+  const announce = useSubmittedToast(save.submission);
+  // The request now holds the new value. A draft that stayed would conflict with it once it is approved.
+  const submitted = (): void => {
+    announce(draft.path);
+    value.discard();
+  };
   useEffect(() => {
     if (!asked) return;
     onHandled();
@@ -44,6 +60,20 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
   const discard = (): void => {
     save.close();
     value.discard();
+  };
+  const recreate = async (stored: Uint8Array | null): Promise<void> => {
+    const { mode, reason, submit } = save.submission;
+    // Reuses the old znode's ACL, so that recreating it grants no extra access.
+    const wanted = { path: draft.path, data: stored === null ? null : toBase64(stored), acl: node.acl };
+    save.close();
+    try {
+      if (mode !== 'direct') return await submit({ op: 'create', ...wanted }).then(submitted);
+      await create.mutateAsync({ ...wanted, mode: 'persistent', reason });
+      value.discard();
+    } catch (error) {
+      if (outcomeCheckOf(error)?.found === 'applied') value.discard();
+      else toast({ tone: 'danger', title: draft.path, detail: (error as Error).message });
+    }
   };
   if (save.step.kind === 'idle') return null;
   return (
@@ -56,27 +86,7 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
         save.close();
         void value.rebase(stored, version);
       }}
-      onRecreate={(stored) => {
-        save.close();
-        create.mutate(
-          {
-            path: draft.path,
-            data: stored === null ? null : toBase64(stored),
-            mode: 'persistent',
-            // Reuses the old znode's ACL, so that recreating it grants no extra access.
-            acl: node.acl,
-            reason: save.reason.text,
-          },
-          {
-            onSuccess: value.discard,
-            onError: (error) => {
-              const applied = outcomeCheckOf(error)?.found === 'applied';
-              if (applied) value.discard();
-              else toast({ tone: 'danger', title: draft.path, detail: error.message });
-            },
-          },
-        );
-      }}
+      onRecreate={(stored) => void recreate(stored)}
     />
   );
 }

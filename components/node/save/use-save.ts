@@ -1,10 +1,11 @@
 'use client';
 
 import { useState } from 'react';
+import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { ConflictDetails, NodeResponse, SetDataResponse } from '@/lib/api/znodes';
-import { useReasonRequired } from '@/lib/queries/clusters';
+import { useSubmission, type Submission } from '@/lib/queries/submission';
 import { useSetData } from '@/lib/queries/znodes';
 import { toBase64 } from '@/lib/data/values/bytes';
 import { isDraftError, storedOf, type Draft } from '../value/draft';
@@ -20,11 +21,7 @@ export type SaveStep =
 export type Saved = Pick<SetDataResponse, 'path' | 'stat'>;
 
 export interface Save {
-  readonly reason: {
-    readonly required: boolean;
-    readonly text: string;
-    readonly set: (text: string) => void;
-  };
+  readonly submission: Submission;
   readonly step: SaveStep;
   readonly review: () => Promise<void>;
   /** Shows base, theirs and yours without sending anything. */
@@ -36,14 +33,15 @@ export interface Save {
 
 /** Tracks a save from the review to success, an error, a conflict or an unknown outcome. Never retries by itself. */
 export function useSave(
-  cluster: string,
+  cluster: ClusterView,
   draft: Draft,
   onSaved: (answer: Saved, stored: Uint8Array | null) => void,
+  /** Called instead of `onSaved` if the change needs approval. */
+  onSubmitted: () => void,
 ): Save {
   const [step, setStep] = useState<SaveStep>({ kind: 'idle' });
-  const [reason, setReason] = useState('');
-  const required = useReasonRequired(cluster);
-  const setData = useSetData(cluster);
+  const submission = useSubmission(cluster, [draft.path]);
+  const setData = useSetData(cluster.id);
   const review = async (): Promise<void> => {
     const stored = await storedOf(draft);
     if (!isDraftError(stored)) setStep({ kind: 'review', stored, error: null });
@@ -58,14 +56,18 @@ export function useSave(
     if (step.kind === 'idle') return;
     const { stored } = step;
     setStep({ kind: 'saving', stored });
-    const finish = (answer: Saved): void => {
+    const finish = (answer: Saved | null): void => {
       setStep({ kind: 'idle' });
-      setReason('');
-      onSaved(answer, stored);
+      submission.reset();
+      if (answer === null) onSubmitted();
+      else onSaved(answer, stored);
     };
     try {
-      const data = stored === null ? null : toBase64(stored);
-      finish(await setData.mutateAsync({ path: draft.path, data, version, reason }));
+      const change = { path: draft.path, data: stored === null ? null : toBase64(stored), version };
+      if (submission.mode === 'direct')
+        return finish(await setData.mutateAsync({ ...change, reason: submission.reason }));
+      await submission.submit({ op: 'set', ...change });
+      finish(null);
     } catch (error) {
       const saved = verifiedSave(error, draft.path);
       if (saved === null) setStep(afterFailure(error, stored));
@@ -73,7 +75,7 @@ export function useSave(
     }
   };
   const close = (): void => setStep({ kind: 'idle' });
-  return { reason: { required, text: reason, set: setReason }, step, review, compare, send, close };
+  return { submission, step, review, compare, send, close };
 }
 
 /** Returns the result if the response was lost but the console verified that the save was applied. */

@@ -54,6 +54,10 @@ const editorTheme = EditorView.theme({
     background: 'color-mix(in srgb, var(--good) 28%, transparent)',
   },
   '&.cm-merge-a .cm-changedText': { background: 'color-mix(in srgb, var(--danger) 28%, transparent)' },
+  '.cm-deletedChunk': { backgroundColor: 'var(--danger-soft)' },
+  '.cm-deletedChunk .cm-deletedText, &.cm-merge-b .cm-deletedText': {
+    background: 'color-mix(in srgb, var(--danger) 28%, transparent)',
+  },
   // Syntax colours have too little contrast on the stronger highlights.
   ':is(.cm-changedText, .cm-deletedText, .cm-paired, .cm-unpaired), :is(.cm-changedText, .cm-deletedText, .cm-paired, .cm-unpaired) *':
     { color: 'var(--ink)' },

@@ -8,7 +8,6 @@ import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
 import { Menu, MenuItem } from '@/components/ui/menu';
 import { Select } from '@/components/ui/select';
-import { Tooltip } from '@/components/ui/tooltip';
 import { canFormat } from './format-text';
 import { lineEndings } from './line-separator';
 import type { ValueForm } from '@/lib/data/values/decoded-value';
@@ -49,6 +48,7 @@ export function ValueToolbar(props: ValueToolbarProps) {
   const { draft, onShape, onRaw, dirty, wrapLines, onWrapLines, edit, layout } = props;
   const t = useTranslations('node.value');
   const { open, shape, stored } = draft;
+  const isRaw = draft.raw || (shape === 'hex' && open.shape !== 'hex');
   return (
     <div className="flex flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-3 py-1.5">
       <Select<Shape>
@@ -69,9 +69,8 @@ export function ValueToolbar(props: ValueToolbarProps) {
         {edit !== null && !edit.isLocked && shape !== 'hex' && (
           // The button keeps its space while editing, so that the text below does not move.
           <Button
-            tone="quiet"
             icon={PencilLine}
-            className={edit.begin === null ? 'invisible' : undefined}
+            className={edit.begin === null ? 'invisible mr-1' : 'mr-1'}
             onClick={edit.begin ?? undefined}
             onPointerEnter={edit.preload}
             onFocus={edit.preload}
@@ -80,11 +79,7 @@ export function ValueToolbar(props: ValueToolbarProps) {
           </Button>
         )}
         {edit !== null && !edit.isLocked && canFormat(shape) && (
-          <Tooltip content={t('formatHint')}>
-            <Button tone="quiet" icon={WandSparkles} onClick={edit.format}>
-              {t('format')}
-            </Button>
-          </Tooltip>
+          <IconButton icon={WandSparkles} label={t('format')} hint={t('formatHint')} onClick={edit.format} />
         )}
         {layout !== null && (
           <IconButton
@@ -105,16 +100,14 @@ export function ValueToolbar(props: ValueToolbarProps) {
           />
         )}
         {(open.shape !== 'hex' || draft.raw || open.layers.length > 0) && (
-          <Tooltip content={t('rawHint')}>
-            <Button
-              tone="quiet"
-              icon={Binary}
-              disabled={dirty && (draft.raw || isDecoded(open))}
-              onClick={() => toggleRaw(draft, onShape, onRaw)}
-            >
-              {draft.raw || (shape === 'hex' && open.shape !== 'hex') ? t('unraw') : t('raw')}
-            </Button>
-          </Tooltip>
+          <IconButton
+            icon={Binary}
+            label={t(isRaw ? 'unraw' : 'raw')}
+            hint={t(isRaw ? 'unraw' : 'rawHint')}
+            className={isRaw ? '!bg-hover !text-ink' : undefined}
+            disabled={dirty && (draft.raw || isDecoded(open))}
+            onClick={() => toggleRaw(draft, onShape, onRaw)}
+          />
         )}
         <FileButtons draft={draft} onFile={props.onFile} />
         {edit !== null && (

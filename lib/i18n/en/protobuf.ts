@@ -1,10 +1,10 @@
 export const protobuf = {
   open: 'Protobuf…',
   title: 'Read values as protobuf messages',
-  description: 'All users of this console see the values this way. Nothing changes in ZooKeeper.',
-  files: 'Files with messages',
+  description: 'This applies to all users of this console. Nothing changes in ZooKeeper.',
+  files: 'Message definitions',
   noFiles:
-    'No files yet. Add .proto files together with those that they import, or a descriptor set from protoc --descriptor_set_out.',
+    'No files yet. Add .proto files and their imports, or a descriptor set from protoc --descriptor_set_out.',
   add: 'Add files…',
   remove: 'Remove {name}',
   defines: '{count, plural, one {# message} other {# messages}}',

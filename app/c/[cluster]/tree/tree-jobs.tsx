@@ -7,6 +7,7 @@ import {
   Download,
   Gauge,
   GitCompareArrows,
+  ListChecks,
   Search,
   Shield,
   Trash2,
@@ -25,6 +26,7 @@ import { isSystem, parentPath } from '@/lib/protocol/path';
 import { useClusters } from '@/lib/queries/clusters';
 import { useStartExport, type ExportParams } from '@/lib/queries/exports';
 import { pagePaths } from '@/lib/queries/paths';
+import { usePermissions } from '@/lib/queries/permissions';
 import { dropUploadOf } from '@/lib/queries/uploads';
 import { nodeQuery } from '@/lib/queries/znodes';
 import { ValueChange } from '../value-change';
@@ -151,6 +153,9 @@ function useExportTo(cluster: string): (paths: readonly string[], format: Export
 function useReadingActions(cluster: string, path: string): readonly Action[] {
   const search = useTranslations('search');
   const compare = useTranslations('compare');
+  const checks = useTranslations('node.checks');
+  const actions = useTranslations('node.actions');
+  const may = usePermissions(cluster);
   const router = useRouter();
   return [
     {
@@ -164,6 +169,15 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
       icon: GitCompareArrows,
       label: `${compare('menu')}…`,
       run: () => router.push(pagePaths.compare(cluster, { left: `tree:${cluster}:${path}` })),
+    },
+    {
+      id: 'check',
+      icon: ListChecks,
+      label: checks('add'),
+      // A check changes no znode, so a read-only cluster can have one too.
+      disabled: !may.at('edit', path),
+      hint: may.at('edit', path) ? undefined : actions('notGranted', { right: 'edit' }),
+      run: () => router.push(pagePaths.checks(cluster, path)),
     },
   ];
 }

@@ -1,9 +1,9 @@
 'use client';
 
-import { ChevronDown, ChevronUp, TextSearch } from 'lucide-react';
+import { TextSearch } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useRouter } from 'next/navigation';
-import { parseAsBoolean, parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
+import { parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
@@ -18,6 +18,8 @@ import { IconButton } from '@/components/ui/button';
 import { cx } from '@/components/ui/cx';
 import { Skeleton } from '@/components/ui/panel';
 import { PlanContext } from '@/components/ui/plan-offer';
+import { useWatchActions } from '@/components/watches/use-watch-actions';
+import { WatchButton } from '@/components/watches/watch-button';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
 import { parentPath } from '@/lib/protocol/path';
@@ -30,9 +32,9 @@ import { useInvalidateNode } from '@/lib/queries/znodes';
 import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
 import { ValueChange } from '../value-change';
 import { useShownPath } from './use-shown-path';
-import type { TreeMenuActions } from '../../../../components/tree/row-menu';
+import type { TreeMenuActions } from '@/components/tree/row-menu';
 
-/** Shows the tree, the znode and the live feed, now or at a past time. On a phone, tree and znode are separate views. */
+/** Shows the tree and the znode, now or at a past time. On a phone, tree and znode are separate views. */
 export function TreePage({ clusterId }: { readonly clusterId: string }) {
   const cluster = useCluster(clusterId);
   const [at] = useTreePointInTime();
@@ -59,10 +61,6 @@ const HistoryTab = dynamic(
 const OwnerPanel = dynamic(
   () => import('@/components/sessions/owner-panel').then((module) => module.OwnerPanel),
   { ssr: false, loading: () => <Skeleton className="mx-3 my-2 h-6" /> },
-);
-const SelectedFeed = dynamic(
-  () => import('@/components/changes/selected-feed').then((module) => module.SelectedFeed),
-  { ssr: false },
 );
 const CreateDialog = dynamic(
   () => import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
@@ -150,7 +148,6 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
                 />
               )}
             </div>
-            {time === null && <FeedDrawer url={url} path={path} onGo={go} />}
           </div>
           <NodeDialogs
             cluster={cluster}
@@ -247,6 +244,7 @@ function SelectedNode({ cluster, path, url, guard, onGo, onCreate, onDelete, onD
   const refusal = useRefusal(cluster);
   const jobActions = useJobActions(cluster, path, onDialog);
   const isPast = usePointInTime() !== null;
+  const watchActions = useWatchActions(cluster.id);
   const { id } = cluster;
   return (
     <NodePane
@@ -257,7 +255,9 @@ function SelectedNode({ cluster, path, url, guard, onGo, onCreate, onDelete, onD
       filter={url.childFilter}
       onFilter={(next) => void url.setChildFilter(next === '' ? null : next)}
       onGo={onGo}
-      onWatch={(at) => router.push(pagePaths.changes(id, at))}
+      watchButton={!isPast && <WatchButton cluster={id} path={path} />}
+      watchActions={isPast ? [] : watchActions(path)}
+      onChanges={(at) => router.push(pagePaths.changes(id, at))}
       onLocks={(at) => router.push(pagePaths.locks(id, at))}
       onWatchers={(at) => router.push(pagePaths.sessions(id, { view: 'watches', watched: at }))}
       onSession={(session) => router.push(pagePaths.sessions(id, { id: session }))}
@@ -336,21 +336,20 @@ function useTreeMenu(
   setCreating: (creating: Creating) => void,
   setDeleting: (path: string) => void,
 ): TreeMenuActions {
-  const router = useRouter();
+  const watch = useWatchActions(cluster.id);
   const invalidate = useInvalidateNode(cluster.id);
-  const { id } = cluster;
   const refusal = useRefusal(cluster);
   return useMemo(
     () => ({
       open: (at) => void setPath(at),
       refresh: invalidate,
-      watch: (at) => router.push(pagePaths.changes(id, at)),
+      watch,
       create: (parent) => setCreating({ parent }),
       createRefusal: (parent) => refusal('edit', 'child', parent),
       remove: setDeleting,
       removeRefusal: (at) => refusal('delete', 'below', at),
     }),
-    [setPath, invalidate, router, id, refusal, setCreating, setDeleting],
+    [setPath, invalidate, watch, refusal, setCreating, setDeleting],
   );
 }
 
@@ -362,10 +361,6 @@ function useTreeUrlState() {
     'children',
     parseAsString.withDefault('').withOptions(replace),
   );
-  const [feedOpen, setFeedOpen] = useQueryState(
-    'feed',
-    parseAsBoolean.withDefault(false).withOptions(replace),
-  );
   return {
     path: url,
     setPath: setUrl,
@@ -375,37 +370,5 @@ function useTreeUrlState() {
     setFilter,
     childFilter,
     setChildFilter,
-    feedOpen,
-    setFeedOpen,
   };
-}
-
-interface FeedDrawerProps {
-  readonly url: ReturnType<typeof useTreeUrlState>;
-  readonly path: string;
-  readonly onGo: (path: string) => void;
-}
-
-function FeedDrawer({ url, path, onGo }: FeedDrawerProps) {
-  const t = useTranslations('tree');
-  const open = url.feedOpen;
-  const Icon = open ? ChevronDown : ChevronUp;
-  return (
-    <div className={cx('shrink-0 border-t border-line bg-surface', open && 'h-[34%]')}>
-      <button
-        type="button"
-        aria-expanded={open}
-        onClick={() => void url.setFeedOpen(!open)}
-        className="flex h-8 w-full items-center gap-1.5 px-3 text-xs font-medium text-ink-2 hover:bg-hover"
-      >
-        <Icon aria-hidden size={14} />
-        {open ? t('feedHide') : t('feedShow')}
-      </button>
-      {open && (
-        <div className="h-[calc(100%-32px)] border-t border-line">
-          <SelectedFeed path={path} onOpen={onGo} />
-        </div>
-      )}
-    </div>
-  );
 }

@@ -11,6 +11,7 @@ import { jobsUnderWay } from '@/lib/services/bulk/jobs/read-jobs';
 import { clusterProber } from '@/lib/services/core/probes/prober';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { knownClusters } from '@/lib/services/core/clusters/find';
+import { currentApprovalPaths } from '@/lib/services/tree/edit/approval-paths';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { runningRestart } from './running-restart';
 
@@ -53,6 +54,7 @@ export function clusterView(settings: ClusterSettings): ClusterView {
     refusesChanges: changeRefusal(settings) ?? (mayChange(settings.id) ? null : 'noRight'),
     grants: currentGrants(settings.id),
     requireReason: settings.requireReason,
+    approvalPaths: currentApprovalPaths(settings.id),
     bundled: settings.bundled,
     members: settings.members.map(memberName),
     keepers: settings.members.map(memberName).filter((member) => isKeeper(settings.id, member)),

@@ -1,0 +1,89 @@
+'use client';
+
+import { CircleAlert, CircleCheck, CircleX, Hourglass, Siren } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { useTranslations } from 'use-intl';
+import { buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
+import { useNow } from '@/components/ui/now';
+import { Time } from '@/components/ui/time';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { ClusterView } from '@/lib/api/clusters';
+import type { JobView } from '@/lib/api/jobs';
+import { useApprovalRequests } from '@/lib/queries/approvals';
+import { pagePaths } from '@/lib/queries/paths';
+import { NoticeBar } from './notice-bar';
+import { requestStateOf, shownRequests } from './shown-requests';
+
+export interface ApprovalNoticesProps {
+  readonly cluster: ClusterView;
+  readonly path: string;
+}
+
+/** Shows the requests that wait to change the znode, and then their outcome. */
+export function ApprovalNotices({ cluster, path }: ApprovalNoticesProps) {
+  const t = useTranslations('node.approval');
+  // A request for a subtree also changes znodes that need no approval themselves.
+  const isEnabled = cluster.approvalPaths.length > 0;
+  const { data, refetch } = useApprovalRequests(cluster.id, path, isEnabled);
+  // The cluster's count is polled anyway, and reveals a request from another browser.
+  const { waiting } = cluster.jobs;
+  const counted = useRef(waiting);
+  useEffect(() => {
+    if (isEnabled && counted.current !== waiting) void refetch();
+    counted.current = waiting;
+  }, [isEnabled, waiting, refetch]);
+  const shown = shownRequests(data?.jobs ?? [], useNow());
+  if (shown.length === 0) return null;
+  return (
+    <section aria-label={t('label')} aria-live="polite">
+      {shown.map((job) => (
+        <RequestNotice key={job.id} job={job} />
+      ))}
+    </section>
+  );
+}
+
+const marks = {
+  waiting: { tone: 'accent', icon: Hourglass },
+  approved: { tone: 'good', icon: CircleCheck },
+  notApplied: { tone: 'warn', icon: CircleAlert },
+  refused: { tone: 'neutral', icon: CircleX },
+  emergency: { tone: 'warn', icon: Siren },
+} as const;
+
+function RequestNotice({ job }: { readonly job: JobView }) {
+  const t = useTranslations('node.approval');
+  if (job.approval === null) return null;
+  const { asked, decided } = job.approval;
+  const state = requestStateOf(job);
+  const note = decided?.note ?? asked.note;
+  const ops = (['create', 'set', 'acl', 'delete'] as const).filter((op) => job.ops[op] > 0);
+  return (
+    <NoticeBar
+      {...marks[state]}
+      title={t(`states.${state}`, { name: decided?.name ?? t('someone') })}
+      actions={
+        <Link
+          href={pagePaths.jobs(job.cluster, job.id)}
+          className={buttonClass(job.mayDecide ? 'primary' : 'default')}
+        >
+          {t(job.mayDecide ? 'review' : 'view')}
+        </Link>
+      }
+    >
+      {t('requested', {
+        name: asked.name ?? t('someone'),
+        op: ops.length === 1 ? ops[0]! : 'other',
+        count: job.items,
+      })}
+      {' · '}
+      <Time at={(decided ?? asked).at} />
+      {note !== null && (
+        <span className="line-clamp-2 text-ink">
+          <VisibleText text={note} />
+        </span>
+      )}
+    </NoticeBar>
+  );
+}

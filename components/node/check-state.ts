@@ -1,0 +1,21 @@
+import type { CheckView } from '@/lib/api/checks';
+
+export interface ZnodeCheck {
+  readonly id: string;
+  readonly name: string;
+  readonly state: 'passing' | 'failing' | 'unknown';
+  readonly isSevere: boolean;
+  /** What the check found wrong with this znode. */
+  readonly finding: string | null;
+}
+
+/** Returns a check's result for one of its znodes. A result lists only the first findings, so it may be unknown. */
+export function checkAt({ id, check, result }: CheckView, path: string, isStale: boolean): ZnodeCheck {
+  const known = { id, name: check.name, isSevere: check.severity === 'danger' };
+  if (result === null || isStale) return { ...known, state: 'unknown', finding: null };
+  const finding = result.findings.find((one) => one.path === path)?.text ?? null;
+  // Findings do not say whether their znode failed or could not be read.
+  if (finding !== null) return { ...known, state: result.unread === 0 ? 'failing' : 'unknown', finding };
+  const isListComplete = result.findings.length >= result.wrong + result.unread;
+  return { ...known, state: isListComplete ? 'passing' : 'unknown', finding };
+}

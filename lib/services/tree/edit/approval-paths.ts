@@ -1,0 +1,20 @@
+import 'server-only';
+import { intersectPatterns, pathPattern } from '@/lib/access/path-pattern';
+import { appliesToCluster } from '@/lib/access/roles';
+import { consoleHost } from '@/lib/config/host';
+import { currentGrants } from '@/lib/services/core/access/grants';
+
+const everything = '/**';
+
+/** Returns the patterns that need approval. A rule can name hidden znodes, so only its readable part is returned. */
+export function currentApprovalPaths(cluster: string): string[] {
+  const rules = consoleHost().settings.access.approval.filter((rule) => appliesToCluster(rule, cluster));
+  if (rules.length === 0) return [];
+  const readable = currentGrants(cluster)
+    ?.filter(({ can }) => can.includes('read'))
+    .flatMap(({ paths }) => paths ?? [everything]) ?? [everything];
+  const texts = rules
+    .flatMap(({ paths }) => paths ?? [pathPattern(everything)])
+    .flatMap((rule) => readable.flatMap((text) => intersectPatterns(rule, pathPattern(text))?.text ?? []));
+  return [...new Set(texts)];
+}
