@@ -105,7 +105,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
       key: 'name',
       head: t('name'),
       phone: 'hidden',
-      className: 'w-full sm:pl-6',
+      className: 'w-full',
       cell: ({ name }) => <span className="font-mono text-xs wrap-anywhere text-ink-2">{name}</span>,
     },
     {

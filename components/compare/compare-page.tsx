@@ -94,7 +94,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const isStarting = view === undefined && isAsked && start.error === null && error === null;
   return (
     <Page>
-      <PageHeader title={t('title')} note={t('note')}>
+      <PageHeader title={t('title')} note={isAsked ? undefined : t('note')}>
         {isAsked && (
           <>
             <RefreshControl

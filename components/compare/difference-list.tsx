@@ -5,7 +5,6 @@ import { useState, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { OldNew } from '@/components/ui/change-row';
-import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { SearchInput } from '@/components/ui/input';
 import { Skeleton } from '@/components/ui/panel';
@@ -16,7 +15,7 @@ import type { ComparisonList, ComparisonView, DifferenceRow } from '@/lib/api/co
 import { formatNumber } from '@/lib/base/format';
 import { differencesPerPage, useDifferences } from '@/lib/queries/comparisons';
 import { DifferenceView, type NewRule } from './difference-view';
-import { listMarks } from './lists';
+import { ListMark } from './list-mark';
 
 export interface DifferenceListProps {
   readonly cluster: string;
@@ -123,9 +122,7 @@ interface LineProps {
 
 function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
   const t = useTranslations('compare.list');
-  const listName = useTranslations('compare.lists');
   const Icon = isOpen ? ChevronDown : ChevronRight;
-  const { sign, color } = listMarks[row.is];
   return (
     <li className="border-b border-line last:border-b-0">
       <div className="flex items-center gap-2 px-3 hover:bg-hover">
@@ -142,16 +139,10 @@ function Line({ row, isOpen, onOpen, isMarked, onMark, children }: LineProps) {
           type="button"
           aria-expanded={isOpen}
           onClick={() => onOpen(!isOpen)}
-          className="grid min-h-8 min-w-0 grow grid-cols-[13px_12px_minmax(0,1fr)] items-center gap-x-2 py-1 text-left md:grid-cols-[13px_12px_minmax(0,2fr)_minmax(0,3fr)]"
+          className="grid min-h-8 min-w-0 grow grid-cols-[13px_16px_minmax(0,1fr)] items-center gap-x-2 py-1 text-left md:grid-cols-[13px_16px_minmax(0,2fr)_minmax(0,3fr)]"
         >
           <Icon aria-hidden size={13} className="text-ink-3" />
-          <span
-            aria-hidden
-            title={listName(row.is)}
-            className={cx('text-center font-mono font-semibold', color)}
-          >
-            {sign}
-          </span>
+          <ListMark list={row.is} />
           <span className="font-mono text-xs break-all">
             <VisibleText text={row.path} />
           </span>

@@ -17,7 +17,8 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { formatNumber } from '@/lib/base/format';
 import { DifferenceList } from './difference-list';
 import type { NewRule } from './difference-view';
-import { listMarks, lists } from './lists';
+import { ListMark } from './list-mark';
+import { lists } from './lists';
 
 export interface ResultProps {
   readonly cluster: string;
@@ -138,11 +139,10 @@ function ListFilter({ counts, total, list, onList }: ListFilterProps) {
   const { locale } = useDisplay();
   const optionOf = (value: ComparisonList | 'all') => {
     const count = formatNumber(value === 'all' ? total : counts[value], locale);
-    const mark = value === 'all' ? null : listMarks[value];
     const label = (
       <>
-        {mark !== null && <span className={cx('font-mono', mark.color)}>{mark.sign}</span>}
-        <span className={cx('whitespace-nowrap', mark !== null && 'max-sm:hidden')}>{t(value)}</span>
+        {value !== 'all' && <ListMark list={value} />}
+        <span className={cx('whitespace-nowrap', value !== 'all' && 'max-sm:hidden')}>{t(value)}</span>
         <span className="tnum text-ink-3">{count}</span>
       </>
     );

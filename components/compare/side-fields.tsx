@@ -41,7 +41,7 @@ export function SideFields({ cluster, label, side, onSide }: SideFieldsProps) {
       <div className="flex flex-wrap items-center justify-between gap-2">
         <h2 className="text-sm">{label}</h2>
         <Segmented
-          label={`${label}: ${t('kind')}`}
+          label={t('kind')}
           value={kind}
           onChange={choose}
           options={kinds.map((value) => ({ value, label: t(`kinds.${value}`) }))}

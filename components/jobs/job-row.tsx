@@ -3,6 +3,7 @@
 import { LoaderCircle } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge, type Tone } from '@/components/ui/badge';
+import { useChangeAction } from '@/components/ui/change-kinds';
 import { ChangeRow } from '@/components/ui/change-row';
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
@@ -57,15 +58,19 @@ function useSubject({ cluster, path, copy }: JobView): string {
 
 function useDetail(view: JobView): string {
   const t = useTranslations('jobs.list');
+  const changeAction = useChangeAction();
   const undoneText = useUndoneText();
   const { zone } = useDisplay();
   const now = useNow();
   const { kind, undoes, restoredTo, items, done, faultCount, approval, proposal, by } = view;
+  const entry = undoes?.entry;
   const isPartial = done > 0 && done < items;
   return [
     restoredTo !== undefined &&
       t(kind === 'import' ? 'backupOf' : 'pointInTime', { time: formatTime(restoredTo, now, zone) }),
-    undoes !== undefined && undoneText(view),
+    entry !== undefined &&
+      t('entry', { action: changeAction(entry.kind).label, time: formatTime(entry.at, now, zone) }),
+    entry === undefined && undoes !== undefined && undoneText(view),
     isPartial
       ? t('progress', { done, count: items })
       : undoes === undefined && items > 1 && t('count', { count: items }),

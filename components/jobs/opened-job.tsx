@@ -15,11 +15,11 @@ export interface OpenedJobProps {
   readonly onClose: () => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   /** Null if changes are not allowed. */
-  readonly onRestore: ((job: string) => void) | null;
+  readonly onUndo: ((job: string) => void) | null;
 }
 
 /** Shows an existing job, which the user can follow, stop, resume, abandon or undo. */
-export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: OpenedJobProps) {
+export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJobProps) {
   const job = useJob(cluster.id, id);
   const step = useJobStep(cluster.id);
   const view = job.data;
@@ -35,7 +35,7 @@ export function OpenedJob({ cluster, id, onClose, onRestore, valueChange }: Open
       onClose={onClose}
       onPlan={null}
       onStore={null}
-      onUndo={onRestore && (() => onRestore(id))}
+      onUndo={onUndo && (() => onUndo(id))}
       valueChange={valueChange}
       warnings={
         (view?.state === 'planned' || view?.state === 'waiting') &&

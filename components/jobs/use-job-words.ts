@@ -27,14 +27,14 @@ export function useUndoneText(): (subject: JobSubject) => string {
   const t = useTranslations('jobs.undone');
   return ({ undoes = {}, path, state, items = 0 }) => {
     const { session, client, zxid, address, entry } = undoes;
-    const changes = t('changes', { count: state === 'planning' ? 0 : items });
+    const count = state === 'planning' ? 0 : items;
     if (entry !== undefined) return t('entry', { kind: entry.kind, path });
     if (zxid !== undefined) return t('transaction', { zxid });
     if (session === undefined)
-      return client === undefined ? t('under', { changes, path }) : t('client', { changes, client });
+      return client === undefined ? t('under', { count, path }) : t('client', { count, client });
     return address === undefined
-      ? t('session', { changes, session })
-      : t('sessionAt', { changes, session, address });
+      ? t('session', { count, session })
+      : t('sessionAt', { count, session, address });
   };
 }
 

@@ -37,14 +37,14 @@ export const jobs = {
   },
   restored: 'Restored',
   undone: {
-    changes: '{count, plural, =0 {changes} one {# change} other {# changes}}',
-    session: '{changes} by session {session}',
-    sessionAt: '{changes} by session {session} ({address})',
-    client: '{changes} from {client}',
-    under: '{changes} under {path}',
+    session: '{count, plural, =0 {changes} one {# change} other {# changes}} by session {session}',
+    sessionAt:
+      '{count, plural, =0 {changes} one {# change} other {# changes}} by session {session} ({address})',
+    client: '{count, plural, =0 {changes} one {# change} other {# changes}} from {client}',
+    under: '{count, plural, =0 {changes} one {# change} other {# changes}} under {path}',
     transaction: 'transaction {zxid}',
     entry:
-      '{kind, select, deleteTree {the deletion of} delete {the deletion of} create {the creation of} createPath {the creation of} set {the update of} acl {the ACL change of} aclTree {the ACL changes in} copyTree {the copy to} moveTree {the move of} import {the changes from a file to} bringOver {the sync to} change {the change of} other {the job on}} {path}',
+      '{kind, select, deleteTree {the deletion of} delete {the deletion of} create {the creation of} createPath {the creation of} set {the update of} acl {the ACL change of} aclTree {the ACL changes in} copyTree {the copy to} moveTree {the move of} import {the import or restore into} bringOver {the sync to} change {the change of} other {the job on}} {path}',
   },
   review: 'Review changes',
   planning: 'Preparing the plan: {read} znodes read',
@@ -277,9 +277,6 @@ export const jobs = {
     ephemerals: '{count, plural, one {# ephemeral} other {# ephemerals}}',
   },
   list: {
-    view: 'What to list',
-    changes: 'Changes',
-    note: 'Changes of many znodes made in this console',
     jobs: 'Jobs',
     groups: { waiting: 'Waiting for approval', active: 'In progress', recent: 'Recent jobs' },
     older: 'Show all changes',
@@ -301,6 +298,7 @@ export const jobs = {
       refused: 'Rejected',
     },
     decided: { approved: 'approved by {name}', refused: 'rejected by {name}', emergency: 'emergency' },
+    entry: '“{action}” at {time}',
     backupOf: 'backup of {time}',
     pointInTime: 'to {time}',
     count: '{count, plural, one {# change} other {# changes}}',

@@ -34,7 +34,7 @@ export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
           id={opened}
           valueChange={ValueChange}
           onClose={() => void setOpened(null)}
-          onRestore={view.refusesChanges === null ? planUndo : null}
+          onUndo={view.refusesChanges === null ? planUndo : null}
         />
       )}
       {undo !== null && view !== undefined && (

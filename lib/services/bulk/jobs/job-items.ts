@@ -41,6 +41,8 @@ export interface ItemArgs {
   readonly isRecorded?: boolean;
   /** For a set of a recorded value: the ACL that the znode had at that time. */
   readonly recordedAcl?: readonly AclEntry[];
+  /** The id of the change that this item undoes, with all later changes of the znode. */
+  readonly undoes?: number;
   /** For a sync: the replacements that rules made in the value. */
   readonly substitutions?: readonly Substitution[];
   /** For a sync: the value has ignored fields of the left side. */

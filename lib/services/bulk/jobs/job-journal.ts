@@ -141,6 +141,7 @@ export class JobJournal {
       path: item.path,
       kind: item.op,
       job: this.job.id,
+      undoes: item.args.undoes,
       actor: this.job.actor ?? { address: null, name: null, reason: null },
       before: this.imageOf(before),
       after: this.imageOf(after),

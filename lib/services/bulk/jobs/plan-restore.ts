@@ -90,7 +90,7 @@ function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
   if (!wasEphemeral) lineageOf(change.cluster).requireSame(row.at, 'The job');
   const item = wasEphemeral ? null : inverseOf(change);
   if (item === null) plan.skip(row.path, wasEphemeral ? 'ephemeral' : 'notKept');
-  return item;
+  return item && { ...item, args: { ...item.args, undoes: row.id } };
 }
 
 interface Target {

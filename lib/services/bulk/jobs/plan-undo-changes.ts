@@ -11,6 +11,7 @@ import {
   type Rewind,
   type ChangeTrail,
 } from '@/lib/services/history/changes/rewind';
+import { listedIdOf } from '@/lib/services/history/changes/undone';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -167,7 +168,7 @@ export async function planUndoChanges(
         plan.skip(item.path, 'valueHidden');
         continue;
       }
-      page.push(item);
+      page.push({ ...item, args: { ...item.args, undoes: listedIdOf(cluster, step.net.oldest) } });
       bytes += item.data?.byteLength ?? 0;
     }
     if (page.length >= pageItems || bytes >= pageBytes) await add();

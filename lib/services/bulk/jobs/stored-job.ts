@@ -50,6 +50,7 @@ export const storedItemArgs = z.looseObject({
   acl: storedAcl.optional(),
   reads: z.number().optional(),
   kind: storedNodeKind.optional(),
+  undoes: z.int().optional(),
   isRecorded: z.boolean().optional(),
   recordedAcl: storedAcl.optional(),
   source: z

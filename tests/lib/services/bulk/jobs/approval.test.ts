@@ -9,6 +9,7 @@ import type { AuditFilter } from '@/lib/access/accounts/audit';
 import type { JobRequest, JobView } from '@/lib/api/jobs';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import { jobs as jobRegistry } from '@/lib/services/bulk/jobs/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { allConditions } from '@/lib/services/health/alerts/conditions';
 import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
@@ -271,4 +272,14 @@ test('a job counts as undone only if its undo skipped nothing', async () => {
     expect(undo).toMatchObject({ state: 'done', undoes: { entry: { kind: 'deleteTree' } } });
     expect((await settled('ann', id, [])).isUndone).toBe(!isOvertaken);
   }
+});
+
+test('an undo names the session only to those who may see clients', async () => {
+  const { id } = await planned('ann', await setTo('draft'));
+  const { store } = jobRegistry();
+  const stored = store.get(id)!;
+  const undoes = { session: '0x1', client: '10.0.0.7', address: '10.0.0.7', from: 5 };
+  store.put({ ...stored, facts: { ...stored.facts, undoes } });
+  expect((await settled('ann', id, [])).undoes).toEqual(undoes);
+  expect((await settled('rita', id, [])).undoes).toEqual({ from: 5 });
 });
