@@ -34,7 +34,7 @@ export interface OverviewParts {
   readonly Members: EnsemblePart;
   readonly BlindSpots: ProblemListProps['blindSpots'];
   readonly Charts: ComponentType<{ readonly cluster: string }>;
-  readonly Changes?: ComponentType<{ readonly cluster: string; readonly limit: number }>;
+  readonly Changes: ComponentType<{ readonly cluster: string; readonly limit: number }>;
 }
 
 interface OverviewPageProps {
@@ -108,7 +108,7 @@ function OverviewBody({
             </Link>
           }
         >
-          {Changes && <Changes cluster={cluster} limit={changesShown} />}
+          <Changes cluster={cluster} limit={changesShown} />
         </Panel>
         <SystemsCard cluster={cluster} />
       </div>

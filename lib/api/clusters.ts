@@ -90,6 +90,8 @@ export const clusterView = z.object({
   health: clusterHealth.nullable(),
   /** Null unless a rolling restart is running. */
   restart: restartProgress.nullable(),
+  /** How many applications were found that the caller may see. */
+  applications: z.int().default(0),
   /** `interrupted` jobs wait to be resumed or abandoned, and `waiting` jobs wait for approval. */
   jobs: z.object({ running: z.int(), interrupted: z.int(), waiting: z.int().default(0) }),
 });

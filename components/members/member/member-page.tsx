@@ -28,6 +28,10 @@ import { useMayManage } from '../use-may-manage';
 import { useMembersReading } from '../use-members-reading';
 import { MemberFacts } from './member-facts';
 
+const MemberClients = dynamic(
+  () => import('@/components/clients/member-clients').then((module) => module.MemberClients),
+  { ssr: false },
+);
 const MemberSettings = dynamic(() => import('./member-settings').then((module) => module.MemberSettings), {
   ssr: false,
 });
@@ -153,6 +157,7 @@ function MemberBody({ cluster, member, overview, members: { reading }, charts: C
       <div>
         <Charts cluster={cluster} member={name} />
       </div>
+      {up && <MemberClients cluster={cluster} member={name} />}
       <EventList cluster={cluster} events={overview.events.filter((event) => event.member === name)} />
       {up && reading !== null && <MemberSettings member={name} reading={reading} />}
     </>

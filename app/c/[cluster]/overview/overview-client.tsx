@@ -1,11 +1,18 @@
 'use client';
 
+import dynamic from 'next/dynamic';
 import { BlindSpots } from '@/components/members/blind-spots';
 import { MemberSummary } from '@/components/members/member-summary';
 import { EnsemblePicture } from '@/components/members/picture/ensemble-picture';
 import { RestartRow } from '@/components/members/restart/restart-row';
 import { SummaryCharts } from '@/components/metrics/summary-charts';
 import { OverviewPage, type OverviewParts } from '@/components/overview/overview-page';
+import { Skeleton } from '@/components/ui/panel';
+
+const RecentChanges = dynamic(
+  () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
+  { ssr: false, loading: () => <Skeleton className="m-3 h-24" /> },
+);
 
 const parts: OverviewParts = {
   Restart: RestartRow,
@@ -13,6 +20,7 @@ const parts: OverviewParts = {
   Members: MemberSummary,
   BlindSpots,
   Charts: SummaryCharts,
+  Changes: RecentChanges,
 };
 
 export function OverviewClient({ cluster }: { readonly cluster: string }) {

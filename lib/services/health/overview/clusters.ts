@@ -13,6 +13,7 @@ import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { currentApprovalPaths } from '@/lib/services/tree/edit/approval-paths';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { applicationCount } from '../lenses/views';
 import { runningRestart } from './running-restart';
 
 function clusterHealth(settings: ClusterSettings): ClusterHealth | null {
@@ -69,6 +70,7 @@ export function clusterView(settings: ClusterSettings): ClusterView {
     session: sessionFor(settings),
     health: clusterHealth(settings),
     restart: runningRestart(settings),
+    applications: applicationCount(settings),
     jobs: jobsUnderWay(settings),
   };
 }
