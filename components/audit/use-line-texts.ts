@@ -36,7 +36,14 @@ export function useLineTexts(): (line: AuditLineView) => LineTexts {
       text('token'),
       text('requester'),
     ] as const;
-    const names = [line.path, text('name'), text('file'), line.act === 'settings' ? null : text('command')];
+    const names = [
+      line.path,
+      text('name'),
+      text('file'),
+      text('range'),
+      text('label'),
+      line.act === 'settings' ? null : text('command'),
+    ];
     const [subject = null, ...others] = names.filter((name) => name !== null);
     const facts = [
       ...others,

@@ -68,7 +68,12 @@ export const pagePaths = {
     }),
   sessions: (
     cluster: string,
-    options: { id?: string; view?: 'clients' | 'hosts' | 'watches'; q?: string; watched?: string } = {},
+    options: {
+      id?: string;
+      view?: 'clients' | 'hosts' | 'watches' | 'labels';
+      q?: string;
+      watched?: string;
+    } = {},
   ) => withQuery(page(cluster, 'sessions'), options),
   locks: (cluster: string, path?: string) => withQuery(page(cluster, 'locks'), { path }),
   commands: (cluster: string, options: { member?: string; word?: FourLetterWord } = {}) =>

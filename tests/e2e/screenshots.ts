@@ -42,6 +42,11 @@ const login = await fetch(`${running.url}/api/login`, {
   body: JSON.stringify({ name: 'sam', password: passwordOf('sam') }),
 });
 const cookie = login.headers.getSetCookie()[0]!.split(';')[0]!;
+const loginCookie = {
+  name: cookie.split('=')[0]!,
+  value: cookie.slice(cookie.indexOf('=') + 1),
+  url: running.url,
+};
 
 async function send(method: string, route: string, body: object): Promise<void> {
   const response = await fetch(`${running.url}/api/clusters/${cluster}/${route}`, {
@@ -69,10 +74,8 @@ async function shootAll(suffix: string): Promise<void> {
     for (const [name, url] of Object.entries(urls)) {
       const file = `${name}-${variant}${suffix}`;
       if (!wanted.test(file)) continue;
-      const { page, close, faults } = await openPage(browser, {
-        ...options,
-        extraHTTPHeaders: name === 'login' ? {} : { cookie },
-      });
+      const { page, close, faults } = await openPage(browser, options);
+      if (name !== 'login') await page.context().addCookies([loginCookie]);
       await page.goto(`${running.url}${url}`);
       await page.locator('main').waitFor();
       await sleep(settleMs);

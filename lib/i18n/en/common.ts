@@ -20,6 +20,11 @@ export const common = {
     off: 'Off',
     at: 'Refreshed {ago}',
   },
+  readingNotes: {
+    failed: '{count, plural, one {One member} other {# members}} did not report everything',
+    truncated: '{member} answered {asked} with more than 8 MiB. The rest is missing.',
+    enable: 'Add this line to its configuration, and keep the commands that it already allows:',
+  },
   dismiss: 'Dismiss',
   save: 'Save',
   copy: 'Copy',

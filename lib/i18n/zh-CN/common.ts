@@ -23,6 +23,11 @@ export const common: Translation<typeof source> = {
     off: '关闭',
     at: '{ago}刷新',
   },
+  readingNotes: {
+    failed: '{count, plural, other {# 个成员未返回完整数据}}',
+    truncated: '{member} 对 {asked} 的响应超过 8 MiB，其余内容已截断。',
+    enable: '请在其配置中添加此行，并保留已允许的命令：',
+  },
   dismiss: '知道了',
   save: '保存',
   copy: '复制',
