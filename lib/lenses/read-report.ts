@@ -59,8 +59,8 @@ const damagedText = (paths: readonly string[]): LocalizedText =>
 
 const unlistedText = (paths: readonly string[]): LocalizedText =>
   say(
-    `The console does not list more than ${figure(listMax).en} children, so it left out ${listSome(paths).en}`,
-    `控制台不会列出超过 ${figure(listMax).zh} 个子节点，因此略过了 ${listSome(paths).zh}`,
+    `The console does not list more than ${figure(listMax).en} children, so it skipped ${listSome(paths).en}`,
+    `控制台不会列出超过 ${figure(listMax).zh} 个子 znode，因此跳过了 ${listSome(paths).zh}`,
   );
 
 export async function readReport(

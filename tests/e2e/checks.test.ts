@@ -16,15 +16,15 @@ test.each(memberKinds)(
     const { page, faults, close } = await scene.open();
     await page.goto(pageUrl(scene.console.url, kind, 'checks'));
     await page.getByText('No checks yet').waitFor();
-    await page.getByRole('button', { name: 'Add a check' }).press('Enter');
+    await page.getByRole('button', { name: 'Add check' }).press('Enter');
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Name').fill('Each app has a leader');
     await dialog.getByLabel('Path').fill('/app/*/leader');
-    await dialog.getByText('Wrong: 1 of 2 znodes').waitFor();
+    await dialog.getByText('1 of 2 znodes fails').waitFor();
     await dialog.getByText('/app/<b>/leader is missing').waitFor();
     expect(await axeFaults(page)).toEqual([]);
     await page.keyboard.press('Enter');
-    await page.getByText('Checks that do not pass: 1 of 1').waitFor();
+    await page.getByText('1 check is failing').waitFor();
     await dialog.waitFor({ state: 'detached' });
     expect(await axeFaults(page)).toEqual([]);
     await page.getByRole('link', { name: 'Overview' }).click();
@@ -33,7 +33,7 @@ test.each(memberKinds)(
     await scene.writers[kind].create('/app/<b>/leader');
     await page.getByRole('button', { name: 'Remove Each app has a leader' }).click();
     await page.getByRole('button', { name: 'Undo' }).click();
-    await page.getByText('All 2 znodes are as expected').waitFor();
+    await page.getByText('All 2 znodes pass').waitFor();
     expect(faults).toEqual([]);
     await close();
   },

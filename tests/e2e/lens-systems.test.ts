@@ -32,7 +32,7 @@ test.each([
   {
     locale: 'en-US',
     language: 'en',
-    healthy: 'No problem was found.',
+    healthy: 'No problems found.',
     list: 'Problems and notes',
     unread: 'Not read',
   },

@@ -85,7 +85,7 @@ test('the page names the command, and links to the znodes', () =>
 test('the same in Chinese', () =>
   inPage(
     pagePaths.systems('main', { system: 'kafka', root: '/kafka' }),
-    async (page) => void (await page.getByText('1 个分区没有 leader：orders-0').first().waitFor()),
+    async (page) => void (await page.getByText('1 个分区没有 Leader：orders-0').first().waitFor()),
     'zh-CN',
   ));
 

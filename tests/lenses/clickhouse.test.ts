@@ -123,7 +123,7 @@ test('an ON CLUSTER query names the host that does not answer', async () => {
     return now?.findings.length === 1 ? now : undefined;
   });
   expect(sentences(seen)[0]).toMatch(
-    /^CREATE DATABASE shop ON CLUSTER waits: 127\.0\.0\.2:\d+ did not answer$/,
+    /^CREATE DATABASE shop ON CLUSTER is waiting: 127\.0\.0\.2:\d+ did not answer$/,
   );
 });
 

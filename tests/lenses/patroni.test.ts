@@ -94,7 +94,7 @@ test('both stopped, and the warning before initialize is deleted', async () => {
     const now = await seenNow();
     return factsOf(now)['members'] === '0' ? now : undefined;
   });
-  expect(sentences(seen)).toEqual(['No member of batman runs']);
+  expect(sentences(seen)).toEqual(['No member of batman is running']);
   recordTree('patroni', 'broken', await plantedTree(client));
   expect(seen.warnings[0]).toMatchObject({ at: '/service/batman/initialize', tone: 'danger' });
 });

@@ -2,11 +2,11 @@ import { eachSystem } from '../each-system';
 
 /** Why a member does not answer, as `Silence` and `silenceOf` name it. */
 const how =
-  '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections and does not answer} noAddress {: its host name leads to no address} noRoute {: no route leads to its address} moved {: {host} now leads to {to}, until then to {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: something else answers at its port} other {}}';
+  '{how, select, refused {: its port refuses connections} unreachable {: nothing answers at its address} hangs {: it accepts connections but does not answer} noAddress {: its host name does not resolve} noRoute {: there is no route to its address} moved {: {host} now resolves to {to} instead of {from}, and nothing answers there} certificate {: its TLS certificate is not trusted} ownCertificate {: it does not accept the console’s TLS certificate} foreign {: another program answers on its port} other {}}';
 /** None of these says that the member is down. */
 const unreached = 'The console cannot reach {member}';
 const ofTls =
-  'certificate {Check when its certificate expires and which names it has, and tls.ca of this cluster in zoodeck.yaml.} ownCertificate {Check tls.cert and tls.key of this cluster in zoodeck.yaml, and when the certificate expires.}';
+  'certificate {Check the expiry date and host names of its certificate, and this cluster’s tls.ca in zoodeck.yaml.} ownCertificate {Check this cluster’s tls.cert and tls.key in zoodeck.yaml, and the certificate’s expiry date.}';
 const ofPort = 'foreign {Check the port in the connection string. It must be the clientPort of a member.}';
 
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
@@ -14,14 +14,14 @@ export const problems = {
   label: 'Problems',
   since: 'since',
   more: 'since',
-  uncertain: 'Likely, but the figures allow other causes.',
-  makers: 'Who made them',
+  uncertain: 'This is the likely cause, but the metrics allow others.',
+  makers: 'Show changes',
   open: 'Show details',
   silence: 'Silence for {hours} h',
-  unsilence: 'Send alerts again',
+  unsilence: 'Unsilence',
   /** Figures that differ greatly from an hour ago and a day ago. */
   differences: {
-    label: 'Compared with before',
+    label: 'Compared with earlier',
     connections: 'Connections',
     watches: 'Watches',
     znodes: 'Znodes',
@@ -38,63 +38,63 @@ export const problems = {
     loginFailed:
       '{method, select, kerberos {The console’s Kerberos login failed} other {The console’s login to the members failed}}{reason, select, no {} other {: {reason}}}',
     strangers:
-      '{alone, select, yes {{members} runs standalone, so it is no ensemble with the other members} other {These members are not one ensemble: {members}}}',
-    noneAnswers: `No member answers{how, select, refused {, because no process listens at their ports} hangs {: they accept connections and say nothing} noAddress {: their host names lead to no address} noRoute {: no route leads to their addresses} moved {: their host names lead to other addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: something else answers at their ports} other {}}`,
+      '{alone, select, yes {{members} runs standalone, and is not part of an ensemble with the other members} other {These members do not belong to one ensemble: {members}}}',
+    noneAnswers: `No member answers{how, select, refused {, because no process is listening on their ports} hangs {: they accept connections but do not respond} noAddress {: their host names do not resolve} noRoute {: there is no route to their addresses} moved {: their host names resolve to different addresses than before} certificate {: their TLS certificates are not trusted} ownCertificate {: they do not accept the console’s TLS certificate} foreign {: another program answers on their ports} other {}}`,
     noLeader:
-      'Writes fail: {lost, select, yes {only {value} of {against} voters work} other {the members have no leader}}{some, select, yes {. Missing: {members}} other {}}',
-    crashLoop: '{member} ended and started {value} times in {against}',
+      'Writes fail: {lost, select, yes {only {value} of {against} voters are up} other {the members have no leader}}{some, select, yes {. Missing: {members}} other {}}',
+    crashLoop: '{member} crashed or restarted {value} times in {against}',
     memberDown: `{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} is down}}${how}`,
-    outOfReach: `The console cannot reach {member}, which works${how}`,
+    outOfReach: `The console cannot reach {member}, although it is working${how}`,
     heavyReads:
-      '{what, select, value {{path} has {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} children {The list of children of {path} has {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} below {Large answers: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s below {path}} other {Large answers: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s at {member}}}',
+      '{what, select, value {{path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} children {The child list of {path} is {against}, and {who, select, client {{client} reads} console {this console reads} other {clients read}} it {times} times a second ({value}/s)} below {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s below {path}} other {Large responses: {who, select, client {{client} reads} console {this console reads} other {clients read}} {value}/s at {member}}}',
     passingSessions:
       '{who, select, client {{client} opens and closes} other {Clients open and close}} {value} sessions a second at {member}',
     slowDisk:
-      'Writes are slow: {member} needs {value} to write to its disk{compared, select, yes { (the others {against})} other {}}',
-    slowConsole: 'All members answer the console late, after {value}',
+      'Writes are slow: {member} takes {value} to write to its disk{compared, select, yes { (other members: {against})} other {}}',
+    slowConsole: 'All members respond slowly to the console ({value})',
     slowNetwork:
-      'The network to {member} is slow: each answer takes {value}{compared, select, yes { (from the others {against})} other {}}',
-    hangs: 'Writes and reads may wait: {member} answers only after {value}',
-    slowWrites: 'Writes are slow: {member} needs {value} for one',
-    slowReads: 'Reads are slow: {member} needs {value} for one',
+      'The network to {member} is slow: each response takes {value}{compared, select, yes { (other members: {against})} other {}}',
+    hangs: 'Requests may be delayed: {member} takes {value} to respond',
+    slowWrites: 'Writes are slow: they take {value} on {member}',
+    slowReads: 'Reads are slow: they take {value} on {member}',
     notJoined:
-      '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {runs but has not joined the other members}}',
-    notServing: '{member} stopped serving clients, but still runs',
+      '{member} {after, select, start {restarted {value} ago and has not joined the other members} other {is running but has not joined the other members}}',
+    notServing: '{member} is running but has stopped serving clients',
     refusesClients:
-      '{member} refused {value} connections, because a client host reached maxClientCnxns or the member its own limit',
-    breakingConnections: '{client} loses its connection again and again: {value} times in the last minute',
-    refusedLogins: '{member} refused {value} logins in the last minute',
-    failedHandshakes: '{member} refused {value} TLS connections in the last minute',
-    filesNearLimit: '{member} has {value} of {against} allowed files and connections open',
+      '{member} refused {value} connections, because a client host reached maxClientCnxns or the member reached its own limit',
+    breakingConnections: '{client} keeps losing its connection: {value} times in the last minute',
+    refusedLogins: '{member} rejected {value} logins in the last minute',
+    failedHandshakes: '{member} rejected {value} TLS connections in the last minute',
+    filesNearLimit: '{member} is near its limit of open files: {value} of {against}',
     watchStorm: '{member} sends {value} notifications per second',
-    deadlock: 'Deadlock: {value} clients ({clients}) wait for each other at {paths}',
+    deadlock: 'Deadlock: {value} clients ({clients}) are waiting for each other at {paths}',
     ownerlessLock:
-      'Nobody can get {path}: the persistent znode {znode} is first in line, and {several, select, yes {{value} clients wait} other {1 client waits}}{others, select, no {} 1 { (also at 1 other lock)} other { (also at {others} other locks)}}',
+      'No client can acquire {path}: the persistent znode {znode} is first in line, and {several, select, yes {{value} clients are waiting} other {1 client is waiting}}{others, select, no {} 1 { (also at 1 other lock)} other { (also at {others} other locks)}}',
     stuckLock:
-      '{known, select, both {{name} at {address}} other {{name}}} holds {path}, and {several, select, yes {{value} clients wait} other {1 client waits}} for it{others, select, no {} 1 { (also at 1 other lock)} other { (also at {others} other locks)}}',
+      '{known, select, both {{name} at {address}} other {{name}}} holds {path}, and {several, select, yes {{value} clients are waiting} other {1 client is waiting}} for it{others, select, no {} 1 { (also at 1 other lock)} other { (also at {others} other locks)}}',
     stuckQueue:
-      'Nobody empties {path}{others, select, no {} 1 { and 1 other queue} other { and {others} other queues}}: {value} entries wait, {against} more come each minute, and none was taken',
+      'No client is consuming {path}{others, select, no {} 1 { and 1 other queue} other { and {others} other queues}}: {value} entries are waiting, and {against} more arrive each minute',
     ...eachSystem(
-      '{system}: {finding}{others, select, no {} 1 { (and 1 more problem)} other { (and {others} more problems)}}',
+      '{named, select, yes {{finding}} root {{finding} ({path})} other {{system}: {finding}}}{others, select, no {} 1 { (and 1 more problem)} other { (and {others} more problems)}}',
     ),
     closedSubtree:
-      '{who, select, known {The ACL lets only {readers} read {path}, and keeps the console out} nobody {The ACL lets nobody read {path}} other {The ACL of {path} keeps the console out}}',
+      '{who, select, known {The console cannot read {path}: its ACL allows only {readers}} nobody {The ACL of {path} allows nobody to read it} other {The console cannot read {path}: its ACL denies access}}',
     drift:
-      '{more, select, no {} other {{more} saved comparisons find differences. }}{comparison}: {several, select, yes {{value} znodes differ} other {1 znode differs}}',
+      '{more, select, no {} other {{more} saved comparisons found differences. }}{comparison}: {several, select, yes {{value} znodes differ} other {1 znode differs}}',
     notCompared:
       'The comparison {comparison} could not run{more, select, no {} 1 { (nor could 1 other)} other { (nor could {more} others)}}: {fault}',
     settingsDiffer:
-      '{what, select, value {{member} has {setting} {own}, the others {others}} line {{member} has another line {setting} than the others} other {Members have a different {setting}: {own}}}{more, select, yes {. Also different: {rest}} other {}}',
-    sequenceNearEnd: 'The numbers for sequential znodes are nearly used up: {value} of {against}',
+      '{what, select, value {{member} has {setting} {own}, but the others have {others}} line {{member} has a different {setting} line from the others} other {Members have a different {setting}: {own}}}{more, select, yes {. Also different: {rest}} other {}}',
+    sequenceNearEnd: 'Sequence numbers are running out: {value} of {against}',
     certificateNearEnd:
       '{whose, select, console {The console’s TLS certificate} other {The TLS certificate of {member}}} {over, select, yes {has expired} other {expires in {value}}}',
-    answerNearLimit: 'An answer has {value}, and clients accept at most {against} by default',
+    answerNearLimit: 'A response is {value}, and clients accept at most {against} by default',
     quotaZnodesNearLimit: 'A quota is nearly used up: {value} of {against} znodes',
     quotaDataNearLimit: 'A quota is nearly used up: {value} of {against}',
     moreConnections: 'Connections grew from {against} to {value}',
     moreWatches: 'Watches grew from {against} to {value}',
     moreZnodes: 'Znodes grew from {against} to {value}',
-    newZnodes: 'Many new znodes: {value} instead of {against}',
+    newZnodes: 'Znodes grew quickly from {against} to {value}',
     moreData: 'Data grew from {against} to {value}',
     moreEphemerals: 'Ephemeral znodes grew from {against} to {value}',
   },
@@ -103,7 +103,7 @@ export const problems = {
     changes: '<subject></subject> changes {count} times per second and has {watches} watches.',
     newZnodes: 'About {count} new znodes are below <subject></subject>.',
     newData: 'About {count} of new data is below <subject></subject>.',
-    at: 'This is at <subject></subject>.',
+    at: 'The znode is <subject></subject>.',
     has: '{count} of them are below <subject></subject>.',
     writes: '<subject></subject> writes there.',
     mayWrite:
@@ -114,72 +114,72 @@ export const problems = {
   next: {
     tunnel: '{advice}',
     check:
-      '{unread, select, yes {Let the console read these znodes} other {Correct the znodes}}, or change the check.',
-    restartStopped: 'The Members page shows why. Continue or end the plan there.',
+      '{unread, select, yes {Give the console access to these znodes} other {Fix the znodes}}, or edit the check.',
+    restartStopped: 'The Members page shows why. Continue or end the restart there.',
     loginFailed:
       'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',
     strangers:
       'A client that reconnects may see different data. Remove the wrong members from the connection string.',
-    noneAnswers: `{how, select, refused {Start the members, and read the end of their logs.} noAddress {Check the host names in the connection string and in DNS.} moved {Check the host names in DNS.} ${ofTls} ${ofPort} other {Their hosts may be down, or the console may have no way to them. Check the network of both.}}`,
+    noneAnswers: `{how, select, refused {Start the members, and check their logs.} noAddress {Check the host names in the connection string and in DNS.} moved {Check the host names in DNS.} ${ofTls} ${ofPort} other {Their hosts may be down, or unreachable from the console. Check the network on both sides.}}`,
     noLeader:
       '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {An election takes a few seconds. If it lasts longer, check the connections between the members (ports 2888 and 3888) and read their logs.}}',
     crashLoop:
-      'Read the end of its log from before each crash. Common causes: too little memory (OutOfMemoryError), a full disk, a damaged data folder.',
-    memberDown: `{how, select, refused {No process listens there. Read the end of its log, and start it.} unreachable {Its host or the network is down, or a firewall is in between. Check the host first.} hangs {Check its memory, disk and CPU, and read its log before you restart it.} noAddress {Check its host name in the connection string and in DNS.} noRoute {Its host may be down. Check the host first, and then the network.} moved {If it was moved to another host, start it there. Otherwise correct its name in DNS.} ${ofTls} ${ofPort} other {Read the end of its log.}}`,
-    outOfReach: `{known, select, session {The console’s session there goes on, but new connections fail.} other {The other members have a leader and count on this one.}} {how, select, noAddress {Check DNS.} moved {Check DNS. Clients that open a new connection do not reach it either.} ${ofTls} ${ofPort} other {Check its name in DNS, its client port, and firewalls between it and the console.}}`,
+      'Check its log just before each crash. Common causes are too little memory (OutOfMemoryError), a full disk and a damaged data directory.',
+    memberDown: `{how, select, refused {No process is listening there. Check its log, then start it.} unreachable {Its host or the network is down, or a firewall blocks the connection. Check the host first.} hangs {Check its memory, disk and CPU, and read its log before you restart it.} noAddress {Check its host name in the connection string and in DNS.} noRoute {Its host may be down. Check the host first, and then the network.} moved {If it was moved to another host, start it there. Otherwise correct its name in DNS.} ${ofTls} ${ofPort} other {Check its log.}}`,
+    outOfReach: `{known, select, session {The console’s existing session still works, but new connections fail.} other {The other members report that it is part of the quorum.}} {how, select, noAddress {Check DNS.} moved {Check DNS. Clients that open a new connection cannot reach it either.} ${ofTls} ${ofPort} other {Check its name in DNS, its client port, and firewalls between it and the console.}}`,
     heavyReads:
-      'This takes network and memory from all other clients. Let the client set a watch and read again only after a change. A smaller value or list helps as well.',
-    passingSessions: 'Each is two writes. Let the client keep its session.',
+      'This uses bandwidth and memory that other clients need. Make the client set a watch and read only after a change. A smaller value or child list also helps.',
+    passingSessions: 'Each session costs two writes. Make the client reuse its session.',
     slowDisk:
       'Check this disk and what else uses it. If the other voters keep a quorum, stopping this member makes writes fast again.',
     slowConsole:
-      '{busy, select, yes {The console’s own host is busy: it has a load of {load} on {cores} CPUs, and the console runs up to {loop} ms late. Clients on other hosts may notice nothing.} other {The console’s own host is not busy: it has a load of {load} on {cores} CPUs. Check the network between the console and the members, and the CPU of the members.}}',
+      '{busy, select, yes {The console’s own host is busy: it has a load of {load} on {cores} CPUs, and the console runs up to {loop} ms late. Clients on other hosts may be unaffected.} other {The console’s own host is not busy: it has a load of {load} on {cores} CPUs. Check the network between the console and the members, and the CPU of the members.}}',
     slowNetwork:
       'The member itself answers quickly. Check the network between it and the console. If the other members use the same network, {leads, select, yes {every write waits that long, because it is the leader} other {its clients wait that long for each write}}.',
     hangs:
       '{leads, select, yes {It is the leader, so every write waits for it. } other {}}Check its garbage collection, memory and CPU.',
-    slowWrites: 'Compare the members in Metrics, and check the network between them.',
+    slowWrites: 'Compare the members on the Metrics page, and check the network between them.',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
     notJoined:
-      'Read its log. With “accepted epoch”, its dataDir belongs to another ensemble: move that folder away, keep myid, and start it empty. With “Cannot open channel”, check the server lines of its zoo.cfg, its myid, and ports 2888 and 3888. With “SSLHandshakeException”, check its certificate. With “No space left”, free its disk.',
+      'Check its log. “accepted epoch” means that its dataDir belongs to another ensemble: move the data away, keep myid, and start it empty. For “Cannot open channel”, check the server lines in its zoo.cfg, its myid, and ports 2888 and 3888. For “SSLHandshakeException”, check its certificate. For “No space left”, free up disk space.',
     notServing:
-      'A full disk is the most common cause. Free space in dataDir and dataLogDir, then restart it. If it was restarted just before, or if there is space, read its log. With “accepted epoch”, its dataDir belongs to another ensemble: move that folder away, keep myid, and start it empty.',
-    refusesClients: 'Sessions, Client hosts shows which host has too many connections.',
+      'A full disk is the most common cause. Free up space in dataDir and dataLogDir, then restart it. If it has just restarted, or has enough space, check its log. “accepted epoch” means that its dataDir belongs to another ensemble: move the data away, keep myid, and start it empty.',
+    refusesClients: 'The Sessions page shows which host has too many connections.',
     breakingConnections:
-      '{why, select, answer {An answer larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} If it is not that, check the network and long pauses of the client.',
+      '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',
     refusedLogins:
-      'A client has a wrong user name, password or certificate, and tries again and again. Look for AuthFailed in the logs of the clients.',
+      'A client keeps retrying with a wrong user name, password or certificate. Look for AuthFailed in the client logs.',
     failedHandshakes:
       'A client connects without TLS, or with a certificate that the member does not accept. The member’s log has the reason. Health checks that only open a connection count as well.',
     filesNearLimit: 'Raise the limit of open files (ulimit -n), or close connections.',
     watchStorm:
-      'Many sessions watch a znode that changes often. Sessions, Watches shows the most watched znodes.',
+      'Many sessions watch a znode that changes often. The Sessions page lists the most watched znodes.',
     deadlock:
-      'None of them gets its lock by itself. Stop one of these clients, and the others go on. Then let all programs take these locks in the same order.',
+      'The deadlock will not resolve by itself. Stop one of these clients, so that the others can continue. Then make all clients acquire these locks in the same order.',
     ownerlessLock:
-      'No session owns this znode, so ZooKeeper never removes it. If no program works under this lock, release it in Locks.',
+      'No session owns this znode, so ZooKeeper never removes it. If no client relies on this lock, release it on the Locks page.',
     stuckLock:
-      'Check what the holder does: read its log or take a thread dump. If it hangs, stop it, and the next client gets the lock when its session ends. If these clients only stand by for a leader, all is well.',
+      'Check what the holder is doing: read its log or take a thread dump. If it hangs, stop it. The next client gets the lock when the holder’s session ends. If the waiting clients are standbys for a leader, no action is needed.',
     stuckQueue:
-      'Check whether the programs that work on these entries run, and read their logs. If they run at set times, or keep a list that only grows, all is well.',
+      'Check whether the consumers are running, and read their logs. If they run on a schedule, or the list is meant to grow, no action is needed.',
     ...eachSystem('{advice}'),
     closedSubtree:
-      '{who, select, known {Applications without this user get NoAuth there, too. Give them its password, and the console as well.} other {Applications without the right user get NoAuth there, too. Members show the ACL only to those who may read or administer the znode.}} If nobody has the password, a superuser (zookeeper.DigestAuthenticationProvider.superDigest) can change the ACL.',
-    drift: 'Compare them now, and sync what should be equal. Add ignore rules for intended differences.',
-    notCompared: 'Open the comparison, correct its sides, and run it again.',
-    settingsDiffer: 'Make zoo.cfg the same on all members, and restart those that you change, one at a time.',
+      '{who, select, known {Applications without this user get NoAuth there, too. Give its credentials to them and to the console.} other {Applications without the required user get NoAuth there, too. Members show the ACL only to those who may read or administer the znode.}} If nobody has the password, a superuser (zookeeper.DigestAuthenticationProvider.superDigest) can change the ACL.',
+    drift: 'Run the comparison, and sync the znodes that should match. Add ignore rules for intended differences.',
+    notCompared: 'Open the comparison, fix its sources, and run it again.',
+    settingsDiffer: 'Make zoo.cfg the same on all members, then restart the changed members one at a time.',
     sequenceNearEnd:
       'After the last number, several clients can hold the same lock. Move locks and queues to a new parent znode before that.',
     certificateNearEnd: 'Renew it. After it expires, connections over TLS fail.',
     answerNearLimit:
-      'Make the value or the list of children smaller, or raise jute.maxbuffer on all members and clients.',
-    quotaZnodesNearLimit: 'Delete znodes that are no longer needed, or raise the quota in Tree.',
-    quotaDataNearLimit: 'Delete data that is no longer needed, or raise the quota in Tree.',
-    moreConnections: 'A client may open sessions without closing them. Sessions, Client hosts shows where.',
-    moreWatches: 'A client may set watches again and again. Sessions, Watches shows where.',
-    moreZnodes: 'A client may create znodes without deleting them. Look for large parents in Tree.',
-    newZnodes: 'An import does this. If nobody imports, a client may create znodes without deleting them.',
-    moreData: 'Look for large values in Tree. ZooKeeper keeps all data in memory.',
-    moreEphemerals: 'A client may register itself again and again. Sessions shows which one owns them.',
+      'Make the value or the child list smaller, or raise jute.maxbuffer on all members and clients.',
+    quotaZnodesNearLimit: 'Delete znodes that are no longer needed, or raise the quota on the Tree page.',
+    quotaDataNearLimit: 'Delete data that is no longer needed, or raise the quota on the Tree page.',
+    moreConnections: 'A client may be leaking sessions. The Sessions page shows the connections of each host.',
+    moreWatches: 'A client may be leaking watches. The Sessions page shows the most watched znodes.',
+    moreZnodes: 'A client may be creating znodes without deleting them. Look for znodes with many children on the Tree page.',
+    newZnodes: 'This is normal during an import. Otherwise, a client may be creating znodes without deleting them.',
+    moreData: 'Look for large values on the Tree page. ZooKeeper keeps all data in memory.',
+    moreEphemerals: 'A client may be registering itself repeatedly. The Sessions page shows who owns them.',
   },
 } as const;

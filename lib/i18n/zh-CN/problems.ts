@@ -3,7 +3,7 @@ import type { problems as source } from '../en/problems';
 import type { Translation } from '../shape';
 
 const how =
-  '{how, select, refused {：其端口拒绝连接} unreachable {：其地址没有任何应答} hangs {：它接受连接但不应答} noAddress {：其主机名没有对应的地址} noRoute {：没有到其地址的路由} moved {：{host} 现在指向 {to}，此前指向 {from}，而新地址没有任何应答} certificate {：其 TLS 证书不受信任} ownCertificate {：它不接受控制台的 TLS 证书} foreign {：在其端口应答的是其他程序} other {}}';
+  '{how, select, refused {：其端口拒绝连接} unreachable {：其地址没有任何应答} hangs {：它接受连接但不应答} noAddress {：其主机名无法解析} noRoute {：没有到其地址的路由} moved {：{host} 现在解析为 {to}（此前为 {from}），而新地址没有任何应答} certificate {：其 TLS 证书不受信任} ownCertificate {：它不接受控制台的 TLS 证书} foreign {：在其端口应答的是其他程序} other {}}';
 const unreached = '控制台无法连接 {member}';
 const ofTls =
   'certificate {请检查其证书的到期时间和所含名称，以及 zoodeck.yaml 中该集群的 tls.ca。} ownCertificate {请检查 zoodeck.yaml 中该集群的 tls.cert 和 tls.key，以及证书的到期时间。}';
@@ -11,40 +11,40 @@ const ofPort = 'foreign {请检查连接字符串中的端口。它必须是成�
 
 export const problems: Translation<typeof source> = {
   label: '问题',
-  since: '开始于',
+  since: '始于',
   more: '对比时间',
-  uncertain: '可能性较大，但这些数据也可能有其他原因。',
-  makers: '由谁造成',
+  uncertain: '这是最可能的原因，但不排除其他原因。',
+  makers: '查看变更',
   open: '查看详情',
   silence: '静默 {hours} 小时',
-  unsilence: '恢复告警',
+  unsilence: '取消静默',
   differences: {
     label: '与之前相比',
     connections: '连接数',
-    watches: 'watch 数',
+    watches: '监听数',
     znodes: 'znode 数',
-    ephemerals: '临时节点数',
+    ephemerals: '临时 znode 数',
     dataBytes: '数据量',
     before: '{value}，时间为',
   },
   is: {
     tunnel: '{finding}',
     check:
-      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个节点中的 {value} 个）} other {}}：{finding}',
+      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个 znode 中的 {value} 个）} other {}}：{finding}',
     restartStopped:
       '滚动重启已停止，{against} 个成员中完成了 {value} 个{missing, select, no {} other {，{missing} 尚未恢复}}',
     loginFailed:
       '{method, select, kerberos {控制台的 Kerberos 登录失败} other {控制台登录成员失败}}{reason, select, no {} other {：{reason}}}',
     strangers:
       '{alone, select, yes {{members} 以单机模式运行，与其他成员不是同一个集群} other {这些成员不属于同一个集群：{members}}}',
-    noneAnswers: `没有成员应答{how, select, refused {，它们的端口上没有进程监听} hangs {：它们接受连接但不应答} noAddress {：它们的主机名没有对应的地址} noRoute {：没有到它们地址的路由} moved {：它们的主机名指向的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
+    noneAnswers: `没有成员应答{how, select, refused {，它们的端口上没有进程监听} hangs {：它们接受连接但不应答} noAddress {：它们的主机名无法解析} noRoute {：没有到它们地址的路由} moved {：它们的主机名解析到的地址已改变} certificate {：它们的 TLS 证书不受信任} ownCertificate {：它们不接受控制台的 TLS 证书} foreign {：在它们端口应答的是其他程序} other {}}`,
     noLeader:
       '无法写入：{lost, select, yes {{against} 个投票成员中只有 {value} 个正常} other {各成员没有 Leader}}{some, select, yes {。缺少：{members}} other {}}',
     crashLoop: '{member} 在 {against}内退出并重新启动了 {value} 次',
     memberDown: `{how, select, noAddress {${unreached}} noRoute {${unreached}} moved {${unreached}} certificate {${unreached}} ownCertificate {${unreached}} foreign {${unreached}} other {{member} 不可用}}${how}`,
     outOfReach: `控制台无法连接 {member}，但它在正常工作${how}`,
     heavyReads:
-      '{what, select, value {{path} 大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子节点列表大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {应答很大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {path} 下读取 {value}/s} other {应答很大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {member} 读取 {value}/s}}',
+      '{what, select, value {{path} 大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} children {{path} 的子 znode 列表大小为 {against}，{who, select, client {{client} } console {本控制台} other {客户端}}每秒读取 {times} 次（{value}/s）} below {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {path} 下读取 {value}/s} other {响应过大：{who, select, client {{client} } console {本控制台} other {客户端}}在 {member} 读取 {value}/s}}',
     passingSessions:
       '{who, select, client {{client} } other {客户端}}在 {member} 每秒打开并关闭 {value} 个会话',
     slowDisk:
@@ -52,7 +52,7 @@ export const problems: Translation<typeof source> = {
     slowConsole: '所有成员对控制台的应答都很慢，需要 {value}',
     slowNetwork:
       '到 {member} 的网络很慢：每次应答需要 {value}{compared, select, yes {（其他成员为 {against}）} other {}}',
-    hangs: '读写可能需要等待：{member} 在 {value} 后才应答',
+    hangs: '请求可能延迟：{member} 的响应耗时 {value}',
     slowWrites: '写入缓慢：{member} 每次写入需要 {value}',
     slowReads: '读取缓慢：{member} 每次读取需要 {value}',
     notJoined:
@@ -67,12 +67,12 @@ export const problems: Translation<typeof source> = {
     watchStorm: '{member} 每秒发送 {value} 条通知',
     deadlock: '死锁：{value} 个客户端（{clients}）在 {paths} 互相等待',
     ownerlessLock:
-      '没有客户端能获得 {path}：持久节点 {znode} 排在队首，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
+      '没有客户端能获得 {path}：持久 znode {znode} 排在队首，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
     stuckLock:
       '{known, select, both {{address} 上的 {name}} other {{name}}} 持有 {path}，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
     stuckQueue:
-      '没有程序处理 {path}{others, select, no {} 1 { 和另外 1 个队列} other { 和另外 {others} 个队列}}：{value} 个条目在等待，每分钟新增 {against} 个，且没有条目被取走',
-    ...eachSystem('{system}：{finding}{others, select, no {} other {（另有 {others} 个问题）}}'),
+      '没有客户端消费 {path}{others, select, no {} 1 { 和另外 1 个队列} other { 和另外 {others} 个队列}}：{value} 个条目在等待，每分钟新增 {against} 个，且没有条目被取走',
+    ...eachSystem('{named, select, yes {{finding}} root {{finding}（{path}）} other {{system}：{finding}}}{others, select, no {} other {（另有 {others} 个问题）}}'),
     closedSubtree:
       '{who, select, known {ACL 只允许 {readers} 读取 {path}，控制台被拒绝} nobody {ACL 不允许任何人读取 {path}} other {{path} 的 ACL 拒绝了控制台}}',
     drift:
@@ -81,21 +81,21 @@ export const problems: Translation<typeof source> = {
       '比较 {comparison} 无法运行{more, select, no {} other {（另有 {more} 个也无法运行）}}：{fault}',
     settingsDiffer:
       '{what, select, value {{member} 的 {setting} 为 {own}，其他成员为 {others}} line {{member} 的 {setting} 行与其他成员不同} other {各成员的 {setting} 不同：{own}}}{more, select, yes {。其他不同之处：{rest}} other {}}',
-    sequenceNearEnd: '顺序节点的编号即将用尽：{against} 个中已用 {value} 个',
+    sequenceNearEnd: '顺序 znode 的编号即将用尽：{against} 个中已用 {value} 个',
     certificateNearEnd:
       '{whose, select, console {控制台的 TLS 证书} other {{member} 的 TLS 证书}}{over, select, yes {已过期} other {将在 {value} 后过期}}',
-    answerNearLimit: '有一个应答大小为 {value}，而客户端默认最多接受 {against}',
+    answerNearLimit: '有一个响应的大小为 {value}，而客户端默认最多接受 {against}',
     quotaZnodesNearLimit: '配额即将用尽：{against} 个 znode 中已用 {value} 个',
     quotaDataNearLimit: '配额即将用尽：{against} 中已用 {value}',
     moreConnections: '连接数从 {against} 增加到 {value}',
-    moreWatches: 'watch 数从 {against} 增加到 {value}',
+    moreWatches: '监听数从 {against} 增加到 {value}',
     moreZnodes: 'znode 数从 {against} 增加到 {value}',
-    newZnodes: '新增了很多 znode：从 {against} 个增加到 {value} 个',
+    newZnodes: 'znode 数快速增长：从 {against} 个增加到 {value} 个',
     moreData: '数据量从 {against} 增加到 {value}',
-    moreEphemerals: '临时节点数从 {against} 增加到 {value}',
+    moreEphemerals: '临时 znode 数从 {against} 增加到 {value}',
   },
   origin: {
-    changes: '<subject></subject> 每秒变化 {count} 次，有 {watches} 个 watch。',
+    changes: '<subject></subject> 每秒变化 {count} 次，有 {watches} 个监听。',
     newZnodes: '<subject></subject> 下新增了约 {count} 个 znode。',
     newData: '<subject></subject> 下新增了约 {count} 的数据。',
     at: '位置：<subject></subject>。',
@@ -107,21 +107,21 @@ export const problems: Translation<typeof source> = {
   },
   next: {
     tunnel: '{advice}',
-    check: '{unread, select, yes {请让控制台能够读取这些节点} other {请修正这些节点}}，或修改该检查。',
-    restartStopped: '原因见成员页。请在那里继续或结束该计划。',
+    check: '{unread, select, yes {请让控制台能够读取这些 znode} other {请修正这些 znode}}，或修改该检查。',
+    restartStopped: '原因见“成员”页。可在该页继续或结束重启。',
     loginFailed:
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
-    strangers: '客户端换连成员时可能看到不同的数据。请从连接字符串中去掉不属于该集群的成员。',
-    noneAnswers: `{how, select, refused {请启动这些成员，并查看其日志的末尾。} noAddress {请检查连接字符串和 DNS 中的主机名。} moved {请检查 DNS 中的主机名。} ${ofTls} ${ofPort} other {它们的主机可能已停机，也可能控制台无法访问它们。请检查两边的网络。}}`,
+    strangers: '客户端重连到其他成员时可能看到不同的数据。请从连接字符串中去掉不属于该集群的成员。',
+    noneAnswers: `{how, select, refused {请启动这些成员，并查看其日志。} noAddress {请检查连接字符串和 DNS 中的主机名。} moved {请检查 DNS 中的主机名。} ${ofTls} ${ofPort} other {它们的主机可能已停机，也可能控制台无法访问它们。请检查两边的网络。}}`,
     noLeader:
       '{lost, select, yes {多数投票成员恢复后即可写入。} other {选举需要几秒钟。如果持续更久，请检查成员之间的连接（端口 2888 和 3888）并查看它们的日志。}}',
     crashLoop:
-      '请查看其日志中退出之前的最后部分。常见原因：内存不足（OutOfMemoryError）、磁盘已满、数据目录损坏。',
-    memberDown: `{how, select, refused {该处没有进程监听。请查看其日志的末尾，然后启动它。} unreachable {其主机或网络不可用，或中间有防火墙。请先检查主机。} hangs {请检查其内存、磁盘和 CPU，重启前先查看日志。} noAddress {请检查连接字符串和 DNS 中的主机名。} noRoute {其主机可能已停机。请先检查主机，再检查网络。} moved {如果它已迁移到另一台主机，请在那里启动它。否则请更正其 DNS 名称。} ${ofTls} ${ofPort} other {请查看其日志的末尾。}}`,
+      '请查看每次退出前的日志。常见原因：内存不足（OutOfMemoryError）、磁盘已满、数据目录损坏。',
+    memberDown: `{how, select, refused {该处没有进程监听。请查看其日志，然后启动它。} unreachable {其主机或网络不可用，或中间有防火墙。请先检查主机。} hangs {请检查其内存、磁盘和 CPU，重启前先查看日志。} noAddress {请检查连接字符串和 DNS 中的主机名。} noRoute {其主机可能已停机。请先检查主机，再检查网络。} moved {如果它已迁移到另一台主机，请在那里启动它。否则请更正其 DNS 名称。} ${ofTls} ${ofPort} other {请查看其日志。}}`,
     outOfReach: `{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} other {其他成员有 Leader，并且认为该成员正常。}}{how, select, noAddress {请检查 DNS。} moved {请检查 DNS。新建连接的客户端也无法连接它。} ${ofTls} ${ofPort} other {请检查它在 DNS 中的名称、客户端端口，以及它与控制台之间的防火墙。}}`,
     heavyReads:
-      '这会占用所有其他客户端的网络和内存。请让该客户端设置 watch，只在变化后重新读取。减小该值或列表也有帮助。',
-    passingSessions: '每个会话产生两次写入。请让该客户端保持会话。',
+      '这会占用所有其他客户端的网络和内存。请让该客户端设置监听，只在变化后重新读取。减小该值或列表也有帮助。',
+    passingSessions: '每个会话都会产生两次写入。请让该客户端复用会话。',
     slowDisk:
       '请检查该磁盘以及其他占用它的程序。如果其余投票成员仍能达到法定人数，停止该成员即可让写入恢复正常。',
     slowConsole:
@@ -135,38 +135,38 @@ export const problems: Translation<typeof source> = {
       '请查看其日志。如果有“accepted epoch”，其 dataDir 属于另一个集群：请移走该目录，保留 myid，并以空目录启动。如果有“Cannot open channel”，请检查其 zoo.cfg 中的 server 行、myid 以及端口 2888 和 3888。如果有“SSLHandshakeException”，请检查其证书。如果有“No space left”，请清理其磁盘。',
     notServing:
       '最常见的原因是磁盘已满。请在 dataDir 和 dataLogDir 中腾出空间，然后重启该成员。如果它刚刚重启过，或者空间充足，请查看其日志。如果有“accepted epoch”，其 dataDir 属于另一个集群：请移走该目录，保留 myid，并以空目录启动。',
-    refusesClients: '“会话”页的“客户端主机”会显示哪台主机的连接过多。',
+    refusesClients: '“会话”页会显示哪台主机的连接过多。',
     breakingConnections:
-      '{why, select, answer {可能原因是应答超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',
+      '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',
     refusedLogins: '有客户端的用户名、密码或证书有误，并且不断重试。请在客户端的日志中查找 AuthFailed。',
     failedHandshakes:
       '有客户端未使用 TLS 连接，或其证书不被该成员接受。该成员的日志中有原因。只打开连接的健康检查也会计入。',
     filesNearLimit: '请提高打开文件数上限（ulimit -n），或关闭一些连接。',
-    watchStorm: '很多会话在监视一个频繁变化的 znode。“会话”页的“watch”会显示被监视最多的 znode。',
+    watchStorm: '很多会话在监听同一个频繁变化的 znode。“会话”页会列出被监听最多的 znode。',
     deadlock:
       '它们都无法自行获得锁。请停止其中一个客户端，其余的就会继续。之后请让所有程序按相同的顺序获取这些锁。',
     ownerlessLock:
-      '该节点不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“锁”页释放它。',
+      '该 znode 不属于任何会话，因此 ZooKeeper 不会删除它。如果没有程序在使用这把锁，请在“锁”页释放它。',
     stuckLock:
-      '请检查持有者在做什么：查看其日志或线程转储。如果它已卡住，请停止它，其会话结束后，下一个客户端就会获得锁。如果这些客户端只是在等待成为 Leader，则一切正常。',
+      '请检查持有者在做什么：查看其日志或线程转储。如果它已卡住，请停止它，其会话结束后，下一个客户端就会获得锁。如果这些客户端只是在等待成为 Leader，则无需处理。',
     stuckQueue:
-      '请检查处理这些条目的程序是否在运行，并查看其日志。如果它们定时运行，或者这是只增不减的列表，则一切正常。',
+      '请检查消费者是否在运行，并查看其日志。如果它们定时运行，或者这是只增不减的列表，则无需处理。',
     ...eachSystem('{advice}'),
     closedSubtree:
-      '{who, select, known {没有该用户的应用在该处也会收到 NoAuth。请为它们以及控制台配置该用户的密码。} other {没有相应用户的应用在该处也会收到 NoAuth。成员只向有权读取或管理该节点的用户显示 ACL。}}如果没有人知道密码，超级用户（zookeeper.DigestAuthenticationProvider.superDigest）可以修改该 ACL。',
-    drift: '请立即比较，并同步应当相同的内容。对于有意保留的差异，请添加规则。',
+      '{who, select, known {没有该用户的应用在该处也会收到 NoAuth。请为它们以及控制台配置该用户的密码。} other {没有相应用户的应用在该处也会收到 NoAuth。成员只向有权读取或管理该 znode 的用户显示 ACL。}}如果没有人知道密码，超级用户（zookeeper.DigestAuthenticationProvider.superDigest）可以修改该 ACL。',
+    drift: '请立即比较，并同步应当相同的内容。预期内的差异可添加忽略规则。',
     notCompared: '请打开该比较，修正其两侧，然后重新运行。',
     settingsDiffer: '请让所有成员的 zoo.cfg 保持一致，并逐个重启改动过的成员。',
-    sequenceNearEnd: '编号用尽后，多个客户端可能同时持有同一把锁。请在此之前把锁和队列移到新的父节点。',
+    sequenceNearEnd: '编号用尽后，多个客户端可能同时持有同一把锁。请在此之前把锁和队列移到新的父 znode。',
     certificateNearEnd: '请更新证书。过期后，TLS 连接会失败。',
-    answerNearLimit: '请减小该值或子节点列表，或在所有成员和客户端上调大 jute.maxbuffer。',
-    quotaZnodesNearLimit: '请删除不再需要的 znode，或在“节点树”页提高配额。',
-    quotaDataNearLimit: '请删除不再需要的数据，或在“节点树”页提高配额。',
-    moreConnections: '可能有客户端不断打开会话而不关闭。“会话”页的“客户端主机”会显示来源。',
-    moreWatches: '可能有客户端反复设置 watch。“会话”页的“watch”会显示来源。',
-    moreZnodes: '可能有客户端只创建 znode 而不删除。请在“节点树”页查找子节点很多的节点。',
+    answerNearLimit: '请减小该值或子 znode 列表，或在所有成员和客户端上调大 jute.maxbuffer。',
+    quotaZnodesNearLimit: '请删除不再需要的 znode，或在“数据树”页提高配额。',
+    quotaDataNearLimit: '请删除不再需要的数据，或在“数据树”页提高配额。',
+    moreConnections: '可能有客户端不断打开会话而不关闭。“会话”页会显示各主机的连接数。',
+    moreWatches: '可能有客户端反复设置监听。“会话”页会列出被监听最多的 znode。',
+    moreZnodes: '可能有客户端只创建 znode 而不删除。请在“数据树”页查找子 znode 过多的位置。',
     newZnodes: '批量导入时属于正常情况。如果没有导入，可能有客户端只创建 znode 而不删除。',
-    moreData: '请在“节点树”页查找较大的值。ZooKeeper 把所有数据都保存在内存中。',
+    moreData: '请在“数据树”页查找较大的值。ZooKeeper 把所有数据都保存在内存中。',
     moreEphemerals: '可能有客户端反复注册。“会话”页会显示它们属于哪个会话。',
   },
 };

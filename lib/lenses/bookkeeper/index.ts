@@ -19,7 +19,7 @@ interface UnderReplication {
 }
 
 const decommissioned = say(
-  'The bookie cannot return with its data afterwards. Keep its disks until all its ledgers have other copies.',
+  'The bookie cannot rejoin with its data afterwards. Keep its disks until all its ledgers have other copies.',
   '之后该 bookie 无法带着原有数据重新加入。在其所有 ledger 都有其他副本之前，请保留它的磁盘。',
 );
 
@@ -66,7 +66,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
     tone: 'warn',
     is: say(`The bookie ${shorten(bookie)} is not registered`, `Bookie ${shorten(bookie)} 未注册`),
     next: say(
-      'Start it, or check its connection to ZooKeeper. Only if it never comes back, copy its ledgers to others and forget it:',
+      'Start it, or check its connection to ZooKeeper. If it is permanently lost, decommission it to copy its ledgers to other bookies:',
       '请启动它，或检查它到 ZooKeeper 的连接。仅当它不再恢复时，才将其 ledger 复制到其他 bookie 并移除它：',
     ),
     since: null,
@@ -86,7 +86,7 @@ function bookieFindings(root: string, missing: readonly string[], readOnly: read
         `${names.zh} 不接受写入（只读）`,
       ),
       next: say(
-        'A full disk is the usual reason. Free space there. This shows the disks:',
+        'The usual cause is a full disk. Free up space on it. To show disk usage:',
         '通常是磁盘已满。请在那里释放空间。此命令显示磁盘：',
       ),
       since: null,
@@ -109,10 +109,10 @@ async function recoveryFindings(
       kind: 'autorecovery',
       tone: 'warn',
       is: say(
-        'Autorecovery is switched off: lost copies of ledgers are not replaced',
+        'Autorecovery is disabled, so lost ledger copies are not replaced',
         '自动恢复已关闭：丢失的 ledger 副本不会被补充',
       ),
-      next: say('If maintenance is over, switch it on:', '如果维护已结束，请打开它：'),
+      next: say('If maintenance is over, enable it:', '如果维护已结束，请打开它：'),
       since: createdAt(disabled),
       command: harmless(`${tool} autorecovery -enable`),
       path,
@@ -128,7 +128,7 @@ async function recoveryFindings(
         `${under.isAll ? '' : '至少 '}${figure(under.count).zh} 个 ledger 的副本不足${hasMissing ? `，原因是 ${bookies.zh}` : ''}`,
       ),
       next: say(
-        'Autorecovery copies them if it runs. This lists them:',
+        'Autorecovery replicates them if it is running. To list them:',
         '如果自动恢复正在运行，它会复制它们。此命令列出它们：',
       ),
       since: under.oldest,
@@ -181,7 +181,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         columns: [
           say('Bookie', 'Bookie'),
           say('State', '状态'),
-          say('Ledgers that miss it', '缺少它的 ledger'),
+          say('Affected ledgers', '缺少它的 ledger'),
         ],
         total: all.length,
         rows: all
@@ -198,7 +198,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         at: at('cookies/*'),
         tone: 'danger',
         text: say(
-          'A bookie refuses to start if its cookie is missing, because its disks may be another’s. To remove a bookie for good:',
+          'A bookie refuses to start if its cookie is missing, because its disks may belong to another bookie. To remove a bookie permanently:',
           '如果缺少 cookie，bookie 会拒绝启动，因为其磁盘可能属于其他 bookie。要永久移除一个 bookie：',
         ),
         command: destructive(`${tool} decommissionbookie -bookieid BOOKIE`, decommissioned),
@@ -207,7 +207,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         at: `${root}/**`,
         tone: 'danger',
         text: say(
-          'Without its metadata, the data of a ledger cannot be found any more. To delete a ledger:',
+          'Without its metadata, a ledger’s data can no longer be found. To delete a ledger:',
           '没有元数据，就无法再找到 ledger 的数据。要删除一个 ledger：',
         ),
         command: destructive(

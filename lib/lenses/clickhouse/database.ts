@@ -33,7 +33,7 @@ export async function databaseReport(reader: LensReader, root: string): Promise<
         `位于 ${root} 的复制数据库：${shorten(name)} 落后 ${figure(behind!).zh} 个查询`,
       ),
       next: say(
-        'Check whether ClickHouse runs there, and read its log.',
+        'Check that ClickHouse is running there, and read its log.',
         '请检查那里的 ClickHouse 是否运行，并查看其日志。',
       ),
       since: null,

@@ -71,12 +71,12 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
     is:
       notStarted.length > 0
         ? say(
-            `${what} ON CLUSTER waits: ${missing.en} did not answer${also ? `, and ${busy.en} still work on it` : ''}`,
+            `${what} ON CLUSTER is waiting: ${missing.en} did not answer${also ? `, and it is still running on ${busy.en}` : ''}`,
             `${what} ON CLUSTER 正在等待：${missing.zh} 没有回应${also ? `，${busy.zh} 仍在执行` : ''}`,
           )
-        : say(`${what} ON CLUSTER still runs on ${busy.en}`, `${what} ON CLUSTER 仍在 ${busy.zh} 上执行`),
+        : say(`${what} ON CLUSTER is still running on ${busy.en}`, `${what} ON CLUSTER 仍在 ${busy.zh} 上执行`),
     next: say(
-      'Check whether ClickHouse runs there and reaches ZooKeeper. This query shows what each host answered:',
+      'Check that ClickHouse is running there and can reach ZooKeeper. To show each host’s response:',
       '请检查那里的 ClickHouse 是否运行并能连接 ZooKeeper。此查询显示每台主机的回应：',
     ),
     since,
@@ -126,13 +126,13 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
         value: `${figure(queries.length).en}${ofAll}`,
         path: root,
       },
-      { name: 'waiting', label: say('Queries that wait', '等待中的查询'), value: figure(open.length) },
+      { name: 'waiting', label: say('Pending queries', '等待中的查询'), value: figure(open.length) },
     ],
     findings: late.slice(-10).map(waitFinding),
     tables: [
       {
         name: 'queries',
-        label: say('Queries that wait for hosts', '等待主机的查询'),
+        label: say('Queries waiting for hosts', '等待主机的查询'),
         columns: [
           say('Query', '查询'),
           say('Created', '创建时间'),
@@ -156,7 +156,7 @@ export async function ddlReport(reader: LensReader, root: string): Promise<Repor
         at: `${root}/**`,
         tone: 'warn',
         text: say(
-          'ClickHouse keeps ON CLUSTER queries here. Hosts that have not run a query yet skip it when it is deleted, and then differ from the others. ClickHouse deletes old queries itself.',
+          'ClickHouse keeps ON CLUSTER queries here. If you delete one, hosts that have not run it yet skip it and diverge from the others. ClickHouse deletes old queries itself.',
           'ClickHouse 在此保存 ON CLUSTER 查询。删除后，尚未执行的主机会跳过它，从而与其他主机不一致。ClickHouse 会自行删除旧查询。',
         ),
         command: null,

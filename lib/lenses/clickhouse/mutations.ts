@@ -70,7 +70,7 @@ export function mutationFindings(
         `${table.name}：变更 ${id}（${mutation.command}）正在等待 ${names.zh}`,
       ),
       next: say(
-        'latest_fail_reason in system.mutations shows why. This cancels the mutation; what it has changed stays changed:',
+        'latest_fail_reason in system.mutations shows why. To cancel the mutation, without undoing its changes so far:',
         'system.mutations 中的 latest_fail_reason 显示原因。此命令取消该变更，已完成的修改不会回滚：',
       ),
       since: mutation.since,
@@ -87,7 +87,7 @@ export function mutationRows(
   const waiting = waitingMutations(mutations, replicas);
   return {
     name: 'mutations',
-    label: say('Mutations that wait', '等待中的变更'),
+    label: say('Pending mutations', '等待中的变更'),
     columns: [
       say('Mutation', '变更'),
       say('Created', '创建时间'),

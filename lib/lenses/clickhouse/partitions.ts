@@ -37,7 +37,7 @@ export async function partitionFindings(
         `${name}：${figure(stale.length).zh} 个已删除的分区在 block_numbers 中留下了 znode`,
       ),
       next: say(
-        'They do no harm but take memory. Do not delete those of a partition that may get data again soon.',
+        'They are harmless, but use memory. Do not delete those of a partition that may get data again soon.',
         '它们无害，但占用内存。不要删除可能很快又有数据的分区的 znode。',
       ),
       since: null,

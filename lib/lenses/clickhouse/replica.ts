@@ -68,7 +68,7 @@ export const dropReplica = (root: string, name: string): Command =>
   destructive(
     `SYSTEM DROP REPLICA ${quoted(name)} FROM ZKPATH ${quoted(root)}`,
     say(
-      'The table loses the parts that only this replica has. Older releases refuse FROM ZKPATH on a server that has the table; write FROM TABLE there.',
+      'The table loses the parts that only this replica has. Older releases reject FROM ZKPATH on a server that has the table. Use FROM TABLE there.',
       '表会丢失只有此副本才有的数据片段。较旧的版本在拥有该表的服务器上会拒绝 FROM ZKPATH，请在那里改用 FROM TABLE。',
     ),
   );
@@ -94,7 +94,7 @@ function downFinding(table: Table, replica: Replica, isOnly: boolean): Finding {
           `${table.name}：${host} 上的副本 ${shown} 不活跃${hasLag ? `，缺少 ${figure(lag).zh} 条日志` : ''}`,
         ),
     next: say(
-      `Start ClickHouse on ${host}, or check its connection to ZooKeeper. Only if this replica never comes back, drop it:`,
+      `Start ClickHouse on ${host}, or check its connection to ZooKeeper. Drop the replica only if it is permanently lost:`,
       `请在 ${host} 上启动 ClickHouse，或检查它到 ZooKeeper 的连接。仅当此副本不再恢复时，才移除它：`,
     ),
     since: downSince,
@@ -147,7 +147,7 @@ async function queueFinding(reader: LensReader, table: Table, replica: Replica):
         kind: `queue ${replica.name}`,
         tone: 'warn',
         is: say(
-          `${table.name}: ${figure(replica.queue).en} tasks wait in the queue of the replica ${shown}`,
+          `${table.name}: ${figure(replica.queue).en} tasks are queued on the replica ${shown}`,
           `${table.name}：副本 ${shown} 的队列中有 ${figure(replica.queue).zh} 个任务等待`,
         ),
         isBrief: true,
@@ -161,7 +161,7 @@ async function queueFinding(reader: LensReader, table: Table, replica: Replica):
       kind: `fetch ${replica.name}`,
       tone: 'warn',
       is: say(
-        `${table.name}: the replica ${shown} cannot get the part ${shorten(part)}`,
+        `${table.name}: the replica ${shown} cannot fetch the part ${shorten(part)}`,
         `${table.name}：副本 ${shown} 无法获取数据片段 ${shorten(part)}`,
       ),
       ...common,
@@ -175,11 +175,11 @@ function lostFinding(table: Table, replica: Replica): Finding {
     kind: `lost ${replica.name}`,
     tone: 'warn',
     is: say(
-      `${table.name}: the replica ${shown} was away for too long and is marked as lost`,
+      `${table.name}: the replica ${shown} was offline for too long and is marked as lost`,
       `${table.name}：副本 ${shown} 离开过久，已被标记为丢失`,
     ),
     next: say(
-      `It copies all data from another replica when it starts. If it runs, this makes it begin:`,
+      `It copies all data from another replica when it starts. If it is already running, trigger that with:`,
       `它启动时会从其他副本复制全部数据。如果它正在运行，此命令让它开始：`,
     ),
     since: null,
@@ -206,7 +206,7 @@ export async function replicaFindings(
       kind: 'away others',
       tone: 'warn',
       is: say(`${table.name}: ${names.en} are not active either`, `${table.name}：${names.zh} 也不活跃`),
-      next: say('The page lists all replicas.', '该页面列出了所有副本。'),
+      next: say('The Applications page lists all replicas.', '该页面列出了所有副本。'),
       since: null,
       command: null,
       path: joinPath(table.root, 'replicas'),

@@ -65,8 +65,8 @@ async function orphan(reader: LensReader, root: string, isDropping: boolean): Pr
           `已没有副本使用 ${root}，那里还留有至少 ${count.zh} 个 znode`,
         ),
     next: say(
-      'If no server has this table any more, delete the subtree in Tree.',
-      '如果已没有服务器拥有该表，请在“树”页面删除此子树。',
+      'If no server has this table any more, delete the subtree on the Tree page.',
+      '如果已没有服务器拥有该表，请在“数据树”页删除此子树。',
     ),
     since: null,
     command: null,
@@ -114,7 +114,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
           at,
           tone: 'warn',
           text: say(
-            `This is the replica ${replica} of ${name}. It is not active. ClickHouse removes it with all that belongs to it:`,
+            `This is the replica ${replica} of ${name}. It is not active. To remove it and all its metadata:`,
             `这是 ${name} 的副本 ${replica}，目前不活跃。ClickHouse 可以完整地移除它：`,
           ),
           command: dropReplica(root, replica),
@@ -148,7 +148,7 @@ function warningsOf({ root, name, sqlName }: Table, replicas: readonly Replica[]
       at: `${root}/**`,
       tone: active > 0 ? 'danger' : 'warn',
       text: say(
-        `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they become read-only, until this restores them:' : 'A server that comes back needs these znodes.'}`,
+        `ClickHouse keeps the table ${name} here, with ${counted(active, 'active replica')}. ${active > 0 ? 'Without these znodes, they are read-only until you restore them with:' : 'A server that returns needs these znodes.'}`,
         `ClickHouse 在此保存表 ${name}，它有 ${active} 个活跃副本。${active > 0 ? '没有这些 znode，它们会变为只读，直到用此命令恢复：' : '恢复的服务器需要这些 znode。'}`,
       ),
       command: active > 0 && sqlName !== null ? harmless(`SYSTEM RESTORE REPLICA ${sqlName}`) : null,
@@ -174,7 +174,7 @@ function tableOf(table: Table, replicas: readonly Replica[]): Report['tables'][n
       { text: replica.host ?? '' },
       replica.isActive
         ? replica.isLost
-          ? { text: say('lost, clones itself', '已丢失，正在克隆'), tone: 'warn' }
+          ? { text: say('lost, recovering', '已丢失，正在克隆'), tone: 'warn' }
           : { text: say('active', '活跃'), tone: 'good', session: replica.session ?? undefined }
         : { text: say('not active', '不活跃'), tone: 'warn' },
       { text: replica.pointer === null ? '' : figure(Math.max(0, table.next - replica.pointer)) },
@@ -234,12 +234,12 @@ export async function tableReport(reader: LensReader, root: string): Promise<Rep
       },
       {
         name: 'queue',
-        label: say('Tasks in queues', '队列中的任务'),
+        label: say('Queued tasks', '队列中的任务'),
         value: figure(replicas.reduce((sum, { queue }) => sum + queue, 0)),
       },
       {
         name: 'mutations',
-        label: say('Mutations that wait', '等待中的变更'),
+        label: say('Pending mutations', '等待中的变更'),
         value: figure(waitingMutations(mutations, replicas).length),
         path: joinPath(root, 'mutations'),
       },

@@ -102,7 +102,7 @@ function emptyFinding(root: string, empty: readonly string[]): Finding {
     tone: 'warn',
     is: say(`No instance of ${names.en} is registered`, `${names.zh} 没有已注册的实例`),
     next: say(
-      'Clients find no server. Start the program. If the service is not used any more, delete its znode.',
+      'Clients cannot find a server. Start the service, or delete its znode if it is no longer used.',
       '客户端找不到服务器。请启动该程序。如果不再使用该服务，请删除其 znode。',
     ),
     since: null,
@@ -126,7 +126,7 @@ function outOfService(instances: readonly Instance[]): Finding[] {
       tone: 'warn',
       is: say(`All instances of ${names.en} are out of service`, `${names.zh} 的所有实例都已停用`),
       next: say(
-        'They run, but clients skip them. If maintenance is over, put them back into service.',
+        'They are running, but clients skip them. If maintenance is over, put them back into service.',
         '它们仍在运行，但客户端会跳过它们。如果维护已结束，请重新启用。',
       ),
       since: null,
@@ -154,7 +154,7 @@ function sameHost(root: string, instances: readonly Instance[]): Finding[] {
       tone: 'note',
       is: say(`All instances of ${names.en} run on one host`, `${names.zh} 的所有实例都在同一台主机上`),
       next: say(
-        'If this host fails, the service is gone. Start one elsewhere.',
+        'If this host fails, the service is unavailable. Start an instance on another host.',
         '如果该主机故障，服务将不可用。请在其他主机上启动一个实例。',
       ),
       since: null,
@@ -218,7 +218,7 @@ export async function discoveryReport(
         at: path,
         tone: 'warn' as const,
         text: say(
-          `Clients of ${shorten(service)} do not find ${shorten(address)} any more, though it runs. Stop the program instead.`,
+          `Without this znode, clients of ${shorten(service)} cannot find ${shorten(address)}, although it is still running. Stop the instance instead.`,
           `${shorten(service)} 的客户端将找不到 ${shorten(address)}，尽管它仍在运行。请改为停止该程序。`,
         ),
         command: null,

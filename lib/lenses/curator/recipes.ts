@@ -37,8 +37,8 @@ export async function latchReport(
             kind: 'ownerless',
             tone: 'warn',
             is: say(
-              `Nobody can lead ${root}: the first participant has no session`,
-              `${root} 无人能成为 leader：第一个参与者没有会话`,
+              `No leader can be elected at ${root}: the first participant has no session`,
+              `${root} 无人能成为 Leader：第一个参与者没有会话`,
             ),
             next: say('It was created by hand or restored. Delete it.', '它是手工创建或恢复的。请删除它。'),
             since: createdAt(leader.stat),
@@ -76,8 +76,8 @@ export async function latchReport(
         at: leader.path,
         tone: 'danger',
         text: say(
-          'This participant leads. Without its znode, another one begins while this one may not have stopped.',
-          '此参与者是 leader。没有此 znode，另一个会开始领导，而当前的可能尚未停止。',
+          'This participant is the leader. Without its znode, another one takes over while this one may still be working.',
+          '此参与者是 Leader。没有此 znode，另一个会开始领导，而当前的可能尚未停止。',
         ),
         command: null,
       },
@@ -115,10 +115,10 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
             kind: 'queue',
             tone: 'note',
             is: say(
-              `${counted(stat.numChildren, 'item waits', 'items wait')} in the queue ${root}`,
+              `${counted(stat.numChildren, 'item is waiting', 'items are waiting')} in the queue ${root}`,
               `队列 ${root} 中有 ${figure(stat.numChildren).zh} 个条目等待`,
             ),
-            next: say('Check whether the programs that take them run.', '请检查取用它们的程序是否在运行。'),
+            next: say('Check that its consumers are running.', '请检查取用它们的程序是否在运行。'),
             since,
             command: null,
             path: root,
@@ -131,7 +131,7 @@ export async function queueReport(reader: LensReader, root: string): Promise<Rep
         at: `${root}/**`,
         tone: 'warn',
         text: say(
-          'These items were not worked on yet. They are lost when they are deleted.',
+          'These items have not been processed yet. Deleting them loses them.',
           '这些条目尚未处理，删除后将丢失。',
         ),
         command: null,

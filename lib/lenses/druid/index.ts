@@ -52,7 +52,7 @@ const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] 
     at: joinPath(root, 'internal-discovery/**'),
     tone: 'danger',
     text: say(
-      'Other servers of Druid do not use this one any more, though it runs. Stop its process instead.',
+      'Without this znode, other Druid servers stop using this one, although it is still running. Stop its process instead.',
       'Druid 的其他服务器将不再使用此服务器，尽管它仍在运行。请改为停止其进程。',
     ),
     command: null,
@@ -60,7 +60,7 @@ const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] 
   ...paths.map((path) => ({
     at: `${path}/**`,
     tone: 'warn' as const,
-    text: say('Druid elects another leader without this znode.', '没有此 znode，Druid 会选举另一个 leader。'),
+    text: say('Without this znode, Druid elects another leader.', '没有此 znode，Druid 会选举另一个 Leader。'),
     command: null,
   })),
 ];
@@ -88,7 +88,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
           {
             kind: name,
             tone: 'danger',
-            is: say(`Druid has no leading ${name}. ${en}`, `Druid 没有担任 leader 的 ${name}。${zh}`),
+            is: say(`Druid has no leading ${name}. ${en}`, `Druid 没有担任 Leader 的 ${name}。${zh}`),
             next: say(`Start a ${name}, and read its log:`, `请启动一个 ${name}，并查看其日志：`),
             since: null,
             command: harmless('bin/run-druid coordinator-overlord conf/druid/cluster/master'),
@@ -103,7 +103,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       kind: 'roles',
       tone: 'warn',
       is: say(`No server has the role ${names.en}`, `没有服务器担任角色 ${names.zh}`),
-      next: say('There was one before. Start it again.', '之前曾有服务器担任。请重新启动它。'),
+      next: say('This role was present earlier. Start its server again.', '之前曾有服务器担任。请重新启动它。'),
       since: null,
       command: null,
       path: empty[0]!.path,

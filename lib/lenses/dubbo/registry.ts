@@ -105,7 +105,7 @@ function unserved(interfaces: readonly Interface[]): Finding[] {
         `${names.zh} 没有提供者，而有 ${figure(consumers).zh} 个消费者需要它`,
       ),
       next: say(
-        'Start the program that provides it, and read its log.',
+        'Start the application that provides it, and read its log.',
         '请启动提供该服务的程序，并查看其日志。',
       ),
       since: null,
@@ -127,7 +127,7 @@ async function overridden(reader: LensReader, interfaces: readonly Interface[]):
     {
       kind: 'override',
       tone: 'warn',
-      is: say(`A rule switches off providers of ${names.en}`, `有规则停用了 ${names.zh} 的提供者`),
+      is: say(`A rule disables providers of ${names.en}`, `有规则停用了 ${names.zh} 的提供者`),
       next: say(
         'If it was only for maintenance, remove the rule in Dubbo Admin, or delete its znode.',
         '如果只是为了维护，请在 Dubbo Admin 中移除该规则，或删除其 znode。',
@@ -160,7 +160,7 @@ function duplicates(interfaces: readonly Interface[]): Finding[] {
       tone: 'note',
       is: say(`Providers are registered twice: ${names.en}`, `提供者重复注册：${names.zh}`),
       next: say(
-        'They were restarted, and the old entry goes when its session expires. Consumers may get errors until then.',
+        'They were restarted, and the old entry is removed when its session expires. Consumers may get errors until then.',
         '它们已重启，旧条目会在其会话过期后消失。在此之前消费者可能会遇到错误。',
       ),
       since: null,
@@ -240,7 +240,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
         at: `${root}/*/providers/*`,
         tone: 'danger',
         text: say(
-          'Consumers do not call this provider any more, though it runs. To take it out of service, run the QoS command on its host:',
+          'Without this znode, consumers stop calling this provider, although it is still running. To take it out of service, run the QoS command on its host:',
           '消费者将不再调用此提供者，尽管它仍在运行。要让它下线，请在其主机上执行 QoS 命令：',
         ),
         command: harmless(`echo offline | nc localhost 22222`),
@@ -249,7 +249,7 @@ export async function registryReport(reader: LensReader, root: string): Promise<
         at: `${root}/**`,
         tone: 'warn',
         text: say(
-          `Consumers of Dubbo find their providers and rules here (${shorten(root)}).`,
+          `Dubbo consumers find their providers and rules here (${shorten(root)}).`,
           `Dubbo 的消费者在此（${shorten(root)}）查找提供者和规则。`,
         ),
         command: null,

@@ -35,9 +35,9 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
     {
       kind: 'rule',
       tone: 'warn',
-      is: say(`A rule for ${names.en} switches providers off`, `针对 ${names.zh} 的规则停用了提供者`),
+      is: say(`A rule for ${names.en} disables providers`, `针对 ${names.zh} 的规则停用了提供者`),
       next: say(
-        'If it was only for maintenance, switch the rule off in Dubbo Admin.',
+        'If it was only for maintenance, disable the rule in Dubbo Admin.',
         '如果只是为了维护，请在 Dubbo Admin 中停用该规则。',
       ),
       since: changedAt(first.stat),

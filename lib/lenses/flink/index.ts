@@ -51,7 +51,7 @@ function findingsOf(
       tone: isAbandoned ? 'note' : 'danger',
       is: isAbandoned
         ? say(
-            `This cluster of Flink has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
+            `This Flink cluster has not run for a day or more, and still keeps ${counted(jobs, 'job')}`,
             `此 Flink 集群早已停止运行，但仍保存着 ${figure(jobs).zh} 个作业`,
           )
         : say(
@@ -63,7 +63,7 @@ function findingsOf(
             'If it was redeployed with a different high-availability.cluster-id, delete this subtree and its files in high-availability.storageDir.',
             '如果它已使用其他 high-availability.cluster-id 重新部署，请删除此子树及 high-availability.storageDir 中的文件。',
           )
-        : say('Start one. It goes on from the last checkpoints:', '请启动一个。它会从最近的检查点继续：'),
+        : say('Start one. It resumes from the latest checkpoints:', '请启动一个。它会从最近的检查点继续：'),
       since: changed,
       command: isAbandoned ? null : harmless('bin/jobmanager.sh start'),
       path: root,
@@ -148,7 +148,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
         at: `${root}/**`,
         tone: 'danger',
         text: say(
-          'This says which jobs run and where their checkpoints are. Without it, a JobManager that starts or takes over does not continue them. To end a job:',
+          'Flink records running jobs and their checkpoints here. Without this znode, a JobManager that starts or takes over cannot resume them. To cancel a job:',
           '这里记录运行中的作业及其检查点位置。没有它，启动或接管的 JobManager 将无法继续这些作业。要结束作业：',
         ),
         command: harmless('bin/flink stop JOB'),

@@ -30,7 +30,7 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
       at: joinPath(root, 'ActiveStandbyElectorLock'),
       tone: 'danger',
       text: say(
-        `The active ${service} of ${name} loses its lock, and a failover begins. To change the active one in order:`,
+        `The active ${service} of ${name} loses its lock, and a failover begins. To fail over gracefully:`,
         `${name} 的活跃 ${service} 会失去锁，并开始故障转移。要有序地切换：`,
       ),
       command: isYarn ? null : harmless('hdfs haadmin -failover FROM TO'),
@@ -41,7 +41,7 @@ function warningsOf(root: string, name: string, isYarn: boolean): Report['warnin
       text: isYarn
         ? say('YARN finds its active ResourceManager here.', 'YARN 在此确定其活跃的 ResourceManager。')
         : say(
-            `This znode says which NameNode has to be fenced. Without it, two can be active at once and damage the file system. To recreate it while all are stopped:`,
+            `This znode records which NameNode must be fenced. Without it, two can be active at once and corrupt the file system. To recreate it while all are stopped:`,
             `此 znode 说明需要隔离哪个 NameNode。没有它，两个 NameNode 可能同时活跃并损坏文件系统。要在全部停止时重新创建：`,
           ),
       command: isYarn
@@ -91,11 +91,11 @@ export async function electionReport(
       ),
       next: isYarn
         ? say(
-            'Start a ResourceManager. This shows the state of each:',
+            'Start a ResourceManager. To show the state of each:',
             '请启动一个 ResourceManager。此命令显示各自的状态：',
           )
         : say(
-            'Check that a NameNode and its failover controller (zkfc) run. This shows the state of each:',
+            'Check that a NameNode and its failover controller (zkfc) are running. To show the state of each:',
             '请检查 NameNode 及其故障转移控制器（zkfc）是否运行。此命令显示各自的状态：',
           ),
       since: null,
@@ -114,7 +114,7 @@ export async function electionReport(
         `${name}：${shorten(active.id)} 持有锁，但 ${shorten(last.id)} 尚未被隔离`,
       ),
       next: say(
-        `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${shorten(active.id)} says why it fails. Check whether ${shorten(last.id)} still runs:`,
+        `Until fencing works, no NameNode becomes active. The log of the failover controller (zkfc) of ${shorten(active.id)} shows why it fails. Check whether ${shorten(last.id)} is still running:`,
         `在隔离成功之前，没有 NameNode 会变为活跃。${shorten(active.id)} 的故障转移控制器（zkfc）日志说明失败原因。请检查 ${shorten(last.id)} 是否仍在运行：`,
       ),
       since: lock === null ? null : createdAt(lock.stat),

@@ -73,7 +73,7 @@ export async function storeReport(reader: LensReader, root: string): Promise<Rep
         at: `${root}/**`,
         tone: 'danger',
         text: say(
-          'A ResourceManager that starts or takes over reads its applications and tokens here. Those that are missing end. To remove one application:',
+          'A ResourceManager that starts or takes over reads its applications and tokens here. Any that are missing are terminated. To remove one application:',
           '启动或接管的 ResourceManager 会在此读取应用和令牌，缺少的应用会终止。要移除一个应用：',
         ),
         command: destructive(

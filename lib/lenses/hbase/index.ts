@@ -39,21 +39,21 @@ const switches = [
   {
     name: 'switch/split',
     field: 'enabled',
-    en: 'Splitting of regions',
+    en: 'Region splitting',
     zh: 'region 拆分',
     command: harmless("splitormerge_switch 'SPLIT', true"),
   },
   {
     name: 'switch/merge',
     field: 'enabled',
-    en: 'Merging of regions',
+    en: 'Region merging',
     zh: 'region 合并',
     command: harmless("splitormerge_switch 'MERGE', true"),
   },
   {
     name: 'snapshot-cleanup',
     field: 'snapshot_cleanup_enabled',
-    en: 'The cleanup of snapshots',
+    en: 'Snapshot cleanup',
     zh: '快照清理',
     command: destructive(
       'snapshot_cleanup_switch true',
@@ -78,9 +78,9 @@ async function switchFindings(reader: LensReader, root: string): Promise<Finding
     findings.push({
       kind: name,
       tone: name === 'balancer' && reader.now - since >= forgottenMs ? 'warn' : 'note',
-      is: say(`${en} is switched off`, `${zh}已关闭`),
+      is: say(`${en} is disabled`, `${zh}已关闭`),
       next: say(
-        'If maintenance is over, switch it on in the HBase shell:',
+        'If maintenance is over, enable it in the HBase shell:',
         '如果维护已结束，请在 HBase shell 中打开：',
       ),
       since,
@@ -122,7 +122,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       tone: 'danger',
       is: say('HBase has no active master', 'HBase 没有活跃的 master'),
       next: say(
-        'Reads and writes go on, but regions of a failed server are not moved. Start a master:',
+        'Reads and writes continue, but regions of a failed server are not moved. Start a master:',
         '读写仍可继续，但故障服务器的 region 不会被移走。请启动一个 master：',
       ),
       command: harmless('hbase-daemon.sh start master'),
@@ -133,7 +133,7 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
     findings.push({
       kind: 'servers',
       tone: 'danger',
-      is: say('No region server runs', '没有正在运行的 region server'),
+      is: say('No region server is running', '没有正在运行的 region server'),
       next: say('Start them on their hosts:', '请在各主机上启动它们：'),
       command: harmless('hbase-daemon.sh start regionserver'),
       path: joinPath(root, 'rs'),
@@ -151,15 +151,15 @@ function stateFindings({ root, master, servers, isRunning, meta }: State): Findi
       tone: 'danger',
       is: isGone
         ? say(
-            `The region hbase:meta is on ${shorten(metaHost)}, which is gone, so clients find no table`,
+            `The region hbase:meta is on ${shorten(metaHost)}, which is down, so clients cannot find any table`,
             `region hbase:meta 所在的 ${shorten(metaHost)} 已离开，客户端找不到任何表`,
           )
         : say(
-            `The region hbase:meta is in the state ${shorten(meta.state)}, so clients find no table`,
+            `The region hbase:meta is in the state ${shorten(meta.state)}, so clients cannot find any table`,
             `region hbase:meta 的状态为 ${shorten(meta.state)}，客户端找不到任何表`,
           ),
       next: say(
-        'The master assigns it by itself. If it does not, assign it with HBCK2:',
+        'The master normally reassigns it automatically. If it does not, assign it with HBCK2:',
         'master 会自动分配它。如果没有，请用 HBCK2 分配：',
       ),
       command: harmless('hbase hbck -j hbase-hbck2.jar assigns 1588230740'),
@@ -177,8 +177,8 @@ function warningsOf(root: string): Warning[] {
       at: at('rs/*'),
       tone: 'danger',
       text: say(
-        'The master regards this region server as dead without its znode: it moves its regions, and the server ends itself. To stop it in order, run there:',
-        '没有此 znode，master 会认为该 region server 已死亡并移走其 region，该服务器会自行终止。要有序停止，请在那里执行：',
+        'Without this znode, the master treats the region server as dead and moves its regions, and the server aborts. To stop it gracefully, run on its host:',
+        '没有此 znode，master 会认为该 region server 已下线并移走其 region，该服务器会自行终止。要有序停止，请在那里执行：',
       ),
       command: harmless('graceful_stop.sh HOST'),
     },
@@ -186,7 +186,7 @@ function warningsOf(root: string): Warning[] {
       at: at('master'),
       tone: 'danger',
       text: say(
-        'Another master becomes active without this znode, while the present one may go on. Stop that one on its host instead:',
+        'Without this znode, another master becomes active while the current one may keep working. Stop it on its host instead:',
         '没有此 znode，另一个 master 会变为活跃，而当前的可能仍在运行。请改为在其主机上停止它：',
       ),
       command: harmless('hbase-daemon.sh stop master'),
@@ -195,7 +195,7 @@ function warningsOf(root: string): Warning[] {
       at: at('running'),
       tone: 'danger',
       text: say(
-        'All region servers stop without this znode. To stop HBase:',
+        'Without this znode, all region servers stop. To stop HBase:',
         '没有此 znode，所有 region server 都会停止。要停止 HBase：',
       ),
       command: harmless('stop-hbase.sh'),
@@ -204,13 +204,13 @@ function warningsOf(root: string): Warning[] {
       at: at('replication/**'),
       tone: 'danger',
       text: say(
-        'What was not sent to other clusters yet is lost there without these znodes. To end replication, in the HBase shell:',
+        'Without these znodes, pending edits never reach the other clusters. To stop replication, run in the HBase shell:',
         '没有这些 znode，尚未发送到其他集群的数据会在那里丢失。要结束复制，请在 HBase shell 中执行：',
       ),
       command: destructive(
         "remove_peer 'ID'",
         say(
-          'Edits that were not sent to the peer yet never reach it.',
+          'Pending edits never reach the peer.',
           '尚未发送到该 peer 的修改将永远不会到达。',
         ),
       ),

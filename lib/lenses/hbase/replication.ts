@@ -96,11 +96,11 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
       kind: 'unclaimed',
       tone: 'warn',
       is: say(
-        `Nobody took over the replication queue of ${shorten(hostOf(first.server))}, which is gone. ${counted(logs, 'log waits', 'logs wait')}`,
+        `No server took over the replication queue of ${shorten(hostOf(first.server))}, which is down. ${counted(logs, 'log is pending', 'logs are pending')}`,
         `已离开的 ${shorten(hostOf(first.server))} 的复制队列无人接管，有 ${figure(logs).zh} 个日志等待`,
       ),
       next: say(
-        'Other region servers take it over within minutes. If they do not, restart one of them. This lists all queues:',
+        'Other region servers take it over within minutes. If they do not, restart one of them. To list all queues:',
         '其他 region server 会在几分钟内接管。如果没有，请重启其中一个。此命令列出所有队列：',
       ),
       since: null,
@@ -119,7 +119,7 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         kind: `peer ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${shorten(peer.id)} is disabled, and ${counted(logs, 'log waits', 'logs wait')}`,
+          `Replication to the peer ${shorten(peer.id)} is disabled, and ${counted(logs, 'log is pending', 'logs are pending')}`,
           `到 peer ${shorten(peer.id)} 的复制已禁用，有 ${figure(logs).zh} 个日志等待`,
         ),
         next: say(
@@ -136,7 +136,7 @@ export function replicationFindings({ peers, queues }: Replication): Finding[] {
         kind: `lag ${peer.id}`,
         tone: 'warn',
         is: say(
-          `Replication to the peer ${shorten(peer.id)} is late: ${counted(logs, 'log waits', 'logs wait')}`,
+          `Replication to the peer ${shorten(peer.id)} is lagging: ${counted(logs, 'log is pending', 'logs are pending')}`,
           `到 peer ${shorten(peer.id)} 的复制滞后：有 ${figure(logs).zh} 个日志等待`,
         ),
         next: say(
@@ -160,7 +160,7 @@ export function replicationTable({ queues }: Replication): Report['tables'][numb
     columns: [
       say('Queue', '队列'),
       say('Region server', 'Region server'),
-      say('Logs that wait', '等待的日志'),
+      say('Pending logs', '等待的日志'),
     ],
     total: queues.length,
     rows: sorted

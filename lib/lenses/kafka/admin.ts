@@ -41,11 +41,11 @@ export function controllerFindings(root: string, { since, kraft }: Controller): 
         kind: 'kraft',
         tone: 'note',
         is: say(
-          `This Kafka cluster moves to KRaft: controller ${kraft} is in charge`,
+          `This Kafka cluster is migrating to KRaft: controller ${kraft} is active`,
           `此 Kafka 集群正在迁移到 KRaft：由 controller ${kraft} 负责`,
         ),
         next: say(
-          'Change nothing of it in ZooKeeper. This shows the state of the controllers:',
+          'Do not change its znodes. To show the state of the controllers:',
           '不要在 ZooKeeper 中修改它。此命令显示 controller 的状态：',
         ),
         since: null,
@@ -60,8 +60,8 @@ export function controllerFindings(root: string, { since, kraft }: Controller): 
       tone: 'danger',
       is: say('Kafka has no controller', 'Kafka 没有 controller'),
       next: say(
-        'Leaders of partitions do not change until a broker becomes controller. Check that brokers run, and read their controller.log.',
-        '在某个 broker 成为 controller 之前，分区的 leader 不会变化。请检查 broker 是否运行，并查看其 controller.log。',
+        'Partition leaders cannot change until a broker becomes controller. Check that the brokers are running, and read their controller.log.',
+        '在某个 broker 成为 controller 之前，分区的 Leader 不会变化。请检查 broker 是否运行，并查看其 controller.log。',
       ),
       since: null,
       command: null,
@@ -89,9 +89,9 @@ export async function deletionFindings(
     {
       kind: 'deletion',
       tone: reader.now - since < deletionMs ? 'note' : 'warn',
-      is: say(`Topics wait to be deleted: ${shown.en}`, `等待删除的 topic：${shown.zh}`),
+      is: say(`Topics are pending deletion: ${shown.en}`, `等待删除的 topic：${shown.zh}`),
       next: say(
-        'Kafka deletes a topic when all brokers with its replicas run. Start those that are missing.',
+        'Kafka deletes a topic only when all brokers with its replicas are running. Start the missing brokers.',
         '只有拥有其副本的 broker 全部运行时，Kafka 才会删除 topic。请启动缺少的 broker。',
       ),
       since,
@@ -115,7 +115,7 @@ export async function diskFindings(reader: LensReader, root: string): Promise<Fi
       tone: 'danger',
       is: say(`Broker ${broker} reports a failed disk`, `Broker ${broker} 报告磁盘故障`),
       next: say(
-        'Replicas on this disk are offline. Replace it, and restart the broker. This shows the directories:',
+        'Replicas on this disk are offline. Replace it, and restart the broker. To show the log directories:',
         '此磁盘上的副本已离线。请更换磁盘并重启 broker。此命令显示目录：',
       ),
       since: createdAt(znode.stat),
@@ -139,7 +139,7 @@ export async function oldRequests(reader: LensReader, root: string): Promise<Fin
       {
         kind: name,
         tone: 'warn',
-        is: say(`The request ${name} is not finished`, `请求 ${name} 尚未完成`),
+        is: say(`The request ${name} has not finished`, `请求 ${name} 尚未完成`),
         next: say(
           'A broker that it names may be down. The controller deletes the request when it is done.',
           '其中的某个 broker 可能已停止。完成后 controller 会删除该请求。',

@@ -50,24 +50,24 @@ function offline({ brokers, partitions, address, isMigrating }: Cluster): Findin
       tone: 'danger',
       is: say(
         `${counted(found.length, 'partition has', 'partitions have')} no leader: ${names.en}`,
-        `${figure(found.length).zh} 个分区没有 leader：${names.zh}`,
+        `${figure(found.length).zh} 个分区没有 Leader：${names.zh}`,
       ),
       next:
         wanted.length > 0
           ? say(
-              `Nobody can write or read there. Start broker ${start.en}, which has the newest data. Only if it is gone for good, elect another replica:`,
-              `这些分区无法读写。请启动拥有最新数据的 broker ${start.zh}。仅当它永久丢失时，才选举其他副本：`,
+              `Kafka clients cannot produce to or consume from an offline partition. Start broker ${start.en}, which has the newest data. Elect another replica only if that broker is permanently lost:`,
+              `Kafka 客户端无法读写这些分区。请启动拥有最新数据的 broker ${start.zh}。仅当它永久丢失时，才选举其他副本：`,
             )
           : say(
-              'Nobody can write or read there. Check the logs of the controller and of its brokers. This elects a leader:',
-              '这些分区无法读写。请查看 controller 和 broker 的日志。此命令选举 leader：',
+              'Kafka clients cannot produce to or consume from an offline partition. Check the controller and broker logs. To elect a leader:',
+              'Kafka 客户端无法读写这些分区。请查看 controller 和 broker 的日志。此命令选举 Leader：',
             ),
       since: brokers.length === 0 ? null : oldest(found),
       command:
         wanted.length > 0
           ? destructive(
               elect('unclean'),
-              say('Messages that the elected replica lacks are lost.', '当选副本缺少的消息将会丢失。'),
+              say('An unclean election can lose messages.', 'Unclean 选举可能丢失消息。'),
             )
           : harmless(elect('preferred')),
       path: worst.path,
@@ -91,7 +91,7 @@ function underReplicated({ partitions, address }: Cluster): Finding[] {
         `${figure(below.length).zh} 个分区的同步副本少于 min.insync.replicas：${listSome(below.map(nameOf)).zh}`,
       ),
       next: say(
-        'Producers with acks=all cannot write there. Start the missing brokers. This lists the partitions:',
+        'Producers with acks=all cannot write to these partitions. Start the missing brokers. To list the partitions:',
         'acks=all 的生产者无法写入。请启动缺少的 broker。此命令列出这些分区：',
       ),
       since: oldest(below),
@@ -108,7 +108,7 @@ function underReplicated({ partitions, address }: Cluster): Finding[] {
         `${figure(atMinimum.length).zh} 个分区的同步副本仅剩 min.insync.replicas 个：${listSome(atMinimum.map(nameOf)).zh}`,
       ),
       next: say(
-        'If one more replica fails, producers with acks=all cannot write there. This lists the partitions:',
+        'If one more replica fails, producers with acks=all cannot write to these partitions. To list them:',
         '再失去一个副本，acks=all 的生产者就无法写入。此命令列出这些分区：',
       ),
       since: oldest(atMinimum),
@@ -125,7 +125,7 @@ function underReplicated({ partitions, address }: Cluster): Finding[] {
         `${figure(under.length).zh} 个分区副本不足：${listSome(under.map(nameOf)).zh}`,
       ),
       next: say(
-        'A broker is down or too slow to follow. This lists the partitions:',
+        'A broker is down or too slow to keep up. To list the partitions:',
         '有 broker 停止或跟不上。此命令列出这些分区：',
       ),
       since: oldest(under),
@@ -176,7 +176,7 @@ async function missing(reader: LensReader, cluster: Cluster): Promise<Finding[]>
       `Broker ${id} 未注册。它拥有 ${figure(replicas).zh} 个分区的副本`,
     ),
     next: say(
-      'Start it on its host. If it runs, its log says why it does not reach ZooKeeper.',
+      'Start it on its host. If it is running, its log shows why it cannot reach ZooKeeper.',
       '请在其主机上启动它。如果它正在运行，其日志会说明为何无法连接 ZooKeeper。',
     ),
     since,
@@ -198,8 +198,8 @@ function staleSessions(reader: LensReader, { brokers }: Cluster): Finding[] {
         `Broker ${id} 由一个没有连接的会话注册`,
       ),
       next: say(
-        'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. Sessions shows when that is.',
-        '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“会话”页面显示过期时间。',
+        'The broker stopped or lost its network. Until the session expires, a restarted broker cannot register. The Sessions page shows when it expires.',
+        '该 broker 已停止或失去网络。在会话过期前，重启的 broker 无法注册。“会话”页显示过期时间。',
       ),
       since: null,
       command: null,
@@ -224,9 +224,9 @@ function notPreferred({ brokers, partitions, address }: Cluster): Finding[] {
       tone: 'note',
       is: say(
         `${figure(moved.length).en} of ${counted(led.length, 'partition')} are not led by their preferred broker`,
-        `${figure(led.length).zh} 个分区中有 ${figure(moved.length).zh} 个的 leader 不是首选 broker`,
+        `${figure(led.length).zh} 个分区中有 ${figure(moved.length).zh} 个的 Leader 不是首选 broker`,
       ),
-      next: say('This moves the leaders back:', '此命令将 leader 移回：'),
+      next: say('To restore the preferred leaders:', '此命令将 Leader 移回：'),
       since: oldest(moved),
       command: harmless(
         shell`kafka-leader-election.sh --bootstrap-server ${address} --election-type preferred --all-topic-partitions`,
@@ -247,7 +247,7 @@ function reassignments({ topics, address }: Cluster): Finding[] {
       kind: 'reassignment',
       tone: 'note',
       is: say(`Partitions of ${names.en} are being reassigned`, `正在重新分配 ${names.zh} 的分区`),
-      next: say('This shows what is left:', '此命令显示剩余部分：'),
+      next: say('To show the progress:', '此命令显示剩余部分：'),
       since: moving.reduce((least, { changedAt }) => Math.min(least, changedAt), Infinity),
       command: harmless(shell`kafka-reassign-partitions.sh --bootstrap-server ${address} --list`),
       path: moving[0]!.path,

@@ -34,10 +34,10 @@ function tooManyTopics(root: string, total: number, address: string): Finding {
     kind: 'topics',
     tone: 'note',
     is: say(
-      `Kafka has ${figure(total).en} topics. The console does not list so many, so it did not check their partitions`,
+      `Kafka has ${figure(total).en} topics. That is too many to list, so their partitions were not checked`,
       `Kafka 有 ${figure(total).zh} 个 topic。控制台不会列出这么多，因此未检查其分区`,
     ),
-    next: say('Kafka lists partitions with a problem:', 'Kafka 可以列出有问题的分区：'),
+    next: say('To list partitions with a problem:', 'Kafka 可以列出有问题的分区：'),
     since: null,
     command: harmless(
       shell`kafka-topics.sh --bootstrap-server ${address} --describe --unavailable-partitions`,
@@ -98,7 +98,7 @@ function partitionTable(partitions: readonly Partition[]): Table {
       say('Leader', 'Leader'),
       say('In sync', '同步中'),
       say('Replicas', '副本'),
-      say('Changed', '更改时间'),
+      say('Changed', '变更时间'),
     ],
     total: found.length,
     rows: found
@@ -126,7 +126,7 @@ function migrationFacts({ root, brokers: { length } }: Cluster, { kraft, isCopie
   return [
     {
       name: 'migration',
-      label: say('Move to KRaft', '迁移到 KRaft'),
+      label: say('KRaft migration', '迁移到 KRaft'),
       value,
       path: joinPath(root, 'migration'),
     },
@@ -174,7 +174,7 @@ function factsOf(cluster: Cluster, controller: Controller, topics: number, parti
     { name: 'partitions', label: say('Partitions', '分区'), value: `${figure(partitions).en}${ofAll}` },
     {
       name: 'offline',
-      label: say('Without a leader', '没有 leader'),
+      label: say('Without a leader', '没有 Leader'),
       value: figure(cluster.partitions.filter(isOffline).length),
     },
     {

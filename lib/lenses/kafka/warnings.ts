@@ -10,7 +10,7 @@ function kraftWarning(root: string, kraft: number): Warning {
     at: `${root === '/' ? '' : root}/**`,
     tone: 'danger',
     text: say(
-      `The KRaft controller ${kraft} is in charge of this Kafka cluster. It overwrites changes here or stops at them.`,
+      `The KRaft controller ${kraft} is in charge of this Kafka cluster. It overwrites changes made here, or fails because of them.`,
       `此 Kafka 集群由 KRaft controller ${kraft} 负责。它会覆盖此处的更改，或因其而停止。`,
     ),
     command: null,
@@ -24,8 +24,8 @@ function brokerWarnings({ brokers, partitions }: Cluster): Warning[] {
       at: path,
       tone: 'danger',
       text: say(
-        `Broker ${id} is running. Without this znode, Kafka regards it as dead: ${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again before a restart. To stop it, run on its host:`,
-        `Broker ${id} 正在运行。没有此 znode，Kafka 会认为它已死亡：${figure(leads).zh} 个分区会更换或失去 leader，且该 broker 重启前不会再次注册。要停止它，请在其主机上执行：`,
+        `Broker ${id} is running. Without this znode, Kafka treats it as dead: ${counted(leads, 'partition gets', 'partitions get')} another leader or none, and the broker does not register again until it restarts. To stop it, run on its host:`,
+        `Broker ${id} 正在运行。没有此 znode，Kafka 会认为它已下线：${figure(leads).zh} 个分区会更换或失去 Leader，且该 broker 重启前不会再次注册。要停止它，请在其主机上执行：`,
       ),
       command: harmless('kafka-server-stop.sh'),
     };
@@ -80,8 +80,8 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
       at: at('brokers/topics/**'),
       tone: 'danger',
       text: say(
-        'Kafka keeps replicas and leaders of its topics here. A deletion leaves the data on the brokers and breaks the topic. Delete a topic with:',
-        'Kafka 在此保存 topic 的副本和 leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
+        'Kafka stores each topic’s replicas and leaders here. Deleting them breaks the topic and leaves its data on the brokers. To delete a topic:',
+        'Kafka 在此保存 topic 的副本和 Leader。删除会把数据留在 broker 上并损坏 topic。请用以下命令删除 topic：',
       ),
       command: deleteTopic(address, topic),
       commandAt: (path) => deleteTopic(address, namesBelow(at('brokers/topics'), path)[0] ?? topic),
@@ -90,7 +90,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
       at: at('config/**'),
       tone: 'warn',
       text: say(
-        'Brokers notice a change here only if Kafka’s tool makes it:',
+        'Brokers only notice changes that are made with Kafka’s own tool:',
         '只有通过 Kafka 的工具更改，broker 才会注意到：',
       ),
       command: alterConfig(address, 'topics', topic),
@@ -100,7 +100,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
       at: at('kafka-acl/**'),
       tone: 'danger',
       text: say(
-        'These are the permissions of Kafka’s users. Change them with Kafka’s tool. This lists them:',
+        'These are Kafka’s ACLs. Change them with Kafka’s own tool. To list them:',
         '这些是 Kafka 用户的权限。请用 Kafka 的工具更改。此命令列出它们：',
       ),
       command: harmless(shell`kafka-acls.sh --bootstrap-server ${address} --list`),
@@ -109,7 +109,7 @@ export function warningsOf(cluster: Cluster, { id, kraft }: Controller): Warning
       at: at('controller_epoch'),
       tone: 'danger',
       text: say(
-        'Brokers refuse a controller with a lower epoch. With a wrong number here, the cluster has no controller.',
+        'Brokers reject a controller with a lower epoch. A wrong number here leaves the cluster without a controller.',
         'Broker 会拒绝 epoch 更低的 controller。此处数字错误会使集群没有 controller。',
       ),
       command: null,

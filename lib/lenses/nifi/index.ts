@@ -57,7 +57,7 @@ function findingsOf(
             tone: 'danger',
             is: say(`NiFi has no ${role}`, `NiFi 没有 ${role}`),
             next: say(
-              'No node takes part in the election. Start NiFi on its nodes:',
+              'No node is taking part in the election. Start NiFi on its nodes:',
               '没有节点参与选举。请在各节点上启动 NiFi：',
             ),
             since: null,
@@ -73,10 +73,10 @@ function findingsOf(
     leaderless.push({
       kind: 'elections',
       tone: 'warn',
-      is: say('No node of NiFi takes part in an election here', '没有 NiFi 节点在此参与选举'),
+      is: say('No NiFi node is taking part in an election here', '没有 NiFi 节点在此参与选举'),
       next: say(
         'Unless NiFi elects its leaders elsewhere, all nodes are down. Start NiFi on them:',
-        '除非 NiFi 在别处选举 leader，否则所有节点都已停止。请在各节点上启动 NiFi：',
+        '除非 NiFi 在别处选举 Leader，否则所有节点都已停止。请在各节点上启动 NiFi：',
       ),
       since: null,
       command: harmless('bin/nifi.sh start'),
@@ -90,11 +90,11 @@ function findingsOf(
       kind: `state ${znode.path}`,
       tone: 'warn',
       is: say(
-        `The state of a component of NiFi has ${bytes(znode.data.length)}`,
+        `The state of a NiFi component is ${bytes(znode.data.length)}`,
         `NiFi 某组件的状态有 ${bytes(znode.data.length)}`,
       ),
       next: say(
-        'Above 1 MB, NiFi cannot store it. Stop the processor, and clear its state in the menu View state.',
+        'Above 1 MB, NiFi cannot store it. Stop the processor, and clear its state under View state.',
         '超过 1 MB 后 NiFi 无法保存它。请停止该处理器，并在 View state 菜单中清除其状态。',
       ),
       since: changedAt(znode.stat),
@@ -152,8 +152,8 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
     tables: [
       {
         name: 'components',
-        label: say('State of components', '组件状态'),
-        columns: [say('Component', '组件'), say('State', '状态'), say('Changed', '更改时间')],
+        label: say('Component state', '组件状态'),
+        columns: [say('Component', '组件'), say('State', '状态'), say('Changed', '变更时间')],
         total: count?.numChildren ?? 0,
         rows: await componentRows(reader, components ?? []),
       },
@@ -172,8 +172,8 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
         at: joinPath(root, 'leaders/**'),
         tone: 'warn',
         text: say(
-          'NiFi elects another leader without this znode.',
-          '没有此 znode，NiFi 会选举另一个 leader。',
+          'Without this znode, NiFi elects another leader.',
+          '没有此 znode，NiFi 会选举另一个 Leader。',
         ),
         command: null,
       },

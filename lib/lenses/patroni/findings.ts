@@ -39,18 +39,18 @@ export function leaderless({ root, scope, members }: Cluster): Finding {
     kind: 'leader',
     tone: 'danger',
     is: isEmpty
-      ? say(`No member of ${scope} runs`, `${scope} 没有正在运行的成员`)
+      ? say(`No member of ${scope} is running`, `${scope} 没有正在运行的成员`)
       : say(
-          `${scope} has no leader, so nobody can write to the database`,
-          `${scope} 没有 leader，数据库无法写入`,
+          `${scope} has no leader, so the database accepts no writes`,
+          `${scope} 没有 Leader，数据库无法写入`,
         ),
     next: isEmpty
       ? say(
           'Start Patroni on the members, the last leader first.',
-          '请在各成员上启动 Patroni，先启动最后的 leader。',
+          '请在各成员上启动 Patroni，先启动最后的 Leader。',
         )
       : say(
-          'Patroni elects one by itself if a member is healthy and its data is new enough. Read the logs of Patroni, or choose a member:',
+          'Patroni elects one automatically if a member is healthy and its data is recent enough. Read Patroni’s logs, or choose a member:',
           '如果有成员健康且数据足够新，Patroni 会自动选举。请查看 Patroni 的日志，或选择一个成员：',
         ),
     since: null,
@@ -59,7 +59,7 @@ export function leaderless({ root, scope, members }: Cluster): Finding {
           'systemctl start patroni',
           say(
             'If a member with older data starts first, it can become leader, and the last commits are lost.',
-            '如果数据较旧的成员先启动，它可能成为 leader，最后的提交将会丢失。',
+            '如果数据较旧的成员先启动，它可能成为 Leader，最后的提交将会丢失。',
           ),
         )
       : destructive(
@@ -95,7 +95,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}：${name} 的状态为“${shorten(member.state)}”`,
       ),
       next: say(
-        'Read the log of PostgreSQL there. This starts it again:',
+        'Read the PostgreSQL log there. To start it again:',
         '请查看那里的 PostgreSQL 日志。此命令重新启动它：',
       ),
       command: harmless(shell`patronictl restart ${scope} ${member.name}`),
@@ -109,7 +109,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
         `${scope}: ${name} needs a restart to use new settings`,
         `${scope}：${name} 需要重启才能使用新设置`,
       ),
-      next: say('This restarts it:', '此命令重启它：'),
+      next: say('To restart it:', '此命令重启它：'),
       command: harmless(shell`patronictl restart ${scope} ${member.name}`),
       ...common,
     });
@@ -130,7 +130,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
       tone: 'warn',
       is: say(
         `${scope}: ${name} is on timeline ${member.timeline}, the leader on ${timeline}`,
-        `${scope}：${name} 位于时间线 ${member.timeline}，leader 位于 ${timeline}`,
+        `${scope}：${name} 位于时间线 ${member.timeline}，Leader 位于 ${timeline}`,
       ),
       next: say('If it does not follow soon, reinitialize it:', '如果它不能很快跟上，请重新初始化它：'),
       command: rebuild,
@@ -142,7 +142,7 @@ export function memberFindings(cluster: Cluster, member: Member): Finding[] {
       tone: 'warn',
       is: say(
         `${scope}: ${name} is ${bytes(lag)} behind, too far to become leader (maximum_lag_on_failover is ${bytes(lagMax)})`,
-        `${scope}：${name} 落后 ${bytes(lag)}，无法成为 leader（maximum_lag_on_failover 为 ${bytes(lagMax)}）`,
+        `${scope}：${name} 落后 ${bytes(lag)}，无法成为 Leader（maximum_lag_on_failover 为 ${bytes(lagMax)}）`,
       ),
       next: say(
         'Check its disk, its network and long queries. If it does not catch up, reinitialize it:',
@@ -178,7 +178,7 @@ export async function missingMembers(
         'systemctl start patroni',
         say(
           'If the member was the leader, Patroni may rewind it and discard commits that only it has. Copy its data directory first.',
-          '如果该成员曾是 leader，Patroni 可能会回退它，并丢弃只有它才有的提交。请先复制其数据目录。',
+          '如果该成员曾是 Leader，Patroni 可能会回退它，并丢弃只有它才有的提交。请先复制其数据目录。',
         ),
       ),
       path: joinPath(root, 'members'),
@@ -201,7 +201,7 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
       kind: 'pause',
       tone: 'warn',
       is: say(
-        `Patroni is paused for ${scope}: no failover happens by itself`,
+        `Patroni is paused for ${scope}: automatic failover is disabled`,
         `${scope} 的 Patroni 已暂停：不会自动故障转移`,
       ),
       next: say('When the maintenance is over, resume it:', '维护结束后，请恢复它：'),
@@ -237,7 +237,7 @@ export async function modeFindings(reader: LensReader, cluster: Cluster): Promis
         `${scope}: a switchover is scheduled for ${shorten(planned)}`,
         `${scope}：已计划在 ${shorten(planned)} 切换`,
       ),
-      next: say('This cancels it:', '此命令取消它：'),
+      next: say('To cancel it:', '此命令取消它：'),
       since: failover === null ? null : changedAt(failover.stat),
       command: harmless(shell`patronictl flush ${scope} switchover`),
       path: joinPath(root, 'failover'),
@@ -254,12 +254,12 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
       tone: hasLeader ? 'warn' : 'danger',
       text: hasLeader
         ? say(
-            `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data folder can create a new, empty database.`,
-            `${shorten(leader)} 是 ${scope} 的 leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,
+            `${shorten(leader)} leads ${scope} and writes this znode again. If it stops before that, a member with an empty data directory can create a new, empty database.`,
+            `${shorten(leader)} 是 ${scope} 的 Leader，会重新写入此 znode。如果它在此之前停止，数据目录为空的成员可能会创建一个新的空数据库。`,
           )
         : say(
-            `${scope} has no leader now. Without this znode, a member with an empty data folder creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,
-            `${scope} 目前没有 leader。没有此 znode，数据目录为空的成员会创建一个新的空数据库，而拥有旧数据的成员将拒绝启动（“system ID mismatch”）。`,
+            `${scope} has no leader now. Without this znode, a member with an empty data directory creates a new, empty database, and members with the old data refuse to start (“system ID mismatch”).`,
+            `${scope} 目前没有 Leader。没有此 znode，数据目录为空的成员会创建一个新的空数据库，而拥有旧数据的成员将拒绝启动（“system ID mismatch”）。`,
           ),
       command: null,
     },
@@ -268,7 +268,7 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
       tone: 'danger',
       text: say(
         `The leader of ${scope} steps down or takes this lock again, and a failover can follow. To move the leader:`,
-        `${scope} 的 leader 会降级或重新获取此锁，随后可能发生故障转移。要更换 leader：`,
+        `${scope} 的 Leader 会降级或重新获取此锁，随后可能发生故障转移。要更换 Leader：`,
       ),
       command: harmless(shell`patronictl switchover ${scope}`),
     },
@@ -285,8 +285,8 @@ export function warningsOf({ root, scope, leader }: Cluster): Warning[] {
       at: `${root}/**`,
       tone: 'danger',
       text: say(
-        `Patroni keeps the state of ${scope} here, and needs it to agree on a leader. To remove a cluster that is stopped for good:`,
-        `Patroni 在此保存 ${scope} 的状态，并依靠它确定 leader。要移除永久停用的集群：`,
+        `Patroni keeps the state of ${scope} here, and needs it to agree on a leader. To remove a cluster that is permanently stopped:`,
+        `Patroni 在此保存 ${scope} 的状态，并依靠它确定 Leader。要移除永久停用的集群：`,
       ),
       command: destructive(
         shell`patronictl remove ${scope}`,

@@ -144,7 +144,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       },
       {
         name: 'failovers',
-        label: say('Changes of the leader', 'Leader 更换次数'),
+        label: say('Leader changes', 'Leader 更换次数'),
         value: String(failovers.length),
         path: joinPath(root, 'history'),
       },

@@ -35,7 +35,7 @@ async function findingsOf(
     findings.push({
       kind: 'brokers',
       tone: 'danger',
-      is: say('No Pulsar broker runs', '没有正在运行的 Pulsar broker'),
+      is: say('No Pulsar broker is running', '没有正在运行的 Pulsar broker'),
       next: say('Start the brokers:', '请启动 broker：'),
       since: null,
       command: harmless('bin/pulsar-daemon start broker'),
@@ -47,8 +47,8 @@ async function findingsOf(
       kind: 'leader',
       tone: 'warn',
       is: say(
-        'No Pulsar broker leads, so load is not balanced',
-        '没有 Pulsar broker 担任 leader，负载不会均衡',
+        'Pulsar has no leader broker, so load is not balanced',
+        '没有 Pulsar broker 担任 Leader，负载不会均衡',
       ),
       next: say(
         'The brokers elect one within seconds. If they do not, read their logs.',
@@ -64,7 +64,7 @@ async function findingsOf(
       kind: 'policies',
       tone: 'warn',
       is: say(
-        'Policies of Pulsar cannot be changed: the flag policies-readonly is set',
+        'Pulsar policies cannot be changed: the policies-readonly flag is set',
         '无法更改 Pulsar 的策略：已设置标志 policies-readonly',
       ),
       next: say('If maintenance is over, delete this znode.', '如果维护已结束，请删除此 znode。'),
@@ -141,7 +141,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
         at: joinPath(root, 'managed-ledgers/**'),
         tone: 'danger',
         text: say(
-          'This says where the messages of topics are. Without it, they are lost. To delete a topic:',
+          'Pulsar records where each topic’s messages are stored here. Without this znode, they are lost. To delete a topic:',
           '这里记录 topic 的消息位置。没有它，消息会丢失。要删除 topic：',
         ),
         command: deleteTopic('TOPIC'),
@@ -151,7 +151,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
         at: joinPath(root, `${name}/**`),
         tone: 'danger' as const,
         text: say(
-          'Pulsar’s brokers use this znode. Change policies with Pulsar’s tool. This shows them:',
+          'Pulsar’s brokers use this znode. Change policies with Pulsar’s own tool. To show them:',
           'Pulsar 的 broker 使用此 znode。请用 Pulsar 的工具更改策略。此命令显示它们：',
         ),
         command: harmless('bin/pulsar-admin namespaces policies NAMESPACE'),

@@ -47,7 +47,7 @@ async function leaderless(
   const live = shard.replicas.filter(({ isLive }) => isLive);
   const hosts = [...new Set(shard.replicas.filter(({ isLive }) => !isLive).map(({ node }) => hostOf(node)))];
   const down =
-    hosts.length > 0 ? listSome(hosts) : say('the node of the last leader', '最后的 leader 所在节点');
+    hosts.length > 0 ? listSome(hosts) : say('the node of the last leader', '最后的 Leader 所在节点');
   const name = shorten(`${shard.collection}/${shard.name}`);
   const force = curl(
     `${api}/admin/collections?action=FORCELEADER&collection=${encodeURIComponent(shard.collection)}&shard=${encodeURIComponent(shard.name)}`,
@@ -57,7 +57,7 @@ async function leaderless(
   const refusal = shard.replicas.some(({ isLeader, state }) => isLeader && state === 'active')
     ? say(
         ' (Solr refuses this while the dead replica is still marked as leader)',
-        '（只要已停止的副本仍被标记为 leader，Solr 就会拒绝此命令）',
+        '（只要已停止的副本仍被标记为 Leader，Solr 就会拒绝此命令）',
       )
     : say('', '');
   return {
@@ -65,14 +65,14 @@ async function leaderless(
     tone: 'danger',
     is: isStuck
       ? say(
-          `The shard ${name} has no leader: no replica that runs has the newest data`,
-          `分片 ${name} 没有 leader：正在运行的副本都没有最新数据`,
+          `The shard ${name} has no leader: no running replica has the newest data`,
+          `分片 ${name} 没有 Leader：正在运行的副本都没有最新数据`,
         )
-      : say(`The shard ${name} has no leader`, `分片 ${name} 没有 leader`),
+      : say(`The shard ${name} has no leader`, `分片 ${name} 没有 Leader`),
     next: isStuck
       ? say(
-          `Start Solr on ${down.en} now. ${sameZooKeeper.en} After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, and documents that it lacks are lost. Only if none does and the node is gone for good, force it${refusal.en}:`,
-          `请立即在 ${down.zh} 上启动 Solr。${sameZooKeeper.zh}超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
+          `Start Solr on ${down.en} now. ${sameZooKeeper.en} After leaderVoteWait (3 minutes by default), a replica with older data may take the lead, which loses the newer documents. Force an election only if none does and the node is permanently lost${refusal.en}:`,
+          `请立即在 ${down.zh} 上启动 Solr。${sameZooKeeper.zh}超过 leaderVoteWait（默认 3 分钟）后，数据较旧的副本可能成为 Leader，其缺少的文档将会丢失。仅当没有副本接任且该节点永久丢失时，才强制选举${refusal.zh}：`,
         )
       : live.length === 0
         ? say(
@@ -89,7 +89,7 @@ async function leaderless(
         ? null
         : destructive(
             force,
-            say('Documents that the new leader lacks are lost.', '新 leader 缺少的文档将会丢失。'),
+            say('Documents that the new leader does not have are lost.', '新 Leader 缺少的文档将会丢失。'),
           ),
     path: joinPath(root, `collections/${shard.collection}/leaders`),
     isBrief: true,
@@ -113,7 +113,7 @@ function nodeFindings(root: string, entries: readonly ShardReplica[]): Finding[]
       `节点 ${shorten(hostOf(node))} 不在线。它有 ${figure(replicas).zh} 个副本`,
     ),
     next: say(
-      `Check whether Solr runs there and reaches ZooKeeper. ${sameZooKeeper.en}`,
+      `Check that Solr is running there and can reach ZooKeeper. ${sameZooKeeper.en}`,
       `请检查那里的 Solr 是否在运行，以及能否连接 ZooKeeper。${sameZooKeeper.zh}`,
     ),
     since: null,
@@ -137,10 +137,10 @@ function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
         `${shorten(hostOf(replica.node))} 上的副本 ${name} 状态为“${shorten(state)}”`,
       ),
       next: isRecovering
-        ? say('It copies what it lacks from the leader.', '它正在从 leader 复制缺少的数据。')
+        ? say('It is fetching the missing data from the leader.', '它正在从 Leader 复制缺少的数据。')
         : say(
-            'Read the log of Solr there. This makes it copy from the leader again:',
-            '请查看那里的 Solr 日志。此命令让它重新从 leader 复制：',
+            'Read the Solr log there. To make it copy from the leader again:',
+            '请查看那里的 Solr 日志。此命令让它重新从 Leader 复制：',
           ),
       since: null,
       command: isRecovering
@@ -149,7 +149,7 @@ function replicaFindings(entries: readonly ShardReplica[]): Finding[] {
             curl(`${url}/admin/cores?action=REQUESTRECOVERY&core=${encodeURIComponent(core)}`),
             say(
               'The leader’s index can replace this one. Documents that only this replica has are lost.',
-              'leader 的索引可能会替换此索引。只有此副本才有的文档将会丢失。',
+              'Leader 的索引可能会替换此索引。只有此副本才有的文档将会丢失。',
             ),
           ),
       path: shard.path,
@@ -171,7 +171,7 @@ async function overseerFindings(reader: LensReader, root: string): Promise<Findi
       tone: 'warn',
       is: say('Solr has no overseer, so collections cannot be changed', 'Solr 没有 overseer，无法更改集合'),
       next: say(
-        'Check that Solr runs, and read the logs of its nodes.',
+        'Check that Solr is running, and read the logs of its nodes.',
         '请检查 Solr 是否运行，并查看各节点的日志。',
       ),
       since: null,
@@ -184,11 +184,11 @@ async function overseerFindings(reader: LensReader, root: string): Promise<Findi
       kind: 'queue',
       tone: 'danger',
       is: say(
-        `${figure(waiting).en} messages wait for Solr’s overseer`,
+        `${figure(waiting).en} messages are waiting for Solr’s overseer`,
         `${figure(waiting).zh} 条消息在等待 Solr 的 overseer`,
       ),
       next: say(
-        'Changes of replicas and collections wait behind them. Restart the node of the overseer; another one takes over.',
+        'Changes to replicas and collections are queued behind them. Restart the overseer’s node, so that another one takes over.',
         '副本和集合的更改在其后等待。请重启 overseer 所在节点，其他节点会接管。',
       ),
       since: null,
@@ -228,7 +228,7 @@ async function collectionFindings(
         kind: `size ${one.name}`,
         tone: 'warn',
         is: say(
-          `The state of ${shorten(one.name)} has ${bytes(one.bytes)}`,
+          `The state of ${shorten(one.name)} is ${bytes(one.bytes)}`,
           `${shorten(one.name)} 的状态有 ${bytes(one.bytes)}`,
         ),
         next: say(
@@ -287,8 +287,8 @@ function warningsOf(root: string, api: string): Warning[] {
       at: at('live_nodes/*'),
       tone: 'danger',
       text: say(
-        'Solr regards this node as dead without its znode, and moves its leaders. The node does not register again before a restart. To stop it, run there:',
-        '没有此 znode，Solr 会认为该节点已死亡并移走其 leader。该节点重启前不会再次注册。要停止它，请在那里执行：',
+        'Without this znode, Solr treats the node as dead and moves its leaders. The node does not register again until it restarts. To stop it, run on its host:',
+        '没有此 znode，Solr 会认为该节点已下线并移走其 Leader。该节点重启前不会再次注册。要停止它，请在那里执行：',
       ),
       command: harmless('bin/solr stop -p PORT'),
     },
@@ -312,7 +312,7 @@ function warningsOf(root: string, api: string): Warning[] {
       (path): Warning => ({
         at: at(path),
         tone: 'danger',
-        text: say('All nodes of Solr use this znode.', 'Solr 的所有节点都使用此 znode。'),
+        text: say('All Solr nodes use this znode.', 'Solr 的所有节点都使用此 znode。'),
         command: null,
       }),
     ),
@@ -364,7 +364,7 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       },
       {
         name: 'leaderless',
-        label: say('Shards without a leader', '没有 leader 的分片'),
+        label: say('Shards without a leader', '没有 Leader 的分片'),
         value: String(noLeader.size),
       },
     ],

@@ -78,18 +78,18 @@ const linesWith = (kind: Problem['kind'], text: string): Promise<Line[]> =>
 test('a large value that is read all the time is named with its reader', async () => {
   for (const { english, chinese } of await linesWith('heavyReads', hosts.reader)) {
     expect(english).toMatch(
-      /^\/reports\/all has 977 KiB, and 127\.0\.0\.61 reads it \d+ times a second \(\d[\d.]* MiB\/s\)\. /,
+      /^\/reports\/all is 977 KiB, and 127\.0\.0\.61 reads it \d+ times a second \(\d[\d.]* MiB\/s\)\. /,
     );
     expect(chinese).toMatch(/^\/reports\/all 大小为 977 KiB，127\.0\.0\.61 每秒读取 \d+ 次（/);
   }
   for (const { english } of await linesWith('answerNearLimit', hosts.reader))
-    expect(english).toContain('This is at /reports/all. 127.0.0.61 reads it');
+    expect(english).toContain('The znode is /reports/all. 127.0.0.61 reads it');
 });
 
 test('a client that opens and closes sessions is named', async () => {
   for (const { english, chinese } of await linesWith('passingSessions', hosts.passer)) {
     expect(english).toMatch(
-      /^127\.0\.0\.62 opens and closes \d+ sessions a second at 127\.0\.0\.1:\d+\. Each is two writes\./,
+      /^127\.0\.0\.62 opens and closes \d+ sessions a second at 127\.0\.0\.1:\d+\. Each session costs two writes\./,
     );
     expect(chinese).toMatch(/^127\.0\.0\.62 在 127\.0\.0\.1:\d+ 每秒打开并关闭 \d+ 个会话。/);
   }
@@ -98,7 +98,7 @@ test('a client that opens and closes sessions is named', async () => {
 test('a client whose connection breaks again and again is named', async () => {
   for (const { english, chinese } of await linesWith('breakingConnections', hosts.breaker)) {
     expect(english).toMatch(
-      /^127\.0\.0\.63 loses its connection again and again: \d+ times in the last minute\. /,
+      /^127\.0\.0\.63 keeps losing its connection: \d+ times in the last minute\. /,
     );
     expect(english).toContain('A request larger than the members’ jute.maxbuffer is a common cause');
     expect(chinese).toMatch(/^127\.0\.0\.63 的连接反复中断：最近一分钟内 \d+ 次。/);
@@ -120,7 +120,7 @@ test('a large value that is read once is named', async () => {
   await client.read('/archive/2025/all');
   const { english } = await lineWith('shop', 'answerNearLimit', '/archive/2025/all');
   expect(english).toMatch(
-    /^An answer has 1,006 KiB, and clients accept at most 1,024 KiB by default\. This is at /,
+    /^A response is 1,006 KiB, and clients accept at most 1,024 KiB by default\. The znode is /,
   );
   await client.close();
 });
@@ -135,10 +135,10 @@ test('a subtree that grows by thousands of znodes is named with its writer', asy
   const { english, chinese, problem } = await lineWith('shop', 'newZnodes', hosts.importer);
   expect(problem.tone).toBe('note');
   expect(english).toMatch(
-    /^Many new znodes: [\d,]+ instead of \d+\. About [\d,]+ new znodes are below \/import\. 127\.0\.0\.60:\d+ (probably )?writes there\./,
+    /^Znodes grew quickly from \d+ to [\d,]+\. About [\d,]+ new znodes are below \/import\. 127\.0\.0\.60:\d+ (probably )?writes there\./,
   );
   expect(chinese).toMatch(
-    /^新增了很多 znode：从 \d+ 个增加到 [\d,]+ 个。\/import 下新增了约 [\d,]+ 个 znode。/,
+    /^znode 数快速增长：从 \d+ 个增加到 [\d,]+ 个。\/import 下新增了约 [\d,]+ 个 znode。/,
   );
   await importing.stop();
 });

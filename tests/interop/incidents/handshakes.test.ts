@@ -71,7 +71,7 @@ test('the member is named, with what else it may be', async () => {
       expect(line.problem.tone).toBe('note');
       expect(line.english).toMatch(
         new RegExp(
-          `^127\\.0\\.0\\.1:${port} refused \\d+ TLS connections in the last minute\\. A client connects without TLS`,
+          `^127\\.0\\.0\\.1:${port} rejected \\d+ TLS connections in the last minute\\. A client connects without TLS`,
         ),
       );
       expect(line.chinese).toMatch(
@@ -86,7 +86,7 @@ test('refused logins are told of the bundled server, which counts them', async (
     (await linesOf('zoodeck')).find(({ problem }) => problem.kind === 'refusedLogins'),
   );
   expect(english).toMatch(
-    /^127\.0\.0\.1:\d+ refused \d+ logins in the last minute\. A client has a wrong user name/,
+    /^127\.0\.0\.1:\d+ rejected \d+ logins in the last minute\. A client keeps retrying with a wrong user name/,
   );
   expect(chinese).toMatch(/^127\.0\.0\.1:\d+ 在最近一分钟内拒绝了 \d+ 次登录。/);
 });

@@ -28,12 +28,12 @@ test('each member that ended is named, and then the lost majority', async () => 
   await one!.kill();
   const down = await untilFirst('shop', 'memberDown');
   expect(down.english).toContain(
-    `${one!.address} is down: its port refuses connections. No process listens there.`,
+    `${one!.address} is down: its port refuses connections. No process is listening there.`,
   );
   expect(down.chinese).toContain(`${one!.address} 不可用：其端口拒绝连接`);
   await other!.kill();
   const lost = await untilFirst('shop', 'noLeader');
-  expect(lost.english).toContain('Writes fail: only 1 of 3 voters work. Missing:');
+  expect(lost.english).toContain('Writes fail: only 1 of 3 voters are up. Missing:');
   for (const member of [one!, other!]) expect(lost.english).toContain(member.address);
   await one!.start();
   await untilFirst('shop', 'memberDown');

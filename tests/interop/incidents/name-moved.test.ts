@@ -41,10 +41,10 @@ test('the line names both addresses and DNS, and says that the member works', as
   leadsTo.set(name, '127.0.0.99');
   const { problem, english, chinese } = await untilFirst('shop', 'outOfReach');
   expect(english).toContain(
-    `The console cannot reach ${name}:${leader.port}, which works: ${name} now leads to 127.0.0.99, until then to ` +
-      '127.0.0.1, and nothing answers there. The other members have a leader and count on this one. Check DNS.',
+    `The console cannot reach ${name}:${leader.port}, although it is working: ${name} now resolves to 127.0.0.99 instead of ` +
+      '127.0.0.1, and nothing answers there. The other members report that it is part of the quorum. Check DNS.',
   );
-  expect(chinese).toContain(`${name} 现在指向 127.0.0.99，此前指向 127.0.0.1`);
+  expect(chinese).toContain(`${name} 现在解析为 127.0.0.99（此前为 127.0.0.1）`);
   expect(problem.since).toBeGreaterThanOrEqual(movedAt);
   const client = clusterSession({ ...cluster('shop', []) }).use();
   await client.create('/written', null, openAcl, 'ephemeral');

@@ -40,7 +40,7 @@ test('a member that cannot join with its data is told as that, and what to do he
   const line = await untilFirst('shop', 'notJoined');
   expect(line.english).toMatch(`${follower.address} restarted`);
   expect(line.english).toContain(
-    'With “accepted epoch”, its dataDir belongs to another ensemble: move that folder',
+    '“accepted epoch” means that its dataDir belongs to another ensemble: move the data away',
   );
   expect(line.chinese).toContain('此后一直没有加入其他成员');
   expect((await linesOf('shop')).map(({ problem }) => problem.kind)).toEqual(['notJoined']);
@@ -65,7 +65,7 @@ test('a member that ends again and again is one problem, whether it runs or not'
   }
   const line = await untilFirst('shop', 'crashLoop');
   expect(line.english).toMatch(
-    new RegExp(`^${follower.address} ended and started [3-5] times in .*Read the end of its log`),
+    new RegExp(`^${follower.address} crashed or restarted [3-5] times in .*Check its log`),
   );
   expect(line.chinese).toMatch(/退出并重新启动了 [3-5] 次/);
   await follower.kill();

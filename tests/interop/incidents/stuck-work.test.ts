@@ -80,7 +80,7 @@ test('locks that nobody gets are told with those who hold them, and an election 
 
   const stuck = await untilTold('stuckLock', /^ledger-0 at .+ 5 clients/);
   expect(stuck.english).toMatch(
-    /^ledger-0 at 127\.0\.0\.1 holds \/ledger\/close-of-day, and 5 clients wait for it\. Check what the holder does/,
+    /^ledger-0 at 127\.0\.0\.1 holds \/ledger\/close-of-day, and 5 clients are waiting for it\. Check what the holder is doing/,
   );
   expect(stuck.chinese).toContain('127.0.0.1 上的 ledger-0 持有 /ledger/close-of-day，5 个客户端在等待');
   expect(stuck.problem).toMatchObject({ tone: 'warn', origin: { place: { path: '/ledger/close-of-day' } } });
@@ -93,12 +93,12 @@ test('locks that nobody gets are told with those who hold them, and an election 
   const { queues } = (await callRoute(lockRoute.GET, 'GET', 'shop', { query })).body as LocksResponse;
   expect(queues).toMatchObject([{ longWait: stuck.problem.since }]);
 
-  const blocked = await untilTold('ownerlessLock', /1 client waits/);
+  const blocked = await untilTold('ownerlessLock', /1 client is waiting/);
   const name = nodeName(persists);
   expect(blocked.english).toContain(
-    `Nobody can get /stock/reorder: the persistent znode ${name} is first in line, and 1 client waits. No session owns this znode`,
+    `No client can acquire /stock/reorder: the persistent znode ${name} is first in line, and 1 client is waiting. No session owns this znode`,
   );
-  expect(blocked.chinese).toContain(`没有客户端能获得 /stock/reorder：持久节点 ${name} 排在队首`);
+  expect(blocked.chinese).toContain(`没有客户端能获得 /stock/reorder：持久 znode ${name} 排在队首`);
   for (const { english } of await linesOf('shop')) expect(english).not.toContain('/billing');
 
   await client!.delete(persists, -1);
@@ -118,7 +118,7 @@ test('two clients that wait for each other are told until one lets go', async ()
   new Lock(other!, '/accounts/a').acquire().catch(() => undefined);
   const deadlock = await untilTold('deadlock', /accounts/);
   expect(deadlock.english).toMatch(
-    /^Deadlock: 2 clients \(.+, .+\) wait for each other at \/accounts\/., \/accounts\/.\. None/,
+    /^Deadlock: 2 clients \(.+, .+\) are waiting for each other at \/accounts\/., \/accounts\/.\. None/,
   );
   expect(deadlock.chinese).toMatch(/^死锁：2 个客户端/);
   await taken.release();
@@ -140,9 +140,9 @@ test('a queue that grows and that nobody empties is told with who adds to it', a
   })();
   const told = await untilTold('stuckQueue', /writes there/);
   expect(told.english).toMatch(
-    /^Nobody empties \/jobs\/render: \d+ entries wait, [\d,]+ more come each minute, and none was taken\. 127\.0\.0\.1:\d+ (probably )?writes there\./,
+    /^No client is consuming \/jobs\/render: \d+ entries are waiting, and [\d,]+ more arrive each minute\. 127\.0\.0\.1:\d+ (probably )?writes there\./,
   );
-  expect(told.chinese).toContain('没有程序处理 /jobs/render：');
+  expect(told.chinese).toContain('没有客户端消费 /jobs/render：');
   await worker!.delete(first, -1);
   await untilOver('stuckQueue');
   isOver = true;

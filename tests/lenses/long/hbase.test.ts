@@ -5,7 +5,7 @@ const root = '/hbase';
 
 // 2.6 keeps its switches in the master's own region.
 test.each([
-  ['hbase-2.5', ['The balancer is switched off', 'Splitting of regions is switched off']],
+  ['hbase-2.5', ['The balancer is disabled', 'Region splitting is disabled']],
   ['hbase', []],
 ])('%s: maintenance is forgotten, and then the servers are killed', async (release, switches) => {
   const stage = await Stage.set('hbase', release);
@@ -26,7 +26,7 @@ test.each([
   if (switches.length > 0) stage.record('healthy');
 
   await stage.run(await stage.compile('HBaseMaintenance'), `${stage.connect.split(',')[0]}:/other`);
-  const forgotten = ['Replication to the peer dr is disabled, and 1 log waits', ...switches];
+  const forgotten = ['Replication to the peer dr is disabled, and 1 log is pending', ...switches];
   await stage.shows(root, forgotten);
   await master.kill();
   await stage.shows(root, ['HBase has no active master', ...forgotten]);
@@ -34,9 +34,9 @@ test.each([
   await server.kill();
   await stage.shows(root, [
     'HBase has no active master',
-    'No region server runs',
-    'The region hbase:meta is on localhost:16020, which is gone, so clients find no table',
-    'Nobody took over the replication queue of localhost, which is gone. 1 log waits',
+    'No region server is running',
+    'The region hbase:meta is on localhost:16020, which is down, so clients cannot find any table',
+    'No server took over the replication queue of localhost, which is down. 1 log is pending',
     ...forgotten,
   ]);
 });

@@ -59,7 +59,7 @@ test('the last broker in sync is killed, and the command of the finding elects a
   await stage.shows(root, [...behind, missing(1)]);
 
   await run(stage, 'kafka-topics.sh --bootstrap-server 127.0.0.2:9092 --delete --topic orders');
-  await stage.shows(root, ['Topics wait to be deleted: orders']);
+  await stage.shows(root, ['Topics are pending deletion: orders']);
 });
 
 test('a KRaft controller takes over, and the last broker leaves ZooKeeper', async () => {
@@ -87,7 +87,7 @@ test('a KRaft controller takes over, and the last broker leaves ZooKeeper', asyn
   await stage.run('kafka.tools.StorageTool', 'format', `--cluster-id=${id}`, '-c', file);
   stage.start('kafka.Kafka', file);
   const last = await broker(stage, 1, moving);
-  const note = 'This Kafka cluster moves to KRaft: controller 3000 is in charge';
+  const note = 'This Kafka cluster is migrating to KRaft: controller 3000 is active';
   await stage.shows(root, [note], { migration: 'metadata copied; 1 broker still uses ZooKeeper' });
   await last.stop();
   await stage.shows(root, [note], { migration: 'metadata copied; no broker uses ZooKeeper' });

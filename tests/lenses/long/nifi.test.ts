@@ -10,6 +10,6 @@ test('the state of a processor is plain text, and the only node is killed', asyn
   await node.kill();
   // Members remove the elections, which are containers.
   await expect.poll(async () => (await stage.client.exists('/nifi/leaders')).value).toBeNull();
-  await stage.shows('/nifi', ['No node of NiFi takes part in an election here']);
+  await stage.shows('/nifi', ['No NiFi node is taking part in an election here']);
   stage.record('broken');
 });

@@ -39,7 +39,7 @@ test('BookKeeper: a bookie is killed, and the command of a finding switches auto
   await shell('autorecovery -disable');
   await second.kill();
   const lost = 'The bookie 127.0.0.1:3182 is not registered';
-  const seen = await stage.shows('/ledgers', [lost, expect.stringMatching(/^Autorecovery is switched off/)]);
+  const seen = await stage.shows('/ledgers', [lost, expect.stringMatching(/^Autorecovery is disabled/)]);
   await shell(findingOf(seen, 'autorecovery')!.command!.line);
   await stage.shows('/ledgers', [lost, '1 ledger has too few copies, because of 127.0.0.1:3182']);
   stage.record('broken');
@@ -88,6 +88,6 @@ test('Pulsar: a topic stores messages, and the only broker is killed', async () 
     .soft(tables[0]!.rows[0]!.slice(0, 2))
     .toMatchObject([{ text: 'public/default' }, { text: '100 KiB' }]);
   await broker.kill();
-  await stage.shows('/', ['No Pulsar broker runs']);
+  await stage.shows('/', ['No Pulsar broker is running']);
   stage.record('broken');
 });

@@ -49,7 +49,7 @@ test.each([false, true])(
     await node(8984);
     const { findings } = await stage.shows(
       root,
-      ['The shard orders/shard1 has no leader: no replica that runs has the newest data', away(8983)],
+      ['The shard orders/shard1 has no leader: no running replica has the newest data', away(8983)],
       { overseer: '127.0.0.1:8984' },
     );
     if (!isPerReplica) stage.record('broken');

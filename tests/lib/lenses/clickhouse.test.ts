@@ -58,8 +58,8 @@ test('finds lag, long queues and parts that do not come', async () => {
   // 203 children after 400 creates and deletes: the next entry has the number 301.
   expect(sentences(seen)).toEqual([
     'default.hits: the replica r2 is 50 log entries behind',
-    'default.hits: 25 tasks wait in the queue of the replica r2',
-    'default.hits: the replica r3 cannot get the part all_7_7_0',
+    'default.hits: 25 tasks are queued on the replica r2',
+    'default.hits: the replica r3 cannot fetch the part all_7_7_0',
   ]);
   expect(findingOf(seen, 'fetch r3')?.since).toBe(minutesAgo(30));
 });
@@ -132,7 +132,7 @@ test('names hosts that did not answer an ON CLUSTER query, and hides what follow
     ...ddlOf(queue, 2, 'DROP TABLE b ON CLUSTER c', { 'ch3:9000': 'silent' }, minutesAgo(1)),
   });
   expect(sentences(seen)).toEqual([
-    'CREATE USER ann ON CLUSTER waits: 10.0.0.2:9000 did not answer, and ch3:9000 still work on it',
+    'CREATE USER ann ON CLUSTER is waiting: 10.0.0.2:9000 did not answer, and it is still running on ch3:9000',
   ]);
   expect(factsOf(seen)).toEqual({ queries: '3', waiting: '2' });
   expect(JSON.stringify(seen)).not.toContain('quincunx');
@@ -145,7 +145,7 @@ test('reads the end of a queue that is too long to be listed', async () => {
     [queue]: { more: 1_999, cversion: 8_000 },
   });
   const seen = await onlySeen(look);
-  expect(sentences(seen)).toEqual(['DROP TABLE b ON CLUSTER waits: ch3:9000 did not answer']);
+  expect(sentences(seen)).toEqual(['DROP TABLE b ON CLUSTER is waiting: ch3:9000 did not answer']);
 });
 
 test('never lists the znodes of parts and blocks', async () => {

@@ -32,7 +32,7 @@ test('the advice of a problem has the warning before the command', () => {
   const systems = [{ ...finding, system: 'kafka', label: 'Kafka', root: '/', since: 0 }];
   const [{ words }] = systemProblems({ systems } as never) as never as [{ words: Record<string, string> }];
   expect(words.nextEn).toMatch(
-    /can lose data\. Messages .* are lost\.\) kafka-leader-election\.sh .* unclean/,
+    /can lose data\. An unclean election can lose messages\.\) kafka-leader-election\.sh .* unclean/,
   );
   expect(words.nextZh).toMatch(/可能丢失数据。.*）kafka-leader-election\.sh/);
 });

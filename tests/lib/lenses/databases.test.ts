@@ -55,7 +55,7 @@ describe('Patroni', () => {
   test('without a leader, the deletion of initialize can cost the database', async () => {
     const { [`${root}/leader`]: _, ...tree } = cluster();
     const seen = await onlySeen(tree);
-    expect(sentences(seen)).toEqual(['batman has no leader, so nobody can write to the database']);
+    expect(sentences(seen)).toEqual(['batman has no leader, so the database accepts no writes']);
     expect(seen.findings[0]!.command?.line).toBe('patronictl failover batman');
     expect(warningAt(seen, `${root}/initialize`)).toMatchObject({ tone: 'danger' });
     expect(warningAt(seen, `${root}/initialize`)?.text.en).toContain('creates a new, empty database');
@@ -75,7 +75,7 @@ describe('Patroni', () => {
       'batman: pg2 needs a restart to use new settings',
       'batman: pg2 is 9.5 MiB behind, too far to become leader (maximum_lag_on_failover is 1 MiB)',
       'batman: pg3 is on timeline 2, the leader on 3',
-      'Patroni is paused for batman: no failover happens by itself',
+      'Patroni is paused for batman: automatic failover is disabled',
       'batman has no synchronous standby',
     ]);
     expect(findingOf(seen, 'pause')?.since).toBe(minutesAgo(90));
@@ -84,7 +84,7 @@ describe('Patroni', () => {
 
   test('all members away', async () => {
     const seen = await onlySeen({ [`${root}/config`]: JSON.stringify(config), [`${root}/members`]: null });
-    expect(sentences(seen)).toEqual(['No member of batman runs']);
+    expect(sentences(seen)).toEqual(['No member of batman is running']);
   });
 
   test('another config with members is none', async () => {
@@ -174,8 +174,8 @@ describe('HBase', () => {
     const seen = await onlySeen(rest);
     expect(sentences(seen)).toEqual([
       'HBase has no active master',
-      'The region hbase:meta is in the state OPENING, so clients find no table',
-      'The balancer is switched off',
+      'The region hbase:meta is in the state OPENING, so clients cannot find any table',
+      'The balancer is disabled',
     ]);
     expect(findingOf(seen, 'balancer')).toMatchObject({
       tone: 'warn',
@@ -195,8 +195,8 @@ describe('HBase', () => {
       }),
     );
     expect(sentences(seen)).toEqual([
-      'Nobody took over the replication queue of rs9.example, which is gone. 2 logs wait',
-      'Replication to the peer dr is disabled, and 9 logs wait',
+      'No server took over the replication queue of rs9.example, which is down. 2 logs are pending',
+      'Replication to the peer dr is disabled, and 9 logs are pending',
     ]);
   });
 
@@ -210,7 +210,7 @@ describe('HBase', () => {
       });
     expect(sentences(await onlySeen(withLogs(1)))).toEqual([]);
     expect(sentences(await onlySeen(withLogs(3)))).toEqual([
-      'Replication to the peer dr is late: 240 logs wait',
+      'Replication to the peer dr is lagging: 240 logs are pending',
     ]);
   });
 
@@ -262,7 +262,7 @@ describe('Solr', () => {
       ),
     );
     expect(sentences(seen)).toEqual([
-      'The shard orders/shard1 has no leader: no replica that runs has the newest data',
+      'The shard orders/shard1 has no leader: no running replica has the newest data',
       'The node s1:8983 is not live. It has 1 replica',
     ]);
     expect(seen.findings[0]!.command?.line).toBe(
@@ -287,7 +287,7 @@ describe('Solr', () => {
     });
     const seen = await onlySeen({ ...rest, '/solr/overseer/queue': { more: 20_000 } });
     expect(sentences(seen)).toEqual([
-      '20,000 messages wait for Solr’s overseer',
+      '20,000 messages are waiting for Solr’s overseer',
       'The config set conf of orders is missing',
     ]);
   });

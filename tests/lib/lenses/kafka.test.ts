@@ -140,7 +140,7 @@ test('reads 50,000 partitions once each and has them watched', async () => {
 test('more topics than are listed are said to be unchecked', async () => {
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()], { '/brokers/topics': { more: 4_999 } }));
   expect(sentences(seen)).toEqual([
-    'Kafka has 5,000 topics. The console does not list so many, so it did not check their partitions',
+    'Kafka has 5,000 topics. That is too many to list, so their partitions were not checked',
   ]);
 });
 

@@ -87,7 +87,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     });
     expect(factsOf(seen)).toEqual({ leader: 'a', participants: '2' });
     const stuck = await onlySeen({ [latch(2)]: { data: 'b', owner: 2n }, [latch(1)]: 'a' });
-    expect(sentences(stuck)).toEqual(['Nobody can lead /app/leader: the first participant has no session']);
+    expect(sentences(stuck)).toEqual(['No leader can be elected at /app/leader: the first participant has no session']);
   });
 
   // ZookeeperRegistry.java: toUrlPath, toCategoryPath.
@@ -110,7 +110,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     });
     expect(sentences(seen)).toEqual([
       'com.shop.Stock has no provider, and 1 consumer needs one',
-      'A rule switches off providers of com.shop.Pay',
+      'A rule disables providers of com.shop.Pay',
     ]);
     expect(findingOf(seen, 'override')?.since).toBe(minutesAgo(600));
   });
@@ -123,7 +123,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
       [`${at}/${provider('10.0.0.1')}`]: { owner: 1n },
       '/dubbo/config/dubbo/shop.configurators': rule(enabled),
     });
-    expect(sentences(await onlySeen(tree(true)))).toEqual(['A rule for shop switches providers off']);
+    expect(sentences(await onlySeen(tree(true)))).toEqual(['A rule for shop disables providers']);
     expect(sentences(await onlySeen(tree(false)))).toEqual([]);
   });
 
@@ -163,7 +163,7 @@ describe('Pulsar and BookKeeper', () => {
     expect(sentences(seen)).toEqual([
       'The bookie bk2:3181 is not registered',
       'bk3:3181 takes no writes (read-only)',
-      'Autorecovery is switched off: lost copies of ledgers are not replaced',
+      'Autorecovery is disabled, so lost ledger copies are not replaced',
       '1 ledger has too few copies, because of bk2:3181',
     ]);
     expect(findingOf(seen, 'underReplicated')?.since).toBe(minutesAgo(12));
@@ -183,7 +183,7 @@ describe('Pulsar and BookKeeper', () => {
     expect(seen.tables[0]!.rows[0]!.slice(0, 2)).toMatchObject([{ text: 'shop/eu' }, { text: '99 B' }]);
     const { '/loadbalance/brokers/b1:8080': _, ...down } = tree;
     expect(sentences(await onlySeen({ ...down, '/loadbalance/brokers': null }))).toEqual([
-      'No Pulsar broker runs',
+      'No Pulsar broker is running',
     ]);
   });
 });

@@ -13,18 +13,18 @@ export interface Example {
 
 const byName: Readonly<Record<System, readonly [string, string, string, string | null]>> = {
   clickhouse: ['/clickhouse/tables/01/hits', 'is not active', '不活跃', "SYSTEM DROP REPLICA 'r2'"],
-  kafka: ['/kafka', 'has no leader: orders-0', '没有 leader：orders-0', '--election-type unclean'],
+  kafka: ['/kafka', 'has no leader: orders-0', '没有 Leader：orders-0', '--election-type unclean'],
   curator: ['/services', 'No instance of billing', 'billing 没有已注册的实例', null],
   dubbo: ['/dubbo', 'Stock has no provider', 'Stock 没有提供者', null],
   springcloud: ['/services', 'billing are out of service', '所有实例都已停用', '/actuator/serviceregistry'],
-  solr: ['/solr', 'orders/shard1 has no leader', 'orders/shard1 没有 leader', 'action=FORCELEADER'],
+  solr: ['/solr', 'orders/shard1 has no leader', 'orders/shard1 没有 Leader', 'action=FORCELEADER'],
   hbase: ['/hbase', 'has no active master', '没有活跃的 master', 'hbase-daemon.sh start master'],
   hadoop: ['/hadoop-ha/prod', 'nn1 is not fenced', 'nn1 尚未被隔离', 'haadmin -getServiceState nn1'],
-  patroni: ['/service/batman', 'No member of batman runs', '没有正在运行的成员', 'systemctl start patroni'],
-  pulsar: ['', 'No Pulsar broker runs', '没有正在运行的 Pulsar broker', 'pulsar-daemon start broker'],
+  patroni: ['/service/batman', 'No member of batman is running', '没有正在运行的成员', 'systemctl start patroni'],
+  pulsar: ['', 'No Pulsar broker is running', '没有正在运行的 Pulsar broker', 'pulsar-daemon start broker'],
   bookkeeper: ['/ledgers', '1 ledger has too few copies', 'ledger 的副本不足', 'listunderreplicated'],
-  nifi: ['/nifi', 'No node of NiFi', '没有 NiFi 节点', 'nifi.sh start'],
-  druid: ['/druid', 'no leading overlord', '没有担任 leader 的 overlord', 'run-druid'],
+  nifi: ['/nifi', 'No NiFi node', '没有 NiFi 节点', 'nifi.sh start'],
+  druid: ['/druid', 'no leading overlord', '没有担任 Leader 的 overlord', 'run-druid'],
   flink: ['/flink/default', 'No JobManager runs', '没有正在运行的 JobManager', 'jobmanager.sh start'],
 };
 

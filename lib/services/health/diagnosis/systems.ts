@@ -29,6 +29,13 @@ function commandWords({ next, command }: SystemFinding): Record<string, string> 
   };
 }
 
+/** A finding that names its system needs no label before it, at most its root after it. */
+function namedIn({ label, is }: SystemFinding): 'yes' | 'root' | 'no' {
+  const name = label.split(' (')[0]!;
+  if (![is.en, is.zh].every((text) => text.includes(name))) return 'no';
+  return label === name ? 'yes' : 'root';
+}
+
 export const systemProblems: ProblemDetector = ({ systems: findings }) =>
   systems.flatMap((system): Problem[] => {
     const found = findings.filter((one) => one.system === system);
@@ -49,6 +56,7 @@ export const systemProblems: ProblemDetector = ({ systems: findings }) =>
         isCertain: true,
         words: {
           system: label,
+          named: namedIn(worst),
           en: is.en,
           zh: is.zh,
           nextEn: advice.en,

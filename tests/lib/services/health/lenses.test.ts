@@ -87,7 +87,7 @@ test('lists all systems with findings, times and commands', async () => {
   expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
   expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
   const [chinese] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
-  expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 leader：orders-0。/);
+  expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
 });
 
 test('shows a system only to those who may read all of it', async () => {

@@ -104,7 +104,7 @@ test('a saved comparison runs at once and on request, and alerts while something
   await callRoute(one.POST, 'POST', 'a', { params: { id }, body: {}, headers: as('ann') });
   await until('it found the change', async () => (await list())[0]?.driftedSince ?? undefined);
   expect(conditionsOf(main()).filter(({ kind }) => kind === 'drift')).toMatchObject([
-    { text: expect.stringMatching(/^drift: 1 znode differs\. Compare them now/) as string, tone: 'warn' },
+    { text: expect.stringMatching(/^drift: 1 znode differs\. Run the comparison/) as string, tone: 'warn' },
   ]);
   await client.delete('/r/open/x', -1);
   await client.delete('/r/open', -1);

@@ -54,7 +54,7 @@ test('a webhook gets the problem with its figures, Slack a text without markup',
     { status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1' },
   ]);
   expect(slack.text).toBe(
-    'Orders &lt;prod&gt;: Writes are slow: zk1 needs 1,501 ms to write to its disk (the others 4 ms) (since 1970-01-01T00:00:00.000Z)',
+    'Orders &lt;prod&gt;: Writes are slow: zk1 takes 1,501 ms to write to its disk (other members: 4 ms) (since 1970-01-01T00:00:00.000Z)',
   );
 });
 

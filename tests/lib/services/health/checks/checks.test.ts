@@ -107,7 +107,7 @@ test.each([
   ['/conf/flag', 'value: { json: $.a }', ['The value of /conf/flag is not JSON']],
   ['/app/c', 'value: { contains: x }', ['The value of /app/c does not contain "x"']],
   ['/conf/db', "sameAs: 'staging:/copy'", []],
-  ['/conf/db', "sameAs: 'staging:/more'", ['/conf/db lacks children that staging:/more has']],
+  ['/conf/db', "sameAs: 'staging:/more'", ['/conf/db is missing children that staging:/more has']],
   [
     '/conf/*',
     "sameAs: 'staging:/conf'",
@@ -121,11 +121,11 @@ test.each([
 });
 
 test.each([
-  ['/closed', 'value: x', 'its ACL does not allow the console'],
+  ['/closed', 'value: x', 'its ACL denies the console access'],
   ['/secret', 'value: word', 'its value is masked'],
   ['/wide/*', 'exists', 'it has 1001 children, and a check lists 1000 at most'],
   ['/large/*', 'value: { contains: x }', 'more than 8 MiB of values'],
-  ['/conf', "sameAs: 'down:/conf'", 'the console has no connection'],
+  ['/conf', "sameAs: 'down:/conf'", 'the console is not connected'],
 ])('%s with { %s } cannot be read, and does not pass', async (path, expected, why) => {
   expect(await run(path, expected)).toMatchObject({
     state: 'unread',

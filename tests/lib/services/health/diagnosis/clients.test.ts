@@ -64,7 +64,7 @@ describe('heavy reads', () => {
   test('name the znode, and the host behind several connections', () => {
     const known = { snapshots, namespaces: namespaces(150, 150_001_800), large: large(value) };
     expect(said([sends], known)).toEqual([
-      'note: /reports/all has 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
+      'note: /reports/all is 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
     ]);
     const slow = trail('zk1', { answerBytes: 150_000_000, readCount: 100, readSumMs: 40_000 });
     expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all has/);
@@ -73,7 +73,7 @@ describe('heavy reads', () => {
   test('say less where two values are as large, and nothing while answers are many and small', () => {
     const twins = large(value, { ...value, path: '/reports/old' });
     expect(said([sends], { snapshots, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
-      'note: Large answers: 10.0.0.1 reads 28.6 MiB/s below /reports',
+      'note: Large responses: 10.0.0.1 reads 28.6 MiB/s below /reports',
     ]);
     expect(
       said([sends], {
@@ -88,7 +88,7 @@ describe('heavy reads', () => {
     const list = large({ path: '/reports', what: 'children', bytes: 390_000 });
     const known = { snapshots, namespaces: namespaces(150, 58_501_200), large: list };
     expect(said([sends], { ...known, ownSession: 1n })[0]).toMatch(
-      /^note: The list of children of \/reports has 381 KiB, and clients read it 30 times a second/,
+      /^note: The child list of \/reports is 381 KiB, and clients read it 30 times a second/,
     );
     const alone = [look(now - 10_000, { '10.0.0.9:9': 0 }), look(now, { '10.0.0.9:9': 300 })];
     expect(said([sends], { ...known, snapshots: alone, ownSession: 9n })[0]).toContain(
@@ -155,7 +155,7 @@ describe('a connection that breaks again and again', () => {
 
   test('is told when one session was seen with several connections', () => {
     expect(said([returning], { snapshots: seen(3) })).toEqual([
-      'warn: 10.0.0.7 loses its connection again and again: 60 times in the last minute',
+      'warn: 10.0.0.7 keeps losing its connection: 60 times in the last minute',
     ]);
     expect(said([returning], { snapshots: seen(2) })).toEqual([]);
     // While members restart in order, clients go from one to the next.
@@ -176,19 +176,19 @@ describe('a connection that breaks again and again', () => {
 
   test('is a note where TLS fails, and nothing where a health check only connects', () => {
     expect(said([trail('zk1', { failedHandshakes: 3 })])).toEqual([
-      'note: zk1 refused 36 TLS connections in the last minute',
+      'note: zk1 rejected 36 TLS connections in the last minute',
     ]);
     expect(said([trail('zk1', { failedHandshakes: 1 })])).toEqual([]);
     // Members count failed handshakes among the refused logins.
     expect(said([trail('zk1', { failedLogins: 3, failedHandshakes: 1 })])).toEqual([
-      'note: zk1 refused 24 logins in the last minute',
+      'note: zk1 rejected 24 logins in the last minute',
     ]);
   });
 });
 
 test('thousands of new znodes within minutes are a note, until they are deleted', () => {
   const grown = trail('zk1', { znodes: 5_000 }, 14);
-  expect(said([grown])).toEqual(['note: Many new znodes: 50,000 instead of 0']);
+  expect(said([grown])).toEqual(['note: Znodes grew quickly from 0 to 50,000']);
   const last = { ...grown.readings.at(-1)!, at: now, znodes: 10 };
   expect(said([{ name: 'zk1', readings: [...grown.readings, last] }])).toEqual([]);
 });

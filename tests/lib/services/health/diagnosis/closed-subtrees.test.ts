@@ -19,9 +19,9 @@ const scene = serviceScene('closed', (port) => {
 });
 
 test.each<[ClosedSubtree['readers'], string]>([
-  [['digest:vault'], 'The ACL lets only digest:vault read /vault, and keeps the console out'],
-  [[], 'The ACL lets nobody read /vault'],
-  [null, 'The ACL of /vault keeps the console out'],
+  [['digest:vault'], 'The console cannot read /vault: its ACL allows only digest:vault'],
+  [[], 'The ACL of /vault allows nobody to read it'],
+  [null, 'The console cannot read /vault: its ACL denies access'],
 ])('read by %j', (readers, sentence) => {
   const [problem] = diagnose(
     factsWith({ now: 9, trails: [], closed: [{ path: '/vault', since: 1, readers }] }),

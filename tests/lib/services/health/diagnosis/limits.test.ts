@@ -53,7 +53,7 @@ describe('znodes near a limit', () => {
       ['answerNearLimit', '/list'],
     ]);
     expect(sentenceOf(found[0]!)).toBe(
-      'The numbers for sequential znodes are nearly used up: 2,100,000,000 of 2,147,483,647',
+      'Sequence numbers are running out: 2,100,000,000 of 2,147,483,647',
     );
     large.note('/list', { ...stat, numChildren: 39_000 }, null);
     large.note('/blob', stat, null);

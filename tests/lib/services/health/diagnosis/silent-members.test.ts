@@ -39,12 +39,12 @@ const down = { up: false, role: 'down', quorumSize: null } as const;
 test.each<[Silence, string, string]>([
   ['refused', 'zk3.shop:2181 is down: its port refuses connections.', '其端口拒绝连接'],
   ['unreachable', 'zk3.shop:2181 is down: nothing answers at its address.', '其地址没有任何应答'],
-  ['hangs', 'zk3.shop:2181 is down: it accepts connections and does not answer.', '它接受连接但不应答'],
-  ['noAddress', 'cannot reach zk3.shop:2181: its host name leads to no address.', '其主机名没有对应的地址'],
-  ['noRoute', 'cannot reach zk3.shop:2181: no route leads to its address.', '没有到其地址的路由'],
+  ['hangs', 'zk3.shop:2181 is down: it accepts connections but does not answer.', '它接受连接但不应答'],
+  ['noAddress', 'cannot reach zk3.shop:2181: its host name does not resolve.', '其主机名无法解析'],
+  ['noRoute', 'cannot reach zk3.shop:2181: there is no route to its address.', '没有到其地址的路由'],
   ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', '其 TLS 证书不受信任'],
   ['ownCertificate', 'it does not accept the console’s TLS certificate.', '它不接受控制台的 TLS 证书'],
-  ['foreign', 'cannot reach zk3.shop:2181: something else answers at its port.', '在其端口应答的是其他程序'],
+  ['foreign', 'cannot reach zk3.shop:2181: another program answers on its port.', '在其端口应答的是其他程序'],
 ])('%s is told in both languages', (silence, english, inChinese) => {
   const lost = lineOf({ ...down, silence }, false);
   expect(lost.problem.kind).toBe('memberDown');
@@ -52,14 +52,14 @@ test.each<[Silence, string, string]>([
   expect(lost.chinese).toContain(inChinese);
   const hidden = lineOf({ ...down, silence }, true);
   expect(hidden.problem.kind).toBe('outOfReach');
-  expect(hidden.english).toContain('zk3.shop:2181, which works: ');
+  expect(hidden.english).toContain('zk3.shop:2181, although it is working: ');
 });
 
 test('a name that leads elsewhere is told with both addresses and since when', () => {
   const { problem, english } = lineOf({ ...down, silence: 'moved', moved }, true);
   expect(problem).toMatchObject({ kind: 'outOfReach', since: moved.since });
   expect(english).toContain(
-    'zk3.shop now leads to 10.0.0.9, until then to 10.0.0.3, and nothing answers there. ',
+    'zk3.shop now resolves to 10.0.0.9 instead of 10.0.0.3, and nothing answers there. ',
   );
   expect(english).toContain('Check DNS.');
 });
@@ -72,5 +72,5 @@ test('a member that only the console’s session still reaches is told too, with
   });
   const missed = lineOf(held, false);
   expect(missed.problem).toMatchObject({ kind: 'outOfReach', since: now - 60_000 });
-  expect(missed.english).toContain('The console’s session there goes on, but new connections fail.');
+  expect(missed.english).toContain('The console’s existing session still works, but new connections fail.');
 });

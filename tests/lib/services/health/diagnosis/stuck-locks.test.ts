@@ -25,16 +25,16 @@ const lock = ({ path = '/ledger', waiting = 5, isOwnerless = false, holder = {} 
 const judged = (...locks: Given[]) => diagnose(factsWith({ now, trails: [], locks: locks.map(lock) }));
 
 test.each<[string, Given]>([
-  ['ledger-0 at 10.0.0.7 holds /ledger, and 5 clients wait for it', {}],
-  ['10.0.0.7 holds /ledger, and 5 clients wait for it', { holder: { value: null } }],
-  ['0x7 holds /ledger, and 5 clients wait for it', { holder: { value: null, address: null } }],
+  ['ledger-0 at 10.0.0.7 holds /ledger, and 5 clients are waiting for it', {}],
+  ['10.0.0.7 holds /ledger, and 5 clients are waiting for it', { holder: { value: null } }],
+  ['0x7 holds /ledger, and 5 clients are waiting for it', { holder: { value: null, address: null } }],
   [
-    '10.0.0.7 worker holds /ledger, and 1 client waits for it',
+    '10.0.0.7 worker holds /ledger, and 1 client is waiting for it',
     { waiting: 1, holder: { value: '10.0.0.7 worker' } },
   ],
-  ['ledger-0 at 10.0.0.7 holds /aU+202Eb, and 5 clients wait for it', { path: '/a\u202eb' }],
+  ['ledger-0 at 10.0.0.7 holds /aU+202Eb, and 5 clients are waiting for it', { path: '/a\u202eb' }],
   [
-    'Nobody can get /ledger: the persistent znode lock-0000000001 is first in line, and 5 clients wait',
+    'No client can acquire /ledger: the persistent znode lock-0000000001 is first in line, and 5 clients are waiting',
     { isOwnerless: true },
   ],
 ])('%s', (sentence, given) =>
@@ -50,7 +50,7 @@ test('the lock that most wait for speaks for all', () => {
   const [problem, ...others] = judged({ path: '/a' }, { path: '/b', waiting: 9 }, { path: '/c', waiting: 2 });
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ value: 9, origin: { place: { path: '/b' } } });
-  expect(sentenceOf(problem!)).toContain('9 clients wait for it (also at 1 other lock)');
+  expect(sentenceOf(problem!)).toContain('9 clients are waiting for it (also at 1 other lock)');
 });
 
 test('clients that wait for each other are named with their locks, before all others', () => {
@@ -59,7 +59,7 @@ test('clients that wait for each other are named with their locks, before all ot
   ];
   const [first] = diagnose(factsWith({ now, trails: [], deadlocks: circles, locks: [lock({})] }));
   expect(sentenceOf(first!)).toBe(
-    'Deadlock: 2 clients (10.0.0.7:1, 10.0.0.8:2) wait for each other at /left, /right',
+    'Deadlock: 2 clients (10.0.0.7:1, 10.0.0.8:2) are waiting for each other at /left, /right',
   );
   expect(first).toMatchObject({ tone: 'warn', since: now - 90_000 });
 });

@@ -29,7 +29,7 @@ test('a queue that grows and from which none is taken is told with its rate, as 
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ tone: 'note', since: now - 2 * minute });
   expect(sentenceOf(problem!)).toBe(
-    'Nobody empties /jobs/render: 110 entries wait, 120 more come each minute, and none was taken',
+    'No client is consuming /jobs/render: 110 entries are waiting, and 120 more arrive each minute',
   );
   const client = { address: '10.0.0.7:50123', session: '0x7', count: 5, isCertain: true };
   const withWriter = { ...problem!, origin: { place: problem!.origin!.place, client } };

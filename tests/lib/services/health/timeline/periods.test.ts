@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { periodGapMaxMs, trackPeriods, type Period } from '@/lib/services/health/timeline/periods';
+import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/services/health/timeline/periods';
 
 /** From when to when problems held, told from what is wrong at each look. */
 
@@ -58,6 +58,31 @@ test('after a long pause of the console the old period ends where it was last se
     [0, 0],
   ]);
   expect(spans(trackPeriods(after, [slow(later)], later + 10_000))).toEqual([[3_595_000, null]]);
+});
+
+test('a problem keeps its start over a restart of the console, on the timeline and on the pages', () => {
+  const stored = trackPeriods([], [slow(start - 7_200_000)], start);
+  const after = (downtimeMs: number, sinceMs = 1_000) => {
+    const startedAt = start + downtimeMs;
+    const [found, now] = [slow(startedAt + sinceMs), startedAt + sinceMs + 5_000];
+    const [period] = trackPeriods(stored, [found], now, startedAt);
+    expect(sinceOf(found, stored, now, startedAt)).toBe(period!.began);
+    return period!.began - start;
+  };
+  expect([after(5_000), after(600_000)]).toEqual([-7_200_000, -7_200_000]);
+  // After a long downtime, or long after the start, it may be another occurrence.
+  expect([after(3_600_000), after(5_000, 200_000)]).toEqual([3_601_000, 205_000]);
+});
+
+test('the start of a problem with one znode is not given to a problem with another', () => {
+  const at = (path: string, since: number): Problem => ({
+    ...{ ...slow(since), kind: 'quotaDataNearLimit', member: null },
+    origin: { place: { path, count: 0, watches: null }, client: null },
+  });
+  const tracked = trackPeriods([], [at('/hidden', start)], start);
+  const later = start + 30_000;
+  expect(sinceOf(at('/hidden', later), tracked, later, 0)).toBe(start);
+  expect(sinceOf(at('/own', later), tracked, later, 0)).toBe(later);
 });
 
 test('periods of one problem never overlap, and cover each look at which it held', () => {
