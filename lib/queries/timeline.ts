@@ -20,11 +20,14 @@ function withRestartsFolded({ entries, ...rest }: TimelineResponse): Timeline {
   return { ...rest, entries: entries.filter((entry) => !isPart(entry)), parts: entries.filter(isPart) };
 }
 
-export function useTimeline(cluster: string, { range, to, refresh }: MetricsOptions) {
+export function useTimeline(cluster: string, { range, from, to, refresh }: MetricsOptions) {
   return useQuery({
-    queryKey: ['timeline', cluster, range, to],
+    queryKey: ['timeline', cluster, range, from, to],
     queryFn: ({ signal }) =>
-      request<TimelineResponse>(apiPaths.of(cluster, 'timeline', { range, to: to ?? undefined }), { signal }),
+      request<TimelineResponse>(
+        apiPaths.of(cluster, 'timeline', { range, from: from ?? undefined, to: to ?? undefined }),
+        { signal },
+      ),
     select: withRestartsFolded,
     refetchInterval: to === null && refreshEvery(refresh, Math.max(pollMinMs, metricsPollMs[range])),
     refetchOnWindowFocus: refresh !== 'off',

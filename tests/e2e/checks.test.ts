@@ -1,4 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ChecksResponse } from '@/lib/api/checks';
+import type { OverviewResponse } from '@/lib/api/overview';
+import type { TimelineResponse } from '@/lib/api/timeline';
+import { pagePaths } from '@/lib/queries/paths';
 import { memberKinds } from '../support/member';
 import { axeFaults } from './axe';
 import { pageUrl, problemsOn } from './pages';
@@ -16,6 +20,8 @@ test.each(memberKinds)(
     const { page, faults, close } = await scene.open();
     await page.goto(pageUrl(scene.console.url, kind, 'checks'));
     await page.getByText('No checks yet').waitFor();
+    // No alert target is configured.
+    await page.getByText(/A failing check appears on the Overview\.$/).waitFor();
     await page.getByRole('button', { name: 'Add check' }).press('Enter');
     const dialog = page.getByRole('dialog');
     await dialog.getByLabel('Name').fill('Each app has a leader');
@@ -38,3 +44,33 @@ test.each(memberKinds)(
     await close();
   },
 );
+
+test('a check starts from a znode, and keeps its start when the console restarts', async () => {
+  await scene.writers.zoodeck.create('/orders');
+  const { page, faults, close } = await scene.open();
+  const address = `${scene.console.url}${pagePaths.checks('zoodeck', '/orders/leader')}`;
+  await page.goto(address);
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('/orders/leader is missing').waitFor();
+  await dialog.getByLabel('Name').fill('Orders have a leader');
+  await dialog.getByRole('button', { name: 'Save check' }).click();
+  await dialog.waitFor({ state: 'detached' });
+  await page.waitForURL((url) => url.search === '');
+  expect(faults).toEqual([]);
+  await close();
+
+  const read = async <Reply>(name: string) =>
+    (await (await fetch(`${scene.console.url}/api/clusters/zoodeck/${name}`)).json()) as Reply;
+  const name = 'Orders have a leader';
+  const starts = async () => [
+    (await read<ChecksResponse>('checks')).checks.find(({ check }) => check.name === name)?.since,
+    (await read<OverviewResponse>('overview')).problems.find(({ check }) => check === name)?.since,
+    ...(await read<TimelineResponse>('timeline')).entries.flatMap((entry) =>
+      entry.kind === 'problem' && entry.problem.check === name ? entry.at : [],
+    ),
+  ];
+  const [since] = await starts();
+  await expect.poll(starts, { timeout: 60_000 }).toEqual([since, since, since]);
+  await scene.console.killAndRestart();
+  await expect.poll(starts, { timeout: 60_000 }).toEqual([since, since, since]);
+});

@@ -101,3 +101,13 @@ test('the tree shows a broker’s address, and its deletion names the consequenc
     // The diff loads on demand, and axe must see its colours.
     await dialog.locator('.cm-changedText').first().waitFor();
   }));
+
+test('a scan finds an application that was just installed', () =>
+  inPage(pagePaths.systems('main'), async (page) => {
+    await page.getByText('Last scan').waitFor();
+    await plant(client, below('/second', kafkaOf([1], [])));
+    await page.getByRole('button', { name: 'Scan now' }).click();
+    await page.getByRole('main').getByRole('list', { name: 'Applications' }).getByText('/second').waitFor();
+    await page.getByRole('button', { name: 'Scan now', disabled: false }).waitFor();
+    await page.getByRole('region', { name: 'Brokers' }).waitFor();
+  }));

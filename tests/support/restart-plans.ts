@@ -2,9 +2,19 @@ import type { Plan, Step } from '@/lib/services/ensemble/restarts/plan';
 
 /** Rolling restarts as the diagnosis and the timeline read them. */
 
-export function stepOf(member: string, role: Step['role'], beganAt: number, doneAt: number | null = null): Step {
+export function stepOf(
+  member: string,
+  role: Step['role'],
+  beganAt: number,
+  doneAt: number | null = null,
+): Step {
   const attempt = {
-    ...{ beganAt, before: { began: null, packets: null, joins: null, counters: [] }, version: null, settings: null },
+    ...{
+      beganAt,
+      before: { began: null, packets: null, joins: null, counters: [] },
+      version: null,
+      settings: null,
+    },
     ...{ latencyMs: 0, change: beganAt, actsUntil: 0, wasGone: false, isRestarted: false },
   };
   return { member, role, command: null, output: '', attempt, doneAt };

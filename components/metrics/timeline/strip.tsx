@@ -4,10 +4,9 @@ import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import type { TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
-import { dayMs } from '@/lib/base/duration';
-import { formatClock, zoneOffsetMs } from '@/lib/base/format';
+import { zoneOffsetMs } from '@/lib/base/format';
 import { useCursor, type CursorStore } from '../cursor';
-import { timeTicks } from '../chart-data';
+import { tickLabel, timeTicks } from '../chart-data';
 import { timelineKindStyles, kindOrder } from './kinds';
 import { spanOf } from './lanes';
 import { useTimelineEntryText } from './use-entry-text';
@@ -31,7 +30,7 @@ export function Strip({ timeline, cursor, held, onChoose }: StripProps) {
   const { from, to, entries } = timeline;
   const kinds = kindOrder.filter((kind) => entries.some((entry) => entry.kind === kind));
   const leftOf = (at: number) => `${((at - from) / (to - from)) * 100}%`;
-  const form = to - from > dayMs ? 'days' : 'minutes';
+  const ticks = timeTicks(from, to, ticksMax, zoneOffsetMs(to, zone));
   if (kinds.length === 0) return null;
   return (
     <div aria-hidden className="flex rounded-base border border-line bg-surface px-3 py-2 text-xs">
@@ -59,13 +58,13 @@ export function Strip({ timeline, cursor, held, onChoose }: StripProps) {
           />
         ))}
         <div className="tnum relative h-4 text-ink-3">
-          {timeTicks(from, to, ticksMax, zoneOffsetMs(to, zone)).map((at, index) => (
+          {ticks.map((at, index) => (
             <span
               key={at}
               className={cx('absolute top-0.5 -translate-x-1/2', index % 2 === 1 && 'max-sm:hidden')}
               style={{ left: leftOf(at) }}
             >
-              {formatClock(at, locale, zone, form)}
+              {tickLabel(at, ticks, locale, zone)}
             </span>
           ))}
         </div>

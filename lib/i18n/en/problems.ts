@@ -165,7 +165,8 @@ export const problems = {
     ...eachSystem('{advice}'),
     closedSubtree:
       '{who, select, known {Applications without this user get NoAuth there, too. Give its credentials to them and to the console.} other {Applications without the required user get NoAuth there, too. Members show the ACL only to those who may read or administer the znode.}} If nobody has the password, a superuser (zookeeper.DigestAuthenticationProvider.superDigest) can change the ACL.',
-    drift: 'Run the comparison, and sync the znodes that should match. Add ignore rules for intended differences.',
+    drift:
+      'Run the comparison, and sync the znodes that should match. Add ignore rules for intended differences.',
     notCompared: 'Open the comparison, fix its sources, and run it again.',
     settingsDiffer: 'Make zoo.cfg the same on all members, then restart the changed members one at a time.',
     sequenceNearEnd:
@@ -175,10 +176,13 @@ export const problems = {
       'Make the value or the child list smaller, or raise jute.maxbuffer on all members and clients.',
     quotaZnodesNearLimit: 'Delete znodes that are no longer needed, or raise the quota on the Tree page.',
     quotaDataNearLimit: 'Delete data that is no longer needed, or raise the quota on the Tree page.',
-    moreConnections: 'A client may be leaking sessions. The Sessions page shows the connections of each host.',
+    moreConnections:
+      'A client may be leaking sessions. The Sessions page shows the connections of each host.',
     moreWatches: 'A client may be leaking watches. The Sessions page shows the most watched znodes.',
-    moreZnodes: 'A client may be creating znodes without deleting them. Look for znodes with many children on the Tree page.',
-    newZnodes: 'This is normal during an import. Otherwise, a client may be creating znodes without deleting them.',
+    moreZnodes:
+      'A client may be creating znodes without deleting them. Look for znodes with many children on the Tree page.',
+    newZnodes:
+      'This is normal during an import. Otherwise, a client may be creating znodes without deleting them.',
     moreData: 'Look for large values on the Tree page. ZooKeeper keeps all data in memory.',
     moreEphemerals: 'A client may be registering itself repeatedly. The Sessions page shows who owns them.',
   },

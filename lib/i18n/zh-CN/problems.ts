@@ -72,7 +72,9 @@ export const problems: Translation<typeof source> = {
       '{known, select, both {{address} 上的 {name}} other {{name}}} 持有 {path}，{several, select, yes {{value} 个客户端在等待} other {1 个客户端在等待}}{others, select, no {} other {（另有 {others} 把锁也是如此）}}',
     stuckQueue:
       '没有客户端消费 {path}{others, select, no {} 1 { 和另外 1 个队列} other { 和另外 {others} 个队列}}：{value} 个条目在等待，每分钟新增 {against} 个，且没有条目被取走',
-    ...eachSystem('{named, select, yes {{finding}} root {{finding}（{path}）} other {{system}：{finding}}}{others, select, no {} other {（另有 {others} 个问题）}}'),
+    ...eachSystem(
+      '{named, select, yes {{finding}} root {{finding}（{path}）} other {{system}：{finding}}}{others, select, no {} other {（另有 {others} 个问题）}}',
+    ),
     closedSubtree:
       '{who, select, known {ACL 只允许 {readers} 读取 {path}，控制台被拒绝} nobody {ACL 不允许任何人读取 {path}} other {{path} 的 ACL 拒绝了控制台}}',
     drift:
@@ -115,8 +117,7 @@ export const problems: Translation<typeof source> = {
     noneAnswers: `{how, select, refused {请启动这些成员，并查看其日志。} noAddress {请检查连接字符串和 DNS 中的主机名。} moved {请检查 DNS 中的主机名。} ${ofTls} ${ofPort} other {它们的主机可能已停机，也可能控制台无法访问它们。请检查两边的网络。}}`,
     noLeader:
       '{lost, select, yes {多数投票成员恢复后即可写入。} other {选举需要几秒钟。如果持续更久，请检查成员之间的连接（端口 2888 和 3888）并查看它们的日志。}}',
-    crashLoop:
-      '请查看每次退出前的日志。常见原因：内存不足（OutOfMemoryError）、磁盘已满、数据目录损坏。',
+    crashLoop: '请查看每次退出前的日志。常见原因：内存不足（OutOfMemoryError）、磁盘已满、数据目录损坏。',
     memberDown: `{how, select, refused {该处没有进程监听。请查看其日志，然后启动它。} unreachable {其主机或网络不可用，或中间有防火墙。请先检查主机。} hangs {请检查其内存、磁盘和 CPU，重启前先查看日志。} noAddress {请检查连接字符串和 DNS 中的主机名。} noRoute {其主机可能已停机。请先检查主机，再检查网络。} moved {如果它已迁移到另一台主机，请在那里启动它。否则请更正其 DNS 名称。} ${ofTls} ${ofPort} other {请查看其日志。}}`,
     outOfReach: `{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} other {其他成员有 Leader，并且认为该成员正常。}}{how, select, noAddress {请检查 DNS。} moved {请检查 DNS。新建连接的客户端也无法连接它。} ${ofTls} ${ofPort} other {请检查它在 DNS 中的名称、客户端端口，以及它与控制台之间的防火墙。}}`,
     heavyReads:

@@ -178,11 +178,7 @@ async function report(reader: LensReader, root: string, wasSeen: boolean): Promi
       {
         name: 'bookies',
         label: say('Bookies', 'Bookie'),
-        columns: [
-          say('Bookie', 'Bookie'),
-          say('State', '状态'),
-          say('Affected ledgers', '缺少它的 ledger'),
-        ],
+        columns: [say('Bookie', 'Bookie'), say('State', '状态'), say('Affected ledgers', '缺少它的 ledger')],
         total: all.length,
         rows: all
           .slice(0, 200)

@@ -74,7 +74,10 @@ function waitFinding({ path, what, since, notStarted, working }: Query): Finding
             `${what} ON CLUSTER is waiting: ${missing.en} did not answer${also ? `, and it is still running on ${busy.en}` : ''}`,
             `${what} ON CLUSTER 正在等待：${missing.zh} 没有回应${also ? `，${busy.zh} 仍在执行` : ''}`,
           )
-        : say(`${what} ON CLUSTER is still running on ${busy.en}`, `${what} ON CLUSTER 仍在 ${busy.zh} 上执行`),
+        : say(
+            `${what} ON CLUSTER is still running on ${busy.en}`,
+            `${what} ON CLUSTER 仍在 ${busy.zh} 上执行`,
+          ),
     next: say(
       'Check that ClickHouse is running there and can reach ZooKeeper. To show each host’s response:',
       '请检查那里的 ClickHouse 是否运行并能连接 ZooKeeper。此查询显示每台主机的回应：',

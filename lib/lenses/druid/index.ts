@@ -60,7 +60,10 @@ const warningsOf = (root: string, paths: readonly string[]): Report['warnings'] 
   ...paths.map((path) => ({
     at: `${path}/**`,
     tone: 'warn' as const,
-    text: say('Without this znode, Druid elects another leader.', '没有此 znode，Druid 会选举另一个 Leader。'),
+    text: say(
+      'Without this znode, Druid elects another leader.',
+      '没有此 znode，Druid 会选举另一个 Leader。',
+    ),
     command: null,
   })),
 ];
@@ -103,7 +106,10 @@ async function report(reader: LensReader, root: string): Promise<Report | null> 
       kind: 'roles',
       tone: 'warn',
       is: say(`No server has the role ${names.en}`, `没有服务器担任角色 ${names.zh}`),
-      next: say('This role was present earlier. Start its server again.', '之前曾有服务器担任。请重新启动它。'),
+      next: say(
+        'This role was present earlier. Start its server again.',
+        '之前曾有服务器担任。请重新启动它。',
+      ),
       since: null,
       command: null,
       path: empty[0]!.path,

@@ -209,10 +209,7 @@ function warningsOf(root: string): Warning[] {
       ),
       command: destructive(
         "remove_peer 'ID'",
-        say(
-          'Pending edits never reach the peer.',
-          '尚未发送到该 peer 的修改将永远不会到达。',
-        ),
+        say('Pending edits never reach the peer.', '尚未发送到该 peer 的修改将永远不会到达。'),
       ),
     },
     {

@@ -157,11 +157,7 @@ export function replicationTable({ queues }: Replication): Report['tables'][numb
   return {
     name: 'replication',
     label: say('Replication queues', '复制队列'),
-    columns: [
-      say('Queue', '队列'),
-      say('Region server', 'Region server'),
-      say('Pending logs', '等待的日志'),
-    ],
+    columns: [say('Queue', '队列'), say('Region server', 'Region server'), say('Pending logs', '等待的日志')],
     total: queues.length,
     rows: sorted
       .slice(0, 100)

@@ -97,9 +97,7 @@ test('a client that opens and closes sessions is named', async () => {
 
 test('a client whose connection breaks again and again is named', async () => {
   for (const { english, chinese } of await linesWith('breakingConnections', hosts.breaker)) {
-    expect(english).toMatch(
-      /^127\.0\.0\.63 keeps losing its connection: \d+ times in the last minute\. /,
-    );
+    expect(english).toMatch(/^127\.0\.0\.63 keeps losing its connection: \d+ times in the last minute\. /);
     expect(english).toContain('A request larger than the members’ jute.maxbuffer is a common cause');
     expect(chinese).toMatch(/^127\.0\.0\.63 的连接反复中断：最近一分钟内 \d+ 次。/);
   }

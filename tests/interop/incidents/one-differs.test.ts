@@ -52,7 +52,9 @@ test('a setting that must be the same, and a slow network are named with their m
   const { settings, network, count } = found;
   expect(count).toBe(2);
   const odd = ensemble.member(1).address;
-  expect(settings.english).toContain(`${odd} has tickTime 400, but the others have 500. Also different: initLimit`);
+  expect(settings.english).toContain(
+    `${odd} has tickTime 400, but the others have 500. Also different: initLimit`,
+  );
   expect(settings.chinese).toContain(`${odd} 的 tickTime 为 400，其他成员为 500`);
   expect(network.english).toMatch(
     new RegExp(`^The network to ${far} is slow: each response takes \\d+ ms \\(other members`),

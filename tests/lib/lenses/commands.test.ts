@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { systemProblems } from '@/lib/services/health/diagnosis/systems';
+import { problemCommand, problemFigures } from '@/lib/api/problem-figures';
+import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { seenIn } from '../../support/lens-tree';
 import { examples, exampleTree } from '../../support/lens-trees/examples';
 
@@ -35,4 +37,37 @@ test('the advice of a problem has the warning before the command', () => {
     /can lose data\. An unclean election can lose messages\.\) kafka-leader-election\.sh .* unclean/,
   );
   expect(words.nextZh).toMatch(/可能丢失数据。.*）kafka-leader-election\.sh/);
+});
+
+test('pages get the command apart from the advice, and no problem names its application twice', () => {
+  const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
+  const problemOf = (label: string, is = finding.is) =>
+    systemProblems({
+      systems: [{ ...finding, is, system: 'kafka', label, root: '/k', since: 0 }],
+    } as never)[0]!;
+  expect(problemFigures(problemOf('Kafka'), 'en').advice).toBe(finding.next.en);
+  expect(problemCommand(problemOf('Kafka'), 'zh-CN')).toEqual({
+    command: finding.command!.line,
+    dataLoss: finding.command!.dataLoss!.zh,
+  });
+  const named = { en: 'Kafka has no controller', zh: 'Kafka 没有 controller' };
+  expect(
+    [problemOf('Kafka'), problemOf('Kafka', named), problemOf('Kafka (/k)', named)].map((one) =>
+      sentenceOf(one),
+    ),
+  ).toEqual([`Kafka: ${finding.is.en}`, 'Kafka has no controller', 'Kafka has no controller (/k)']);
+});
+
+test.each([
+  ['brokers/topics', 'a.b/partitions/0/state', "--delete --topic 'a\\.b'"],
+  ['config', 'topics/billing', '--entity-type topics --entity-name billing '],
+  ['config', 'brokers/2', '--entity-type brokers --entity-name 2 '],
+  ['managed-ledgers', 'shop/eu/persistent/orders', 'topics delete persistent://shop/eu/orders'],
+  ['collections', 'books/state.json', 'action=DELETE&name=books'],
+])('the command for a znode below %s names what its path %s names', (parent, below, expected) => {
+  const { at, commandAt } = reports
+    .flatMap(({ warnings }) => warnings)
+    .find((one) => one.commandAt && one.at.endsWith(`/${parent}/**`))!;
+  expect(commandAt!(at.replace('**', below))?.line).toContain(expected);
+  expect(commandAt!(at.replace('**', '$(reboot)&x'))?.line ?? '').not.toContain('reboot');
 });

@@ -87,7 +87,9 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     });
     expect(factsOf(seen)).toEqual({ leader: 'a', participants: '2' });
     const stuck = await onlySeen({ [latch(2)]: { data: 'b', owner: 2n }, [latch(1)]: 'a' });
-    expect(sentences(stuck)).toEqual(['No leader can be elected at /app/leader: the first participant has no session']);
+    expect(sentences(stuck)).toEqual([
+      'No leader can be elected at /app/leader: the first participant has no session',
+    ]);
   });
 
   // ZookeeperRegistry.java: toUrlPath, toCategoryPath.

@@ -20,7 +20,12 @@ const byName: Readonly<Record<System, readonly [string, string, string, string |
   solr: ['/solr', 'orders/shard1 has no leader', 'orders/shard1 没有 Leader', 'action=FORCELEADER'],
   hbase: ['/hbase', 'has no active master', '没有活跃的 master', 'hbase-daemon.sh start master'],
   hadoop: ['/hadoop-ha/prod', 'nn1 is not fenced', 'nn1 尚未被隔离', 'haadmin -getServiceState nn1'],
-  patroni: ['/service/batman', 'No member of batman is running', '没有正在运行的成员', 'systemctl start patroni'],
+  patroni: [
+    '/service/batman',
+    'No member of batman is running',
+    '没有正在运行的成员',
+    'systemctl start patroni',
+  ],
   pulsar: ['', 'No Pulsar broker is running', '没有正在运行的 Pulsar broker', 'pulsar-daemon start broker'],
   bookkeeper: ['/ledgers', '1 ledger has too few copies', 'ledger 的副本不足', 'listunderreplicated'],
   nifi: ['/nifi', 'No NiFi node', '没有 NiFi 节点', 'nifi.sh start'],

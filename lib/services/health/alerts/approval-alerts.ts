@@ -47,7 +47,7 @@ function outcomeOf(job: JobRecord | undefined): string {
   const approval = job?.facts.approval ?? null;
   if (job === undefined || approval === null) return 'A request for approval is no longer waiting.';
   const { asked, decided } = approval;
-  const request = asked.name === null ? 'request' : `request of ${asked.name}`;
+  const request = asked.name === null ? 'request' : `request from ${asked.name}`;
   const summary = summaryOf(job);
   if (decided === null) return `The ${request} ended without a decision: ${summary}.`;
   const verbs = { approved: 'approved', refused: 'rejected', emergency: 'ran, as an emergency,' };

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { consoleViewer, type Viewer } from '@/lib/access/viewer';
 import type { ChangeRow } from '@/lib/api/changes';
-import { metricRanges } from '@/lib/api/metrics';
+import { windowOf } from '@/lib/api/metrics';
 import type { TimelineEntry, TimelineKind, timelineQuery, TimelineResponse } from '@/lib/api/timeline';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
@@ -129,11 +129,6 @@ interface TimelineSources {
   readonly deletions?: Deletions;
 }
 
-function rangeOf(query: z.output<typeof timelineQuery>, now: number): Range {
-  const to = query.to ?? now;
-  return { from: to - metricRanges[query.range], to };
-}
-
 export function readTimeline(
   { metrics, journal, restarts = [], deletions }: TimelineSources,
   cluster: string,
@@ -142,7 +137,7 @@ export function readTimeline(
   viewer: Viewer = consoleViewer,
 ): TimelineResponse {
   const { reach } = viewer;
-  const range = rangeOf(query, now);
+  const range = windowOf(query, now);
   const { to } = range;
   const events = new EventStore(metrics).list(cluster, {
     from: range.from - overlapMs,
@@ -179,7 +174,7 @@ export async function timeline(
 ): Promise<TimelineResponse> {
   const now = clock.now();
   const sources = {
-    deletions: await deletionsIn(cluster, rangeOf(query, now), now),
+    deletions: await deletionsIn(cluster, windowOf(query, now), now),
     metrics: metricsDatabase(),
     journal: journalDatabase(),
     restarts: clusterRestarts(cluster).plans,

@@ -6,6 +6,7 @@ import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
 import { connectTo } from '../../../support/connect';
 import { startInProcess, type InProcessServer } from '../../../support/in-process';
+import { below } from '../../../support/lens-tree';
 import { replicaOf, tableOf } from '../../../support/lens-trees/clickhouse';
 import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
 import { plant } from '../../../support/plant';
@@ -107,4 +108,26 @@ test('hides what Kafka keeps secret', async () => {
 
 test('reads the tree at a bounded rate', () => {
   expect(clusterLenses(cluster('main', [server.port])).requests).toBeLessThan(400);
+});
+
+test('a requested scan finds a new application, which is not called healthy before it is judged', async () => {
+  const before = await ask<LensesResponse>('lenses', 'operator');
+  const states = { 0: { leader: -1, isr: [3] } };
+  await plant(
+    client,
+    below('/second', kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })])),
+  );
+  const verdicts = new Set<string>();
+  let query = 'scan=1';
+  const worstTone = async () => {
+    const { lenses, scannedAt, isScanning } = await ask<LensesResponse>('lenses', 'operator', query);
+    const found = lenses.find(({ root }) => root === '/second');
+    if (found === undefined || isScanning) return undefined;
+    query = '';
+    expect(scannedAt).toBeGreaterThan(before.scannedAt!);
+    verdicts.add(found.findings[0]?.tone ?? (found.isPending ? 'pending' : 'healthy'));
+    return found.findings[0]?.tone;
+  };
+  await expect.poll(worstTone, { timeout: 60_000 }).toBe('danger');
+  expect(verdicts).not.toContain('healthy');
 });

@@ -12,7 +12,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { jobs as jobRegistry } from '@/lib/services/bulk/jobs/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { allConditions } from '@/lib/services/health/alerts/conditions';
-import { startApprovalAlerts } from '@/lib/services/health/alerts/approval-alerts';
+import { startApprovalAlerts, withApprovalOutcome } from '@/lib/services/health/alerts/approval-alerts';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
@@ -115,6 +115,7 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
   expect(allConditions(local()).map(({ text }) => text)).toContainEqual(
     expect.stringContaining('ann requested approval: set /live. Reason: ticket 7.'),
   );
+  const alert = allConditions(local()).find(({ kind }) => kind === `approval-${plan.id.slice(0, 8)}`)!;
   expect((await decide('ann', plan.id, 'approve')).status).toBe(403);
   expect((await decide('eve', plan.id, 'approve')).status).toBe(403);
   expect(await value()).toBe('old');
@@ -128,6 +129,9 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
     approval: { decided: { name: 'bob', how: 'approved' } },
   });
   expect(await value()).toBe('new');
+  expect(withApprovalOutcome(alert).text).toBe(
+    'bob approved the request from ann: set /live. Note: looks right.',
+  );
   expect(auditOf({ result: 'done', who: 'user:bob' })).toEqual([['approve', 'user:bob', 'looks right']]);
   expect(auditOf({ result: 'done', who: 'user:ann' })).toEqual([
     ['requestApproval', 'user:ann', 'ticket 7'],

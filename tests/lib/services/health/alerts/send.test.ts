@@ -49,7 +49,13 @@ test('a webhook gets the problem with its figures, Slack a text without markup',
   const url = new Secret(`http://127.0.0.1:${port}/hook`);
   await send({ ...all, type: 'webhook', url }, [notice]);
   await send({ ...all, type: 'slack', url }, [notice]);
-  const [hook, slack] = bodies.map((body) => JSON.parse(body));
+  const link = 'https://zk.example/c/orders/metrics?members=zk1';
+  const linked = { ...notice, condition: { ...notice.condition, link } };
+  await send({ ...all, type: 'webhook', url }, [linked]);
+  await send({ ...all, type: 'slack', url }, [linked]);
+  const [hook, slack, linkedHook, linkedSlack] = bodies.map((body) => JSON.parse(body));
+  expect(linkedHook.alerts).toMatchObject([{ link, text: `${notice.condition.text} ${link}` }]);
+  expect(linkedSlack.text).toBe(`${slack.text} ${link}`);
   expect(hook.alerts).toMatchObject([
     { status: 'firing', cluster: 'orders', kind: 'slowDisk', member: 'zk1' },
   ]);

@@ -52,9 +52,7 @@ describe('znodes near a limit', () => {
       ['sequenceNearEnd', '/locks'],
       ['answerNearLimit', '/list'],
     ]);
-    expect(sentenceOf(found[0]!)).toBe(
-      'Sequence numbers are running out: 2,100,000,000 of 2,147,483,647',
-    );
+    expect(sentenceOf(found[0]!)).toBe('Sequence numbers are running out: 2,100,000,000 of 2,147,483,647');
     large.note('/list', { ...stat, numChildren: 39_000 }, null);
     large.note('/blob', stat, null);
     expect(large.list()).toHaveLength(2);

@@ -16,7 +16,16 @@ function trail(name: string, first: State, ...changes: [number, State][]): Membe
     const at = now - (60 - index) * 5_000;
     return {
       ...nothingMeasured,
-      ...{ at, up: true, role: 'follower', source: 'mntr', probeMs: 2, fault: null, blindSpots: [], quorumSize: 3 },
+      ...{
+        at,
+        up: true,
+        role: 'follower',
+        source: 'mntr',
+        probeMs: 2,
+        fault: null,
+        blindSpots: [],
+        quorumSize: 3,
+      },
       ...(changes.findLast(([seconds]) => at >= now - seconds * 1_000)?.[1] ?? first),
     };
   });
@@ -27,17 +36,24 @@ const leads = { role: 'leader', syncedFollowers: 1 } as const;
 const down = { up: false, role: 'down', silence: 'refused', quorumSize: null } as const;
 const looks = { role: 'looking' } as const;
 const ago = (seconds: number): number => now - seconds * 1_000;
-const restarting = (seconds: number, more: Partial<Plan> = {}, role: 'follower' | 'leader' = 'follower'): Plan =>
-  planWith([stepOf('zk3', role, ago(seconds))], more);
+const restarting = (
+  seconds: number,
+  more: Partial<Plan> = {},
+  role: 'follower' | 'leader' = 'follower',
+): Plan => planWith([stepOf('zk3', role, ago(seconds))], more);
 const found = (plan: Plan, ...trails: MemberTrail[]): string[] =>
-  diagnose(factsWith({ now, trails, restart: plan, restarts: [plan] })).map(({ kind, member }) => `${kind} ${member ?? ''}`.trim());
+  diagnose(factsWith({ now, trails, restart: plan, restarts: [plan] })).map(({ kind, member }) =>
+    `${kind} ${member ?? ''}`.trim(),
+  );
 const others = [trail('zk1', leads), trail('zk2', {})];
 
 test('a member is a problem only after its allowed time, whether it is down or has not joined', () => {
   for (let seconds = 15; seconds <= 200; seconds += 5) {
     const isLate = seconds > 120;
     const plan = restarting(seconds);
-    expect(found(plan, ...others, trail('zk3', {}, [seconds, down]))).toEqual(isLate ? ['memberDown zk3'] : []);
+    expect(found(plan, ...others, trail('zk3', {}, [seconds, down]))).toEqual(
+      isLate ? ['memberDown zk3'] : [],
+    );
     const joining = trail('zk3', {}, [seconds, down], [seconds - 10, looks]);
     expect(found(plan, ...others, joining)).toEqual(isLate ? ['notJoined zk3'] : []);
   }
@@ -51,7 +67,10 @@ test('in a manual restart, the time begins when the member goes down', () => {
 
 test('a stopped plan, or an outage from before the step, excuses nothing', () => {
   const stopped = restarting(50, { state: 'stopped', endedAt: ago(5) });
-  expect(found(stopped, ...others, trail('zk3', {}, [50, down]))).toEqual(['memberDown zk3', 'restartStopped']);
+  expect(found(stopped, ...others, trail('zk3', {}, [50, down]))).toEqual([
+    'memberDown zk3',
+    'restartStopped',
+  ]);
   expect(found(restarting(50), ...others, trail('zk3', {}, [100, down]))).toEqual(['memberDown zk3']);
 });
 
@@ -82,10 +101,15 @@ test('a member may answer slowly just after its step, but not for long', () => {
 });
 
 test('a planned start does not count as a crash', () => {
-  const starts = [200, 120, 40].flatMap((seconds): [number, State][] => [[seconds, down], [seconds - 5, {}]]);
+  const starts = [200, 120, 40].flatMap((seconds): [number, State][] => [
+    [seconds, down],
+    [seconds - 5, {}],
+  ]);
   const trails = [...others, trail('zk3', {}, ...starts)];
   expect(found(planWith([]), ...trails)).toEqual(['crashLoop zk3']);
-  expect(found(planWith([stepOf('zk3', 'follower', ago(41), ago(30))], { state: 'done' }), ...trails)).toEqual([]);
+  expect(
+    found(planWith([stepOf('zk3', 'follower', ago(41), ago(30))], { state: 'done' }), ...trails),
+  ).toEqual([]);
 });
 
 test('a failed login of the console is a problem with its reason, although all members work', () => {

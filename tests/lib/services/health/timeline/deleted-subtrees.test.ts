@@ -38,7 +38,8 @@ test('each subtree of ten or more znodes is found once with its size, however th
 });
 
 test('children that others deleted, or that were deleted long before, do not count', () => {
-  const children = (session: bigint) => Array.from({ length: 12 }, (_, index) => deletion(`/queue/${index}`, session));
+  const children = (session: bigint) =>
+    Array.from({ length: 12 }, (_, index) => deletion(`/queue/${index}`, session));
   expect(largeIn([...children(1n), deletion('/queue', 1n)])).toEqual([['/queue', 13]]);
   expect(largeIn([...children(2n), deletion('/queue', 1n)])).toEqual([]);
   expect(largeIn([...children(1n), deletion('/queue', 1n, deletionSpanMs + 1)])).toEqual([]);

@@ -28,7 +28,9 @@ test('a restart is one entry, and only the events that it caused belong to it', 
       restart: { id: 'plan', state: 'done', by: 'sam', done: 2, total: 2 },
     },
   ]);
-  expect(withRestarts([], [plan], { ...seen, showsAuthor: false })).toMatchObject([{ restart: { by: null } }]);
+  expect(withRestarts([], [plan], { ...seen, showsAuthor: false })).toMatchObject([
+    { restart: { by: null } },
+  ]);
 });
 
 test('a member that did not return in time keeps its own entry', () => {
