@@ -34,7 +34,7 @@ import {
 export const rereadMs = 1_000;
 const resyncMs = 10_000;
 /** If more znodes wait for a read, further changes are listed without values. */
-export const backlogMax = 25;
+const backlogMax = 25;
 const marksMax = 1_000;
 
 export interface TrackerPorts {
@@ -257,7 +257,7 @@ export class Tracker {
         if (!this.isRunning) this.synced.delete(key);
       };
       const isFirst = !(key in this.ports.log().marks);
-      this.queue.add({ key: `sync ${key} ${isFirst}`, rank: 1, restMs: resyncMs, run });
+      this.queue.add({ key: `sync ${key} ${isFirst}`, rank: 1, restMs: isFirst ? rereadMs : resyncMs, run });
     }
   }
 

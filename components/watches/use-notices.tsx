@@ -54,7 +54,12 @@ export function useNotices(cluster: string, log: ShownLog, { isListed, isWriting
     const onClick = (): void => router.push(pagePaths.tree(cluster, target ?? undefined));
     if (isWriting() && !document.hasFocus()) {
       const values = [preview?.before, preview?.after].filter((text) => text !== undefined).join(' → ');
-      notifyDesktop(owner, { title, body: [values, notes, name].filter(Boolean).join('\n'), onClick });
+      const field = preview?.field === undefined ? '' : `${preview.field}: `;
+      notifyDesktop(owner, {
+        title,
+        body: [field + values, notes, name].filter(Boolean).join('\n'),
+        onClick,
+      });
     }
     if (document.hidden || isListed) return;
     toast({

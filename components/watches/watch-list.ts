@@ -13,7 +13,7 @@ export interface Watch {
   readonly isMuted?: boolean;
 }
 
-/** Half of a stream's limit, which leaves the rest for the rows of the tree. */
+/** Half of a stream's limit, which the rows of the tree share. */
 export const watchesMax = 100;
 
 export const noWatches: readonly Watch[] = [];

@@ -30,10 +30,6 @@ import { RowStats } from './row-stats';
 interface Live {
   readonly client: LiveClient;
   readonly rows: RowStats;
-  /** The Changes page's feed and watches. They outlive the page, so that a visit to the tree loses no events. */
-  readonly feed: FeedStore;
-  watched: readonly WatchTarget[];
-  readonly setWatched: (targets: readonly WatchTarget[]) => void;
   /** Reads a znode's Stat, and refetches the znode if the cached one is stale. */
   readonly revalidate: (path: string) => void;
 }
@@ -55,7 +51,7 @@ export function LiveProvider({
     return { live: newLive(cluster, rows, updates), updates };
   });
   useEffect(() => {
-    const { client, feed } = live;
+    const { client } = live;
     const refetcher = new ReconnectRefetcher(queryClient, cluster);
     const stopRefetcher = refetcher.start();
     const unsubscribe = client.subscribe((message) => {
@@ -64,7 +60,6 @@ export function LiveProvider({
         writeSession(queryClient, cluster, message.session);
         refetcher.session(message.session);
       }
-      addToFeed(feed, message, live.watched);
     });
     const onVisibility = (): void => client.setVisible(document.visibilityState === 'visible');
     document.addEventListener('visibilitychange', onVisibility);
@@ -95,21 +90,11 @@ function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
       return new EventSource(url);
     },
   });
-  let release: (() => void) | undefined;
-  const live: Live = {
+  return {
     client,
     rows,
-    feed: new FeedStore(),
-    watched: [],
     revalidate: (path) => updates.receive({ kind: 'armed', targets: [{ path, mode: 'node' }] }),
-    setWatched: (targets) => {
-      live.watched = targets;
-      const before = release;
-      release = targets.length === 0 ? undefined : client.watch(targets);
-      before?.();
-    },
   };
-  return live;
 }
 
 /** Adds the events that the targets cover to a feed. Gaps go to every feed that has targets. */

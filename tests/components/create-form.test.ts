@@ -1,13 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import {
-  parseStoredList,
-  moreMarker,
-  parseWatchTargets,
-  formatWatchTarget,
-  fullList,
-} from '@/components/changes/watch-address';
-import { truncateForUrl } from '@/lib/base/url-limit';
-import {
   validateCreateForm,
   emptyForm,
   isValid,
@@ -48,31 +40,5 @@ describe('the create form', () => {
     expect(requestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false).data).toBe('/wA=');
     expect(requestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false).data).toBe('/wA=');
     expect(isValid(validateCreateForm('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
-  });
-});
-
-describe('watches in the address', () => {
-  test('go there and back, and what is no path is left out', () => {
-    const targets = parseWatchTargets(['/a', 'node:/b', 'nonsense', '/a', '/c/']);
-    expect(targets).toEqual([
-      { path: '/a', mode: 'subtree' },
-      { path: '/b', mode: 'node' },
-    ]);
-    expect(parseWatchTargets(targets.map(formatWatchTarget))).toEqual(targets);
-  });
-
-  test('are as many as proxies let through, and the browser keeps the others', () => {
-    const texts = Array.from({ length: 16 }, (_, index) => `/dubbo/${index}/${'%3A'.repeat(100)}`);
-    const first = truncateForUrl(texts);
-    expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
-    expect(texts.slice(0, first.length)).toEqual(first);
-    expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
-    const inAddress = [...first, moreMarker];
-    expect(fullList(inAddress, parseStoredList(JSON.stringify(texts)))).toEqual(texts);
-    // In another browser, or after other watches were chosen.
-    for (const kept of [null, 'nonsense', '["/other"]'])
-      expect(fullList(inAddress, parseStoredList(kept))).toEqual(first);
-    expect(fullList(['/a'], texts)).toEqual(['/a']);
-    expect(fullList(inAddress, null)).toBeNull();
   });
 });

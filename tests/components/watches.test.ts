@@ -17,6 +17,7 @@ import {
   type WatchChange,
   type WatchLog,
 } from '@/components/watches/watch-log';
+import { truncateForUrl } from '@/lib/base/url-limit';
 
 describe('the list of watches', () => {
   test('has one watch for each path, up to a limit', () => {
@@ -60,6 +61,14 @@ describe('watches in a link', () => {
       expect(fullList(inUrl, parseStoredList(stored))).toEqual(['/a']);
     expect(fullList(['/a'], ['/a', '/b'])).toEqual(['/a']);
   });
+});
+
+test('a list in a URL is cut to what proxies accept', () => {
+  const texts = Array.from({ length: 16 }, (_, index) => `/dubbo/${index}/${'%3A'.repeat(100)}`);
+  const first = truncateForUrl(texts);
+  expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
+  expect(texts.slice(0, first.length)).toEqual(first);
+  expect(truncateForUrl(['/a', '/b'])).toEqual(['/a', '/b']);
 });
 
 describe('the log', () => {

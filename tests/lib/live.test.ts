@@ -9,7 +9,7 @@ import {
   unionOf,
   type LiveMessage,
 } from '@/lib/queries/live-client';
-import { coveredBy, emptyFeed, shownRows, reduceFeed, type FeedState } from '@/lib/queries/live-feed';
+import { coveredBy, emptyFeed, reduceFeed, type FeedState } from '@/lib/queries/live-feed';
 
 const session: SessionView = {
   state: 'connected',
@@ -168,6 +168,23 @@ describe('the client', () => {
     client.stop();
   });
 
+  test('a hidden tab closes its stream, unless it is kept awake', async () => {
+    vi.useFakeTimers();
+    const { client, sources } = harness();
+    client.start();
+    client.keepAwake(true);
+    client.setVisible(false);
+    await vi.advanceTimersByTimeAsync(600_000);
+    expect(sources[0]?.closed).toBe(false);
+    client.keepAwake(false);
+    await vi.advanceTimersByTimeAsync(600_000);
+    expect(client.getState().connection).toBe('asleep');
+    client.keepAwake(true);
+    expect(sources.map(({ closed }) => closed)).toEqual([true, false]);
+    client.stop();
+    vi.useRealTimers();
+  });
+
   test('watches that nobody asks for any more are removed', async () => {
     vi.useFakeTimers();
     const { client, sources, puts } = harness();
@@ -197,34 +214,6 @@ describe('the feed', () => {
     expect(feed.rows).toHaveLength(10);
     expect(feed.evicted).toBe(15);
     expect(feed.rows[0]).toMatchObject({ event: { path: '/n24' } });
-  });
-
-  test('pausing holds the picture still while events go on being kept', () => {
-    let feed = reduceFeed(fill(3, 10), { kind: 'pause' });
-    feed = reduceFeed(feed, { kind: 'event', event: event('/late') }, 10);
-    expect(shownRows(feed, '').rows.map((row) => row.kind === 'event' && row.event.path)).toEqual([
-      '/n2',
-      '/n1',
-      '/n0',
-    ]);
-    expect(shownRows(feed, '').waiting).toBe(1);
-    expect(shownRows(reduceFeed(feed, { kind: 'resume' }), '').rows).toHaveLength(4);
-  });
-
-  test('a pinned row outlives the bound and clearing', () => {
-    let feed = fill(3, 3);
-    feed = reduceFeed(feed, { kind: 'pin', key: 1 }, 3);
-    for (let index = 0; index < 5; index += 1)
-      feed = reduceFeed(feed, { kind: 'event', event: event('/x') }, 3);
-    feed = reduceFeed(feed, { kind: 'clear' }, 3);
-    expect(feed.rows).toHaveLength(0);
-    expect(feed.pinned).toMatchObject([{ event: { path: '/n0' } }]);
-  });
-
-  test('the filter hides events, never the mark of a gap', () => {
-    let feed = reduceFeed(emptyFeed, { kind: 'event', event: event('/a') });
-    feed = reduceFeed(feed, { kind: 'gap', gap: { count: 2, reason: 'resume' }, at: 1 });
-    expect(shownRows(feed, 'nothing').rows.map((row) => row.kind)).toEqual(['gap']);
   });
 
   test('a subtree covers what is below it and not what only starts alike', () => {

@@ -22,7 +22,6 @@ import { metrics } from './metrics';
 import { overview } from './overview';
 import { acl } from './acl';
 import { lenses } from './lenses';
-import { live } from './live';
 import { node } from './node';
 import { places } from './places';
 import { roles } from './roles';
@@ -60,7 +59,6 @@ export const en = {
   places,
   node,
   lenses,
-  live,
   journal,
   changes,
   changeRow,

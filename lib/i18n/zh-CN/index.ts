@@ -24,7 +24,6 @@ import { metrics } from './metrics';
 import { overview } from './overview';
 import { acl } from './acl';
 import { lenses } from './lenses';
-import { live } from './live';
 import { node } from './node';
 import { places } from './places';
 import { roles } from './roles';
@@ -61,7 +60,6 @@ export const zhCN: Translation<typeof en> = {
   places,
   node,
   lenses,
-  live,
   journal,
   changes,
   changeRow,
