@@ -40,7 +40,7 @@ export const checks = {
   result: {
     passing: '{total, plural, =0 {No znode matches the path} one {# znode passes} other {All # znodes pass}}',
     failing:
-      '{wrong, number} of {total, plural, one {# znode} other {# znodes}} {wrong, plural, one {fails} other {fail}}',
+      '{wrong, plural, one {# of {total, plural, one {# znode} other {# znodes}} fails} other {# of {total, number} znodes fail}}',
     unread: '{unread, number} of {total, plural, one {# znode} other {# znodes}} cannot be read',
     more: 'and {count, number} more',
   },

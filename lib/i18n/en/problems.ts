@@ -13,10 +13,8 @@ const ofPort = 'foreign {Check the port in the connection string. It must be the
 export const problems = {
   label: 'Problems',
   since: 'since',
-  more: 'since',
   uncertain: 'This is the likely cause, but the metrics allow others.',
   makers: 'Show changes',
-  open: 'Show details',
   silence: 'Silence for {hours} h',
   unsilence: 'Unsilence',
   /** Figures that differ greatly from an hour ago and a day ago. */

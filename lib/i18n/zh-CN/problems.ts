@@ -12,10 +12,8 @@ const ofPort = 'foreign {请检查连接字符串中的端口。它必须是成�
 export const problems: Translation<typeof source> = {
   label: '问题',
   since: '始于',
-  more: '对比时间',
   uncertain: '这是最可能的原因，但不排除其他原因。',
   makers: '查看变更',
-  open: '查看详情',
   silence: '静默 {hours} 小时',
   unsilence: '取消静默',
   differences: {

@@ -55,7 +55,7 @@ function findingsOf(
             `此 Flink 集群早已停止运行，但仍保存着 ${figure(jobs).zh} 个作业`,
           )
         : say(
-            `No JobManager runs, and ${counted(jobs, 'job waits', 'jobs wait')}`,
+            `No JobManager is running, and ${counted(jobs, 'job is waiting', 'jobs are waiting')}`,
             `没有正在运行的 JobManager，有 ${figure(jobs).zh} 个作业等待`,
           ),
       next: isAbandoned

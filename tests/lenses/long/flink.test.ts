@@ -14,6 +14,6 @@ test.each(['flink', 'flink2'])('%s: the JobManager of a job is killed', async (r
   await manager.kill();
   // Members remove the latch, which is a container.
   await expect.poll(async () => (await stage.client.exists(`${root}/leader/latch`)).value).toBeNull();
-  await stage.shows(root, ['No JobManager runs, and 1 job waits']);
+  await stage.shows(root, ['No JobManager is running, and 1 job is waiting']);
   if (release === 'flink2') stage.record('broken');
 });

@@ -13,7 +13,9 @@ test('digits are grouped only if the message asks for it', () => {
   expect(localize('checks.childCount', { path: '/a', count: 30_000, expected: 1 }).en).toBe(
     '/a has 30000 children, not 1',
   );
-  expect(localize('lenses.partlyRead', { read: 1_000, total: 30_000 }).en).toBe('1,000 of 30,000 were read');
+  expect(localize('lenses.partlyRead', { read: 1_000, total: 30_000 }).en).toBe(
+    'Only 1,000 of 30,000 were read',
+  );
 });
 
 test('arguments are never parsed as ICU, and quoted braces are printed', () => {

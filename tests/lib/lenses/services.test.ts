@@ -243,7 +243,7 @@ describe('NiFi, Druid and Flink', () => {
       '/flink/default/jobs/1/checkpoints': null,
     };
     expect((await onlySeen({ ...tree, ...running })).findings).toEqual([]);
-    expect(sentences(await onlySeen(tree))).toEqual(['No JobManager runs, and 1 job waits']);
+    expect(sentences(await onlySeen(tree))).toEqual(['No JobManager is running, and 1 job is waiting']);
     const checkpointAt = (at: number): Tree => ({
       ...tree,
       '/flink/default/leader': { at: minutesAgo(9_000) },

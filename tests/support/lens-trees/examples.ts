@@ -30,7 +30,7 @@ const byName: Readonly<Record<System, readonly [string, string, string, string |
   bookkeeper: ['/ledgers', '1 ledger has too few copies', 'ledger 的副本不足', 'listunderreplicated'],
   nifi: ['/nifi', 'No NiFi node', '没有 NiFi 节点', 'nifi.sh start'],
   druid: ['/druid', 'no leading overlord', '没有担任 Leader 的 overlord', 'run-druid'],
-  flink: ['/flink/default', 'No JobManager runs', '没有正在运行的 JobManager', 'jobmanager.sh start'],
+  flink: ['/flink/default', 'No JobManager is running', '没有正在运行的 JobManager', 'jobmanager.sh start'],
 };
 
 export const examples: readonly Example[] = Object.entries(byName).map(

@@ -123,7 +123,7 @@ test.each([
 test.each([
   ['/closed', 'value: x', 'its ACL denies the console access'],
   ['/secret', 'value: word', 'its value is masked'],
-  ['/wide/*', 'exists', 'it has 1001 children, and a check lists 1000 at most'],
+  ['/wide/*', 'exists', 'it has 1001 children, and a check lists at most 1000'],
   ['/large/*', 'value: { contains: x }', 'more than 8 MiB of values'],
   ['/conf', "sameAs: 'down:/conf'", 'the console is not connected'],
 ])('%s with { %s } cannot be read, and does not pass', async (path, expected, why) => {

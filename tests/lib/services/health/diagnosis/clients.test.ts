@@ -67,7 +67,7 @@ describe('heavy reads', () => {
       'note: /reports/all is 977 KiB, and 10.0.0.1 reads it 30 times a second (28.6 MiB/s)',
     ]);
     const slow = trail('zk1', { answerBytes: 150_000_000, readCount: 100, readSumMs: 40_000 });
-    expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all has/);
+    expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all is/);
   });
 
   test('say less where two values are as large, and nothing while answers are many and small', () => {

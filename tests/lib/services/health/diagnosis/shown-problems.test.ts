@@ -32,7 +32,15 @@ const wordsFor = (path: string): Record<string, string> => ({
   ...{ path, paths: path, znode: 'secret', name: 'secret', clients: 'secret', readers: 'secret' },
   ...{ who: 'client', others: '3', what: 'value', known: 'one', several: 'yes', why: 'answer', address: '' },
   ...{ lost: 'no', some: 'no', members: 'm', after: 'x', setting: 's', own: '1', rest: '', more: 'no' },
-  ...{ how: 'other', alone: 'yes', leads: 'no', comparison: 'daily', fault: 'f' },
+  ...{
+    how: 'other',
+    alone: 'yes',
+    leads: 'no',
+    comparison: 'daily',
+    fault: 'f',
+    method: 'other',
+    reason: 'r',
+  },
   ...{ system: 'Kafka', finding: 'a broker is missing', missing: 'm', unread: 'no', check: path },
 });
 const at = (kind: Problem['kind'], path: string): Problem => ({
