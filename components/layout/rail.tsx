@@ -11,7 +11,7 @@ import { Tooltip } from '@/components/ui/tooltip';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
-import { pageAt, pageGroups, settingsPages } from './pages';
+import { pageAt, pageGroups, settingsPages, type PageEntry } from './pages';
 
 export interface RailLinksProps {
   readonly cluster: string;
@@ -26,8 +26,11 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
   const may = usePermissions(cluster);
   const view = useCluster(cluster);
   const current = pageAt(cluster, usePathname());
+  const hasApplications = (view?.applications ?? 0) > 0 || current?.name === 'systems';
+  const isShown = ({ name, right = 'read' }: PageEntry) =>
+    may.has(right) && (name !== 'systems' || hasApplications);
   const groups = pageGroups
-    .map(({ name, pages }) => ({ name, pages: pages.filter(({ right = 'read' }) => may.has(right)) }))
+    .map(({ name, pages }) => ({ name, pages: pages.filter(isShown) }))
     .filter(({ pages }) => pages.length > 0);
   return (
     <nav aria-label={t('pages.label')} className="flex min-h-0 grow flex-col overflow-y-auto">

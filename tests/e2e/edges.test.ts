@@ -195,7 +195,7 @@ describe('what listens where a member should', () => {
   test('members of two ensembles in one connection string are told as that', async () => {
     await inPage(async (page) => {
       await go(page, pagePaths.overview('mixed'));
-      const told = problemsOn(page).filter({ hasText: 'These members are not one ensemble' });
+      const told = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
       const detail = await told.innerText();
       for (const name of ['apache', 'zoodeck']) expect(detail).toContain(members.get(name)!.address);
     });

@@ -19,7 +19,7 @@ afterAll(async () => {
 const landmarks = {
   overview: (page: Page) => page.getByText('The server is up'),
   members: (page: Page) => page.getByText('Compare configurations'),
-  systems: (page: Page) => page.getByText('No system was recognised'),
+  systems: (page: Page) => page.getByText('No applications found'),
   tree: (page: Page) => page.getByRole('treeitem').filter({ hasText: /^zoodeck-sample/ }),
   changes: (page: Page) => page.getByRole('grid', { name: 'Changes' }).getByText('/zoodeck-sample').first(),
   metrics: (page: Page) => page.getByText('Packets in').first(),
@@ -30,9 +30,9 @@ const landmarks = {
   search: (page: Page) => page.getByText('No search yet'),
   audit: (page: Page) => page.getByRole('list', { name: 'Audit log' }).getByText('/zoodeck-sample').first(),
   console: (page: Page) => page.getByRole('region', { name: 'Requests to members, by purpose' }),
-  compare: (page: Page) => page.getByText('Nothing compared yet'),
+  compare: (page: Page) => page.getByRole('group', { name: 'Left side' }),
   checks: (page: Page) => page.getByText('No checks yet'),
-  backups: (page: Page) => page.getByText('No backup is scheduled'),
+  backups: (page: Page) => page.getByText('No backups yet'),
   // The button is another one, and disabled, while the first word's answer is awaited.
   commands: (page: Page) => page.getByRole('button', { name: 'Run again', disabled: false }),
 } as const;
@@ -41,7 +41,7 @@ test.each([
   ['ensemble?members=1', 'members?members=1'],
   ['history?path=%2Fapp&below=false&change=7', 'changes?path=%2Fapp&below=false&change=7'],
   ['history?view=jobs', 'changes?view=jobs'],
-  ['live?watch=%2Fa,node:%2Fb&q=x', 'changes?watch=%2Fa,node:%2Fb&q=x'],
+  ['live?watch=%2Fa,node:%2Fb&q=x', 'watches?watch=%2Fa,node:%2Fb&q=x'],
   ['search?path=%2Fapp&text=db&value=true', 'tree/search?path=%2Fapp&text=db&value=true'],
 ])('the address %s of earlier versions leads to %s', async (old, now) => {
   const reply = await fetch(`${scene.console.url}/c/apache/${old}`, { redirect: 'manual' });
