@@ -46,7 +46,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
   const toast = useToast();
   const cancel = useRef<HTMLButtonElement>(null);
   const [reason, setReason] = useState('');
-  const { path, holder, next, waiting } = release;
+  const { path, holder } = release;
   const znode = joinPath(path, holder.name);
   const { view, step, error, drop } = usePlannedJob(
     cluster.id,
@@ -61,10 +61,26 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
     drop();
     onClose();
   };
+  const requested = (): void => {
+    toast({ tone: 'good', title: t('requested'), detail: path });
+    onClose();
+  };
   const isGone = isApiError(error, 'NO_NODE') || (view !== undefined && foundNothing(view));
+  const needsApproval = view?.needsApproval === true;
+  const isReasonRequired = cluster.requireReason || needsApproval;
   const run = () =>
     view !== undefined &&
-    step.mutate({ id: view.id, step: 'run', confirm: holder.name, allowLockout: false, reason });
+    step.mutate(
+      {
+        id: view.id,
+        step: 'run',
+        confirm: holder.name,
+        allowLockout: false,
+        reason,
+        without: needsApproval ? 'ask' : undefined,
+      },
+      { onSuccess: (job) => job.state === 'waiting' && requested() },
+    );
   return (
     <Dialog
       open
@@ -78,70 +94,71 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
             {common('cancel')}
           </Button>
           <ConfirmButton
-            danger
+            danger={!needsApproval}
             cluster={cluster}
             busy={step.isPending || state === 'running'}
-            disabled={
-              state !== 'planned' || view?.items === 0 || reasonMissing(cluster.requireReason, reason)
-            }
+            disabled={state !== 'planned' || view?.items === 0 || reasonMissing(isReasonRequired, reason)}
             onClick={run}
           >
-            {t('run')}
+            {t(needsApproval ? 'ask' : 'run')}
           </ConfirmButton>
         </>
       }
     >
       <div className="flex flex-col gap-3 text-sm">
-        <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2">
-          <dt className="text-ink-2">{t('deletes')}</dt>
-          <dd className="font-mono text-xs break-all">
-            <VisibleText text={znode} />
-          </dd>
-          <dt className="text-ink-2">{t('holder')}</dt>
-          <dd className="break-all">
-            {holder.persists ? (
-              t('noSession')
-            ) : (
-              <ClientName
-                plain
-                withAddress
-                cluster={cluster.id}
-                session={holder.session}
-                address={holder.address}
-              />
-            )}
-            {holder.value !== null && (
-              <span className="block text-xs text-ink-2">
-                <VisibleText text={holder.value} />
-              </span>
-            )}
-          </dd>
-          <dt className="text-ink-2">{t('next')}</dt>
-          <dd className="flex flex-col items-start">
-            {next.length > 0
-              ? next
-                  .slice(0, 5)
-                  .map(({ session, address }, index) => (
-                    <ClientName
-                      key={index}
-                      plain
-                      withAddress
-                      cluster={cluster.id}
-                      session={session}
-                      address={address}
-                    />
-                  ))
-              : waiting === 0
-                ? t('nobody')
-                : t('others', { count: waiting })}
-          </dd>
-        </dl>
+        <Parties cluster={cluster.id} release={release} />
         <Consequence holder={holder} />
         {isGone ? <p role="alert">{t('gone')}</p> : <Problems errors={[error, step.error]} view={view} />}
-        <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+        {needsApproval && <p>{t('needsApproval')}</p>}
+        <ReasonField required={isReasonRequired} value={reason} onChange={setReason} />
         <EquivalentCommands cluster={cluster} commands={() => deleteCommands(znode)} />
       </div>
     </Dialog>
+  );
+}
+
+function Parties({ cluster, release }: { readonly cluster: string; readonly release: LockRelease }) {
+  const t = useTranslations('locks.release');
+  const { path, holder, next, waiting } = release;
+  return (
+    <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-3 gap-y-1 rounded-base border border-line px-3 py-2">
+      <dt className="text-ink-2">{t('deletes')}</dt>
+      <dd className="font-mono text-xs break-all">
+        <VisibleText text={joinPath(path, holder.name)} />
+      </dd>
+      <dt className="text-ink-2">{t('holder')}</dt>
+      <dd className="break-all">
+        {holder.persists ? (
+          t('noSession')
+        ) : (
+          <ClientName plain withAddress cluster={cluster} session={holder.session} address={holder.address} />
+        )}
+        {holder.value !== null && (
+          <span className="block text-xs text-ink-2">
+            <VisibleText text={holder.value} />
+          </span>
+        )}
+      </dd>
+      <dt className="text-ink-2">{t('next')}</dt>
+      <dd className="flex flex-col items-start">
+        {next.length > 0
+          ? next
+              .slice(0, 5)
+              .map(({ session, address }, index) => (
+                <ClientName
+                  key={index}
+                  plain
+                  withAddress
+                  cluster={cluster}
+                  session={session}
+                  address={address}
+                />
+              ))
+          : waiting === 0
+            ? t('nobody')
+            : t('others', { count: waiting })}
+      </dd>
+    </dl>
   );
 }
 

@@ -80,13 +80,16 @@ describe.each(memberKinds)('over %s', (kind) => {
     await inPage(pagePaths.tree(kind, `/locks/orders/${name}`), async (page) => {
       const owner = page.getByRole('region', { name: 'Owner' });
       await owner.getByText(id).waitFor();
-      await owner.getByRole('button', { name: /Who holds this|Refresh/ }).click();
-      await owner.getByText(/client 127\.0\.0\.1:\d+ on 127\.0\.0\.1:\d+/).waitFor();
+      await owner.getByRole('button', { name: /Show owner|Refresh/ }).click();
+      await owner.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
+      await owner.getByText(`on ${scene.members[kind].address}`).waitFor();
       await owner.getByText('4 other ephemerals').waitFor();
       await owner.getByRole('button', { name: 'Session details' }).click();
       await owner.getByTitle(/^\/locks\/left\//).waitFor();
-      await owner.getByRole('link', { name: 'Open in Sessions' }).click();
-      await page.getByRole('region', { name: `Session ${id}` }).waitFor();
+      await owner.getByRole('link', { name: 'Open client page' }).click();
+      await page.getByRole('heading', { name: `Session ${id}` }).waitFor();
+      await page.getByRole('region', { name: 'Locks and elections' }).getByTitle('/locks/left').waitFor();
+      await page.waitForFunction(() => document.querySelector('main .skeleton') === null);
     });
   });
 
@@ -99,8 +102,9 @@ describe.each(memberKinds)('over %s', (kind) => {
         const owner = page.getByRole('region', { name: 'Owner' });
         await owner.getByText(id).waitFor();
         // The button is renamed as soon as the page has a reading of the sessions, also one that somebody else asked for.
-        await owner.getByRole('button', { name: /Who holds this|Refresh/ }).click();
-        await owner.getByText(/client 127\.0\.0\.1:\d+ on 127\.0\.0\.1:\d+/).waitFor();
+        await owner.getByRole('button', { name: /Show owner|Refresh/ }).click();
+        await owner.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
+        await owner.getByText(`on ${scene.members[kind].address}`).waitFor();
         if (value.includes('{')) await page.getByText('"brokerid"').waitFor();
       }
       await goByPalette(page, splitTask);
@@ -136,17 +140,20 @@ describe.each(memberKinds)('over %s', (kind) => {
     await inPage(pagePaths.locks(kind, '/locks/orders'), async (page) => {
       const rows = page.getByRole('table').getByRole('row');
       await page.getByText('1 holder, 2 waiting').waitFor();
-      expect(await rows.nth(1).innerText()).toMatch(new RegExp(`Holds[^]*${id}`));
+      expect(await rows.nth(1).innerText()).toMatch(new RegExp(`Holder[^]*${id}`));
       // Cut in its middle to the eye, one word to a screen reader.
       await rows.nth(1).getByRole('link', { name, exact: true }).waitFor();
-      await page.getByText(new RegExp(`After ${name}, next: \\w+__0000000001`)).waitFor();
+      await rows
+        .nth(2)
+        .getByRole('link', { name: /__0000000001$/ })
+        .waitFor();
       const client = rows.nth(1);
       await client.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
       await client.getByText(`on ${scene.members[kind].address}`, { exact: true }).waitFor();
       await rows.nth(2).getByText('Next', { exact: true }).waitFor();
       await rows.nth(3).getByText('Waiting', { exact: true }).waitFor();
-      await rows.nth(2).getByText('the previous one').waitFor();
-      await rows.nth(3).getByText('the previous one').waitFor();
+      await rows.nth(2).getByText('its predecessor', { exact: true }).waitFor();
+      await rows.nth(3).getByText('its predecessor', { exact: true }).waitFor();
     });
   });
 
@@ -172,7 +179,7 @@ describe.each(memberKinds)('over %s', (kind) => {
       await page.getByRole('button', { name: 'Release lock /jobs' }).click();
       await dialog.getByText('/jobs/lock-0000000000').waitFor();
       await dialog.getByText('Nobody is waiting').waitFor();
-      await dialog.getByRole('button', { name: /^Release in/ }).click();
+      await dialog.getByRole('button', { name: 'Release lock' }).click();
       await page.getByText('No locks or queues at /jobs').waitFor();
     });
     expect((await clients.get(kind)!.exists('/jobs/lock-0000000000')).value).toBe(null);
@@ -181,7 +188,7 @@ describe.each(memberKinds)('over %s', (kind) => {
   test('a search below a path finds the locks and the deadlock among them', async () => {
     await inPage(pagePaths.locks(kind, '/locks'), async (page) => {
       await page.getByText('No locks or queues at /locks').waitFor();
-      await page.getByRole('button', { name: 'Search below' }).click();
+      await page.getByRole('button', { name: 'Search subtree' }).click();
       await page.getByText('Searched below /locks').waitFor();
       await page.getByText('Deadlock: 2 sessions wait for each other').waitFor();
       for (const found of ['orders', 'ledger', 'latch', 'election', 'seats', 'party']) {
@@ -191,7 +198,6 @@ describe.each(memberKinds)('over %s', (kind) => {
       await page.getByRole('button', { name: '/locks/ledger', exact: true }).click();
       await page.getByText('2 holders, 2 waiting').waitFor();
       // Whose they are is known without another click.
-      await page.getByText(/sessions as of/).waitFor();
       await page.getByRole('row').getByText(`on ${scene.members[kind].address}`).first().waitFor();
     });
   });
@@ -200,7 +206,7 @@ describe.each(memberKinds)('over %s', (kind) => {
     // The next in line watches it, and no page was opened on it, which would.
     const { name } = await inLine(1);
     await inPage(pagePaths.sessions(kind, { view: 'watches' }), async (page) => {
-      await page.getByText(/\d+ watches of \d+ sessions on \d+ paths/).waitFor();
+      await page.getByText(/\d+ watches by \d+ sessions on \d+ paths/).waitFor();
       await page.getByRole('searchbox').fill(name);
       await page.getByRole('grid').getByTitle(`/locks/orders/${name}`).click();
       await page.getByText('A change of this znode notifies 1 session.').waitFor();

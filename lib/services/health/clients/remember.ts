@@ -71,7 +71,9 @@ class ClientMemory {
     }
     if (seen.length === 0) return clients;
     const roots = rootsOf(seen);
-    const register = (id: bigint, path: string | null, at: number): void => {
+    const register = (id: bigint, path: string | null): void => {
+      // A lens may have read the znode after the reading, so its time must not suggest that the session has ended.
+      const at = this.known.get(id)?.at ?? clock.now();
       const client = clients.get(id) ?? {
         session: formatSessionId(id),
         at,
@@ -84,9 +86,9 @@ class ClientMemory {
       if (registration !== null) clients.set(id, { ...client, registration });
     };
     for (const [id, paths] of reading?.ephemerals ?? [])
-      for (const path of paths) register(id, belowChroot(this.cluster, path), reading!.at);
-    for (const { report, at } of seen)
-      for (const [id, path] of report === null ? [] : ownersIn(report)) register(id, path, at);
+      for (const path of paths) register(id, belowChroot(this.cluster, path));
+    for (const { report } of seen)
+      for (const [id, path] of report === null ? [] : ownersIn(report)) register(id, path);
     return clients;
   }
 

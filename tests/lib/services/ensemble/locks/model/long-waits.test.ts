@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { HeldLock } from '@/lib/services/ensemble/locks/model/deadlocks';
-import { longWaitOf } from '@/lib/services/ensemble/locks/model/long-waits';
+import { lockUseOf, longWaitOf } from '@/lib/services/ensemble/locks/model/long-waits';
 import { queuesOf } from '@/lib/services/ensemble/locks/model/queue';
 import {
   advanceLockUse,
@@ -138,4 +138,16 @@ test('who comes into an empty line holds from then on, and not only since it was
   const { ages } = [...uses.values()][0]!;
   const use = { ...[...updateLockUses(next, [line({ first: 1, waiting: 5 })], now).values()][0]!, ages };
   expect(longWaitOf(use, uses, now)).toMatchObject({ since: now - 58 * second });
+});
+
+test.each([
+  ['/locks/nightly-report', `${hex}-exclusive-lock-`, 'lock'],
+  ['/election', `${hex}-exclusive-lock-`, 'election'],
+  ['/election', `${hex}-shared-lock-`, 'readWrite'],
+  ['/ledger', '__WRIT__', 'readWrite'],
+  ['/ledger', 'latch-', 'election'],
+  ['/app/leader', 'n_', 'election'],
+  ['/leaderboard', 'n_', 'plain'],
+])('the queue at %s with names like %s is shown as %s', (path, kind, use) => {
+  expect(lockUseOf(line({ path, kind, waiting: 2 }))).toBe(use);
 });

@@ -1,0 +1,19 @@
+'use client';
+
+import dynamic from 'next/dynamic';
+import { ClientPage } from '@/components/sessions/client/client-page';
+import { Skeleton } from '@/components/ui/panel';
+
+const RecentChanges = dynamic(
+  () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
+  { ssr: false, loading: () => <Skeleton className="m-3 h-72" /> },
+);
+
+export function ClientWithChanges({ cluster }: { readonly cluster: string }) {
+  return (
+    <ClientPage
+      cluster={cluster}
+      changes={(client) => <RecentChanges cluster={cluster} limit={10} {...client} />}
+    />
+  );
+}
