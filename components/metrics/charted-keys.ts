@@ -21,14 +21,15 @@ export function chartedKeyText({ name, mode }: ChartedKey): string {
   return `${mode}:${name}`;
 }
 
-/** Returns the keys that contain every word of the search, with an exact match first. */
+/** Returns the keys that contain every word of the search, with an exact match first and statistics last. */
 export function matchingKeys<Key extends { readonly name: string }>(
   keys: readonly Key[],
   search: string,
 ): Key[] {
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   const isExact = ({ name }: Key) => Number([words.join('_'), `zk_${words.join('_')}`].includes(name));
+  const isStatistic = ({ name }: Key) => Number(/^zk_(avg|min|max|cnt|sum|p\d+)_/.test(name));
   return keys
     .filter(({ name }) => words.every((word) => name.toLowerCase().includes(word)))
-    .sort((left, right) => isExact(right) - isExact(left));
+    .sort((left, right) => isExact(right) - isExact(left) || isStatistic(left) - isStatistic(right));
 }

@@ -1,7 +1,7 @@
 'use client';
 
 import { useQueryClient } from '@tanstack/react-query';
-import { ChartLine, Database, ListFilter, PinOff, Plus, TriangleAlert } from 'lucide-react';
+import { ChartLine, Database, ListFilter, Plus, TriangleAlert } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useState } from 'react';
 import { useTranslations } from 'use-intl';
@@ -118,11 +118,6 @@ function MetricsBody({
       <div className="flex flex-wrap items-start justify-between gap-2">
         <MemberFilter styles={styles} shown={shown} onChange={state.setMembers} />
         <div className="ml-auto flex flex-wrap items-center justify-end gap-1">
-          {state.at !== null && (
-            <Button icon={PinOff} onClick={() => state.setAt(null)}>
-              {t('unpin')}
-            </Button>
-          )}
           <ZoomControls state={state} range={range} />
           <AddChart cluster={cluster} state={state} />
         </div>

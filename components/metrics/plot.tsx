@@ -5,7 +5,7 @@ import { useTranslations } from 'use-intl';
 import { bandKey, chartRows, lineKey, type PlotLine, type TimeRange, type Unit } from './chart-data';
 import { ChartBackdrop, ChartCursor, LonePoints, type Drawing } from './chart-overlay';
 import { PlotGestures, type PlotActions } from './plot-gestures';
-import { valueAxis } from './value-axis';
+import { secondAxis, valueAxis } from './value-axis';
 
 export interface PlotProps extends PlotActions {
   readonly title: string;
@@ -34,9 +34,9 @@ export function Plot({ title, range, times, lines, marks, held, isLarge = false,
     lines
       .flatMap((line, index) => (line.unit === unit ? [lineKey(index), bandKey(index)] : []))
       .flatMap((key) => rows.flatMap((row) => row[key] ?? []));
-  const axes = [...new Set(lines.map(({ unit }) => unit))].map((unit) =>
-    valueAxis(valuesIn(unit), unit, isLarge ? 8 : 4),
-  );
+  const [mainUnit = 'number', otherUnit] = new Set(lines.map((line) => line.unit));
+  const first = valueAxis(valuesIn(mainUnit), mainUnit, isLarge ? 8 : 4);
+  const axes = otherUnit === undefined ? [first] : [first, secondAxis(valuesIn(otherUnit), otherUnit, first)];
   const drawing: Drawing = { range, rows, lines, axes };
   return (
     <PlotGestures range={range} times={rows.map((row) => row.t)} margin={margin} {...actions}>

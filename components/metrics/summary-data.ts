@@ -9,7 +9,7 @@ type Members = MetricsResponse['members'];
 
 export interface SummaryLine extends PlotLine {
   /** Omitted if the chart's title says it all. */
-  readonly label?: 'p50' | 'p99' | 'mean' | 'average' | 'most' | 'dataSize';
+  readonly label?: 'p50' | 'p99' | 'mean' | 'average' | 'most' | 'znodes' | 'dataSize';
 }
 
 export interface SummaryChart {
@@ -32,7 +32,7 @@ function combined(members: Members, name: SeriesName, how: 'sum' | 'most'): Valu
 
 function lineOf(values: Values, unit: Unit, color: number, label?: SummaryLine['label']): SummaryLine[] {
   if (values.every((value) => value === null)) return [];
-  return [{ values, unit, color: `var(--series-${color})`, label, isFilled: label === undefined }];
+  return [{ values, unit, color: `var(--series-${color})`, label, isFilled: color === 1 && unit !== 'ms' }];
 }
 
 /** Shows writes, or reads if there were none. Without percentiles, members report only an average and a maximum. */
@@ -60,8 +60,12 @@ export function summaryCharts(members: Members): SummaryChart[] {
     lines: lineOf(combined(members, series, 'sum'), unit, 1),
   });
   const size = [
-    ...lineOf(combined(members, 'znodes', 'most'), 'count', 1),
-    ...lineOf(combined(members, 'dataBytes', 'most'), 'bytes', 3, 'dataSize'),
+    ...lineOf(combined(members, 'znodes', 'most'), 'count', 1, 'znodes'),
+    // It is dashed because both lines often have the same shape.
+    ...lineOf(combined(members, 'dataBytes', 'most'), 'bytes', 3, 'dataSize').map((line) => ({
+      ...line,
+      dash: '4 3',
+    })),
   ];
   return [
     total('requests', 'receivedPerSecond', 'perSecond'),

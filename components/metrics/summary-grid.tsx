@@ -18,7 +18,6 @@ import { Plot, type PlotMargin } from './plot';
 import type { SummaryChartsProps } from './summary-charts';
 import { isMarked, summaryCharts, type SummaryChart } from './summary-data';
 import { SummaryMarks } from './summary-marks';
-import { Swatch } from './swatch';
 import { useMetricFormatter } from './use-metric-formatter';
 import { zoomBetween, zoomText } from './zoom';
 
@@ -133,16 +132,16 @@ function CardHeader({ chart, metrics, cursor, href, title }: CardProps & { reado
           <span className={cx('truncate text-xs', isPartial ? 'text-warn-text' : 'text-ink-3')}>{scope}</span>
         )}
       </div>
-      <p className="tnum flex h-7 items-baseline gap-x-3 overflow-hidden whitespace-nowrap">
+      <p className="tnum flex h-7 flex-wrap items-baseline gap-x-2.5 overflow-hidden text-xs whitespace-nowrap">
         {chart.lines.map(({ label, values, unit, color }, index) => (
-          <span key={index} className="flex items-baseline gap-1">
-            <span className={label === 'mean' ? 'text-sm font-medium' : 'text-xl font-semibold'}>
+          <span key={index}>
+            <span className={label === 'mean' ? 'text-sm leading-7 font-medium' : 'text-xl font-semibold'}>
               {formatValue(current(values), unit, 'bare')}
-            </span>
+            </span>{' '}
+            {unit === 'ms' && <span className="text-ink-2">ms </span>}
             {label !== undefined && (
-              <span className="flex items-center gap-1 text-xs text-ink-2">
+              <span className="font-medium" style={{ color }}>
                 {t(`labels.${label}`)}
-                <Swatch look={{ color }} />
               </span>
             )}
           </span>

@@ -29,6 +29,14 @@ export function valueAxis(values: readonly number[], unit: Unit, intervalsMax: n
   }
 }
 
+/** Returns an axis whose ticks are on the grid lines of `first`. */
+export function secondAxis(values: readonly number[], unit: Unit, first: ValueAxis): ValueAxis {
+  const axis = valueAxis(values, unit, Math.max(2, first.ticks.length - 1));
+  const [low = 0, next = 1] = axis.ticks;
+  const length = Math.max(axis.ticks.length, first.ticks.length);
+  return { ...axis, ticks: Array.from({ length }, (_, index) => low + index * (next - low)) };
+}
+
 export function axisLabel(value: number, { unit, scale }: ValueAxis, locale: string): string {
   if (value === 0) return '0';
   if (unit !== 'bytes')

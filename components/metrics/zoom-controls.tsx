@@ -1,6 +1,7 @@
 'use client';
 
-import { ZoomIn, ZoomOut } from 'lucide-react';
+import { PinOff, ZoomIn, ZoomOut } from 'lucide-react';
+import { useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import type { TimeRange } from './chart-data';
@@ -13,10 +14,21 @@ export function ZoomControls({ state, range }: { readonly state: MetricsState; r
   const centre = state.at !== null && state.at >= from && state.at <= to ? state.at : (from + to) / 2;
   const zoomBy = (factor: number) =>
     state.zoomBetween(centre - ((to - from) * factor) / 2, centre + ((to - from) * factor) / 2);
+  const zoomOut = useRef<HTMLButtonElement>(null);
+  // These buttons remove themselves, so the focus moves on to one that stays.
+  const leave = (action: () => void) => {
+    zoomOut.current?.focus();
+    action();
+  };
   return (
-    <span className="flex items-center gap-1">
-      {state.from !== null && <Button onClick={state.resetZoom}>{t('reset')}</Button>}
-      <IconButton icon={ZoomOut} label={t('out')} onClick={() => zoomBy(2)} />
+    <span className="flex flex-wrap items-center gap-1">
+      {state.at !== null && (
+        <Button icon={PinOff} onClick={() => leave(() => state.setAt(null))}>
+          {t('unpin')}
+        </Button>
+      )}
+      {state.from !== null && <Button onClick={() => leave(state.resetZoom)}>{t('reset')}</Button>}
+      <IconButton ref={zoomOut} icon={ZoomOut} label={t('out')} onClick={() => zoomBy(2)} />
       <IconButton icon={ZoomIn} label={t('in')} hint={t('hint')} onClick={() => zoomBy(0.5)} />
     </span>
   );

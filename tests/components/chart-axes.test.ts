@@ -11,7 +11,7 @@ import {
 } from '@/components/metrics/chart-data';
 import { matchingKeys, parseChartedKeys } from '@/components/metrics/charted-keys';
 import { markGroups, summaryCharts } from '@/components/metrics/summary-data';
-import { axisLabel, valueAxis } from '@/components/metrics/value-axis';
+import { axisLabel, secondAxis, valueAxis } from '@/components/metrics/value-axis';
 import { parseZoom, zoomBetween, zoomText } from '@/components/metrics/zoom';
 import { windowOf, type MetricsResponse } from '@/lib/api/metrics';
 import { dayMs, hourMs, minuteMs } from '@/lib/base/duration';
@@ -32,6 +32,11 @@ describe('the value axis', () => {
     expect(labels(1_400, 'count')).toEqual(['0', '500', '1K', '1.5K']);
     expect(labels(1_400_000, 'bytes')).toEqual(['0', '0.5 MiB', '1 MiB', '1.5 MiB']);
     expect(labels(50_000, 'bytes')).toEqual(['0', '20 KiB', '40 KiB', '60 KiB']);
+  });
+
+  test('a second axis has its ticks on the same grid lines', () => {
+    const axis = secondAxis([2_500], 'bytes', valueAxis([40], 'count', 4));
+    expect(axis.ticks).toEqual([0, 1_024, 2_048, 3_072, 4_096]);
   });
 
   test('it covers zero and every value with a few round steps', () => {

@@ -83,6 +83,8 @@ const counterKeys = new Set([
   'sync_processor_request_queued',
   'throttled_ops',
   'tls_handshake_exceeded',
+  'ttl_node_created_count',
+  'ttl_node_deleted_count',
   'unrecoverable_error_count',
   'unsuccessful_handshake',
   'watch_bytes',

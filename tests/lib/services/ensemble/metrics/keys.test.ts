@@ -120,8 +120,8 @@ describe('the history', () => {
   });
 
   test('ever new znodes shorten it instead of filling the memory, and displace no other key', () => {
-    const history = new KeyHistory(4 * 1_048_576);
-    for (let round = 0; round < 30; round += 1) {
+    const history = new KeyHistory(2 * 1_048_576);
+    for (let round = 0; round < 8; round += 1) {
       const named = Array.from({ length: 3_000 }, (_, index) => `cnt_n${round}-${index}_read_per_namespace`);
       add(history, start + round * minuteMs, {
         ...Object.fromEntries(named.map((key) => [key, 1])),
@@ -130,7 +130,7 @@ describe('the history', () => {
     }
     expect(history.keys()).toHaveLength(2_000);
     const { times, values } = seriesOf(history, 'learners');
-    expect(times.length).toBeLessThan(10);
+    expect(times.length).toBeLessThan(6);
     expect(new Set(values)).toEqual(new Set([2]));
     expect(history.since('learners')).toBe(times[0]);
   });
