@@ -7,6 +7,7 @@ import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { Switch } from '@/components/ui/switch';
+import { Time } from '@/components/ui/time';
 import { CopyId, CopyLine } from '@/components/ui/values';
 import type { DigestView, MembersView, PaceView } from '@/lib/api/members';
 import { formatDuration, formatMeasure } from '@/lib/base/format';
@@ -27,10 +28,14 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
   const isCompared = drift.some(
     ({ group, values }) => group !== 'version' && values.filter((value) => value !== null).length > 1,
   );
+  const missing = members
+    .filter((_, index) => drift.every(({ group, values }) => group === 'version' || values[index] === null))
+    .map(({ name }) => name);
   return (
     <Panel
       flush
       title={t('panel')}
+      note={<Time at={reading.at} />}
       actions={
         <Switch checked={url.all} onChange={url.setAll}>
           {t('all')}
@@ -47,6 +52,9 @@ export function ComparisonPanel({ reading, url }: ComparisonPanelProps) {
           <Line tone="good" title={t('none')} note={t('noneNext')} />
         ) : (
           <Line tone="unknown" title={t('unknown')} />
+        )}
+        {isCompared && missing.length > 0 && (
+          <Line tone="unknown" title={t('missing', { members: missing.join(', ') })} />
         )}
       </ul>
       {shown.length > 0 && <DriftTable members={members} rows={shown} />}

@@ -2,9 +2,10 @@
 
 import { useTranslations } from 'use-intl';
 import { TermIcon } from '@/components/terms/term';
+import { cx } from '@/components/ui/cx';
 import { Link } from '@/components/ui/link';
 import type { Column } from '@/components/ui/table';
-import { Num, Unknown } from '@/components/ui/values';
+import { Num, Since, Unknown } from '@/components/ui/values';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
 import { newestZxid } from './lag';
@@ -41,9 +42,15 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
     lag: {
       key: 'zxid',
       head: t('lag'),
-      phone: 'labelled',
       sortKey: ({ zxid }) => (zxid === null ? null : BigInt(zxid)),
-      cell: (member) => <MemberLag member={member} newest={newest} />,
+      cell: (member) =>
+        member.role === 'down' ? (
+          <span className="text-ink-2">
+            {t.rich('silentFor', { time: () => <Since at={member.since} /> })}
+          </span>
+        ) : (
+          <MemberLag member={member} newest={newest} />
+        ),
     },
     latency: {
       key: 'latency',
@@ -73,7 +80,7 @@ export function useMemberColumns(cluster: string, overview: OverviewResponse) {
       head: <span className="sm:pl-4">{t('version')}</span>,
       sortKey: ({ version }) => version,
       cell: ({ version, product, productName }) => (
-        <span className="block text-xs text-ink-2 sm:pl-4">
+        <span className={cx('block text-xs text-ink-2 sm:pl-4', version === null && 'max-sm:hidden')}>
           {product === null && productName !== null && `${productName} `}
           {version ?? <Unknown />}
         </span>

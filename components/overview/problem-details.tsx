@@ -2,6 +2,7 @@
 
 import { Fragment } from 'react';
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { CommandLine } from '@/components/lenses/command-line';
 import { buttonClass } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
@@ -72,11 +73,14 @@ function ProblemButtons({ cluster, problem, overview: { silences } }: ProblemDet
   const pages = useTranslations('overview.problems.pages');
   const kerberos = useTranslations('members.kerberos');
   const mayTest = usePermissions(cluster).hasAll('members');
+  const { page } = problemKinds[problem.kind];
   const isKerberos = problem.kind === 'loginFailed' && problem.words?.['method'] === 'kerberos';
   return (
     <div className="mt-0.5 flex flex-wrap gap-2">
       <Link href={problemPage(cluster, problem)} className={buttonClass()}>
-        {isKerberos && mayTest ? kerberos('test') : pages(problemKinds[problem.kind].page)}
+        {isKerberos && mayTest
+          ? kerberos('test')
+          : pages(page === 'members' && problem.member !== null ? 'member' : page)}
       </Link>
       {causingChangeKinds[problem.kind] !== undefined && (
         <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />
@@ -114,11 +118,7 @@ function Origin({ cluster, problem }: { readonly cluster: string; readonly probl
         <Fragment key={key}>
           {t.rich(key, {
             ...values,
-            subject: () => (
-              <Link href={subjectPage(cluster, subject)} className="link font-mono text-xs break-all">
-                <VisibleText text={subject.text} />
-              </Link>
-            ),
+            subject: () => <Subject cluster={cluster} subject={subject} />,
           })}{' '}
         </Fragment>
       ))}
@@ -126,8 +126,20 @@ function Origin({ cluster, problem }: { readonly cluster: string; readonly probl
   );
 }
 
-function subjectPage(cluster: string, subject: OriginSentence['subject']): string {
-  if (subject.kind === 'znode') return pagePaths.tree(cluster, subject.text);
-  if (subject.kind === 'session') return pagePaths.sessions(cluster, { id: subject.session });
-  return pagePaths.sessions(cluster, { q: subject.text });
+function Subject({
+  cluster,
+  subject,
+}: {
+  readonly cluster: string;
+  readonly subject: OriginSentence['subject'];
+}) {
+  if (subject.kind !== 'znode') {
+    const session = subject.kind === 'session' ? subject.session : null;
+    return <ClientName cluster={cluster} address={subject.text} session={session} withAddress />;
+  }
+  return (
+    <Link href={pagePaths.tree(cluster, subject.text)} className="link font-mono text-xs break-all">
+      <VisibleText text={subject.text} />
+    </Link>
+  );
 }

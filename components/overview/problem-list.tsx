@@ -14,6 +14,7 @@ import { subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import { DifferenceList } from './difference-list';
+import { ElectionRow, recentElection } from './election-row';
 import { ProblemRow } from './problem-row';
 
 const ProblemDetails = dynamic(() => import('./problem-details').then((module) => module.ProblemDetails), {
@@ -31,6 +32,7 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
   const t = useTranslations('overview');
   const { is } = useProblemText();
   const { problems, notes, setBack, backups, differences } = overview;
+  const election = recentElection(overview);
   const blind = lastingBlindGroups(overview);
   const rowOf = (problem: Problem) => (
     <ProblemRow
@@ -54,6 +56,9 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
     ...backups.map((backup) => (
       <BackupRow key={`backup ${backup.schedule}`} cluster={cluster} backup={backup} />
     )),
+    election !== null && (
+      <ElectionRow key={`election ${election.term.from}`} cluster={cluster} {...election} />
+    ),
     ...notes.map(rowOf),
     differences.length > 0 && (
       <ProblemRow

@@ -21,10 +21,6 @@ export function useCluster(cluster: string): ClusterView | undefined {
     .data;
 }
 
-export function useReasonRequired(cluster: string): boolean {
-  return useCluster(cluster)?.requireReason ?? false;
-}
-
 /** Advances the cached session's zxid to that of an event. It never moves backwards. */
 export function writeZxid(client: QueryClient, cluster: string, zxid: string): void {
   const cached = client.getQueryData(clustersQuery.queryKey)?.clusters.find(({ id }) => id === cluster);

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { epochIn, epochOf, lagOf, lagOfMember, newestZxid } from '@/components/members/lag';
 import { downsample } from '@/components/members/latency';
 import { memberStateOf } from '@/components/members/member-state';
-import { centre, orbitPoints, picturedMax, shortNames } from '@/components/members/picture/layout';
+import { layoutOf, picturedMax, shortNames } from '@/components/members/picture/layout';
 import { blindGroups, ensembleBlindGroups, lastingBlindGroups } from '@/lib/api/blind-spots';
 import type { MemberRole } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
@@ -118,12 +118,13 @@ test('a member that does not serve is restarting only during its own step', () =
 describe('the picture', () => {
   const counts = Array.from({ length: picturedMax }, (_, index) => index + 1);
   test.each(counts)('keeps %i members apart on a phone, and off the leader’s label', (count) => {
-    const pixels = [centre, ...orbitPoints(count)].map(({ x, y }) => [x * 3.64, y * 3.54] as const);
+    const { hub, around } = layoutOf(count);
+    const pixels = [hub, ...around].map(({ x, y }) => [x * 3.64, y * 3.54] as const);
     const gaps = pixels.flatMap(([x, y], index) =>
       pixels.slice(index + 1).map(([otherX, otherY]) => Math.hypot(x - otherX, y - otherY)),
     );
     expect(Math.min(...gaps)).toBeGreaterThan(64);
-    expect(orbitPoints(count).filter(({ x, y }) => y > centre.y && Math.abs(x - centre.x) < 10)).toEqual([]);
+    expect(around.filter(({ x, y }) => y > hub.y && Math.abs(x - hub.x) < 10)).toEqual([]);
   });
 
   test.each([
@@ -153,5 +154,9 @@ describe('the picture', () => {
     ],
   ])('names %j as %j', (names, short) => {
     expect(shortNames(names, 15)).toEqual(short);
+  });
+
+  test('keeps the end of an address where there is little room', () => {
+    expect(shortNames(['10.200.30.41:2181', '10.200.30.42:2181'], 9)).toEqual(['…30.41', '…30.42']);
   });
 });

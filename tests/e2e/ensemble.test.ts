@@ -1,12 +1,13 @@
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { startApacheEnsemble, type Ensemble } from '../support/ensemble';
 import { fourLetter } from '../support/four-letter';
 import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
-import { bundledCluster, pageUrl } from './pages';
+import { bundledCluster, pageUrl, problemsOn } from './pages';
 
 // Three of Apache's servers and `--connect`: what most operators have.
 let ensemble: Ensemble;
@@ -25,6 +26,7 @@ afterAll(async () => {
 
 /** When restarting was begun in the first test, as the address says it. */
 let since = '';
+const patiently = { timeout: 60_000 };
 
 test('the ensemble page compares members, and judges when they may be restarted', async () => {
   const writer = new Writer(ensemble.members[0]!.port);
@@ -35,17 +37,39 @@ test('the ensemble page compares members, and judges when they may be restarted'
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'members'));
   await page.getByText('All members have the same data').waitFor();
   await page.getByText('The connection string matches the ensemble').waitFor();
-  await page.getByText('No unexpected differences').waitFor();
-  await page.getByRole('switch', { name: 'Show equal settings too' }).click();
-  const drift = page.getByRole('region', { name: 'Compare configurations' });
+  await page.getByText('All members have the same settings').waitFor();
+  await page.getByRole('switch', { name: 'Show all settings' }).click();
+  const drift = page.getByRole('region', { name: 'Settings', exact: true });
   expect(await drift.getByRole('row').filter({ hasText: 'tickTime' }).getByText('2000').count()).toBe(3);
-  const pace = page.getByRole('region', { name: 'Slow members' });
-  expect(await pace.getByRole('row').count()).toBe(4);
-  const steps = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
-  await steps.nth(2).filter({ hasText: 'Leader' }).waitFor();
-  await page.getByRole('button', { name: 'Start a rolling restart' }).waitFor();
+  await page.getByText('No member is slow').waitFor();
+  expect(await page.getByRole('region', { name: 'Members', exact: true }).getByRole('row').count()).toBe(4);
+  await page.getByRole('button', { name: 'Restart members' }).click();
+  await page.getByRole('dialog').getByRole('listitem').nth(2).filter({ hasText: 'Leader' }).waitFor();
+  await page.getByRole('dialog').getByRole('button', { name: 'Cancel' }).click();
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
   since = `?since=${Date.now()}`;
   expect(await axeFaults(page)).toEqual([]);
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('a member in the picture leads to its page, with its charts, clients and settings', async () => {
+  const { page, faults, close } = await openPage(browser);
+  const { address } = ensemble.members[1]!;
+  await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
+  await page
+    .getByRole('region', { name: 'Ensemble', exact: true })
+    .getByRole('link', { name: address })
+    .click();
+  await page.getByRole('heading', { level: 1, name: address }).waitFor();
+  await page.getByText('server.2', { exact: true }).first().waitFor();
+  for (const name of ['Requests/s', 'Clients', 'Settings'])
+    await page.getByRole('main').getByRole('heading', { name, exact: true }).waitFor();
+  await page.getByRole('button', { name: 'tickTime', exact: true }).waitFor();
+  await page.locator('.skeleton').first().waitFor({ state: 'detached' });
+  expect(await axeFaults(page)).toEqual([]);
+  await page.goto(`${console.url}${pagePaths.member(await bundledCluster(console.url), 'gone:2181')}`);
+  await page.getByText('This cluster has no such member').waitFor();
   expect(faults).toEqual([]);
   await close();
 });
@@ -53,30 +77,38 @@ test('the ensemble page compares members, and judges when they may be restarted'
 test('the overview shows the roles, a member that hangs, and the quorum after a member is lost', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
-  await page.getByText('3 of 3').first().waitFor();
-  expect(await page.getByRole('row').filter({ hasText: 'leader' }).count()).toBe(1);
-  expect(await page.getByRole('row').filter({ hasText: 'follower' }).count()).toBe(2);
-  const leaders = page.getByRole('list', { name: 'Leaders' });
-  await leaders.getByText('epoch 1').waitFor();
+  const health = page.getByRole('region', { name: 'Health' });
+  const picture = page.getByRole('region', { name: 'Ensemble', exact: true });
+  const rows = page.getByRole('region', { name: 'Members', exact: true }).getByRole('row');
+  await health.getByText('3 of 3').waitFor();
+  for (const members of [rows, picture.getByRole('link')]) {
+    await expect.poll(() => members.filter({ hasText: 'Leader' }).count(), patiently).toBe(1);
+    await expect.poll(() => members.filter({ hasText: 'Follower' }).count(), patiently).toBe(2);
+  }
   const lost = ensemble.members[0]!;
-  const told = page.locator('section').filter({ hasText: 'What the console cannot read' });
+  const problem = problemsOn(page).filter({ hasText: `${lost.address} is down` });
   process.kill(lost.child.pid, 'SIGSTOP');
-  await page.getByText(`${lost.address} is down: it accepts connections`).waitFor({ timeout: 60_000 });
-  await told
-    .getByText(new RegExp(`^${lost.address}.* did not answer within 2000 ms: it hangs`))
-    .first()
-    .waitFor();
+  await problem.getByRole('button', { name: 'is down: it accepts connections' }).click();
+  await problem.getByText(new RegExp(`^${lost.address}.* did not answer within 2000 ms: it hangs`)).waitFor();
+  await picture.getByRole('link', { name: `${lost.address}, Down` }).waitFor();
   // What the others serve is there all the same.
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'tree', '/digests'));
   await page.getByRole('treeitem', { selected: true }).waitFor();
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await lost.kill();
-  await told
-    .getByText(new RegExp(`^${lost.address}.* refuses connections`))
+  await problem.getByRole('button', { name: 'is down: its port refuses connections' }).click();
+  await health.getByText('Writes stop if one more voter fails.').waitFor();
+  await health.getByText('2 of 3').waitFor();
+  await problem.getByRole('link', { name: 'Open member' }).click();
+  await page.getByRole('heading', { level: 1, name: lost.address }).waitFor();
+  await page
+    .getByText(new RegExp(`^${lost.address} stopped answering`))
     .first()
     .waitFor();
-  await page.getByText('Writes stop if one more voter fails.').waitFor();
-  await page.getByText('2 of 3').first().waitFor();
+  // A member that is down gets no advice on its settings.
+  await page.getByRole('link', { name: 'All members' }).click();
+  await page.getByText(`The comparison leaves out ${lost.address}`).waitFor();
+  expect(await page.getByText('digest.enabled=true').count()).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });
@@ -90,7 +122,6 @@ test('an election is listed with its cause and the time without writes; no major
   await page.goto(`${pageUrl(console.url, await bundledCluster(console.url), 'members')}${since}`);
   const steps = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
   await steps.filter({ hasText: ensemble.members[0]!.address }).getByText('restarted').waitFor();
-  await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   const leading = await Promise.all(
     ensemble.members.map(async ({ port }) => /^Mode: leader$/m.test(await fourLetter(port, 'srvr'))),
   );
@@ -99,10 +130,15 @@ test('an election is listed with its cause and the time without writes; no major
   const newest = page.getByRole('list', { name: 'Leaders' }).getByRole('listitem').first();
   const ended = newest.filter({ hasText: `The process of ${leader.address} ended.` });
   await ended.getByText('No writes for').waitFor({ timeout: 60_000 });
+  await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
+  await page.getByRole('button', { name: 'An election made' }).click();
+  await page.getByText(`The process of ${leader.address} ended.`).waitFor();
   const other = ensemble.members.find((member) => member !== leader)!;
   await other.kill();
-  await page.getByText('Writes fail: only 1 of 3 voters work').waitFor({ timeout: 60_000 });
-  await page.getByText('1 of 3').first().waitFor();
+  await page.getByText('Writes fail: only 1 of 3 voters are up').waitFor({ timeout: 60_000 });
+  await page.getByRole('region', { name: 'Health' }).getByText('Not accepting writes').waitFor();
+  await page.getByRole('region', { name: 'Ensemble', exact: true }).getByText('Electing a leader').waitFor();
+  await page.locator('.skeleton').first().waitFor({ state: 'detached' });
   expect(await axeFaults(page)).toEqual([]);
   expect(faults).toEqual([]);
   await close();

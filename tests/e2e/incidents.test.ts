@@ -1,10 +1,11 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser } from 'playwright-core';
+import type { Browser, Locator } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
+import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { MixedEnsemble } from '../support/ensemble-members';
@@ -52,14 +53,18 @@ afterAll(async () => {
   await ensemble?.stop();
 });
 
+const expand = (problem: Locator) =>
+  problem.getByRole('button', { expanded: false }).click({ timeout: 90_000 });
+
 test('a slow disk and a member that hangs are named on the first page, with what to do', async () => {
   const { page, faults, close } = await openPage(browser);
   const [slow, , third] = ensemble.members;
   await page.goto(pageUrl(console.url, cluster, 'overview'));
   const problems = problemsOn(page);
-  const disk = problems.filter({ hasText: `Writes are slow: ${slow!.address} needs` });
+  const disk = problems.filter({ hasText: `Writes are slow: ${slow!.address} takes` });
+  await expand(disk);
   await disk.getByText('Check this disk').waitFor({ timeout: 60_000 });
-  expect(await disk.getByRole('link', { name: 'Show details' }).getAttribute('href')).toContain('/metrics?');
+  expect(await disk.getByRole('link', { name: 'Open metrics' }).getAttribute('href')).toContain('/metrics?');
   let isHeld = false;
   const pulse = setInterval(() => {
     if (isHeld) third!.resume();
@@ -67,7 +72,8 @@ test('a slow disk and a member that hangs are named on the first page, with what
     isHeld = !isHeld;
   }, 900);
   try {
-    const hang = problems.filter({ hasText: `${third!.address} answers only after` });
+    const hang = problems.filter({ hasText: `Requests may be delayed: ${third!.address} takes` });
+    await expand(hang);
     await hang.getByText('Check its garbage collection, memory and CPU.').waitFor({ timeout: 90_000 });
   } finally {
     clearInterval(pulse);
@@ -98,8 +104,10 @@ test('a watch storm, leaked sessions and a growing queue are named with their pl
     await page.goto(pageUrl(console.url, cluster, 'overview'));
     const problems = problemsOn(page);
     const leak = problems.filter({ hasText: 'Connections grew from 4 to' });
+    await expand(leak);
     await leak.getByText(/\d+ of them belong to 127\.0\.0\.1\./).waitFor({ timeout: 60_000 });
-    const storm = problems.filter({ hasText: 'notifications per second' });
+    const storm = problems.filter({ hasText: 'notifications per second' }).first();
+    await expand(storm);
     await storm
       .getByText(/\/config changes .* times per second and has 210 watches/)
       .waitFor({ timeout: 60_000 });
@@ -108,12 +116,13 @@ test('a watch storm, leaked sessions and a growing queue are named with their pl
       .getByRole('link')
       .last();
     const growth = problems.filter({ hasText: 'Znodes grew from 12 to' });
+    await expand(growth);
     await growth.getByText(/new znodes are below \/queue\. .* writes there\./).waitFor({ timeout: 60_000 });
     // The console may need all four of its searches to prove who writes.
     await writer.click({ timeout: 150_000 });
-    await page
-      .getByRole('region', { name: `Session ${formatSessionId(setter.status.sessionId!)}` })
-      .waitFor();
+    await page.waitForURL(
+      `${console.url}${pagePaths.client(cluster, { session: formatSessionId(setter.status.sessionId!) })}`,
+    );
   } finally {
     clearInterval(changes);
   }

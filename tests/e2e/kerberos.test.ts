@@ -45,18 +45,20 @@ test('the page tests a login by Kerberos and shows who the console is', async ()
   const { page, faults, close } = await openPage(browser);
   await page.goto(`${console.url}${pagePaths.members('good')}`);
   await page.getByRole('button', { name: 'Test Kerberos' }).click();
-  await page.getByText('The login works at all members').waitFor();
+  await page.getByText('Kerberos login works on all members').waitFor();
   await page.getByText(/knows this client as sasl:console@EXAMPLE\.COM/).waitFor();
-  expect(await page.getByRole('list', { name: 'Steps of the login' }).getByRole('listitem').count()).toBe(6);
+  expect(await page.getByRole('list', { name: 'Login steps' }).getByRole('listitem').count()).toBe(6);
   expect(faults).toEqual([]);
   await close();
 });
 
 test('it shows the step at which a login stops, and why', async () => {
   const { page, close } = await openPage(browser, {}, [/503/]);
-  await page.goto(`${console.url}${pagePaths.members('misnamed')}`);
+  await page.goto(`${console.url}${pagePaths.overview('misnamed')}`);
+  await page.getByRole('button', { name: 'The console’s Kerberos login failed' }).click();
+  await page.getByRole('link', { name: 'Test Kerberos' }).click();
   await page.getByRole('button', { name: 'Test Kerberos' }).click();
-  await page.getByText('The login stops', { exact: true }).waitFor();
+  await page.getByText('Kerberos login failed', { exact: true }).waitFor();
   await page
     .getByText(/has no service zk\/localhost@EXAMPLE\.COM/)
     .first()

@@ -46,9 +46,9 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-async function openOverview(): Promise<{ page: Page; end: () => Promise<void> }> {
+async function open(name: 'overview' | 'members'): Promise<{ page: Page; end: () => Promise<void> }> {
   const { page, faults, close } = await openPage(browser);
-  await page.goto(pageUrl(console.url, cluster, 'overview'));
+  await page.goto(pageUrl(console.url, cluster, name));
   const end = async () => {
     expect(faults).toEqual([]);
     await close();
@@ -73,7 +73,7 @@ test('a lock whose holder died says so, and who is next', async () => {
     await client.create('/locks/lock-', null, openAcl, 'ephemeralSequential');
     proxy.refuse(true);
     proxy.cut();
-    const { page, end } = await openOverview();
+    const { page, end } = await open('overview');
     await page.getByRole('navigation').first().getByRole('link', { name: 'Locks' }).click();
     const row = page.getByRole('row').filter({ hasText: '/locks' });
     await row.getByText('not connected').waitFor();
@@ -92,7 +92,7 @@ test('a lock whose holder died says so, and who is next', async () => {
 });
 
 test('each election has its cause: a leader that hung, ended, restarted, was cut off or lost its majority', async () => {
-  const { page, end } = await openOverview();
+  const { page, end } = await open('members');
   const hung = await ensemble.leader();
   hung.suspend();
   await cause(page, `${hung.address} hung`).waitFor();
@@ -117,14 +117,14 @@ test('each election has its cause: a leader that hung, ended, restarted, was cut
 
   const alone = await ensemble.leader();
   for (const member of others(alone)) member.suspend();
-  await page.getByText('Writes fail').first().waitFor();
+  await page.getByRole('list', { name: 'Leaders' }).getByText('No leader found').waitFor();
   for (const member of others(alone)) member.resume();
   await cause(page, `${alone.address} lost contact with the majority.`).waitFor();
   await end();
 });
 
 test('a member with a full disk is named, and with the quorum lost the page says what to start first', async () => {
-  const { page, end } = await openOverview();
+  const { page, end } = await open('overview');
   await ensemble.allServing();
   const small = ensemble.member(smallId);
   // A leader of Apache with a full disk may be elected again, and then exits instead.
@@ -143,12 +143,13 @@ test('a member with a full disk is named, and with the quorum lost the page says
   // What it reserved for its log is still free.
   while ((await small.role()) !== null) await client.setData('/filler', Buffer.alloc(100_000), -1);
   const problems = problemsOn(page);
-  const full = problems.filter({ hasText: `${small.address} stopped serving clients, but still runs` });
+  const full = problems.filter({ hasText: `${small.address} is running but has stopped serving clients` });
+  await full.getByRole('button', { expanded: false }).click();
   await full.getByText('A full disk is the most common cause.').waitFor();
 
   const last = ensemble.member(3);
   await last.kill();
-  await page.getByText('only 1 of 3 voters work').first().waitFor();
+  await page.getByText('only 1 of 3 voters are up').first().waitFor();
   const first = page.getByRole('listitem').filter({ hasText: 'has the newest data' });
   await first.getByText(last.address).waitFor();
   await end();

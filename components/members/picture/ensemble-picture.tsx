@@ -1,6 +1,7 @@
 'use client';
 
 import { Network, Users } from 'lucide-react';
+import { useId } from 'react';
 import { useTranslations } from 'use-intl';
 import { Term } from '@/components/terms/term';
 import { cx } from '@/components/ui/cx';
@@ -10,7 +11,7 @@ import type { OverviewResponse } from '@/lib/api/overview';
 import { epochOf, newestZxid } from '../lag';
 import { useLagText } from '../member-lag';
 import { isServing, memberStateOf, type MemberState } from '../member-state';
-import { centre, orbit, orbitPoints, picturedMax, shortNames } from './layout';
+import { layoutOf, picturedMax, shortNames, type Point } from './layout';
 import { MemberLink } from './member-link';
 import { MemberNode, placedAt } from './member-node';
 
@@ -62,17 +63,17 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
   // With two leaders, the console cannot say who follows which.
   const head = members.length === 1 ? members[0] : leaders.length === 1 ? leaders[0] : undefined;
   const around = members.filter((member) => member !== head);
-  const points = orbitPoints(around.length);
+  const { hub, around: points } = layoutOf(around.length);
   const isCrowded = around.length > 5;
   const labels = shortNames(
     members.map(({ name }) => name),
-    isCrowded ? 10 : 15,
+    isCrowded ? 9 : 15,
   );
   const nodes = members.map((member, index) => ({
     member,
     label: labels[index]!,
     state: memberStateOf(member, overview),
-    at: points[around.indexOf(member)] ?? centre,
+    at: points[around.indexOf(member)] ?? hub,
     lag: lagTextOf(member, newest),
   }));
   const linked =
@@ -83,12 +84,11 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
     <div className="relative grow">
       <div className="absolute inset-0 [container-type:size]">
         <svg aria-hidden className="absolute inset-0 size-full" fill="none">
-          {around.length > 0 && (
-            <ellipse cx="50%" cy="50%" rx={`${orbit.rx}%`} ry={`${orbit.ry}%`} className="stroke-line" />
-          )}
+          <DotGrid />
           {linked.map(({ member, state, at, lag }) => (
             <MemberLink
               key={member.name}
+              from={hub}
               to={at}
               state={state}
               isBehind={lag?.isBehind ?? false}
@@ -96,7 +96,7 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
             />
           ))}
         </svg>
-        {head === undefined && <EmptyCentre states={nodes.map(({ state }) => state)} />}
+        {head === undefined && <EmptyHub at={hub} states={nodes.map(({ state }) => state)} />}
         {linked.map(
           ({ member, at, lag }) =>
             lag !== null &&
@@ -105,8 +105,8 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
                 key={member.name}
                 aria-hidden
                 style={placedAt({
-                  x: centre.x + (at.x - centre.x) * 0.55,
-                  y: centre.y + (at.y - centre.y) * 0.55,
+                  x: hub.x + (at.x - hub.x) * 0.54,
+                  y: hub.y + (at.y - hub.y) * 0.54,
                 })}
                 className={cx(
                   'tnum absolute top-0 left-0 rounded-full px-1.5 text-xs whitespace-nowrap',
@@ -127,6 +127,7 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
             label={label}
             state={state}
             at={at}
+            isHub={member === head}
             isCrowded={isCrowded}
             step={stepOf(member.name)}
           />
@@ -137,12 +138,12 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
 }
 
 /** Says why no member is in the leader's place. It claims that there is no leader only if a member says so. */
-function EmptyCentre({ states }: { readonly states: readonly MemberState[] }) {
+function EmptyHub({ at, states }: { readonly at: Point; readonly states: readonly MemberState[] }) {
   const t = useTranslations('overview.picture');
   const isElecting = states.includes('looking') && !states.some(isServing);
   return (
     <p
-      style={placedAt(centre)}
+      style={placedAt(at)}
       className={cx(
         'absolute top-0 left-0 flex size-22 items-center justify-center rounded-full border-[1.5px] border-dashed p-2 text-center text-xs font-medium',
         isElecting ? 'border-warn bg-warn-soft text-warn-text' : 'border-line-strong text-ink-3',
@@ -150,5 +151,17 @@ function EmptyCentre({ states }: { readonly states: readonly MemberState[] }) {
     >
       {t(isElecting ? 'electing' : 'leaderUnknown')}
     </p>
+  );
+}
+
+function DotGrid() {
+  const id = useId();
+  return (
+    <>
+      <pattern id={id} x="50%" width={16} height={16} patternUnits="userSpaceOnUse">
+        <circle cx={8} cy={8} r={1} className="fill-line" />
+      </pattern>
+      <rect width="100%" height="100%" fill={`url(#${id})`} />
+    </>
   );
 }

@@ -6,29 +6,60 @@ export interface Point {
   readonly y: number;
 }
 
-export const centre: Point = { x: 50, y: 50 };
-export const orbit = { rx: 35, ry: 29 } as const;
 /** A larger ensemble appears only in the table. */
 export const picturedMax = 9;
 
-/** Spreads members evenly on the orbit. None is straight below the centre, where the leader's label is. */
-export function orbitPoints(count: number): Point[] {
+export interface Layout {
+  /** The leader's place. */
+  readonly hub: Point;
+  readonly around: readonly Point[];
+}
+
+/** On an ellipse, the two usual sizes would leave most of the picture empty. */
+const smallLayouts: Readonly<Record<number, Layout>> = {
+  2: {
+    hub: { x: 50, y: 30 },
+    around: [
+      { x: 21, y: 69 },
+      { x: 79, y: 69 },
+    ],
+  },
+  3: {
+    hub: { x: 50, y: 54 },
+    around: [
+      { x: 50, y: 22 },
+      { x: 83, y: 76 },
+      { x: 17, y: 76 },
+    ],
+  },
+};
+
+/** Places members around the leader. None is behind the leader's label. */
+export function layoutOf(count: number): Layout {
   const step = (2 * Math.PI) / count;
   const start = count % 2 === 0 ? -step / 2 : 0;
-  return Array.from({ length: count }, (_, index) => ({
-    x: Math.round((centre.x + orbit.rx * Math.sin(start + index * step)) * 100) / 100,
-    y: Math.round((centre.y - orbit.ry * Math.cos(start + index * step)) * 100) / 100,
+  // Four members at the corners use less of the ellipse's width and height than more do.
+  const [rx, ry] = count === 4 ? [44, 36] : [36, 30];
+  const around = Array.from({ length: count }, (_, index) => ({
+    x: Math.round(50 + rx * Math.sin(start + index * step)),
+    y: Math.round(50 - ry * Math.cos(start + index * step)),
   }));
+  return smallLayouts[count] ?? { hub: { x: 50, y: 50 }, around };
 }
 
 const hostOf = (name: string): string => name.replace(/:\d+$/, '');
 const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
 
-/** Returns the shortest form of `host:port` that fits in `lengthMax` and still tells the members apart. */
+/** Shortens `host:port` to fit in `lengthMax`, as far as the names still tell the members apart. */
 export function shortNames(names: readonly string[], lengthMax: number): readonly string[] {
-  if (names.every(({ length }) => length <= lengthMax)) return names;
   const firstLabel = (name: string) => (isAddress(hostOf(name)) ? hostOf(name) : hostOf(name).split('.')[0]!);
+  const ending = (name: string) =>
+    `…${firstLabel(name)
+      .slice(3 - lengthMax)
+      .replace(/^\d*\./, '')}`;
   const port = (name: string) => name.slice(hostOf(name).length);
-  const forms = [firstLabel, port].map((shorten) => names.map(shorten));
-  return forms.find((form) => new Set(form).size === names.length) ?? names;
+  const forms = [names, ...[firstLabel, ending, port].map((shorten) => names.map(shorten))];
+  const fits = (form: readonly string[]) =>
+    new Set(form).size === names.length && form.every(({ length }) => length <= lengthMax);
+  return forms.find(fits) ?? names;
 }

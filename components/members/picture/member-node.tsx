@@ -10,7 +10,7 @@ import { formatCompact } from '@/lib/base/format';
 import { pagePaths } from '@/lib/queries/paths';
 import { isServing, type MemberState } from '../member-state';
 import { stateStyles } from '../member-state-badge';
-import { centre, type Point } from './layout';
+import type { Point } from './layout';
 
 export interface MemberNodeProps {
   readonly cluster: string;
@@ -18,6 +18,7 @@ export interface MemberNodeProps {
   readonly state: MemberState;
   readonly label: string;
   readonly at: Point;
+  readonly isHub: boolean;
   readonly isCrowded: boolean;
   /** Its place in a running restart. */
   readonly step: 'done' | 'current' | null;
@@ -28,14 +29,13 @@ export const placedAt = ({ x, y }: Point) => ({
   transform: `translate(calc(${x}cqw - 50%), calc(${y}cqh - 50%))`,
 });
 
-/** One member of the picture, which links to its page. It glides to the centre when it becomes the leader. */
-export function MemberNode({ cluster, member, state, label, at, isCrowded, step }: MemberNodeProps) {
+/** One member of the picture, which links to its page. It glides to the middle when it becomes the leader. */
+export function MemberNode({ cluster, member, state, label, at, isHub, isCrowded, step }: MemberNodeProps) {
   const t = useTranslations('overview.picture');
   const roles = useTranslations('roles');
   const { locale } = useDisplay();
   const { icon: Icon, color } = stateStyles[state];
   const { name, connections } = member;
-  const isCentre = at === centre;
   const count = isServing(state) ? connections : null;
   const description = [name, roles(state), count !== null && t('connections', { count })]
     .filter(Boolean)
@@ -49,14 +49,14 @@ export function MemberNode({ cluster, member, state, label, at, isCrowded, step 
       style={placedAt(at)}
       className={cx(
         'group absolute top-0 left-0 flex items-center justify-center !rounded-full bg-surface transition-transform duration-700',
-        isCentre ? 'size-15' : isCrowded ? 'size-9' : 'size-11',
+        isHub ? 'size-16' : isCrowded ? 'size-10' : 'size-12',
         color,
       )}
     >
       <span
         className={cx(
           'absolute inset-0 rounded-full border-[1.5px] border-current bg-current/10 transition-colors group-hover:bg-current/20',
-          isCentre && 'ring-6 ring-current/8',
+          isHub && 'ring-6 ring-current/8',
           !isServing(state) && 'border-dashed',
           state === 'looking' && 'animate-pulse',
         )}
@@ -64,22 +64,29 @@ export function MemberNode({ cluster, member, state, label, at, isCrowded, step 
       {step === 'current' && (
         <span className="absolute -inset-1.5 animate-spin rounded-full border-2 border-accent-text/20 border-t-accent-text" />
       )}
-      <Icon aria-hidden size={isCentre ? 24 : isCrowded ? 16 : 18} strokeWidth={1.75} className="relative" />
+      <Icon aria-hidden size={isHub ? 26 : isCrowded ? 16 : 20} strokeWidth={1.75} className="relative" />
       {count !== null && (
-        <span className="tnum absolute -top-1.5 left-[68%] flex h-4.5 items-center gap-0.5 rounded-full bg-surface px-1.5 text-xs font-medium text-ink-2 ring-1 ring-line-strong">
-          <Users aria-hidden size={10} />
+        <span
+          className={cx(
+            'tnum absolute flex h-4.5 items-center gap-1 rounded-full bg-surface px-1.5 text-xs font-medium text-ink-2 ring-1 ring-line-strong',
+            isCrowded && !isHub
+              ? cx('left-1/2 -translate-x-1/2', at.y < 50 ? '-top-2' : '-bottom-2')
+              : cx('-top-1', at.x < 50 ? 'right-[70%]' : 'left-[70%]'),
+          )}
+        >
+          <Users aria-hidden size={10} className={cx(isCrowded && '@max-[420px]:hidden')} />
           {formatCompact(count, locale)}
         </span>
       )}
       {step === 'done' && (
-        <span className="absolute -bottom-0.5 -left-0.5 flex size-4 items-center justify-center rounded-full bg-good text-surface">
+        <span className="absolute -right-0.5 -bottom-0.5 flex size-4 items-center justify-center rounded-full bg-good text-surface">
           <Check aria-hidden size={11} strokeWidth={3} />
         </span>
       )}
       <span
         className={cx(
           'absolute left-1/2 flex -translate-x-1/2 flex-col items-center rounded-base bg-surface px-0.5 text-xs whitespace-nowrap',
-          at.y < centre.y ? 'bottom-full mb-2' : 'top-full mt-2',
+          at.y < 50 ? 'bottom-full mb-2.5' : 'top-full mt-2.5',
           isCrowded ? 'max-w-[22cqw]' : 'max-w-[30cqw]',
         )}
       >

@@ -2,7 +2,7 @@
 
 import { Code } from 'lucide-react';
 import { useState, type ReactNode } from 'react';
-import { Button, buttonClass } from '@/components/ui/button';
+import { Button } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
 import type { SampleActor, SampleRole } from '@/lib/api/sample';
@@ -46,7 +46,7 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
       title={texts.title}
       actions={
         <>
-          <Link href={pagePaths.sessions(cluster)} className={buttonClass('quiet')}>
+          <Link href={pagePaths.sessions(cluster)} className="link mr-1.5 text-xs">
             {texts.sessions}
           </Link>
           {children}
@@ -66,11 +66,11 @@ export function ClientList({ cluster, texts, actors, children }: ClientListProps
             <span className="order-last w-full min-w-0 grow sm:order-none sm:w-auto">
               {describeSampleActivity(role, actors, texts)}
             </span>
-            <span className="ml-auto flex shrink-0">
+            <span className="ml-auto flex shrink-0 items-center gap-2">
               <Link
                 href={href(role)}
                 aria-label={`${texts[destinations[role]]}: ${texts.subjects[role]}`}
-                className={buttonClass('quiet')}
+                className="link text-xs"
               >
                 {texts[destinations[role]]}
               </Link>

@@ -179,6 +179,7 @@ export const members = {
     title: 'Settings',
     differing: '{count, plural, one {One setting differs} other {# settings differ}} between the members',
     unknown: 'Settings not compared, because fewer than two members report them',
+    missing: 'The comparison leaves out {members}, which reported no settings',
     all: 'Show all settings',
     group: 'Group',
     name: 'Setting',

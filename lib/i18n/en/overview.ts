@@ -40,10 +40,12 @@ export const overview = {
     tones: { danger: 'Critical', warn: 'Warning', note: 'Note' },
     differences:
       '{count, plural, one {One metric has} other {# metrics have}} changed sharply in the last day',
+    elected: 'An election made {leader} the leader',
     blind: 'The console cannot read everything from the members',
     pages: {
       metrics: 'Open metrics',
       members: 'Open members',
+      member: 'Open member',
       sessions: 'Open sessions',
       hosts: 'Open client hosts',
       watches: 'Open watches',

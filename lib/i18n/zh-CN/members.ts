@@ -179,6 +179,7 @@ export const members: Translation<typeof source> = {
     title: '配置',
     differing: '各成员有 {count, plural, other {#}} 项配置不同',
     unknown: '报告配置的成员不足两个，未比较配置',
+    missing: '{members} 未报告配置，未参与比较',
     all: '显示全部配置',
     group: '类别',
     name: '配置项',

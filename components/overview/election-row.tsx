@@ -1,0 +1,41 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { buttonClass } from '@/components/ui/button';
+import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
+import { leaderChangeValues } from '@/lib/api/departure-figures';
+import type { LeaderTerm, OverviewResponse } from '@/lib/api/overview';
+import { pagePaths } from '@/lib/queries/paths';
+import { ProblemRow } from './problem-row';
+
+/** An election explains errors that clients have just seen. Older ones are on the Members page. */
+const recentMs = 900_000;
+
+interface Election {
+  readonly term: LeaderTerm;
+  readonly departure: NonNullable<LeaderTerm['departure']>;
+  /** The previous leader. */
+  readonly before: string;
+}
+
+export function recentElection({ terms: [term, previous], refreshedAt }: OverviewResponse): Election | null {
+  if (!term?.departure || previous === undefined || term.to !== null || refreshedAt - term.from > recentMs)
+    return null;
+  return { term, departure: term.departure, before: previous.leader };
+}
+
+export function ElectionRow({ cluster, term, departure, before }: Election & { readonly cluster: string }) {
+  const t = useTranslations('overview');
+  const { cause, writes } = leaderChangeValues(departure, before, useDisplay().locale);
+  return (
+    <ProblemRow tone="note" title={t('problems.elected', { leader: term.leader })} since={term.from}>
+      <p className="text-ink-2">
+        {t(`terms.cause.${departure.cause}`, cause)} {writes !== null && t('terms.noWrites', writes)}
+      </p>
+      <Link href={pagePaths.members(cluster)} className={buttonClass()}>
+        {t('problems.pages.members')}
+      </Link>
+    </ProblemRow>
+  );
+}
