@@ -8,7 +8,6 @@ import { useDisplay } from '@/components/ui/display';
 import { VisibleText } from '@/components/ui/visible-text';
 import { allPermissions } from '@/lib/api/acl-rules';
 import type { AclEntry, PermissionName } from '@/lib/api/common';
-import { formatList } from '@/lib/base/format';
 import { accessOf } from './acl-access';
 
 export interface AclSummaryProps {
@@ -41,9 +40,8 @@ export function AclSummary({ entries, isDraft, className }: AclSummaryProps) {
             <VisibleText text={name} />
           </span>
         ),
-        what: formatList(
+        what: new Intl.ListFormat(locale === 'en' ? 'en-GB' : locale).format(
           permissions.map((permission) => t(permission)),
-          locale,
         ),
       },
     );

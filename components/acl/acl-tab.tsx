@@ -95,7 +95,7 @@ function AclEditor({
       {dirty && (
         <div className="flex flex-wrap items-center gap-2 border-t border-line bg-accent-soft px-3 py-2">
           <PencilLine aria-hidden size={14} className="text-accent-text" />
-          <span className="grow text-sm font-medium text-accent-text">
+          <span className="grow basis-0 text-sm font-medium text-accent-text">
             {t(isComplete ? 'unsaved' : 'incomplete')}
           </span>
           <Button onClick={() => setEdited(null)}>{t('discard')}</Button>

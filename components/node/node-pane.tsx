@@ -269,7 +269,7 @@ function NodeTabs(props: NodeTabsProps) {
               />
             ),
           },
-          { value: 'stat', label: t('stat'), content: <StatTab stat={node.stat} /> },
+          { value: 'stat', label: t('stat'), content: <StatTab cluster={cluster.id} stat={node.stat} /> },
           { value: 'acl', label: t('acl'), content: props.acl(node) },
           {
             value: 'children',
@@ -307,7 +307,7 @@ function NodeTabs(props: NodeTabsProps) {
           onHandled={() => setReviewAt(null)}
         />
       )}
-      {value.dirty && <ReadersBaseline key={node.path} cluster={cluster.id} path={node.path} />}
+      {value.dirty && <ReadersBaseline key={`readers ${node.path}`} cluster={cluster.id} path={node.path} />}
       {value.dirty && <UnsavedBar value={value} disabled={readOnly !== null} onReview={review} />}
     </>
   );

@@ -35,7 +35,7 @@ export function NodeSummary({ cluster, path, node }: NodeStatusProps) {
   const t = useTranslations('node.approval');
   return (
     <>
-      <span className="min-w-0 grow basis-56 truncate">
+      <span className="min-w-0 grow basis-72 truncate">
         {node && <Changed cluster={cluster.id} node={node} />}
       </span>
       <ChecksBadge cluster={cluster.id} path={path} />

@@ -39,7 +39,11 @@ export function ProvenanceLine({ node, busy, onRefresh, sync, onSync }: Provenan
         </Switch>
       </span>
       <span title={zxid === '0x0' ? undefined : t('provenance', { zxid })} className="min-w-0 grow truncate">
-        {node !== undefined && t('from', { member: node.provenance.member })}
+        {node !== undefined &&
+          t.rich('from', {
+            member: node.provenance.member,
+            words: (words) => <span className="max-sm:sr-only">{words}</span>,
+          })}
       </span>
       <RefreshControl at={node?.provenance.at} busy={busy} onRefresh={onRefresh} />
     </div>

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { ClientName } from '@/components/clients/client-name';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
@@ -27,7 +28,7 @@ const fields: readonly StatField[] = [
 ];
 
 /** Shows all Stat fields under their ZooKeeper names, with explanations. */
-export function StatTab({ stat }: { readonly stat: StatView }) {
+export function StatTab({ cluster, stat }: { readonly cluster: string; readonly stat: StatView }) {
   const t = useTranslations('node.stat');
   const text = fields.map((field) => `${field} = ${String(stat[field])}`).join('\n');
   return (
@@ -47,6 +48,9 @@ export function StatTab({ stat }: { readonly stat: StatView }) {
             help={<TermSummary id={field} />}
           >
             <FieldValue field={field} stat={stat} />
+            {field === 'ephemeralOwner' && stat[field] !== '0x0' && (
+              <ClientName cluster={cluster} session={stat[field]} />
+            )}
           </Line>
         ))}
       </dl>

@@ -38,7 +38,6 @@ export function SearchForm({ choice, busy, onSearch }: SearchFormProps) {
       <div className="grid gap-3 md:grid-cols-[3fr_2fr]">
         <Field label={t('text')}>
           <Input
-            autoFocus={choice.text === ''}
             placeholder={t('placeholder')}
             value={form.text}
             maxLength={1_000}

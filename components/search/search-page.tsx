@@ -61,7 +61,7 @@ export function SearchPage({ cluster }: { readonly cluster: string }) {
       ) : (
         <Panel flush className="mt-3">
           <StatusLine view={view} onStop={() => stop.mutate(view.id)} />
-          <SearchResults cluster={cluster} view={view} />
+          <SearchResults cluster={cluster} view={view} text={choice.text} matchCase={choice.case} />
         </Panel>
       )}
     </Page>

@@ -20,9 +20,12 @@ import { pagePaths } from '@/lib/queries/paths';
 export interface SearchResultsProps {
   readonly cluster: string;
   readonly view: SearchView;
+  /** The text that was searched for. */
+  readonly text: string;
+  readonly matchCase: boolean;
 }
 
-export function SearchResults({ cluster, view }: SearchResultsProps) {
+export function SearchResults({ cluster, view, text, matchCase }: SearchResultsProps) {
   const t = useTranslations('search');
   const { locale } = useDisplay();
   const columns: Column<SearchResult>[] = [
@@ -51,7 +54,11 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
       key: 'excerpt',
       head: t('excerpt'),
       cell: ({ excerpt }) =>
-        excerpt && <span className="font-mono text-xs text-ink-2 wrap-anywhere">{excerpt}</span>,
+        excerpt && (
+          <span className="font-mono text-xs text-ink-2 wrap-anywhere">
+            <Excerpt excerpt={excerpt} text={text} matchCase={matchCase} />
+          </span>
+        ),
       className: 'min-w-40',
     },
     {
@@ -80,6 +87,23 @@ export function SearchResults({ cluster, view }: SearchResultsProps) {
       rows={view.results}
       rowKey={({ path }) => path}
     />
+  );
+}
+
+/** Highlights the first match. */
+function Excerpt({
+  excerpt,
+  text,
+  matchCase,
+}: { readonly excerpt: string } & Pick<SearchResultsProps, 'text' | 'matchCase'>) {
+  const at = excerpt.search(new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&'), matchCase ? '' : 'i'));
+  if (at < 0 || text === '') return excerpt;
+  return (
+    <>
+      {excerpt.slice(0, at)}
+      <mark className="bg-warn-soft font-semibold text-ink">{excerpt.slice(at, at + text.length)}</mark>
+      {excerpt.slice(at + text.length)}
+    </>
   );
 }
 

@@ -80,7 +80,7 @@ test('a value too large to edit shows its beginning, and is exchanged as a file'
   await makeBytes('zoodeck', '/large', large);
   const { page, faults, close } = await scene.open();
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/large'));
-  await page.getByText('Replace the value by a file to change it').waitFor();
+  await page.getByText('To change the value, replace it with a file').waitFor();
   await grid(page, '/large').focus();
   await page.keyboard.type('00');
   await page.getByText('Offset 0x0 of 65536 bytes').waitFor();

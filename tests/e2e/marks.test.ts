@@ -127,8 +127,8 @@ describe('over Apache’s server', () => {
         await bar(page, 2).getByRole('button', { name: 'Set ACL…' }).click();
         const dialog = page.getByRole('dialog');
         await dialog.getByRole('combobox', { name: 'ACL' }).click();
-        await page.getByRole('option', { name: 'Anyone may read, nobody may change' }).click();
-        await dialog.getByRole('button', { name: 'Plan' }).click();
+        await page.getByRole('option', { name: 'Read-only for everyone' }).click();
+        await dialog.getByRole('button', { name: 'Review changes' }).click();
         await page.getByText('2 ACLs to set').waitFor();
         await page.getByRole('switch').click();
         await page.getByRole('button', { name: 'Set 2 ACLs' }).click();

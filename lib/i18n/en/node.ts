@@ -35,7 +35,7 @@ export const node = {
     rootDelete: 'The root cannot be deleted',
     systemDelete: 'ZooKeeper’s internal znodes cannot be deleted here',
   },
-  from: 'Read from {member}',
+  from: '<words>Read from</words> {member}',
   asOf: 'As of',
   syncFirst: 'Sync first',
   syncHint: 'The member catches up with the leader before it answers. This is slower, but never out of date.',

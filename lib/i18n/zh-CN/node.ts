@@ -31,7 +31,7 @@ export const node: Translation<typeof source> = {
     rootDelete: '根 znode 不能删除',
     systemDelete: '不能在此删除 ZooKeeper 的内部 znode',
   },
-  from: '读取自 {member}',
+  from: '<words>读取自</words> {member}',
   asOf: '截至',
   syncFirst: '先同步',
   syncHint: '让成员先追上 Leader 再应答。较慢，但不会读到旧数据。',
