@@ -22,7 +22,7 @@ export function useAgo(): (at: number) => string {
 
 /** Explains which data is missing and why, with the configuration line that enables it. */
 export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSource[] }) {
-  const t = useTranslations('sessions.sources');
+  const t = useTranslations('common.readingNotes');
   const common = useTranslations('common');
   const failed = sources.filter(({ fault }) => fault !== null);
   const cut = sources.filter(({ truncated }) => truncated);

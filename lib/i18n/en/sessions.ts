@@ -45,11 +45,6 @@ export const sessions = {
   local: 'Local',
   gone: 'Disconnected',
   noHost: 'Disconnected',
-  sources: {
-    failed: '{count, plural, one {One member} other {# members}} did not report everything',
-    truncated: '{member} answered {asked} with more than 8 MiB. The rest is missing.',
-    enable: 'Add this line to its configuration, and keep the commands that it already allows:',
-  },
   detail: {
     title: 'Session {id}',
     close: 'Close details',

@@ -48,11 +48,6 @@ export const sessions: Translation<typeof source> = {
   local: '本地',
   gone: '已断开',
   noHost: '已断开',
-  sources: {
-    failed: '{count, plural, other {# 个成员未返回完整数据}}',
-    truncated: '{member} 对 {asked} 的响应超过 8 MiB，其余内容已截断。',
-    enable: '请在其配置中添加此行，并保留已允许的命令：',
-  },
   detail: {
     title: '会话 {id}',
     close: '关闭详情',

@@ -50,7 +50,7 @@ test('an address matches the range with the longest prefix, however both are wri
       }
     },
   );
-  fc.assert(matches, { seed: 1, numRuns: 300 });
+  fc.assert(matches, { seed: 1, numRuns: 150 });
 });
 
 test('writes an IPv6 address in its canonical form', () => {

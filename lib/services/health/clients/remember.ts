@@ -13,7 +13,7 @@ import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { every } from '@/lib/services/core/periodic/every';
 import { clusterSessions, type SessionReading } from '@/lib/services/ensemble/sessions/session-reading';
 import { clusterLenses, type SeenRoot } from '../lenses/rounds';
-import { registrationAt, type Registration, type Roots } from './registrations';
+import { registrationAt, type Registration, type Roots } from '@/lib/lenses/registrations';
 import { pruneClients, storeClients, type SeenClient } from './seen-store';
 
 /** Stores what readings and lenses have found out about clients. It never queries a member itself. */

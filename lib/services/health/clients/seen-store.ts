@@ -1,6 +1,6 @@
 import 'server-only';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
-import type { Registration } from './registrations';
+import type { Registration } from '@/lib/lenses/registrations';
 
 /** Stores the address and the application of each session, so that a client keeps its name after it has left. */
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { System } from '@/lib/base/systems';
-import { registrationAt } from '@/lib/services/health/clients/registrations';
+import { registrationAt } from '@/lib/lenses/registrations';
 
 const url = encodeURIComponent('dubbo://10.0.0.1:20880/com.shop.Stock?application=stock&token=secret');
 

@@ -1,6 +1,6 @@
 import type { LocalizedText } from '@/lib/base/localized-text';
 import type { System } from '@/lib/base/systems';
-import { say } from '@/lib/lenses/lens';
+import { say } from './lens';
 
 /** Names the owner of an ephemeral znode from its path below an application's root. Values are never used: they may be masked. */
 
