@@ -1,7 +1,6 @@
 'use client';
 
-import { Cable, UserRound, type LucideIcon } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { Plug, UserRound } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { VisibleText } from '@/components/ui/visible-text';
@@ -17,21 +16,27 @@ export interface ChangeAuthorProps {
 export const isByConsole = ({ recorded, job }: ChangeRow): boolean =>
   !recorded || recorded.own === true || job !== null;
 
+function purposeOf({ jobKind, restoredTo, undoes, items }: ChangeRow): 'restore' | 'undo' | 'job' | null {
+  // The action of a job's own row already says it.
+  if (items !== null) return null;
+  if (restoredTo !== undefined) return 'restore';
+  if (undoes !== null || jobKind === 'restore' || jobKind === 'undoChanges') return 'undo';
+  return jobKind === undefined ? null : 'job';
+}
+
+const iconClass = 'mr-1.5 inline align-[-2px] text-ink-3';
+
 /** Shows who made a change, and the reason that they gave. */
 export function ChangeAuthor({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('changes.author');
-  const { name, address, reason, jobKind } = change;
-  if (!isByConsole(change))
-    return (
-      <Author icon={Cable} kind={t('client')}>
-        <RecordedClient cluster={cluster} change={change} />
-      </Author>
-    );
+  if (!isByConsole(change)) return <RecordedClient cluster={cluster} change={change} />;
+  const { name, address, reason } = change;
   const who = name ?? t('console');
-  const job = jobKind === 'restore' || jobKind === 'undoChanges' ? 'undo' : 'job';
-  const text = jobKind === undefined ? who : t(job, { who });
+  const purpose = purposeOf(change);
+  const text = purpose === null ? who : t(purpose, { who });
   return (
-    <Author icon={UserRound} kind={t('user')} title={[text, address, reason].filter(Boolean).join(' · ')}>
+    <span title={[text, address, reason].filter(Boolean).join(' · ')}>
+      <UserRound aria-hidden size={13} className={iconClass} />
       <VisibleText text={text} />
       {reason !== null && (
         <span className="text-ink-3">
@@ -39,21 +44,34 @@ export function ChangeAuthor({ cluster, change }: ChangeAuthorProps) {
           <VisibleText text={reason} />
         </span>
       )}
-    </Author>
+    </span>
   );
 }
 
 /** Names the client of a recorded change, or says why it has no name. */
-export function RecordedClient({ cluster, change }: ChangeAuthorProps) {
+export function RecordedClient({
+  cluster,
+  change,
+  withAddress,
+}: ChangeAuthorProps & { readonly withAddress?: boolean }) {
   const t = useTranslations('changes.author');
   const { session = null, client, recorded, path } = change;
   const maySee = usePermissions(cluster).at('clients', path);
-  if (session !== null)
-    return <ClientName cluster={cluster} session={session} address={client} user={recorded?.user} />;
+  if (session === null)
+    return (
+      <Unnamed
+        text={t(maySee ? 'unknown' : withAddress === true ? 'hiddenHint' : 'hidden')}
+        hint={t(maySee ? 'unknownHint' : 'hiddenHint')}
+      />
+    );
   return (
-    <span className="text-ink-3" title={t(maySee ? 'unknownHint' : 'hidden')}>
-      {t(maySee ? 'unknown' : 'hidden')}
-    </span>
+    <ClientName
+      cluster={cluster}
+      session={session}
+      address={client}
+      user={recorded?.user}
+      withAddress={withAddress}
+    />
   );
 }
 
@@ -61,27 +79,16 @@ export function RecordedClient({ cluster, change }: ChangeAuthorProps) {
 export function EventAuthor({ cluster, row }: { readonly cluster: string; readonly row: EventRow }) {
   const t = useTranslations('changes.author');
   const { kind, stat } = row.event;
-  const owner = kind === 'created' && stat?.ephemeralOwner !== '0x0' ? stat?.ephemeralOwner : undefined;
-  return (
-    <Author icon={Cable} kind={t('client')} title={owner === undefined ? t('otherHint') : undefined}>
-      {owner === undefined ? t('other') : <ClientName cluster={cluster} session={owner} />}
-    </Author>
-  );
+  if (kind === 'created' && stat !== null && stat.ephemeralOwner !== '0x0')
+    return <ClientName cluster={cluster} session={stat.ephemeralOwner} />;
+  return <Unnamed text={t('other')} hint={t('otherHint')} />;
 }
 
-interface AuthorProps {
-  /** Distinguishes console users from other clients, because they may have the same address. */
-  readonly icon: LucideIcon;
-  readonly kind: string;
-  readonly title?: string | undefined;
-  readonly children: ReactNode;
-}
-
-function Author({ icon: Icon, kind, title, children }: AuthorProps) {
+function Unnamed({ text, hint }: { readonly text: string; readonly hint: string }) {
   return (
-    <span title={title}>
-      <Icon role="img" aria-label={kind} size={12} className="mr-1.5 inline align-[-2px] text-ink-3" />
-      {children}
+    <span className="text-ink-3" title={hint}>
+      <Plug aria-hidden size={13} className={iconClass} />
+      {text}
     </span>
   );
 }

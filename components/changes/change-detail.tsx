@@ -22,8 +22,10 @@ const withValues: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete
 export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   const t = useTranslations('changes.detail');
   const clock = useClock();
-  const { id, at, kind, items, copy, outcome, code, message, recorded } = change;
+  const { id, at, kind, items, copy, outcome, code, message, recorded, restoredTo } = change;
   if (copy !== null) return <CopySource cluster={cluster} from={copy.from} count={items ?? 0} />;
+  if (items !== null && restoredTo !== undefined)
+    return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });
   if (items !== null) return t('znodes', { count: items });
   if (outcome !== 'done') return <span title={message ?? undefined}>{code}</span>;
   if (recorded?.sessionEnded === true) return t('sessionEnded');

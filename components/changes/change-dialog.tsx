@@ -3,7 +3,7 @@
 import { useContext, useRef, useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
-import { useChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
 import { ConfirmButton } from '@/components/ui/confirm-button';
 import { CopyRoute } from '@/components/ui/copy-route';
 import { Dialog } from '@/components/ui/dialog';
@@ -42,28 +42,14 @@ export interface ChangeDialogProps {
 export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, valueChange }: ChangeDialogProps) {
   const t = useTranslations('journal');
   const common = useTranslations('common');
-  const actionOf = useChangeAction();
-  const toast = useToast();
   const view = useCluster(cluster);
-  const query = useChange(cluster, id);
-  const deleted = useRestoreDeleted(cluster, query.data?.change);
-  const ofSession = useSessionChanges(cluster, query.data?.change);
-  const undo = useUndo(cluster);
-  const [reason, setReason] = useState('');
-  const close = useRef<HTMLButtonElement>(null);
-  // Everything appears at once, so that no button changes or moves under the pointer.
-  const data = deleted === undefined || ofSession.isLoading ? undefined : query.data;
   const mayChange = view?.refusesChanges === null;
+  const { query, data, offer, ofSession } = useDetails(cluster, id, mayChange);
+  const undo = useDirectUndo(cluster, onClose);
   const plan = usePlan(mayChange, onClose);
-  const offer = data !== undefined && mayChange ? undoOfferOf(data, deleted ?? null) : null;
+  const close = useRef<HTMLButtonElement>(null);
+  const isDirect = offer?.kind === 'direct';
   const required = view?.requireReason ?? false;
-  const undoNow = ({ path }: ChangeRow): void => {
-    const onSuccess = (): void => {
-      toast({ tone: 'good', title: t('undo.done'), detail: path });
-      onClose();
-    };
-    undo.mutate({ id, path, reason }, { onSuccess });
-  };
   return (
     <Dialog
       open
@@ -71,31 +57,25 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
       cluster={view}
       initialFocus={close}
       onOpenChange={(open) => !open && !undo.isPending && onClose()}
-      title={
-        data === undefined
-          ? t('one')
-          : actionOf(offer?.kind === 'subtree' ? 'deleteTree' : data.change.kind).label
-      }
+      title={data === undefined ? t('one') : <Title change={data.change} offer={offer} />}
       description={data === undefined ? '\u00a0' : <Subject cluster={cluster} change={data.change} />}
       footer={
         <>
-          <span className="mr-auto flex gap-2">
-            {data?.change.path.startsWith('/') === true && (
-              <>
-                <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
-                <ChangeMenu cluster={cluster} change={data.change} plan={plan} onHide={onHide} />
-              </>
-            )}
-          </span>
+          {data?.change.path.startsWith('/') === true && (
+            <span className="mr-auto flex gap-2">
+              <Button onClick={() => onGo(data.change.path)}>{t('openNode')}</Button>
+              <ChangeMenu cluster={cluster} change={data.change} plan={plan} onHide={onHide} />
+            </span>
+          )}
           <Button ref={close} onClick={onClose}>
             {common('close')}
           </Button>
-          {data !== undefined && offer?.kind === 'direct' && (
+          {data !== undefined && isDirect && (
             <ConfirmButton
               cluster={view}
               busy={undo.isPending}
-              disabled={reasonMissing(required, reason)}
-              onClick={() => undoNow(data.change)}
+              disabled={reasonMissing(required, undo.reason)}
+              onClick={() => undo.run(data.change)}
             >
               {t('undo.direct')}
             </ConfirmButton>
@@ -106,7 +86,7 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
         </>
       }
     >
-      <div className="flex flex-col gap-4">
+      <div className="flex flex-col gap-3">
         {query.error !== null && <ErrorNote error={query.error} onRetry={() => void query.refetch()} />}
         {undo.error !== null && <ErrorNote error={undo.error} />}
         {data === undefined ? (
@@ -114,26 +94,47 @@ export function ChangeDialog({ cluster, id, onClose, onGo, onOpen, onHide, value
         ) : (
           <>
             <ChangeFacts cluster={cluster} data={data} valueChange={valueChange} />
-            <Readers cluster={cluster} change={data.change} />
-            <SameClient
-              cluster={cluster}
-              change={data.change}
-              page={ofSession.data}
-              onOpen={onOpen}
-              plan={plan}
-            />
             <UndoFacts data={data} offer={offer} />
-            {offer?.kind === 'direct' && (
-              <ReasonField required={required} value={reason} onChange={setReason} />
-            )}
-            {offer?.kind === 'direct' && (
-              <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />
-            )}
+            {isDirect && <ReasonField required={required} value={undo.reason} onChange={undo.setReason} />}
+            {isDirect && <EquivalentCommands cluster={view} commands={() => undoCommands(data)} />}
+            <SameClient cluster={cluster} change={data.change} page={ofSession} onOpen={onOpen} plan={plan} />
+            <Readers cluster={cluster} change={data.change} />
           </>
         )}
       </div>
     </Dialog>
   );
+}
+
+/** Returns `data` only when everything has loaded, so that no button changes or moves under the pointer. */
+function useDetails(cluster: string, id: number, mayChange: boolean) {
+  const query = useChange(cluster, id);
+  const deleted = useRestoreDeleted(cluster, query.data?.change);
+  const ofSession = useSessionChanges(cluster, query.data?.change);
+  const data = deleted === undefined || ofSession.isLoading ? undefined : query.data;
+  const offer = data !== undefined && mayChange ? undoOfferOf(data, deleted ?? null) : null;
+  return { query, data, offer, ofSession: ofSession.data };
+}
+
+function useDirectUndo(cluster: string, onDone: () => void) {
+  const t = useTranslations('journal.undo');
+  const toast = useToast();
+  const { mutate, isPending, error } = useUndo(cluster);
+  const [reason, setReason] = useState('');
+  const run = ({ id, path }: ChangeRow): void => {
+    const onSuccess = (): void => {
+      toast({ tone: 'good', title: t('done'), detail: path });
+      onDone();
+    };
+    mutate({ id, path, reason }, { onSuccess });
+  };
+  return { run, isPending, error, reason, setReason };
+}
+
+function Title({ change, offer }: { readonly change: ChangeRow; readonly offer: UndoOffer | null }) {
+  const actionOf = useChangeAction();
+  return actionOf(offer?.kind === 'subtree' ? 'deleteTree' : actionKindOf(change.kind, change.restoredTo))
+    .label;
 }
 
 type Plan = (request: JobRequest) => void;

@@ -3,16 +3,18 @@
 import { useMemo, type ComponentType, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
-import { useChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
+import { OldNew } from '@/components/ui/change-row';
 import { Link } from '@/components/ui/link';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
-import { CopyButton, CopyId } from '@/components/ui/values';
+import { CopyId } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
+import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
 import { isByConsole, RecordedClient, type ChangeAuthorProps } from './change-author';
-import { ChangeStatus, hasStatus } from './change-status';
+import { OutcomeBadge, UndoneLink } from './change-status';
 import { ImagePair } from './image-pair';
 
 export interface ChangeFactsProps {
@@ -23,10 +25,11 @@ export interface ChangeFactsProps {
 
 export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const t = useTranslations('journal');
-  const { change } = data;
+  const { change, before, after } = data;
+  const field = useMemo(() => changedField(before, after), [before, after]);
   return (
     <>
-      <dl className="grid grid-cols-[max-content_minmax(0,1fr)] items-baseline gap-x-4 gap-y-1">
+      <dl className="grid grid-cols-[max-content_minmax(0,1fr)] gap-x-4">
         <Fact name={t('at')}>
           <When change={change} />
         </Fact>
@@ -40,12 +43,18 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
             <CopyId id={change.zxid} what="zxid" />
           </Fact>
         )}
-        {hasStatus(change) && (
+        {(change.outcome !== 'done' || change.undoneBy !== null) && (
           <Fact name={t('status')}>
-            <ChangeStatus cluster={cluster} change={change} />
+            <OutcomeBadge change={change} />
+            <UndoneLink cluster={cluster} change={change} />
             {change.message !== null && (
               <span className="font-mono text-xs wrap-anywhere text-ink-2">{change.message}</span>
             )}
+          </Fact>
+        )}
+        {field?.field !== undefined && (
+          <Fact name={t('field')}>
+            <OldNew {...field} />
           </Fact>
         )}
       </dl>
@@ -58,7 +67,7 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
 function Fact({ name, children }: { readonly name: string; readonly children: ReactNode }) {
   return (
     <>
-      <dt className="text-ink-2">{name}</dt>
+      <dt className="py-0.5 text-ink-2">{name}</dt>
       <dd className="flex flex-wrap items-center gap-x-3 gap-y-1">{children}</dd>
     </>
   );
@@ -96,7 +105,7 @@ function Person({ cluster, change }: ChangeAuthorProps) {
       )}
       {job !== null && (
         <Fact name={t('job')}>
-          {jobKind !== undefined && actionOf(jobKind).label}
+          {jobKind !== undefined && actionOf(actionKindOf(jobKind, change.restoredTo)).label}
           <Link href={`${pagePaths.changes(cluster)}?job=${encodeURIComponent(job)}`} className="link">
             {items === null ? t('showJob') : t('showItems', { count: items })}
           </Link>
@@ -109,20 +118,12 @@ function Person({ cluster, change }: ChangeAuthorProps) {
 /** Shows what the members reported about the external client that made the change. */
 function Client({ cluster, change }: ChangeAuthorProps) {
   const t = useTranslations('journal.recorded');
-  const { client, session } = change;
+  const { session } = change;
   return (
     <>
       <Fact name={t('client')}>
-        <RecordedClient cluster={cluster} change={change} />
+        <RecordedClient cluster={cluster} change={change} withAddress />
       </Fact>
-      {typeof client === 'string' && (
-        <Fact name={t('address')}>
-          <span className="inline-flex items-center gap-0.5 font-mono text-xs">
-            {client}
-            <CopyButton text={client} what={t('address')} />
-          </span>
-        </Fact>
-      )}
       {typeof session === 'string' && (
         <Fact name={t('session')}>
           <CopyId id={session} what={t('session')} />
@@ -130,6 +131,15 @@ function Client({ cluster, change }: ChangeAuthorProps) {
       )}
     </>
   );
+}
+
+const fieldCharactersMax = 65_536;
+
+/** Two long lines of JSON hide their difference, so it is also named. */
+function changedField(before: NodeImage | null, after: NodeImage | null): ValuePreview | null {
+  const [old, now] = [before?.data, after?.data];
+  if (!old || !now || Math.max(old.length, now.length) > fieldCharactersMax) return null;
+  return valuePreview(fromBase64(old), fromBase64(now));
 }
 
 const hasLines = (bytes: Uint8Array): boolean => bytes.includes(10);

@@ -7,17 +7,13 @@ import { cx } from '@/components/ui/cx';
 import type { ChangeRow } from '@/lib/api/changes';
 import { parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
-import { groupChanges, groupOfOne, isGap, mayHaveMore, type ChangeGroup } from './group-changes';
+import { groupChanges, groupOfOne, isGap, type ChangeGroup, type LoadedChanges } from './group-changes';
 import { GroupRow } from './group-row';
-import type { ChangeItem } from './merge';
 import { useVirtualRows } from './use-virtual-rows';
 
-export interface ChangeGridProps {
+export interface ChangeGridProps extends LoadedChanges {
   readonly cluster: string;
   readonly label: string;
-  readonly items: readonly ChangeItem[];
-  /** Whether there are older changes than these. */
-  readonly hasOlder: boolean;
   /** All rows belong to one znode. */
   readonly isOnePath?: boolean;
   readonly openId: number | null;
@@ -137,7 +133,7 @@ interface GridRowProps {
 }
 
 function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen, ...state }: GridRowProps) {
-  const { cluster, items, hasOlder, isOnePath = false, openId } = grid;
+  const { cluster, isOnePath = false, openId } = grid;
   const { group, parent } = line;
   const [item] = group.items;
   const isOpen = item.kind === 'made' && item.change.id === openId;
@@ -168,7 +164,7 @@ function GridRow({ grid, id, line, index, heightPx, isExpanded, onExpand, onOpen
           group={group}
           without={isOnePath ? 'subject' : undefined}
           isNested={parent !== null}
-          hasMore={mayHaveMore(group, hasOlder ? items.at(-1)!.at : null)}
+          loaded={grid}
           expanded={isExpanded}
           onToggle={() => onExpand(group.key, !isExpanded)}
           actions={<HoverActions grid={grid} group={group} />}

@@ -1,60 +1,42 @@
 'use client';
 
-import { CircleHelp, CircleX, Undo2 } from 'lucide-react';
+import { CircleHelp, CircleX } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Link } from '@/components/ui/link';
 import type { ChangeRow } from '@/lib/api/changes';
+import { visibleName } from '@/lib/base/visible-name';
 import { pagePaths } from '@/lib/queries/paths';
 import { useClock } from './use-clock';
 
-export interface ChangeStatusProps {
-  readonly cluster: string;
-  readonly change: ChangeRow;
-}
-
-/** Whether there is anything to say. A change that simply succeeded has no status. */
-export const hasStatus = ({ outcome, undoneBy, undoes }: ChangeRow): boolean =>
-  outcome !== 'done' || undoneBy !== null || undoes !== null;
-
-/** Says that a change failed, was undone, or is itself an undo. */
-export function ChangeStatus({ cluster, change }: ChangeStatusProps) {
+/** Links an undone change to its undo. */
+export function UndoneLink({ cluster, change }: { readonly cluster: string; readonly change: ChangeRow }) {
   const t = useTranslations('changes.status');
   const clock = useClock();
-  const { outcome, message, undoneBy, undone, undoes } = change;
-  if (undoneBy !== null) {
-    const who = undone?.name ?? null;
-    // Seconds would not fit, and the link leads to the exact time.
-    const time = undone && clock(undone.at).replace(/:\d\d$/, '');
-    const text =
-      time === undefined
-        ? t('undone')
-        : who === null
-          ? t('undoneAt', { time })
-          : t('undoneBy', { who, time });
-    return (
-      <Link href={pagePaths.change(cluster, undoneBy)} title={text} aria-label={text} className="link">
-        <span className="@max-[520px]:hidden">{text}</span>
-        <span className="hidden @max-[520px]:inline">{t('undone')}</span>
-      </Link>
-    );
-  }
-  if (outcome !== 'done')
-    return (
-      <Badge
-        icon={outcome === 'failed' ? CircleX : CircleHelp}
-        tone={outcome === 'failed' ? 'danger' : 'warn'}
-        title={message ?? undefined}
-      >
-        {t(outcome)}
-      </Badge>
-    );
+  const { undoneBy, undone } = change;
+  if (undoneBy === null) return null;
+  // The user may not see the undo.
+  if (undone === undefined) return t('undone');
+  // Seconds would not fit, and the link leads to the exact time.
+  const time = clock(undone.at).replace(/:\d\d$/, '');
+  const text =
+    undone.name === null ? t('undoneAt', { time }) : t('undoneBy', { who: visibleName(undone.name), time });
   return (
-    undoes !== null && (
-      <span className="text-ink-3">
-        <Undo2 aria-hidden size={12} className="mr-1 inline align-[-2px]" />
-        {t('isUndo')}
-      </span>
-    )
+    <Link href={pagePaths.change(cluster, undoneBy)} title={text} className="link truncate">
+      {text}
+    </Link>
+  );
+}
+
+/** A change that succeeded has no badge. */
+export function OutcomeBadge({ change: { outcome, message } }: { readonly change: ChangeRow }) {
+  const t = useTranslations('changes.status');
+  if (outcome === 'done') return null;
+  const [icon, tone] =
+    outcome === 'failed' ? ([CircleX, 'danger'] as const) : ([CircleHelp, 'warn'] as const);
+  return (
+    <Badge icon={icon} tone={tone} title={message ?? undefined}>
+      {t(outcome)}
+    </Badge>
   );
 }

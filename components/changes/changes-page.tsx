@@ -181,6 +181,7 @@ function List({ cluster, params, onParams, recorder, live, list, listKey, isHeld
             label={t('title')}
             items={items}
             hasOlder={query.hasNextPage}
+            hasAllAuthors={params.by === 'all' && params.q === '' && !hasJournalOnlyFilter(params)}
             openId={params.change}
             onChange={(id) => onParams({ change: id })}
             onHide={params.job === null ? (path) => onParams(hiding(params, path)) : undefined}

@@ -1,4 +1,4 @@
-import { minuteMs } from '@/lib/base/duration';
+import { minuteMs, secondMs } from '@/lib/base/duration';
 import { parentPath } from '@/lib/protocol/path';
 import { kindOfEvent, type ChangeItem } from './merge';
 
@@ -149,11 +149,39 @@ export const groupOfOne = (item: ChangeItem): ChangeGroup => ({
   subject: pathOf(item),
 });
 
-/** Whether a group may have more changes: omitted ones, or some before `loadedFrom`, where the loaded part begins. */
-export function mayHaveMore({ kind, items }: ChangeGroup, loadedFrom: number | null): boolean {
-  if (kind === 'single') return false;
-  if (items.some((item) => item.kind === 'made' && (item.change.recorded?.thinned ?? 0) > 0)) return true;
-  // A subtree is deleted at once, so it ended long ago unless its oldest deletion is at the edge.
-  const reachMs = kind === 'repeats' ? pauseMaxMs.repeats : 1_000;
-  return loadedFrom !== null && items.at(-1)!.at - loadedFrom <= reachMs;
+/** The part of the history that a list has loaded. */
+export interface LoadedChanges {
+  readonly items: readonly ChangeItem[];
+  readonly hasOlder: boolean;
+  /** False if a filter may exclude some clients' changes of a znode. */
+  readonly hasAllAuthors: boolean;
+}
+
+const thinnedOf = (item: ChangeItem): number =>
+  item.kind === 'made' ? (item.change.recorded?.thinned ?? 0) : 0;
+
+/** The history keeps some writes of every session, so the dropped ones are this author's if there is no other. */
+function isOnlyWriter(
+  { items: [first], subject }: ChangeGroup,
+  { items, hasAllAuthors }: LoadedChanges,
+): boolean {
+  const { origin } = factsOf(first)!;
+  return (
+    hasAllAuthors &&
+    items.every(
+      (item) => pathOf(item) !== subject || factsOf(item)?.kind !== 'set' || factsOf(item)?.origin === origin,
+    )
+  );
+}
+
+/** Returns the number of changes that a group represents, and whether there may be more. */
+export function countOf(group: ChangeGroup, loaded: LoadedChanges): { repeats: number; hasMore: boolean } {
+  const { kind, items } = group;
+  if (kind === 'single') return { repeats: 1, hasMore: false };
+  const thinned = items.reduce((sum, item) => sum + thinnedOf(item), 0);
+  if (thinned > 0 && !isOnlyWriter(group, loaded)) return { repeats: items.length, hasMore: true };
+  // A subtree is deleted at once, so it is complete unless its oldest deletion is at the end of the list.
+  const reachMs = kind === 'repeats' ? pauseMaxMs.repeats : secondMs;
+  const hasMore = loaded.hasOlder && items.at(-1)!.at - loaded.items.at(-1)!.at <= reachMs;
+  return { repeats: items.length + thinned, hasMore };
 }

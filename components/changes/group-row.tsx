@@ -3,20 +3,23 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { useChangeAction } from '@/components/ui/change-kinds';
-import { ChangeRow, type ChangeRowProps } from '@/components/ui/change-row';
+import { actionKindOf, useChangeAction } from '@/components/ui/change-kinds';
+import { ChangeRow, CountChip, type ChangeRowProps } from '@/components/ui/change-row';
+import type { ChangeRow as Change } from '@/lib/api/changes';
+import type { EventRow } from '@/lib/queries/live-feed';
 import { ChangeAuthor, EventAuthor } from './change-author';
 import { ChangeDetail, EventDetail } from './change-detail';
-import { ChangeStatus, hasStatus } from './change-status';
-import { isGap, type ChangeGroup } from './group-changes';
+import { OutcomeBadge, UndoneLink } from './change-status';
+import { countOf, isGap, type ChangeGroup, type LoadedChanges } from './group-changes';
 import type { ChangeItem } from './merge';
 import { useClock } from './use-clock';
 
-type Passed = 'hasMore' | 'expanded' | 'onToggle' | 'isNested' | 'onOpen' | 'href';
+type Passed = 'expanded' | 'onToggle' | 'isNested' | 'onOpen' | 'href';
 
 export interface GroupRowProps extends Pick<ChangeRowProps, Passed> {
   readonly cluster: string;
   readonly group: ChangeGroup;
+  readonly loaded: LoadedChanges;
   /** The column that is the same in all rows of the list. */
   readonly without?: 'subject' | 'who' | undefined;
   /** Buttons at the end of the row. */
@@ -24,42 +27,69 @@ export interface GroupRowProps extends Pick<ChangeRowProps, Passed> {
 }
 
 /** Shows a change, or a group by its newest change. */
-export function GroupRow({ cluster, group, without, actions, ...row }: GroupRowProps) {
+export function GroupRow({ cluster, group, loaded, without, actions, ...row }: GroupRowProps) {
   const t = useTranslations('changes.detail');
   const actionOf = useChangeAction();
   const [item] = group.items;
   if (item.kind === 'gap' || isGap(item)) return <GapRow item={item} />;
-  const change = item.kind === 'made' ? item.change : null;
-  const kind = item.kind === 'made' ? item.change.kind : item.row.event.kind;
-  const copy = change?.copy ?? null;
-  const count = group.items.length;
-  const [detail, who] =
-    item.kind === 'made'
-      ? [
-          <ChangeDetail key="detail" cluster={cluster} change={item.change} />,
-          <ChangeAuthor key="who" cluster={cluster} change={item.change} />,
-        ]
-      : [
-          <EventDetail key="detail" row={item.row} />,
-          <EventAuthor key="who" cluster={cluster} row={item.row} />,
-        ];
+  const count = countOf(group, loaded);
+  const parts = item.kind === 'made' ? changeParts(cluster, item.change) : eventParts(cluster, item.row);
   const isSubtree = group.kind === 'subtree';
+  const subtree = (
+    <span className="flex items-center gap-2">
+      <CountChip expanded={row.expanded} onToggle={row.onToggle}>
+        {t(count.hasMore ? 'znodesOrMore' : 'znodes', { count: count.repeats })}
+      </CountChip>
+      {parts.isUndone && parts.detail}
+    </span>
+  );
   return (
     <ChangeRow
       {...row}
+      {...(!isSubtree && count)}
       at={item.at}
-      action={actionOf(isSubtree ? 'deleteTree' : kind)}
-      subject={without === 'subject' ? null : (copy?.to ?? group.subject)}
-      repeats={count}
-      detail={isSubtree ? t(row.hasMore === true ? 'znodesOrMore' : 'znodes', { count }) : detail}
-      who={without === 'who' ? null : who}
-      status={
-        change !== null && hasStatus(change) ? <ChangeStatus cluster={cluster} change={change} /> : actions
-      }
-      isUndone={change !== null && change.undoneBy !== null}
+      action={actionOf(isSubtree ? 'deleteTree' : parts.kind)}
+      subject={without === 'subject' ? null : (parts.destination ?? group.subject)}
+      detail={isSubtree ? subtree : parts.detail}
+      who={without === 'who' ? null : parts.who}
+      status={parts.isUndone ? null : (parts.status ?? actions)}
+      isUndone={parts.isUndone}
     />
   );
 }
+
+interface Parts {
+  readonly kind: Parameters<ReturnType<typeof useChangeAction>>[0];
+  readonly destination?: string | undefined;
+  readonly detail: ReactNode;
+  readonly who: ReactNode;
+  readonly status?: ReactNode;
+  readonly isUndone: boolean;
+}
+
+function changeParts(cluster: string, change: Change): Parts {
+  const isUndone = change.undoneBy !== null;
+  return {
+    kind: actionKindOf(change.kind, change.restoredTo),
+    destination: change.copy?.to,
+    // The new value of an undone change is no longer in effect.
+    detail: isUndone ? (
+      <UndoneLink cluster={cluster} change={change} />
+    ) : (
+      <ChangeDetail cluster={cluster} change={change} />
+    ),
+    who: <ChangeAuthor cluster={cluster} change={change} />,
+    status: change.outcome === 'done' ? null : <OutcomeBadge change={change} />,
+    isUndone,
+  };
+}
+
+const eventParts = (cluster: string, row: EventRow): Parts => ({
+  kind: row.event.kind,
+  detail: <EventDetail row={row} />,
+  who: <EventAuthor cluster={cluster} row={row} />,
+  isUndone: false,
+});
 
 /** Marks missing changes, with the reason or the time range. */
 function GapRow({ item }: { readonly item: ChangeItem }) {

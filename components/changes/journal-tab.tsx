@@ -54,6 +54,7 @@ export function JournalTab({ cluster, path, onGo, valueChange }: JournalTabProps
             label={t('title')}
             items={items}
             hasOlder={query.hasNextPage}
+            hasAllAuthors
             isOnePath
             openId={shown}
             onChange={setShown}

@@ -31,7 +31,11 @@ export function ListFooter({ items, query, since, isHeld, evicted = 0, children 
     <footer className="flex min-h-10 flex-wrap items-center gap-x-3 gap-y-1 border-t border-line px-3 py-1.5 text-xs text-ink-3">
       <span className="tnum text-ink-2">{page && t(hasNextPage ? 'newest' : 'count', { count })}</span>
       <span className="min-w-0 flex-1 basis-24 truncate">
-        {isHeld ? t('held') : since !== null && t.rich('since', { time: () => <Time at={since} /> })}
+        {isHeld
+          ? t('held')
+          : since !== null && (
+              <span className="max-sm:hidden">{t.rich('since', { time: () => <Time at={since} /> })}</span>
+            )}
       </span>
       {evicted > 0 && <span>{t('evicted', { count: evicted })}</span>}
       {!hasNextPage && (page?.kept?.dropped ?? 0) > 0 && <span>{t('dropped')}</span>}

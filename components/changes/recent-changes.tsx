@@ -11,7 +11,7 @@ import { refreshEvery } from '@/lib/base/refresh';
 import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useRefreshChoice } from '@/lib/queries/refresh';
-import { groupChanges, mayHaveMore } from './group-changes';
+import { groupChanges } from './group-changes';
 import { GroupRow } from './group-row';
 import { madeItem } from './merge';
 
@@ -33,7 +33,8 @@ export function RecentChanges({ cluster, limit, session, address }: RecentChange
   const filter = { by: 'all', session, client: address } as const;
   const query = useNewestChanges(cluster, filter, changesPageMax, { again: () => everyMs });
   const { data } = query;
-  const groups = useMemo(() => groupChanges(data?.changes.map(madeItem) ?? []), [data]);
+  const items = useMemo(() => data?.changes.map(madeItem) ?? [], [data]);
+  const groups = useMemo(() => groupChanges(items), [items]);
   if (data === undefined) {
     if (query.error === null) return <RowsSkeleton count={limit} />;
     return <ErrorNote error={query.error} onRetry={() => void query.refetch()} className="m-3" />;
@@ -45,7 +46,7 @@ export function RecentChanges({ cluster, limit, session, address }: RecentChange
         {data.certainty === undefined ? t('recent.notRecorded') : undefined}
       </CompactEmptyState>
     );
-  const loadedFrom = data.more ? (data.changes.at(-1)?.at ?? null) : null;
+  const loaded = { items, hasOlder: data.more, hasAllAuthors: (session ?? address) === undefined };
   return (
     <ChangeRows label={t('recent.title')} items={groups.slice(0, limit)} itemKey={({ key }) => key}>
       {(group) => (
@@ -53,7 +54,7 @@ export function RecentChanges({ cluster, limit, session, address }: RecentChange
           cluster={cluster}
           group={group}
           without={session === undefined ? undefined : 'who'}
-          hasMore={mayHaveMore(group, loadedFrom)}
+          loaded={loaded}
           href={
             group.items[0].kind === 'made' ? pagePaths.change(cluster, group.items[0].change.id) : undefined
           }

@@ -12,7 +12,7 @@ import { useNewestChanges } from '@/lib/queries/changes';
 import { pagePaths } from '@/lib/queries/paths';
 import { useHomePath } from '@/lib/queries/permissions';
 import { isByConsole } from './change-author';
-import { groupChanges, mayHaveMore } from './group-changes';
+import { groupChanges } from './group-changes';
 import { GroupRow } from './group-row';
 import { madeItem } from './merge';
 
@@ -43,9 +43,9 @@ export function SameClient({ cluster, change, page, onOpen, plan }: SameClientPr
   const session = sessionOf(change);
   const changes = page?.changes.filter(({ kind }) => kind !== 'gap') ?? [];
   if (session === null || changes.every(({ id }) => id === change.id)) return null;
-  const loadedFrom = page?.more === true ? changes.at(-1)!.at : null;
-  const count = changes.filter(({ undoneBy }) => undoneBy === null).length;
-  const groups = groupChanges(changes.map(madeItem)).slice(0, shownMax);
+  const loaded = { items: changes.map(madeItem), hasOlder: page?.more === true, hasAllAuthors: false };
+  const isUndone = !loaded.hasOlder && changes.every(({ undoneBy }) => undoneBy !== null);
+  const groups = groupChanges(loaded.items).slice(0, shownMax);
   return (
     <section>
       <header className="mb-1 flex min-h-7 flex-wrap items-center gap-x-3 gap-y-1">
@@ -53,9 +53,9 @@ export function SameClient({ cluster, change, page, onOpen, plan }: SameClientPr
         <Link href={pagePaths.changes(cluster, undefined, { session })} className="link mr-auto text-xs">
           {t('alsoAll')}
         </Link>
-        {plan !== null && count > 0 && (
+        {plan !== null && !isUndone && (
           <Button icon={Undo2} onClick={() => plan({ kind: 'undoChanges', path, session })}>
-            {loadedFrom === null ? t('undoSession', { count }) : t('undoWholeSession')}
+            {t('undoSession')}
           </Button>
         )}
       </header>
@@ -66,7 +66,7 @@ export function SameClient({ cluster, change, page, onOpen, plan }: SameClientPr
               cluster={cluster}
               group={group}
               without="who"
-              hasMore={mayHaveMore(group, loadedFrom)}
+              loaded={loaded}
               onOpen={() => group.items[0].kind === 'made' && onOpen(group.items[0].change.id)}
             />
           )}

@@ -30,7 +30,7 @@ export interface ChangeAction {
   readonly tone: Tone;
 }
 
-type ActionKind = ChangeKind | 'children' | 'restoreBackup';
+type ActionKind = ChangeKind | 'children' | 'restoreBackup' | 'restoreTime';
 
 const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   create: [CirclePlus, 'good'],
@@ -50,6 +50,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   moveTree: [FolderInput, 'accent'],
   import: [FileInput, 'accent'],
   restoreBackup: [ArchiveRestore, 'accent'],
+  restoreTime: [ArchiveRestore, 'accent'],
   restore: [Undo2, 'neutral'],
   undoChanges: [Undo2, 'neutral'],
   bringOver: [GitCompareArrows, 'accent'],
@@ -63,6 +64,12 @@ const eventKinds: Readonly<Record<ZnodeEventKind, ActionKind>> = {
   childrenChanged: 'children',
   aclChanged: 'acl',
 };
+
+/** Distinguishes a restore from the import or the undo that performs it. */
+export function actionKindOf(kind: ChangeKind, restoredTo: number | undefined): ActionKind {
+  if (restoredTo === undefined) return kind;
+  return kind === 'import' ? 'restoreBackup' : kind === 'undoChanges' ? 'restoreTime' : kind;
+}
 
 /** Returns the action of a change, a job or a watch event. */
 export function useChangeAction(): (kind: ActionKind | ZnodeEventKind) => ChangeAction {

@@ -52,7 +52,7 @@ const colors: Readonly<Record<Tone, string>> = {
 /** With two lines, `::after` is the line break. */
 const layout = cx(
   'relative flex min-h-13 flex-wrap content-center items-center gap-x-3 px-3 text-sm after:order-4 after:h-0.5 after:basis-full',
-  '@min-[880px]:grid @min-[880px]:min-h-8 @min-[880px]:grid-cols-[144px_172px_minmax(0,1.15fr)_minmax(0,1.1fr)_minmax(0,1fr)] @min-[880px]:after:hidden',
+  '@min-[880px]:grid @min-[880px]:min-h-8 @min-[880px]:grid-cols-[144px_160px_minmax(0,1.15fr)_minmax(0,1.2fr)_minmax(0,0.9fr)] @min-[880px]:after:hidden',
 );
 const cell = 'min-w-0 truncate @min-[880px]:order-none';
 const second = 'text-xs text-ink-2 @max-[880px]:empty:hidden';
@@ -89,7 +89,7 @@ export function ChangeRow(props: ChangeRowProps) {
         </span>
         <span
           className={cx(
-            'order-3 ml-auto max-w-[45%] shrink-0 truncate text-xs empty:hidden @min-[880px]:order-none @min-[880px]:max-w-3/4',
+            'order-3 ml-auto max-w-[45%] shrink-0 truncate text-xs empty:hidden @min-[880px]:order-none @min-[880px]:max-w-full',
             controls,
           )}
         >
@@ -119,8 +119,9 @@ function Subject({ subject, isUndone = false, className }: ChangeRowProps & { re
 }
 
 function Action(props: ChangeRowProps) {
-  const { action, subject, repeats = 1, isNested = false, onOpen, href } = props;
+  const { action, subject, repeats = 1, hasMore, expanded, onToggle, isNested = false, onOpen, href } = props;
   const t = useTranslations('changeRow');
+  const { locale } = useDisplay();
   const { icon: Icon, label, tone } = action;
   const name = typeof subject === 'string' ? t('open', { action: label, subject }) : undefined;
   // The control's ::before covers the row, so that a click anywhere opens it.
@@ -146,31 +147,37 @@ function Action(props: ChangeRowProps) {
       ) : (
         <span className="min-w-0 truncate">{label}</span>
       )}
-      {repeats > 1 && <Repeats {...props} repeats={repeats} />}
+      {repeats > 1 && (
+        <CountChip
+          expanded={expanded}
+          onToggle={onToggle}
+        >{`×${formatNumber(repeats, locale)}${hasMore === true ? '+' : ''}`}</CountChip>
+      )}
     </span>
   );
 }
 
-function Repeats({
-  repeats,
-  hasMore,
-  expanded = false,
-  onToggle,
-}: ChangeRowProps & { readonly repeats: number }) {
+export interface CountChipProps extends Pick<ChangeRowProps, 'expanded' | 'onToggle'> {
+  readonly children: string;
+}
+
+/** The number of changes in a row. With `onToggle`, it shows and hides them. */
+export function CountChip({ expanded = false, onToggle, children }: CountChipProps) {
   const t = useTranslations('changeRow');
-  const { locale } = useDisplay();
-  const text = `×${formatNumber(repeats, locale)}${hasMore === true ? '+' : ''}`;
   const chip = 'tnum shrink-0 rounded-base bg-sunken px-1 text-xs text-ink-2 ring-1 ring-line ring-inset';
-  if (onToggle === undefined) return <span className={chip}>{text}</span>;
+  if (onToggle === undefined) return <span className={chip}>{children}</span>;
   return (
     <button
       type="button"
       aria-expanded={expanded}
       title={t(expanded ? 'collapse' : 'expand')}
       onClick={onToggle}
-      className={cx(chip, 'relative flex h-6 items-center pr-0.5 hover:text-ink hover:ring-line-strong')}
+      className={cx(
+        chip,
+        'relative flex h-5 items-center pr-0.5 hover:text-ink hover:ring-line-strong focus-visible:-outline-offset-2',
+      )}
     >
-      {text}
+      {children}
       <ChevronRight aria-hidden size={12} className={expanded ? 'rotate-90' : undefined} />
     </button>
   );

@@ -51,21 +51,23 @@ test('a change with its reason appears in the history, and is undone from there'
   await page.goto(pageUrl(stage.console.url, 'strict', 'changes'));
   const row = page.getByRole('row').filter({ hasText: '/deploy' });
   await row.filter({ hasText: 'Switch over, ticket 41' }).filter({ hasText: 'ana' }).waitFor();
-  await row.filter({ hasText: 'Value set' }).click();
+  await row.getByRole('deletion').getByText('green').waitFor();
+  await row.getByRole('insertion').getByText('blue').click();
   await page.waitForURL(/change=\d+/);
   await dialog.getByText('green').waitFor();
   await dialog.getByText('blue').waitFor();
-  await dialog.getByText('mzxid and mtime').waitFor();
+  await dialog.getByText('a new mzxid and mtime').waitFor();
   expect(await axeFaults(page)).toEqual([]);
-  const back = dialog.getByRole('button', { name: 'Restore the old value' });
+  const back = dialog.getByRole('button', { name: 'Undo change' });
   expect(await back.isDisabled()).toBe(true);
   await dialog.getByLabel('Reason').fill('Blue is broken');
   await back.click();
-  await page.getByText('Undone').first().waitFor();
+  await dialog.waitFor({ state: 'detached' });
   await until('the old value', async () =>
     (await writer.data('/deploy')).text === 'green' ? true : undefined,
   );
-  await page.getByText('undone', { exact: true }).waitFor();
+  await row.getByRole('link', { name: /^Undone by ana at / }).click();
+  await dialog.getByText('Blue is broken').waitFor();
   expect(faults).toEqual([]);
   await close();
 });
@@ -78,30 +80,27 @@ test('the history of one znode stands in its own tab', async () => {
   await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
   await page.getByText('Saved as version 1').waitFor();
   await page.getByRole('tab', { name: 'History' }).click();
-  await page.getByRole('row').filter({ hasText: 'Value set' }).waitFor();
-  expect(await page.getByRole('row').filter({ hasText: 'Value set' }).count()).toBe(1);
+  await page.getByRole('row').filter({ hasText: 'Updated' }).waitFor();
+  expect(await page.getByRole('row').filter({ hasText: 'Updated' }).count()).toBe(1);
   expect(await axeFaults(page)).toEqual([]);
   expect(faults).toEqual([]);
   await close();
 });
 
-test('what somebody chose to watch is still watched after a look at another page', async () => {
+test('without a recorder, changes by other clients appear while the page is open', async () => {
+  await writer.create('/ticks', '0');
   const { page, faults, close } = await stage.open();
-  await page.goto(pageUrl(stage.console.url, 'plain', 'changes'));
-  const watched = page.getByRole('list', { name: 'Watched' }).getByRole('listitem');
-  const goTo = (name: string) =>
-    page.getByRole('navigation').first().getByRole('link', { name, exact: true }).click();
-  await page.getByRole('button', { name: 'Stop watching /', exact: true }).click();
-  await page.getByRole('button', { name: 'Watch a path' }).click();
-  await page.getByLabel('Path to watch').fill('/chosen');
-  await page.keyboard.press('Enter');
-  await watched.getByText('/chosen').waitFor();
-  await goTo('Metrics');
-  await page.getByRole('heading', { level: 1, name: 'Metrics' }).waitFor();
-  await goTo('Changes');
-  await watched.getByText('/chosen').waitFor();
-  expect(await watched.count()).toBe(1);
-  await page.waitForURL(({ searchParams }) => searchParams.get('watch') === '/chosen');
+  await page.goto(`${pageUrl(stage.console.url, 'plain', 'changes')}?path=/ticks`);
+  // The watch moves from the filtered path to the whole tree if the cluster turns out to be quiet.
+  const row = page.getByRole('row').filter({ hasText: 'Updated' }).filter({ hasText: 'Another client' });
+  await until(
+    'a watch reports a write',
+    async () => {
+      await writer.set('/ticks', 'tick');
+      return (await row.count()) > 0 || undefined;
+    },
+    60_000,
+  );
   expect(faults).toEqual([]);
   await close();
 });
@@ -115,7 +114,7 @@ test('a subtree is copied, deleted by typing its name, and undone as a whole', a
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
   await dialog.getByLabel('To path').fill('/fleet-b');
-  await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('3 znodes to create').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await dialog.getByRole('button', { name: 'Copy 3 znodes' }).click();
@@ -134,15 +133,16 @@ test('a subtree is copied, deleted by typing its name, and undone as a whole', a
   expect(await writer.exists('/fleet')).toBe(false);
 
   await page.goto(pageUrl(stage.console.url, 'plain', 'changes'));
-  await page
-    .getByRole('row')
-    .filter({ hasText: 'Deletion of a subtree' })
-    .filter({ hasText: '/fleet' })
-    .click();
-  await dialog.getByRole('button', { name: 'Undo the whole job…' }).click();
+  await page.getByRole('row').filter({ hasText: 'Deleted subtree' }).getByText('/fleet').click();
+  await dialog.getByRole('button', { name: 'Undo job…' }).click();
   await dialog.getByRole('button', { name: 'Undo 3 changes' }).click();
   await page.getByText('Undid 3 changes').waitFor();
   expect((await writer.data('/fleet/b')).text).toBe('b');
+  await page
+    .getByRole('row')
+    .filter({ hasText: 'Deleted subtree' })
+    .getByRole('link', { name: /^Undone at / })
+    .waitFor();
   expect(faults).toEqual([]);
   await close();
 });
@@ -166,12 +166,12 @@ test('an export is saved as a file, and a file imported after its plan was seen'
   await holder.create('/site/held', null, openAcl, 'ephemeral');
   await menu(/^Import a file/);
   await dialog.getByLabel('File', { exact: true }).setInputFiles(saved);
-  await dialog.getByRole('switch', { name: 'Delete what the file does not have below that path' }).click();
+  await dialog.getByRole('switch', { name: 'Delete znodes that are not in the file' }).click();
   expect(await axeFaults(page)).toEqual([]);
-  await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Review changes' }).click();
   await dialog.getByText('1 value to set · 1 znode to delete').waitFor();
   await dialog.getByLabel('Type site to confirm').fill('site');
-  await dialog.getByRole('button', { name: /^Import into .* \(2 changes\)$/ }).click();
+  await dialog.getByRole('button', { name: 'Import', exact: true }).click();
   await page.getByText('Imported with 2 changes').waitFor();
   expect((await writer.data('/site/a')).text).toBe('one');
   expect(await writer.exists('/site/extra')).toBe(false);
@@ -189,7 +189,7 @@ test('a subtree is searched by value, only once asked to, and a result leads to 
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/find'));
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: 'Search below' }).click();
-  await page.getByText('No search yet').waitFor();
+  await page.getByText('Search this cluster').waitFor();
   await page.getByLabel('Text to find').fill('PRIMARY');
   await page.getByRole('switch', { name: 'Value' }).click();
   await page.getByRole('button', { name: 'Search', exact: true }).click();
@@ -241,8 +241,8 @@ test('a deletion of 20,000 znodes that kill -9 cuts short is found again, run on
   const dialog = page.getByRole('dialog');
   await page.goto(pageUrl(stage.console.url, 'plain', 'overview'));
   await page.getByRole('link', { name: '1 job interrupted' }).click();
-  await page.getByRole('button', { name: 'Deletion of a subtree: job on /doomed' }).click();
-  await dialog.getByText(/^Interrupted[:.] /).waitFor();
+  await page.getByRole('button', { name: 'Delete subtree: /doomed' }).click();
+  await dialog.getByText(/^Interrupted after /).waitFor();
   const half = await read();
   expect(half.done).toBeGreaterThan(1000);
   expect(half.done).toBeLessThan(doomed);

@@ -62,12 +62,16 @@ const rowOf = (page: Page, what: string, path: string) =>
     .filter({ has: page.getByText(path, { exact: true }) })
     .first();
 
+/** Other parts of a row are links and buttons. */
+const openRow = (page: Page, what: string, path: string) =>
+  rowOf(page, what, path).getByText(path, { exact: true }).click();
+
 test('one click records the changes of all clients, after the page says what that costs', async () => {
   await inPage(async (page) => {
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
-    const offer = page.getByRole('region', { name: 'Changes of other clients are not recorded' });
+    const offer = page.getByRole('region', { name: 'Changes by other clients are not recorded' });
     await offer.getByText(/^The leader sends its whole tree once/).waitFor();
-    await offer.getByText(/whatever their ACLs say/).waitFor();
+    await offer.getByText(/regardless of their ACLs/).waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
     await offer.getByRole('button', { name: 'Start recording' }).click();
     await page.getByRole('button', { name: 'Recording', exact: true }).waitFor();
@@ -89,22 +93,31 @@ test('a deletion by zkCli is explained and undone in three clicks', async () => 
   await inPage(async (page) => {
     const dialog = page.getByRole('dialog');
     await page.goto(pageUrl(stage.console.url, 'prod', 'overview'));
-    await page.getByRole('link', { name: 'Changes', exact: true }).click();
-    await rowOf(page, 'Deleted', '/config/prod/db').click();
+    await page.getByRole('navigation').getByRole('link', { name: 'Changes', exact: true }).click();
+    await openRow(page, 'Deleted subtree', '/config/prod/db');
     // When, from where, by which session, what was in it, and what else its client did.
     await dialog
-      .getByText(/^20\d\d-\d\d-\d\d \d\d:\d\d:\d\d/)
+      .getByText(/\d\d:\d\d:\d\d\.\d{3}$/)
       .first()
       .waitFor();
-    await dialog.getByText('127.0.0.1', { exact: true }).waitFor();
+    await dialog
+      .getByText(/^127\.0\.0\.1/)
+      .first()
+      .waitFor();
     await dialog.getByText(/^0x[0-9a-f]{13,16}$/).waitFor();
     await dialog.getByText('jdbc:mysql://primary/orders').waitFor();
-    await dialog.getByRole('button', { name: /Value set.*\/config\/prod\/limits/ }).waitFor();
+    await dialog.getByRole('button', { name: 'Updated: /config/prod/limits' }).waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    await dialog.getByRole('button', { name: 'Bring it back with 2 znodes below…' }).click();
+    await dialog.getByRole('button', { name: 'Undo deletion of 3 znodes…' }).click();
     await dialog.getByText('3 znodes to create').waitFor();
-    await dialog.getByRole('button', { name: 'Undo 3 changes in prod' }).click();
+    await dialog.getByRole('button', { name: 'Undo 3 changes', exact: true }).click();
     await page.getByText('Undid 3 changes').waitFor();
+    await rowOf(page, 'Deleted subtree', '/config/prod/db')
+      .getByRole('link', { name: /^Undone at / })
+      .waitFor();
+    await openRow(page, 'Deleted subtree', '/config/prod/db');
+    await dialog.getByText('jdbc:mysql://primary/orders').waitFor();
+    expect(await dialog.getByRole('button', { name: /^Undo (change|deletion)/ }).count()).toBe(0);
   });
   expect((await writer.data('/config/prod/db')).text).toBe('jdbc:mysql://primary/orders');
   expect((await writer.data('/config/prod/db/pool')).text).toBe('20');
@@ -117,16 +130,16 @@ test('all that one client did is undone as one plan', async () => {
   await inPage(async (page) => {
     const dialog = page.getByRole('dialog');
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
-    await rowOf(page, 'Deleted', '/shop/old').click();
-    await dialog.getByRole('link', { name: 'Show them in the list' }).click();
+    await openRow(page, 'Deleted', '/shop/old');
+    await dialog.getByRole('link', { name: 'Show all', exact: true }).click();
     await page.waitForURL(/session=0x/);
-    await page.getByText('3 shown').waitFor();
+    await page.getByText('3 changes', { exact: true }).waitFor();
     await page.getByRole('button', { name: 'Undo these changes…' }).click();
     await dialog.getByText('1 znode to create · 1 value to set · 1 znode to delete').waitFor();
-    await dialog.getByText(new URL(page.url()).searchParams.get('session')!, { exact: true }).waitFor();
-    const typed = dialog.getByLabel(/^Type .* to confirm$/);
-    if ((await typed.count()) > 0) await typed.fill('/');
-    await dialog.getByRole('button', { name: 'Undo 3 changes in prod' }).click();
+    const session = new URL(page.url()).searchParams.get('session')!;
+    await dialog.getByRole('heading', { name: `Undo 3 changes by session ${session}` }).waitFor();
+    await dialog.getByLabel('Type 1 to confirm').fill('1');
+    await dialog.getByRole('button', { name: 'Undo 3 changes', exact: true }).click();
     await page.getByText('Undid 3 changes').waitFor();
   });
   expect((await writer.data('/shop')).text).toBe('a');
@@ -151,7 +164,7 @@ test('a value that its ACL hides from the console stays hidden in the history', 
   await inPage(async (page) => {
     const dialog = page.getByRole('dialog');
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
-    await rowOf(page, 'Deleted', '/closed').click();
+    await openRow(page, 'Deleted', '/closed');
     await dialog.getByText('The console has no permission to read it.').waitFor();
     expect(await page.getByText('hunter2').count()).toBe(0);
   });
@@ -163,7 +176,7 @@ test('the tree is shown as it was before a change, and a subtree is brought back
   await inPage(async (page) => {
     const dialog = page.getByRole('dialog');
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
-    await rowOf(page, 'Value set', '/site/page').click();
+    await openRow(page, 'Updated', '/site/page');
     await dialog.getByRole('button', { name: 'More', exact: true }).click();
     await page.getByRole('menuitem', { name: 'Show the tree before this change' }).click();
     const past = page.getByRole('region', { name: 'The tree at' });
@@ -173,14 +186,45 @@ test('the tree is shown as it was before a change, and a subtree is brought back
     await page.getByRole('region', { name: '/site', exact: true }).waitFor();
     expect(await page.getByRole('treeitem', { name: /^extra/ }).count()).toBe(0);
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    await past.getByRole('button', { name: 'Bring back…' }).click();
+    await past.getByRole('button', { name: 'Restore…' }).click();
     await dialog.getByText('1 value to set · 1 znode to delete').waitFor();
     await dialog.getByLabel('Type site to confirm').fill('site');
-    await dialog.getByRole('button', { name: 'Undo 2 changes in prod' }).click();
+    await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
     await past.waitFor({ state: 'detached' });
   });
   await until('the old value', async () =>
     (await writer.data('/site/page')).text === 'two' ? true : undefined,
   );
   expect(await writer.exists('/site/extra')).toBe(false);
+});
+
+test('repeats are one row that the keyboard expands, and a path and ephemerals can be hidden', async () => {
+  const writes = [1, 2, 3, 4].map((count) => `set /busy/count {"count":${count}}`);
+  await zkCli('create /busy', 'create /busy/count {"count":0}', 'create -e /busy/lock', ...writes);
+  await inPage(async (page) => {
+    await page.goto(`${pageUrl(stage.console.url, 'prod', 'changes')}?path=/busy`);
+    const rows = page.getByRole('row');
+    const repeats = rows.filter({ hasText: '×4' });
+    await repeats.getByTitle('count: 3 → 4').waitFor();
+    await rowOf(page, 'Created', '/busy/lock').waitFor();
+    await page.getByRole('button', { name: 'Hide', exact: true }).click();
+    await page.getByRole('switch', { name: 'Hide ephemeral znodes' }).click();
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    await page.getByText('6 changes', { exact: true }).waitFor();
+    expect(await rows.count()).toBe(3);
+
+    const grid = page.getByRole('grid', { name: 'Changes' });
+    for (const key of ['Home', 'ArrowRight', 'ArrowDown', 'ArrowDown']) await grid.press(key);
+    await rows.getByTitle('count: 0 → 1').waitFor();
+    expect(await axeFaultsLightAndDark(page)).toEqual([]);
+    await grid.press('Enter');
+    await page.getByRole('dialog').getByText('{"count":2}').waitFor();
+    await page.getByRole('button', { name: 'More', exact: true }).click();
+    await page.getByRole('menuitem', { name: 'Hide this path from the list' }).click();
+    await page.waitForURL(({ searchParams }) => searchParams.get('hide') === '/busy/count');
+    await page.reload();
+    await page.getByText('1 change', { exact: true }).waitFor();
+    await rowOf(page, 'Created', '/busy').waitFor();
+  });
 });

@@ -21,6 +21,7 @@ export const changeRow = {
     moveTree: 'Moved subtree',
     import: 'Imported',
     restoreBackup: 'Restored backup',
+    restoreTime: 'Restored',
     restore: 'Undid job',
     undoChanges: 'Undid changes',
     bringOver: 'Synced',

@@ -24,6 +24,7 @@ export const changeRow: Translation<typeof source> = {
     moveTree: '移动子树',
     import: '导入',
     restoreBackup: '恢复备份',
+    restoreTime: '恢复到时间点',
     restore: '撤销任务',
     undoChanges: '撤销变更',
     bringOver: '同步',

@@ -1,5 +1,5 @@
 import 'server-only';
-import type { ChangeKind, ChangeRow } from '@/lib/api/changes';
+import type { ChangeRow } from '@/lib/api/changes';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { journalDatabase } from '../databases/journal-database';
 import { columns, rowOf, type StoredRow } from './journal-store';
@@ -31,13 +31,9 @@ export function isOfEphemeral(id: number): boolean {
   return isEphemeral(BigInt(row?.owner ?? '0x0'));
 }
 
-/** Returns the kind of a job. Its summary row is its first entry, unless that was evicted. */
-export function kindOfJob(job: string): ChangeKind | null {
-  const first = journalDatabase()
-    .prepare('SELECT kind, head FROM changes WHERE job = ? ORDER BY id LIMIT 1')
-    .get(job) as { kind: ChangeKind; head: 0 | 1 } | undefined;
-  return first?.head === 1 ? first.kind : null;
-}
+/** Returns the summary row of a job. It is the job's first entry, unless it was evicted. */
+export const summaryOfJob = (job: string): ChangeRow | null =>
+  rowWhere('c.id = (SELECT min(id) FROM changes WHERE job = ?) AND c.head = 1', job);
 
 /** The number of later entries of a znode that are searched for an undo. */
 const laterEntriesMax = 200;
@@ -58,5 +54,5 @@ export function coveringUndo(cluster: string, { id, path, kind }: ChangeRow): Ch
     id,
     other,
   );
-  return undo !== null && kindOfJob(undo.job ?? '') === 'undoChanges' ? undo : null;
+  return undo !== null && summaryOfJob(undo.job ?? '')?.kind === 'undoChanges' ? undo : null;
 }

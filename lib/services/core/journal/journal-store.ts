@@ -40,6 +40,7 @@ export interface NewChange {
   readonly copy?: CopyEndpoints | null;
   readonly items?: number | null;
   readonly undoes?: number | null;
+  readonly restoredTo?: number | null;
   readonly before: NodeImage | null;
   readonly after: NodeImage | null;
   /** The intended result of a single change. */
@@ -85,10 +86,10 @@ const unsettledMax = 200;
 
 type StoredImages = Readonly<Record<'before' | 'after', StoredImage | null>>;
 
-export interface StoredRow extends Omit<ChangeRow, 'undoneBy' | 'copy'> {
+export interface StoredRow extends Omit<ChangeRow, 'restoredTo' | 'copy'> {
   readonly copy: string | null;
   readonly cluster: string;
-  readonly undoneBy: number | null;
+  readonly restoredTo: number | null;
 }
 
 export interface JournalBounds {
@@ -102,7 +103,7 @@ export interface JournalBounds {
 export type JournalEvent = Pick<
   ChangeRow,
   'id' | 'path' | 'kind' | 'address' | 'name' | 'reason' | 'outcome' | 'code' | 'items' | 'undoes'
-> & { readonly cluster: string; readonly isStart: boolean };
+> & { readonly cluster: string; readonly isStart: boolean; readonly restoredTo: number | null };
 
 interface Size {
   bytes: number;
@@ -121,7 +122,8 @@ const rowBytes = 300;
 const pruneTo = 0.95;
 
 export const columns = `c.id, c.cluster, c.at, c.path, c.kind, c.address, c.name, c.reason, c.outcome, c.code, c.message, c.job,
-  c.items, c.undoes, c.copy, (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
+  c.items, c.undoes, c.copy, c.restoredTo,
+  (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy`;
 
 export class JournalStore {
   /** The listed entries: single changes and job summaries. */
@@ -156,8 +158,8 @@ export class JournalStore {
   addAll(changes: readonly NewChange[]): number[] {
     const insert = this.db.prepare(
       `INSERT INTO changes (id, cluster, at, path, kind, head, address, name, reason, outcome, code, message, job, items,
-         undoes, before, after, bytes, intended, copy)
-         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+         undoes, before, after, bytes, intended, copy, restoredTo)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
     );
     const added: Readonly<Record<0 | 1, Size>> = {
       0: { bytes: 0, entries: 0 },
@@ -179,6 +181,7 @@ export class JournalStore {
           ...[change.items ?? null, change.undoes ?? null, before, after, bytes],
           change.intended === undefined ? null : JSON.stringify(change.intended),
           (change.copy ?? null) === null ? null : JSON.stringify(change.copy),
+          change.restoredTo ?? null,
         );
         return this.lastId;
       }),
@@ -195,7 +198,8 @@ export class JournalStore {
   private emitEvent(id: number, isStart: boolean): void {
     const row = this.db
       .prepare(
-        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes FROM changes WHERE id = ?`,
+        `SELECT id, cluster, path, kind, address, name, reason, outcome, code, items, undoes, restoredTo
+         FROM changes WHERE id = ?`,
       )
       .get(id) as Omit<JournalEvent, 'isStart'> | undefined;
     if (row !== undefined) this.onEvent({ ...row, isStart });
@@ -425,8 +429,8 @@ export class JournalStore {
   }
 }
 
-export function rowOf({ cluster: _cluster, copy, ...row }: StoredRow): ChangeRow {
-  return { ...row, copy: copyFrom(copy) };
+export function rowOf({ cluster: _cluster, copy, restoredTo, ...row }: StoredRow): ChangeRow {
+  return { ...row, copy: copyFrom(copy), ...(restoredTo !== null && { restoredTo }) };
 }
 
 function entryOf({ before, after, ...row }: StoredRow & StoredImages): JournalEntry {

@@ -25,7 +25,7 @@ export function journal(): JournalStore {
 
 /** The audit log line refers to the history entry, which has the state before and after. */
 function noteChange({ isStart, cluster, path, kind, outcome, ...change }: JournalEvent): void {
-  const { id, code, items, undoes, name, address, reason } = change;
+  const { id, code, items, undoes, restoredTo, name, address, reason } = change;
   const isZnode = path.startsWith('/');
   recordAuditEvent({
     act: kind,
@@ -39,6 +39,7 @@ function noteChange({ isStart, cluster, path, kind, outcome, ...change }: Journa
       ...(code !== null && { code }),
       ...(items !== null && { items }),
       ...(undoes !== null && { undoes }),
+      ...(restoredTo !== null && { restoredTo }),
     },
   });
 }

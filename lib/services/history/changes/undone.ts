@@ -2,7 +2,7 @@ import 'server-only';
 import { shownKinds, type ChangeRow } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { coveringUndo, journalRow, kindOfJob } from '@/lib/services/core/journal/change-facts';
+import { coveringUndo, journalRow, summaryOfJob } from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { rowOf } from '../recorder/recorded-rows';
@@ -19,14 +19,15 @@ function undoOf(cluster: string, row: ChangeRow): ChangeRow | null {
 export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
   const undo = undoOf(cluster, row);
   const seen = undo && visibleChange(cluster, undo);
-  const jobKind = row.job !== null && row.items === null ? kindOfJob(row.job) : null;
+  const job = row.job !== null && row.items === null ? summaryOfJob(row.job) : null;
   return {
     ...row,
     ...(seen !== null && {
       undoneBy: seen.id,
       undone: { at: seen.at, name: seen.name, address: seen.address },
     }),
-    ...(jobKind !== null && { jobKind }),
+    ...(job !== null && { jobKind: job.kind }),
+    ...(job?.restoredTo !== undefined && { restoredTo: job.restoredTo }),
   };
 }
 

@@ -1,0 +1,143 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { countOf, groupChanges, pauseMaxMs, repeatsMin } from '@/components/changes/group-changes';
+import { madeItem, type ChangeItem } from '@/components/changes/merge';
+import type { ChangeRow } from '@/lib/api/changes';
+
+type Draft = Pick<ChangeRow, 'kind' | 'path'> & Partial<ChangeRow> & { readonly afterMs?: number };
+
+const recorded = { sessionEnded: false, thinned: 0, since: null, user: null };
+
+/** Takes changes oldest first, and returns items newest first. */
+function itemsOf(drafts: readonly Draft[]): ChangeItem[] {
+  let at = 0;
+  const rows = drafts.map(({ afterMs = 1, ...draft }, id): ChangeRow => {
+    at += afterMs;
+    return {
+      ...{ id, at, address: null, name: null, reason: null, outcome: 'done', code: null, message: null },
+      ...{ job: null, copy: null, items: null, undoes: null, undoneBy: null, session: '0x1', recorded },
+      ...draft,
+    };
+  });
+  return rows.reverse().map(madeItem);
+}
+
+const rowOf = (item: ChangeItem): ChangeRow => (item as ChangeItem & { kind: 'made' }).change;
+const times = (count: number, draft: Draft): Draft[] => Array.from({ length: count }, () => draft);
+const set = (path: string, more: Partial<Draft> = {}): Draft => ({ kind: 'set', path, ...more });
+const remove = (path: string, more: Partial<Draft> = {}): Draft => ({ kind: 'delete', path, ...more });
+const summary = (drafts: readonly Draft[]): string[] =>
+  groupChanges(itemsOf(drafts)).map(({ kind, subject, items }) => `${kind} ${subject} ${items.length}`);
+
+test('a counter is one row, also with other changes in between, and another writer has its own', () => {
+  const drafts = [
+    ...times(200, set('/n')),
+    set('/a'),
+    set('/n', { session: '0x2' }),
+    ...times(12, set('/n')),
+  ];
+  expect(summary(drafts)).toEqual(['repeats /n 212', 'single /n 1', 'single /a 1']);
+});
+
+test('a deleteall is one row, without the deletions of others or of a sibling', () => {
+  const drafts = [
+    remove('/a/x', { session: '0x2' }),
+    ...['/ab', '/a/b/c', '/a/b', '/a/d', '/a'].map((path) => remove(path)),
+  ];
+  expect(summary(drafts)).toEqual(['subtree /a 4', 'single /ab 1', 'single /a/x 1']);
+});
+
+test('sequential znodes are repeats of their pattern', () => {
+  const create = (path: string): Draft => ({ kind: 'create', path });
+  const items = [1, 2, 3].map((one) => create(`/q/item-000000000${one}`));
+  const locks = [1, 2, 3].map((one) => create(`/l/_c_${String(one).repeat(36)}-lock-000000000${one}`));
+  expect(summary([...items, ...locks])).toEqual(['repeats /l/*lock-* 3', 'repeats /q/item-* 3']);
+});
+
+test('a group keeps its key while it grows, and running counters keep their order', () => {
+  const both = [set('/a'), set('/b'), set('/a'), set('/b'), set('/a'), set('/b')];
+  const keys = (drafts: readonly Draft[]) => groupChanges(itemsOf(drafts)).map(({ key }) => key);
+  expect(keys([...both, set('/a')])).toEqual(keys(both));
+});
+
+test('writes that the history dropped are counted only if nobody else can have made them', () => {
+  const thinned = [set('/n'), set('/n', { recorded: { ...recorded, thinned: 58 } }), set('/n')];
+  const count = (drafts: readonly Draft[], hasAllAuthors: boolean, hasOlder = false) => {
+    const items = itemsOf(drafts);
+    return countOf(groupChanges(items)[0]!, { items, hasAllAuthors, hasOlder });
+  };
+  expect(count(thinned, true)).toEqual({ repeats: 61, hasMore: false });
+  expect(count(thinned, true, true)).toEqual({ repeats: 61, hasMore: true });
+  expect(count(thinned, false)).toEqual({ repeats: 3, hasMore: true });
+  expect(count([set('/n', { session: '0x2' }), ...thinned], true)).toEqual({ repeats: 3, hasMore: true });
+});
+
+describe('for any changes', () => {
+  const draft = fc.record({
+    kind: fc.constantFrom('set', 'delete', 'delete', 'delete', 'create'),
+    path: fc.constantFrom('/a', '/ab', '/a/b', '/a/b/c', '/a/n0000000001', '/a/n0000000002'),
+    session: fc.constantFrom('0x1', '0x1', '0x1', '0x2'),
+    undoneBy: fc.constantFrom(null, null, null, null, 9),
+    outcome: fc.constantFrom('done', 'done', 'done', 'done', 'failed'),
+    afterMs: fc.oneof({ weight: 12, arbitrary: fc.nat(50) }, { weight: 1, arbitrary: fc.nat(900_000) }),
+  });
+  const rare = fc.constantFrom<Draft>(
+    { kind: 'gap', path: '/' },
+    { kind: 'deleteTree', path: '/a', items: 3 },
+  );
+  const drafts = fc.array(fc.oneof({ weight: 30, arbitrary: draft }, { weight: 1, arbitrary: rare }), {
+    maxLength: 80,
+    size: 'max',
+  });
+  const check = (holds: (items: ChangeItem[]) => void): void =>
+    fc.assert(
+      fc.property(drafts, (some) => holds(itemsOf(some))),
+      { seed: 26, numRuns: 300 },
+    );
+
+  test('nothing is lost or listed twice, and keys are unique', () =>
+    check((items) => {
+      const groups = groupChanges(items);
+      const ids = groups.flatMap((group) => group.items.map((item) => rowOf(item).id));
+      expect(ids.sort((one, other) => other - one)).toEqual(items.map((item) => rowOf(item).id));
+      expect(new Set(groups.map(({ key }) => key)).size).toBe(groups.length);
+    }));
+
+  test('a row says nothing that is untrue of one of its changes', () => {
+    const seen = new Set<string>();
+    check((items) => {
+      for (const { kind, subject, items: members } of groupChanges(items)) {
+        seen.add(kind);
+        const [first, ...others] = members.map(rowOf) as [ChangeRow, ...ChangeRow[]];
+        if (kind === 'single') expect([subject, others]).toEqual([first.path, []]);
+        if (kind === 'repeats') expect(members.length).toBeGreaterThanOrEqual(repeatsMin);
+        if (kind === 'subtree')
+          expect(first).toMatchObject({ kind: 'delete', outcome: 'done', path: subject });
+        others.forEach((row, index) => {
+          const { session, undoneBy, outcome } = first;
+          expect(row).toMatchObject({ kind: first.kind, session, undoneBy, outcome, items: null });
+          const path = kind === 'subtree' ? `^${subject}/` : `^${subject.replace('*', '\\d{10}')}$`;
+          expect(row.path).toMatch(new RegExp(path));
+          const newer = rowOf(members[index]!);
+          expect(row.id).toBeLessThan(newer.id);
+          expect(newer.at - row.at).toBeLessThanOrEqual(pauseMaxMs[kind as 'repeats' | 'subtree']);
+        });
+        const oldest = rowOf(members.at(-1)!).id;
+        const gaps = items
+          .map(rowOf)
+          .filter((row) => row.kind === 'gap' && row.id > oldest && row.id < first.id);
+        expect(gaps).toEqual([]);
+      }
+    });
+    expect([...seen].sort()).toEqual(['repeats', 'single', 'subtree']);
+  });
+
+  test('a row is never above one that began after it ended', () =>
+    check((items) => {
+      let endedFirstAt = Infinity;
+      for (const group of groupChanges(items)) {
+        expect(group.items.at(-1)!.at).toBeLessThanOrEqual(endedFirstAt);
+        endedFirstAt = Math.min(endedFirstAt, group.items[0].at);
+      }
+    }));
+});

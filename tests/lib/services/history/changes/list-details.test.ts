@@ -1,0 +1,145 @@
+import { beforeAll, expect, test } from 'vitest';
+import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
+import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
+import * as previews from '@/app/api/clusters/[cluster]/changes/previews/route';
+import * as changes from '@/app/api/clusters/[cluster]/changes/route';
+import * as data from '@/app/api/clusters/[cluster]/data/route';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
+import * as node from '@/app/api/clusters/[cluster]/node/route';
+import type { ChangePreview, ChangeRow } from '@/lib/api/changes';
+import { openAcl, permissions } from '@/lib/protocol/data';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { asUser, rulesWith } from '../../../../support/people';
+import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
+import { serviceScene } from '../../../../support/service-scene';
+import { until } from '../../../../support/wait';
+
+/** The previews, the marks of undone changes and the hiding filters of a list of changes. */
+
+const access = rulesWith(
+  [
+    { name: 'orders', who: ['user:ann'], on: { paths: ['/orders/**'] }, can: ['read'] },
+    { name: 'all', who: ['group:sre'], can: ['all'] },
+  ],
+  { masked: [{ paths: ['/orders/password'] }], approval: [{ paths: ['/guarded'] }] },
+);
+const scene = serviceScene('list-details', (port) => [cluster('main', [port])], access);
+const [sam, ann] = [asUser('sam', 'sre'), asUser('ann')];
+const atMs = Date.now() - 60_000;
+const base64 = (text: string): string => Buffer.from(text).toString('base64');
+const closedAcl = [{ perms: permissions.READ, scheme: 'digest', id: 'alice:hash' }];
+
+const list = async (query: object, headers = sam): Promise<ChangeRow[]> =>
+  (await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all', ...query }, headers })).body.changes;
+const ask = (ids: string, headers = sam) =>
+  callRoute(previews.GET, 'GET', 'main', { query: { ids }, headers });
+
+async function previewOf(path: string, headers = sam): Promise<Omit<ChangePreview, 'id'> | undefined> {
+  const [row] = await list({ path });
+  const [found] = (await ask(String(row!.id), headers)).body.previews as ChangePreview[];
+  if (found === undefined) return undefined;
+  const { id, ...preview } = found;
+  expect(id).toBe(row!.id);
+  return preview;
+}
+
+async function runJob(body: object): Promise<void> {
+  const params = { id: (await callRoute(jobs.POST, 'POST', 'main', { body, headers: sam })).body.id };
+  const reaches = (state: string) =>
+    until(state, async () => {
+      const { body: view } = await callRoute(job.GET, 'GET', 'main', { params, headers: sam });
+      return view.state === state || undefined;
+    });
+  await reaches('planned');
+  await callRoute(job.POST, 'POST', 'main', { params, body: {}, headers: sam });
+  await reaches('done');
+}
+
+beforeAll(async () => {
+  for (const path of ['/orders', '/own']) await scene.client.create(path, null, openAcl, 'persistent');
+  const set = (path: string, before: string, after: string, acl = openAcl): Told => {
+    return { kind: 'set', path, atMs, before: imageWith(before, {}, acl), after: imageWith(after, {}, acl) };
+  };
+  const [one, two] = [imageWith('1'), imageWith('2', { version: 1, mzxid: 2n })];
+  writeHistory('main', atMs - 60_000, [
+    { kind: 'create', path: '/orders/gone', atMs, session: 8n, after: one },
+    { kind: 'set', path: '/orders/gone', atMs, before: one, after: two },
+    { kind: 'delete', path: '/orders/gone', atMs, before: two },
+    set('/orders/db', '{"pool":5}', '{"pool":20}'),
+    set('/orders/password', 'old secret', 'new secret'),
+    set('/orders/closed', 'old secret', 'new secret', closedAcl),
+    set('/orders/large', 'small', 'x'.repeat(100_000)),
+    set('/ordersx', 'a', 'b'),
+    set('/guarded', 'a', 'b'),
+    { kind: 'acl', path: '/acl', atMs, before: one, after: imageWith('1', {}, [...openAcl, ...closedAcl]) },
+    { kind: 'create', path: '/orders/leader', atMs, after: imageWith('me', { ephemeralOwner: 7n }) },
+  ]);
+});
+
+test('a preview has the changed field or ACL entry, and no large value', async () => {
+  expect(await previewOf('/orders/db', ann)).toEqual({ field: 'pool', before: '5', after: '20' });
+  expect(await previewOf('/acl')).toEqual({ after: 'digest:alice:r' });
+  expect(await previewOf('/orders/large')).toEqual({ omitted: 'tooLarge' });
+  const write = (text: string, version: number) =>
+    callRoute(data.PUT, 'PUT', 'main', { body: { path: '/own', data: base64(text), version }, headers: sam });
+  await write('blue', 0);
+  expect(await previewOf('/own')).toEqual({ before: 'null', after: 'blue' });
+  await write('x'.repeat(100_000), 1);
+  expect(await previewOf('/own')).toEqual({ omitted: 'tooLarge' });
+});
+
+test('a preview respects masks, ACLs and roles', async () => {
+  for (const user of [sam, ann]) {
+    expect(await previewOf('/orders/password', user)).toEqual({ omitted: 'masked' });
+    expect(await previewOf('/orders/closed', user)).toEqual({ omitted: 'noAuth' });
+  }
+  expect(await previewOf('/ordersx', ann)).toBeUndefined();
+  expect(await previewOf('/own', ann)).toBeUndefined();
+});
+
+test('a request for previews is bounded, and skips unknown ids', async () => {
+  expect((await ask('1,2')).body).toEqual({ previews: [] });
+  const many = Array.from({ length: 31 }, (_, id) => id).join();
+  for (const ids of [many, 'x', '9'.repeat(30)]) expect((await ask(ids)).status).toBe(400);
+});
+
+test('a list can hide subtrees and ephemerals, also those of the console', async () => {
+  const body = { path: '/mine', data: null, mode: 'ephemeral', acl: null };
+  await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
+  const paths = async (query: object) => [...new Set((await list(query)).map(({ path }) => path))].sort();
+  expect(await paths({ hide: '/orders\n/own\n/acl' })).toEqual(['/guarded', '/mine', '/ordersx']);
+  const all = await paths({});
+  const persistent = all.filter((path) => path !== '/mine' && path !== '/orders/leader');
+  expect([await paths({ ephemerals: 0 }), all.length]).toEqual([persistent, persistent.length + 2]);
+});
+
+test('an undone change says who undid it', async () => {
+  const body = { path: '/single', data: null, mode: 'persistent', acl: null };
+  await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
+  const params = { id: String((await list({ path: '/single' }))[0]!.id) };
+  await callRoute(undo.POST, 'POST', 'main', { params, headers: sam });
+  const [undoing, undone] = await list({ path: '/single' });
+  expect(undone).toMatchObject({ undoneBy: undoing!.id, undone: { at: undoing!.at, name: 'sam' } });
+});
+
+test('a plan marks exactly the changes that it undid, and its znodes name their job', async () => {
+  await runJob({ kind: 'undoChanges', path: '/orders/gone', session: '0x7' });
+  const rows = (await list({ path: '/orders/gone' }, ann)).filter(({ items }) => items === null);
+  expect(rows.map(({ kind, undone, jobKind }) => [kind, undone?.name, jobKind])).toEqual([
+    ['create', undefined, 'undoChanges'],
+    ['delete', 'sam', undefined],
+    ['set', 'sam', undefined],
+    ['create', undefined, undefined],
+  ]);
+  const params = { id: String(rows[1]!.id) };
+  const { body } = await callRoute(change.GET, 'GET', 'main', { params, headers: sam });
+  expect(body.undo.block).toBe('alreadyUndone');
+});
+
+test('the details of a change say in advance that its undo needs approval', async () => {
+  const params = { id: String((await list({ path: '/guarded' }))[0]!.id) };
+  expect((await callRoute(change.GET, 'GET', 'main', { params, headers: sam })).body.needsApproval).toBe(
+    true,
+  );
+});
