@@ -38,14 +38,10 @@ export function ActiveWatches({ cluster }: { readonly cluster: string }) {
   const Icon = failed > 0 ? EyeOff : Eye;
   return (
     <Popover.Root open={isOpen} onOpenChange={setOpen}>
-      <Popover.Trigger
-        aria-label={label}
-        title={label}
-        className={buttonClass('quiet', 'relative w-7 !px-0')}
-      >
+      <Popover.Trigger aria-label={label} title={label} className={buttonClass('quiet', '!gap-1 !px-1.5')}>
         <Icon aria-hidden size={15} className={failed > 0 ? 'text-warn-text' : undefined} />
         {log.unseen > 0 && (
-          <span className="tnum absolute -top-1 left-3 min-w-4 rounded-full bg-accent px-1 text-center text-[10px] leading-4 font-semibold text-accent-ink">
+          <span className="tnum min-w-4 rounded-full bg-accent px-1 text-center text-xs font-semibold text-accent-ink">
             {log.unseen > countMax ? `${countMax}+` : log.unseen}
           </span>
         )}

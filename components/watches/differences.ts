@@ -43,10 +43,14 @@ function shown(value: ValueState['value'], before?: Uint8Array | null): Pick<Mar
   return typeof value === 'string' ? { omitted: value } : { preview: valuePreview(before, value) };
 }
 
-export const valueMark = ({ stat, value }: ValueState): Mark => ({
-  id: idOf(stat),
-  version: stat.version,
-  ...shown(value),
+/** Most parents and locks have no value, which is not worth a mention unless it replaces one. */
+const shownIfAny = ({ stat, value }: ValueState): Pick<Mark, 'preview' | 'omitted'> =>
+  stat.dataLength === 0 ? {} : shown(value);
+
+export const valueMark = (state: ValueState): Mark => ({
+  id: idOf(state.stat),
+  version: state.stat.version,
+  ...shownIfAny(state),
 });
 
 export interface ValueComparison {
@@ -72,7 +76,7 @@ export function valueChanges({ path, mark, earlier, now, notice }: ValueComparis
     const at = notice?.at ?? stat.ctime;
     if (mark !== undefined && mark !== null)
       changes.push({ kind: 'delete', path, at, repeats: 1, by: null, isLate: true });
-    changes.push({ kind: 'create', ...common, at, repeats: 1, ...(stat.version === 0 && shown(value)) });
+    changes.push({ kind: 'create', ...common, at, repeats: 1, ...(stat.version === 0 && shownIfAny(now)) });
   }
   const reported = notice?.count ?? 0;
   const ahead = stat.version - (notice?.stat?.version ?? stat.version);

@@ -47,7 +47,11 @@ export function useNotices(cluster: string, log: ShownLog, { isListed, isWriting
     const entry = fresh.find((one) => due.some((watch) => covers(watch, one)));
     if (entry === undefined) return;
     const { action, subject, note, target } = textOf(entry);
-    const title = t('notice', { action: action.label, subject: visibleName(subject), count: entry.unseen });
+    const title = t('notice', {
+      action: action.label,
+      subject: visibleName(subject),
+      count: entry.group === 'subtree' ? 1 : entry.unseen,
+    });
     const preview = entry.group === undefined ? entry.preview : undefined;
     const others = log.unseen - entry.unseen;
     const notes = [note, others > 0 ? t('others', { count: others }) : ''].filter(Boolean).join(' · ');

@@ -36,6 +36,7 @@ export function useEntryText(): (entry: WatchEntry) => EntryText {
       };
     }
     const notes = [
+      group === 'subtree' && t('notes.znodes', { count: entry.repeats }),
       group === 'siblings' && t('notes.latest', { name: visibleName(nodeName(path)) }),
       children?.from !== undefined && t('notes.childrenFrom', { from: children.from, to: children.to }),
       children !== undefined && children.from === undefined && t('children', { count: children.to }),
@@ -54,7 +55,7 @@ export function useEntryText(): (entry: WatchEntry) => EntryText {
   };
 }
 
-export function EntryDetail({ entry, note }: { readonly entry: WatchEntry; readonly note: string }) {
+function EntryDetail({ entry, note }: { readonly entry: WatchEntry; readonly note: string }) {
   const preview = entry.group === undefined ? entry.preview : undefined;
   return (
     <span className="flex min-w-0 items-center gap-2" title={note === '' ? undefined : note}>
@@ -83,7 +84,7 @@ export function WatchRows({ cluster, entries, seen }: WatchRowsProps) {
             at={entry.at}
             action={action}
             subject={subject}
-            repeats={entry.repeats}
+            repeats={entry.group === 'subtree' ? 1 : entry.repeats}
             detail={<EntryDetail entry={entry} note={note} />}
             who={entry.by === null ? undefined : t(`by.${entry.by}`)}
             status={unseenOf(entry, seen) > 0 ? <Badge tone="accent">{t('new')}</Badge> : undefined}

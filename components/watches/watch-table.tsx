@@ -59,7 +59,7 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
     {
       key: 'status',
       head: t('columns.status'),
-      className: 'w-28',
+      className: 'sm:min-w-28',
       cell: (watch) => {
         const { state } = statusOf(watch);
         const isMuted = state === 'active' && watch.isMuted === true;
@@ -71,7 +71,7 @@ export function WatchTable({ cluster, log }: { readonly cluster: string; readonl
     {
       key: 'now',
       head: t('columns.now'),
-      className: 'w-[30%] max-w-0',
+      className: 'w-[30%] max-w-0 max-sm:flex-1',
       cell: (watch) => <Current cluster={cluster} watch={watch} status={statusOf(watch)} marks={log.marks} />,
     },
     {
@@ -118,20 +118,22 @@ function Current({ cluster, watch, status, marks }: CurrentProps) {
   }
   const mark = marks[markKey(watch, 'value')];
   if (status.state !== 'active' || mark === undefined || !sees(watch.path)) return null;
-  if (mark === null) return <span className="text-xs text-ink-3">{t('missing')}</span>;
+  if (mark === null) return <span className="truncate text-xs text-ink-3">{t('missing')}</span>;
+  if (watch.mode === 'value' && mark.preview === undefined && mark.omitted === undefined)
+    return <span className="truncate text-xs text-ink-3">{t('noValue')}</span>;
   const count = marks[markKey(watch, 'children')]?.children;
   const hasValue = watch.mode !== 'children';
   return (
     <span className="flex min-w-0 gap-2 text-xs">
       {hasValue && mark.omitted !== undefined && (
-        <span className="text-ink-3">{t(`omitted.${mark.omitted}`)}</span>
+        <span className="truncate text-ink-3">{t(`omitted.${mark.omitted}`)}</span>
       )}
       {hasValue && mark.preview?.after !== undefined && (
-        <span className="truncate font-mono empty:hidden">
+        <span className="truncate font-mono">
           <VisibleText text={mark.preview.after} />
         </span>
       )}
-      {count !== undefined && <span className="shrink-0 text-ink-2">{t('children', { count })}</span>}
+      {count !== undefined && <span className="truncate text-ink-2">{t('children', { count })}</span>}
     </span>
   );
 }

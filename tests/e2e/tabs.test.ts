@@ -51,7 +51,7 @@ test('a znode that cannot be watched is looked at again and again', async () => 
   await writer.set('/unwatched', 'after');
   await valueText(page, '/unwatched').getByText('after').waitFor();
   await writer.remove('/unwatched');
-  await page.getByText('Someone deleted it').first().waitFor();
+  await page.getByText('This znode no longer exists').first().waitFor();
   expect(faults.filter((fault) => !fault.includes('404'))).toEqual([]);
   await close();
   free();

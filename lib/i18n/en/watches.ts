@@ -45,6 +45,7 @@ export const watches = {
     offline: 'Reconnecting',
     failed: 'Inactive',
   },
+  noValue: 'No value',
   missing: 'Does not exist',
   children: '{count, plural, =0 {No children} one {# child} other {# children}}',
   indicator:
@@ -70,9 +71,10 @@ export const watches = {
   others: '{count, plural, one {# other new change} other {# other new changes}}',
   open: 'Open',
   notes: {
+    znodes: '{count, plural, one {# znode} other {# znodes}}',
     latest: 'Latest: {name}',
     childrenFrom: '{from, number} → {to, plural, one {# child} other {# children}}',
-    skipped: '{count, plural, one {# value skipped} other {# values skipped}}',
+    skipped: '{count, plural, one {# earlier value skipped} other {# earlier values skipped}}',
     noOld: 'Old value unknown',
     late: 'Changed while not watching',
   },

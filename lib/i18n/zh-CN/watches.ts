@@ -35,6 +35,7 @@ export const watches: Translation<typeof source> = {
   paths: '监听的路径',
   columns: { path: '路径', status: '状态', now: '当前内容', changed: '最近变更', actions: '操作' },
   states: { active: '监听中', muted: '已静音', starting: '启动中', offline: '重连中', failed: '未生效' },
+  noValue: '没有值',
   missing: '不存在',
   children: '{count, plural, =0 {没有子 znode} other {# 个子 znode}}',
   indicator: '{count, plural, =0 {监听：没有新变更} other {监听：# 项新变更}}',
@@ -59,6 +60,7 @@ export const watches: Translation<typeof source> = {
   others: '{count, plural, other {另有 # 项新变更}}',
   open: '打开',
   notes: {
+    znodes: '{count, plural, other {# 个 znode}}',
     latest: '最新：{name}',
     childrenFrom: '{from, number} → {to, plural, other {# 个子 znode}}',
     skipped: '{count, plural, other {跳过了 # 个中间值}}',
@@ -74,7 +76,7 @@ export const watches: Translation<typeof source> = {
   gap: '可能有遗漏',
   allSubtrees: '监听的子树',
   gaps: {
-    away: '有 {time}没有标签页在监听',
+    away: '没有打开的标签页，监听中断了 {time}',
     resume: '与控制台的连接曾中断',
     slow: '浏览器来不及处理',
     session: '控制台的监听曾中断',
