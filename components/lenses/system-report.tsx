@@ -118,7 +118,8 @@ function ReportTable({ cluster, table }: ReportTableProps) {
           key: String(index),
           head,
           phone: index === 0 ? 'title' : 'labelled',
-          cell: (row: readonly LensCell[]) => <ReportCell cluster={cluster} cell={row[index]} />,
+          cell: (row: readonly LensCell[]) =>
+            !isEmpty(row[index]) && <ReportCell cluster={cluster} cell={row[index]!} />,
         }))}
         rows={rows}
         rowKey={(_, index) => String(index)}
@@ -128,6 +129,9 @@ function ReportTable({ cluster, table }: ReportTableProps) {
   );
 }
 
+const isEmpty = (cell: LensCell | undefined): boolean =>
+  cell === undefined || (cell.text === '' && cell.at === undefined && cell.session === undefined);
+
 const cellTones = {
   danger: 'text-danger-text',
   warn: 'text-warn-text',
@@ -135,8 +139,7 @@ const cellTones = {
   note: 'text-ink-2',
 } as const;
 
-function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell: LensCell | undefined }) {
-  if (cell === undefined) return null;
+function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell: LensCell }) {
   const { text, path, session, at, tone } = cell;
   return (
     <span className={cx('wrap-anywhere', tone !== undefined && cellTones[tone])}>

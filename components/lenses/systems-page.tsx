@@ -35,7 +35,7 @@ export function SystemsPage({ cluster }: { readonly cluster: string }) {
   return (
     <Page>
       <PageHeader title={t('title')} note={sorted.length > 0 && t(`summary.${state}`, counts)}>
-        <span className="text-xs text-ink-3">
+        <span className="min-w-56 text-right text-xs text-ink-3">
           {scannedAt !== null && (
             <>
               {t('scanned')} <Time at={scannedAt} />

@@ -52,7 +52,7 @@ export const lensesResponse = z.object({
   ),
   /** When the tree was last scanned for systems. */
   scannedAt: epochMs.nullable(),
-  /** A scan is running, or was requested and waits because the last one read a lot. */
+  /** A requested scan is running, or waits because the last one read a lot. */
   isScanning: z.boolean(),
 });
 export type LensesResponse = z.infer<typeof lensesResponse>;

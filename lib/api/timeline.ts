@@ -75,6 +75,7 @@ export const timelineEntry = z.discriminatedUnion('kind', [
       items: true,
       undoes: true,
       undoneBy: true,
+      restoredTo: true,
     }),
   }),
   z.object({

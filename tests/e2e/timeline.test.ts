@@ -1,4 +1,8 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import type { RecorderView } from '@/lib/api/recorder';
+import { openAcl } from '@/lib/protocol/data';
+import { askerOf } from '../support/console';
+import { createChildren, otherClient } from '../support/other-client';
 import { startMember, type Member } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
 import { loadSample } from './pages';
@@ -61,6 +65,29 @@ test('a note is written, corrected, removed and brought back, and the whole is c
   await page.goto(/\]\((\S+)\)/.exec(copied)![1]!);
   await note.waitFor();
   expect(await change.count()).toBe(0);
+  expect(faults).toEqual([]);
+  await close();
+});
+
+test('a subtree that another client deletes is one row, which leads to the change', async () => {
+  const ask = askerOf(stage.console, 'main');
+  const client = otherClient(member.port, 30_000);
+  onTestFinished(() => client.close());
+  const names = Array.from({ length: 12 }, (_, index) => `n${index}`);
+  await client.create('/old', null, openAcl, 'persistent');
+  await createChildren(client, '/old', names);
+  expect((await ask('PUT', 'recorder', { on: true })).status).toBe(200);
+  const state = async () => ((await ask('GET', 'recorder')).body as RecorderView).state;
+  await expect.poll(state, { timeout: 60_000 }).toBe('level');
+  for (const name of names) await client.delete(`/old/${name}`, -1);
+  await client.delete('/old', -1);
+
+  const { page, faults, close } = await stage.open();
+  await page.goto(`${stage.console.url}/c/main/metrics?view=timeline`);
+  const rows = page.getByRole('list', { name: 'Timeline' }).getByRole('listitem').filter({ hasText: '/old' });
+  await rows.getByText('13 znodes').waitFor();
+  await rows.getByRole('link', { name: 'Deleted subtree: /old' }).press('Enter');
+  await page.getByRole('dialog').getByText('/old').first().waitFor();
   expect(faults).toEqual([]);
   await close();
 });

@@ -5,13 +5,14 @@ import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { IconButton } from '@/components/ui/button';
-import { ChangeRow, ChangeRows } from '@/components/ui/change-row';
+import { ChangeRow, ChangeRows, OldNew } from '@/components/ui/change-row';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { VisibleText } from '@/components/ui/visible-text';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Note, TimelineEntry } from '@/lib/api/timeline';
 import { formatDuration } from '@/lib/base/format';
+import { useChangePreview } from '@/lib/queries/change-previews';
 import { pagePaths } from '@/lib/queries/paths';
 import { useTimelineEntryText } from './use-entry-text';
 
@@ -78,30 +79,48 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
   const { action, subject, detail, who } = useTimelineEntryText()(entry);
   const [isOpen, setOpen] = useState(false);
   const { kind, at, until, lasts } = entry;
-  const parts = kind === 'restart' ? list.parts.filter(({ partOf }) => partOf === entry.restart.id) : [];
+  const parts = kind === 'restart' ? partsOf(entry.restart.id, list.parts) : [];
   const duration = lasts
     ? t('lasts')
     : until !== null && t('lastedFor', { duration: formatDuration(until - at, locale) });
   const change = kind === 'change' ? entry.change : kind === 'deletion' ? entry.deletion : null;
   const isUndone = change !== null && change.undoneBy !== null;
-  const details = [isUndone && t('change.undone'), duration, detail].filter(Boolean).join(' · ');
+  const isSentence = change === null && kind !== 'member';
+  const details = [isUndone && t('change.undone'), !isSentence && duration, detail]
+    .filter(Boolean)
+    .join(' · ');
+  const hasValues =
+    kind === 'change' && entry.change.outcome === 'done' && ['set', 'acl'].includes(entry.change.kind);
   const isClientKnown = kind === 'deletion' && entry.deletion.session !== null;
   return (
     <>
-      <div data-at={at} className={cx(Math.round(at) === pinnedAt && 'bg-accent-soft')}>
+      <div
+        data-at={at}
+        className={cx('@max-[880px]:*:pb-1.5', Math.round(at) === pinnedAt && 'bg-accent-soft')}
+      >
         <ChangeRow
           at={at}
           action={action}
           href={pageOf(cluster, entry)}
           isUndone={isUndone}
           subject={
-            change !== null || kind === 'member' ? (
-              subject
+            isSentence ? (
+              <span className={wrapped}>
+                {kind === 'note' ? subject : <VisibleText text={subject} />}
+                {duration && <span className="text-xs whitespace-nowrap text-ink-2"> · {duration}</span>}
+              </span>
             ) : (
-              <span className={wrapped}>{kind === 'note' ? subject : <VisibleText text={subject} />}</span>
+              subject
             )
           }
-          detail={details === '' ? undefined : <span className={wrapped}>{details}</span>}
+          detail={
+            (hasValues || details !== '') && (
+              <span className={wrapped}>
+                {hasValues && <ValueChange cluster={cluster} id={entry.change.id} />}
+                {details}
+              </span>
+            )
+          }
           who={
             isClientKnown ? (
               <ClientName
@@ -115,7 +134,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
             )
           }
           status={
-            <span className="flex justify-end">
+            <span className="flex justify-end *:focus-visible:-outline-offset-2">
               {kind === 'note' && (
                 <>
                   <IconButton
@@ -150,4 +169,13 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
       )}
     </>
   );
+}
+
+/** Each step has a row as a change, so the start that a probe noticed would repeat it. */
+const partsOf = (restart: string, parts: readonly TimelineEntry[]): TimelineEntry[] =>
+  parts.filter((part) => part.partOf === restart && !(part.kind === 'member' && part.what === 'restarted'));
+
+function ValueChange({ cluster, id }: { readonly cluster: string; readonly id: number }) {
+  const { field, before, after, more } = useChangePreview(cluster, id) ?? {};
+  return <OldNew field={field} before={before} after={after} more={more} />;
 }

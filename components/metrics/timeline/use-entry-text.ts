@@ -1,7 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
-import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
+import { actionKindOf, useChangeAction, type ChangeAction } from '@/components/ui/change-kinds';
 import { useDisplay } from '@/components/ui/display';
 import { useProblemText } from '@/components/ui/problem-text';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
@@ -64,9 +64,9 @@ function useEntryParts(): (entry: TimelineEntry) => Parts {
         return { action: action(t(`labels.${tone}`), tone), ...sentence(is(entry.problem)) };
       }
       case 'change': {
-        const { kind, path, name, address } = entry.change;
+        const { kind, path, name, address, restoredTo } = entry.change;
         return {
-          action: changeAction(kind),
+          action: changeAction(actionKindOf(kind, restoredTo)),
           subject: path,
           detail: changeDetail(entry.change),
           who: name ?? address,

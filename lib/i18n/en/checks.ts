@@ -2,7 +2,7 @@ export const checks = {
   title: 'Checks',
   add: 'Add check',
   none: 'No checks yet',
-  noneVisible: 'No checks in your part of the tree',
+  noneVisible: 'No checks are visible to you',
   noneHelp:
     'A check describes what you expect of znodes, for example that each service has a leader. A failing check appears on the Overview{alerts, select, yes { and sends an alert} other {}}.',
   verdict: {

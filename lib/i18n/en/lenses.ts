@@ -15,7 +15,7 @@ export const lenses = {
   open: 'Show all',
   others: '{count, plural, one {# more application} other {# more applications}}',
   none: 'No applications found',
-  noneVisible: 'No applications in your part of the tree',
+  noneVisible: 'No applications are visible to you',
   known:
     'The console recognises these applications by their znodes: {names}. It scans the tree regularly, but not below znodes with more than 1,000 children.',
   reading: 'Scanning the tree for applications. This can take up to 30 seconds.',

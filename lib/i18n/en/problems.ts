@@ -11,8 +11,6 @@ const ofPort = 'foreign {Check the port in the connection string. It must be the
 
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
-  label: 'Problems',
-  since: 'since',
   uncertain: 'This is the likely cause, but the metrics allow others.',
   makers: 'Show changes',
   silence: 'Silence for {hours} h',

@@ -5,7 +5,7 @@ export const checks: Translation<typeof source> = {
   title: '检查',
   add: '添加检查',
   none: '还没有检查',
-  noneVisible: '您可访问的范围内没有检查',
+  noneVisible: '没有对您可见的检查',
   noneHelp:
     '检查用于描述您对 znode 的预期，例如每个服务都有 Leader。未通过的检查会显示在“概览”页{alerts, select, yes {，并发送告警} other {}}。',
   verdict: {
@@ -41,7 +41,7 @@ export const checks: Translation<typeof source> = {
     contains: '值包含',
   },
   result: {
-    passing: '{total, plural, =0 {没有 znode 匹配该路径} other {# 个 znode 全部通过}}',
+    passing: '{total, plural, =0 {没有 znode 匹配该路径} =1 {1 个 znode 通过} other {# 个 znode 全部通过}}',
     failing: '{total, plural, other {# 个 znode}} 中有 {wrong, number} 个未通过',
     unread: '{total, plural, other {# 个 znode}} 中有 {unread, number} 个无法读取',
     more: '另有 {count, number} 个',

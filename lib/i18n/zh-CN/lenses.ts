@@ -16,7 +16,7 @@ export const lenses: Translation<typeof english> = {
   open: '查看全部',
   others: '另有 {count} 个应用',
   none: '未发现应用',
-  noneVisible: '您可访问的范围内没有应用',
+  noneVisible: '没有对您可见的应用',
   known: '控制台通过 znode 识别以下应用：{names}。扫描会定期进行，但会跳过子 znode 超过 1,000 个的 znode。',
   reading: '正在扫描应用，最多需要 30 秒。',
   healthy: '未发现问题。',
@@ -26,7 +26,7 @@ export const lenses: Translation<typeof english> = {
   since: '始于',
   command: '命令',
   dataLoss: '此命令可能丢失数据。',
-  tree: '在树中查看',
+  tree: '在数据树中查看',
   changes: '查看变更',
   shown: '{shown, number} / {total, number}',
   partial: {

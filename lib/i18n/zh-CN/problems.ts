@@ -10,8 +10,6 @@ const ofTls =
 const ofPort = 'foreign {请检查连接字符串中的端口。它必须是成员的 clientPort。}';
 
 export const problems: Translation<typeof source> = {
-  label: '问题',
-  since: '始于',
   uncertain: '这是最可能的原因，但不排除其他原因。',
   makers: '查看变更',
   silence: '静默 {hours} 小时',
@@ -28,7 +26,7 @@ export const problems: Translation<typeof source> = {
   is: {
     tunnel: '{finding}',
     check:
-      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{against} 个 znode 中的 {value} 个）} other {}}：{finding}',
+      '检查“{check}”{unread, select, yes {无法执行} other {未通过}}{compared, select, yes {（{value}/{against} 个 znode）} other {}}：{finding}',
     restartStopped:
       '滚动重启已停止，{against} 个成员中完成了 {value} 个{missing, select, no {} other {，{missing} 尚未恢复}}',
     loginFailed:

@@ -94,7 +94,7 @@ test('releases are mixed during an upgrade of Kafka', async () => {
 
 test('releases are mixed during an upgrade of Flink', async () => {
   const seen = await onlySeen({ ...exampleTree('flink', 'broken'), '/flink/default/jobgraphs': null });
-  expect(sentences(seen)).toEqual(['No JobManager runs, and 1 job waits']);
+  expect(sentences(seen)).toEqual(['No JobManager is running, and 1 job is waiting']);
 });
 
 test('a name from a value stays one word in a shell', async () => {

@@ -14,6 +14,9 @@ export class RecordedChanges {
   /** The newest change at the start of the last round, or null if changes may be missing. */
   private seen: number | null = null;
 
+  /** Whether the last result of `since` includes a new persistent znode. */
+  hasCreations = false;
+
   constructor(private readonly cluster: ClusterSettings) {}
 
   /** Whether the next call of `since` can know all changes. */
@@ -32,6 +35,7 @@ export class RecordedChanges {
   async since(): Promise<readonly string[] | null> {
     const before = this.seen;
     this.seen = this.newestId();
+    this.hasCreations = false;
     if (before === null || this.seen === null) return null;
     return before === this.seen ? [] : this.between(before);
   }
@@ -41,12 +45,14 @@ export class RecordedChanges {
     const slice = new TimeSlice();
     let count = 0;
     for (const changes of recordedHistoryOf(this.cluster).find({})) {
-      for (const { id, kind, path } of changes) {
+      for (const { id, kind, path, after } of changes) {
         if (id <= before) return [...paths];
         count += 1;
         if (kind === 'gap' || count > changesMax) return null;
         const own = belowChroot(this.cluster, path);
-        if (own !== null) paths.add(own);
+        if (own === null) continue;
+        paths.add(own);
+        this.hasCreations ||= kind === 'create' && after?.stat.ephemeralOwner === 0n;
       }
       await slice.yieldIfDue();
     }

@@ -82,6 +82,7 @@ export class ClusterLenses {
   private readonly scans = new ScanSchedule();
   /** The root's `pzxid` in the last round. */
   private topZxid: bigint | undefined;
+  /** The scan of this round was requested. */
   private isScanning = false;
   private readonly followed = new Map<string, boolean>();
   private readonly znodes: LensZnodeCache;
@@ -157,8 +158,7 @@ export class ClusterLenses {
     try {
       await this.forgetChanged(began);
       await this.checkTop();
-      this.isScanning = clock.now() >= this.scans.dueAt;
-      if (this.isScanning) await this.search(began);
+      if (clock.now() >= this.scans.dueAt) await this.search(began);
       await this.readAll(began);
       isRead = true;
       this.lastError = '';
@@ -201,11 +201,11 @@ export class ClusterLenses {
 
   private async forgetChanged(now: number): Promise<void> {
     const changed = await this.recorded.since();
-    this.scans.noteChanges(changed?.length ?? null);
+    this.scans.noteChanges(changed?.length ?? null, this.recorded.hasCreations);
     if (changed !== null) {
       for (const path of changed) this.znodes.changed(path);
       // Unchanged znodes come from the cache, so another look at a false match is cheap.
-      if (changed.length > 0) this.falseMatches.clear();
+      if (this.recorded.hasCreations) this.falseMatches.clear();
       return;
     }
     const isDue = now - this.watchedAt > watchedMs;
@@ -216,8 +216,9 @@ export class ClusterLenses {
   }
 
   private async search(now: number): Promise<void> {
+    this.isScanning = this.scans.begin();
     // A false match may have been an application that was still creating its znodes.
-    if (this.scans.begin()) this.falseMatches.clear();
+    if (this.isScanning) this.falseMatches.clear();
     const before = this.znodes.requests;
     const { roots } = await findRoots(this.readerFor(Infinity, true), lenses);
     const bySystem = new Map<string, LensRoot[]>();

@@ -16,6 +16,7 @@ export class ScanSchedule {
   private costMs = 0;
   /** The number of paths that changed since the last scan. Null if they are not all known. */
   private changed: number | null = null;
+  private hasCreations = false;
   private hasTopChanged = false;
   private wasEarly = false;
 
@@ -25,7 +26,7 @@ export class ScanSchedule {
     const waits = [this.regularMs];
     if (this.isRequested) waits.push(Math.max(earlyLeastMs.request, costMs * earlyShare));
     // Only the changed znodes are read again.
-    if (changed !== null && changed > 0) waits.push(Math.max(earlyLeastMs.change, changed * msPerRead));
+    if (changed !== null && this.hasCreations) waits.push(Math.max(earlyLeastMs.change, changed * msPerRead));
     // Not twice in a row, because the children of the root may change all the time.
     if (this.hasTopChanged && !this.wasEarly) waits.push(Math.max(earlyLeastMs.change, costMs * earlyShare));
     return scannedAt + Math.min(...waits);
@@ -36,7 +37,8 @@ export class ScanSchedule {
   }
 
   /** Counts the paths that a recorder reported. Null means that they are unknown. */
-  noteChanges(count: number | null): void {
+  noteChanges(count: number | null, hasCreations: boolean): void {
+    this.hasCreations ||= hasCreations;
     this.changed = count === null || this.changed === null ? null : this.changed + count;
   }
 
@@ -57,6 +59,6 @@ export class ScanSchedule {
     this.scannedAt = at;
     this.costMs = reads * msPerRead;
     this.changed = 0;
-    this.hasTopChanged = false;
+    this.hasCreations = this.hasTopChanged = false;
   }
 }

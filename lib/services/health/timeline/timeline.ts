@@ -46,17 +46,21 @@ interface Range {
 
 const instant = (at: number) => ({ at, until: null, lasts: false });
 
-type StoredChange = Omit<ChangeRow, 'copy'> & { readonly copy: string | null };
+type StoredChange = Omit<ChangeRow, 'copy' | 'restoredTo'> & {
+  readonly copy: string | null;
+  readonly restoredTo: number | null;
+};
 
-const changeOf = ({ copy, ...row }: StoredChange): ChangeRow => ({
+const changeOf = ({ copy, restoredTo, ...row }: StoredChange): ChangeRow => ({
   ...row,
   copy: copyFrom(copy),
+  ...(restoredTo !== null && { restoredTo }),
 });
 
 /** Reads until it has enough visible changes, so that hidden ones neither fill the list nor affect truncation. */
 function changesIn(db: Db, cluster: string, { from, to }: Range, reach: ClusterPermissions): TimelineEntry[] {
   const page = db.prepare(
-    `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy,
+    `SELECT id, at, kind, path, outcome, name, address, reason, items, undoes, job, message, copy, restoredTo,
        (SELECT max(u.id) FROM changes u WHERE u.undoes = c.id AND u.outcome = 'done') AS undoneBy FROM changes c
      WHERE cluster = ? AND head = 1 AND at >= ? AND at <= ? ORDER BY at DESC LIMIT ? OFFSET ?`,
   );

@@ -10,22 +10,22 @@ function afterLargeScan(): ScanSchedule {
 
 test('a large tree is scanned rarely, and a request shortens the pause without removing it', () => {
   const scans = afterLargeScan();
-  scans.noteChanges(null);
+  scans.noteChanges(null, false);
   expect(scans.dueAt).toBe(500_000);
   scans.isRequested = true;
   expect(scans.dueAt).toBe(50_000);
   expect([scans.begin(), scans.begin()]).toEqual([true, false]);
 });
 
-test('with a recorder, the pause depends only on how much changed', () => {
+test('with a recorder, a new znode brings a scan forward, depending on how much changed', () => {
   const scans = afterLargeScan();
-  scans.noteChanges(0);
+  scans.noteChanges(20, false);
   expect(scans.dueAt).toBe(500_000);
-  scans.noteChanges(40);
+  scans.noteChanges(20, true);
   expect(scans.dueAt).toBe(10_000);
-  scans.noteChanges(5_960);
+  scans.noteChanges(5_960, false);
   expect(scans.dueAt).toBe(60_000);
-  scans.noteChanges(null);
+  scans.noteChanges(null, false);
   expect(scans.dueAt).toBe(500_000);
 });
 
