@@ -7,7 +7,7 @@ import { Link } from '@/components/ui/link';
 import { leaderChangeValues } from '@/lib/api/departure-figures';
 import type { LeaderTerm, OverviewResponse } from '@/lib/api/overview';
 import { pagePaths } from '@/lib/queries/paths';
-import { ProblemRow } from './problem-row';
+import { ProblemRow, type Disclosure } from './problem-row';
 
 /** An election explains errors that clients have just seen. Older ones are on the Members page. */
 const recentMs = 900_000;
@@ -25,11 +25,22 @@ export function recentElection({ terms: [term, previous], refreshedAt }: Overvie
   return { term, departure: term.departure, before: previous.leader };
 }
 
-export function ElectionRow({ cluster, term, departure, before }: Election & { readonly cluster: string }) {
+export function ElectionRow({
+  cluster,
+  term,
+  departure,
+  before,
+  ...disclosure
+}: Election & Disclosure & { readonly cluster: string }) {
   const t = useTranslations('overview');
   const { cause, writes } = leaderChangeValues(departure, before, useDisplay().locale);
   return (
-    <ProblemRow tone="note" title={t('problems.elected', { leader: term.leader })} since={term.from}>
+    <ProblemRow
+      {...disclosure}
+      tone="note"
+      title={t('problems.elected', { leader: term.leader })}
+      since={term.from}
+    >
       <p className="text-ink-2">
         {t(`terms.cause.${departure.cause}`, cause)} {writes !== null && t('terms.noWrites', writes)}
       </p>

@@ -1,7 +1,7 @@
 'use client';
 
 import dynamic from 'next/dynamic';
-import type { ComponentType } from 'react';
+import { useState, type ComponentType } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
@@ -15,7 +15,7 @@ import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import { DifferenceList } from './difference-list';
 import { ElectionRow, recentElection } from './election-row';
-import { ProblemRow } from './problem-row';
+import { ProblemRow, type Disclosure } from './problem-row';
 
 const ProblemDetails = dynamic(() => import('./problem-details').then((module) => module.ProblemDetails), {
   ssr: false,
@@ -34,35 +34,46 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
   const { problems, notes, setBack, backups, differences } = overview;
   const election = recentElection(overview);
   const blind = lastingBlindGroups(overview);
-  const rowOf = (problem: Problem) => (
-    <ProblemRow
-      key={`${problem.kind} ${subjectOf(problem)}`}
-      kind={problem.kind}
-      tone={problem.tone}
-      title={is(problem)}
-      since={problem.since}
-    >
-      <ProblemDetails cluster={cluster} problem={problem} overview={overview} />
-    </ProblemRow>
-  );
-  // One keyed list, so that an open row stays open when its tone changes.
+  // Kept here, so that a problem that comes and goes does not close while somebody reads it.
+  const [opened, setOpened] = useState<readonly string[]>([]);
+  const disclosure = (id: string): Disclosure => ({
+    isOpen: opened.includes(id),
+    onToggle: () => setOpened(opened.includes(id) ? opened.filter((one) => one !== id) : [...opened, id]),
+  });
+  const rowOf = (problem: Problem) => {
+    const { kind, tone, since } = problem;
+    const id = `${kind} ${subjectOf(problem)}`;
+    return (
+      <ProblemRow key={id} {...disclosure(id)} kind={kind} tone={tone} title={is(problem)} since={since}>
+        <ProblemDetails cluster={cluster} problem={problem} overview={overview} />
+      </ProblemRow>
+    );
+  };
   const rows = [
     ...problems.map(rowOf),
     setBack !== null && (
-      <ProblemRow key="setBack" tone="warn" title={t('setBack.title')} since={setBack.at}>
+      <ProblemRow
+        key="setBack"
+        {...disclosure('setBack')}
+        tone="warn"
+        title={t('setBack.title')}
+        since={setBack.at}
+      >
         <p className="text-ink-2">{t('setBack.next', { from: setBack.from, to: setBack.to })}</p>
       </ProblemRow>
     ),
-    ...backups.map((backup) => (
-      <BackupRow key={`backup ${backup.schedule}`} cluster={cluster} backup={backup} />
-    )),
+    ...backups.map((backup) => {
+      const id = `backup ${backup.schedule}`;
+      return <BackupRow key={id} {...disclosure(id)} cluster={cluster} backup={backup} />;
+    }),
     election !== null && (
-      <ElectionRow key={`election ${election.term.from}`} cluster={cluster} {...election} />
+      <ElectionRow key="election" {...disclosure('election')} cluster={cluster} {...election} />
     ),
     ...notes.map(rowOf),
     differences.length > 0 && (
       <ProblemRow
         key="differences"
+        {...disclosure('differences')}
         tone="note"
         title={t('problems.differences', { count: differences.length })}
       >
@@ -70,7 +81,7 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
       </ProblemRow>
     ),
     blind.length > 0 && (
-      <ProblemRow key="blind" tone="note" title={t('problems.blind')}>
+      <ProblemRow key="blind" {...disclosure('blind')} tone="note" title={t('problems.blind')}>
         <BlindSpots groups={blind} />
       </ProblemRow>
     ),
@@ -83,11 +94,16 @@ export function ProblemList({ cluster, overview, blindSpots: BlindSpots }: Probl
   );
 }
 
-function BackupRow({ cluster, backup }: { readonly cluster: string; readonly backup: BackupProblem }) {
+interface BackupRowProps extends Disclosure {
+  readonly cluster: string;
+  readonly backup: BackupProblem;
+}
+
+function BackupRow({ cluster, backup, ...disclosure }: BackupRowProps) {
   const t = useTranslations('backups.problems');
   const { name, kind, message, lastGoodAt } = backup;
   return (
-    <ProblemRow tone="warn" title={t(kind, { name })}>
+    <ProblemRow {...disclosure} tone="warn" title={t(kind, { name })}>
       {message !== null && <p>{message}</p>}
       <p className="text-ink-2">
         {t(`${kind}Next`)}{' '}

@@ -1,7 +1,7 @@
 'use client';
 
 import { ChevronRight, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { Time } from '@/components/ui/time';
@@ -13,7 +13,12 @@ const styles = {
   note: { icon: Info, color: 'text-ink-3' },
 } as const;
 
-export interface ProblemRowProps {
+export interface Disclosure {
+  readonly isOpen: boolean;
+  readonly onToggle: () => void;
+}
+
+export interface ProblemRowProps extends Disclosure {
   readonly tone: Problem['tone'];
   readonly title: string;
   readonly since?: number;
@@ -24,16 +29,15 @@ export interface ProblemRowProps {
 }
 
 /** A problem in one line, which opens to its details. */
-export function ProblemRow({ tone, title, since, kind, children }: ProblemRowProps) {
+export function ProblemRow({ tone, title, since, kind, isOpen, onToggle, children }: ProblemRowProps) {
   const t = useTranslations('overview.problems');
-  const [isOpen, setOpen] = useState(false);
   const { icon: Icon, color } = styles[tone];
   return (
     <li data-problem={kind}>
       <button
         type="button"
         aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
+        onClick={onToggle}
         className="flex w-full items-start gap-2.5 px-3 py-2 text-left hover:bg-hover focus-visible:-outline-offset-2"
       >
         <Icon role="img" aria-label={t(`tones.${tone}`)} size={16} className={cx('mt-0.5 shrink-0', color)} />
