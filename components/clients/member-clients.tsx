@@ -90,7 +90,7 @@ function ClientRows({ cluster, member, reading, rows }: ClientRowsProps) {
     {
       key: 'client',
       head: words('client'),
-      className: 'w-full max-w-0 min-w-40',
+      className: 'w-1/2 max-w-0 min-w-40',
       cell: ({ id, address }) => <ClientName withAddress cluster={cluster} session={id} address={address} />,
     },
     count('received'),

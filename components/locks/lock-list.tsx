@@ -206,15 +206,14 @@ function useLockColumns(
       {
         key: 'next',
         head: t('columns.next'),
-        phone: 'hidden',
         className: 'max-w-56',
         cell: ({ next, waiting }) =>
           waiting === 0 ? (
-            <span className="text-xs text-ink-3">{t('nobodyWaits')}</span>
+            <span className="text-xs text-ink-3 max-sm:hidden">{t('nobodyWaits')}</span>
           ) : (
             <>
               {next.slice(0, 2).map(({ session, address }, index) => (
-                <span key={index} className="block py-0.5">
+                <span key={index} className="block py-0.5 max-sm:hidden">
                   <ClientName cluster={cluster} session={session} address={address} />
                 </span>
               ))}

@@ -10,6 +10,7 @@ import { Time } from '@/components/ui/time';
 import { Duration } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { LockOwner } from '@/lib/api/locks';
+import { useClientNames } from '@/lib/queries/client-names';
 
 interface OwnerCellProps {
   readonly cluster: string;
@@ -25,6 +26,7 @@ interface OwnerCellProps {
 export function OwnerCell({ cluster, owner, value, hidden = false, detailed = false }: OwnerCellProps) {
   const t = useTranslations('locks');
   const { address, member, session, persists } = owner;
+  const [name] = useClientNames(cluster, value === null || persists || hidden ? null : { session });
   if (hidden) {
     return (
       <span className="text-xs text-ink-3" title={t('hiddenHint')}>
@@ -42,7 +44,7 @@ export function OwnerCell({ cluster, owner, value, hidden = false, detailed = fa
         <ClientName withAddress cluster={cluster} session={session} address={address} />
       )}
       <span className="flex flex-wrap gap-x-2 text-xs text-ink-3 empty:hidden">
-        {value !== null && (
+        {value !== null && value !== name?.name && (
           <span className="line-clamp-2 text-ink-2 wrap-anywhere" title={t('value', { value })}>
             <VisibleText text={value} />
           </span>

@@ -68,7 +68,12 @@ export function SessionsPage({ cluster }: { readonly cluster: string }) {
   return (
     <Page>
       <PageHeader title={<Term id="session">{t('title')}</Term>}>
-        {isList && <RefreshControl at={reading?.at} {...refresh} />}
+        {/* On a phone the control has a line of its own, so that the age does not push the views down when it appears. */}
+        {isList && (
+          <span className="max-sm:order-last max-sm:w-full">
+            <RefreshControl at={reading?.at} {...refresh} />
+          </span>
+        )}
         <Segmented<SessionView>
           label={t('views.label')}
           value={url.view}

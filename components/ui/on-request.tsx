@@ -1,6 +1,6 @@
 'use client';
 
-import { RotateCw, type LucideIcon } from 'lucide-react';
+import type { LucideIcon } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Button } from '@/components/ui/button';
 import { Skeleton } from '@/components/ui/panel';
@@ -12,27 +12,6 @@ interface Read {
   readonly isPending: boolean;
   readonly error: Error | null;
   mutate(): void;
-}
-
-type Translate = (key: 'read' | 'readAgain' | 'cost') => string;
-
-export function ReadButton(props: {
-  readonly read: Read;
-  readonly again: boolean;
-  readonly text: Translate;
-}) {
-  const { read, again, text } = props;
-  return (
-    <Button
-      tone={again ? 'default' : 'primary'}
-      icon={RotateCw}
-      busy={read.isPending}
-      title={text('cost')}
-      onClick={() => read.mutate()}
-    >
-      {again ? text('readAgain') : text('read')}
-    </Button>
-  );
 }
 
 /** Renders its children once the data has been read. Until then, pass `false` as the children. */

@@ -2,23 +2,8 @@
 
 import { TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
-import { useDisplay } from '@/components/ui/display';
-import { formatRelative } from '@/lib/base/format';
-import { useNow } from '@/components/ui/now';
 import { CopyLine } from '@/components/ui/values';
 import type { ReadingSource } from '@/lib/api/reading';
-
-export function ReadAgo({ at }: { readonly at: number }) {
-  const t = useTranslations('sessions');
-  const ago = useAgo();
-  return <span className="tnum">{t('readAgo', { ago: ago(at) })}</span>;
-}
-
-export function useAgo(): (at: number) => string {
-  const { locale } = useDisplay();
-  const now = useNow();
-  return (at) => formatRelative(Math.min(at, now), now, locale);
-}
 
 /** Explains which data is missing and why, with the configuration line that enables it. */
 export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSource[] }) {

@@ -57,7 +57,7 @@ test('a client is found by its name, gets a label, and keeps its page after it h
     const details = page.getByRole('region', { name: `Session ${session}` });
     await details.getByRole('link', { name: 'Open client page' }).click();
     await page.getByRole('heading', { level: 1, name: 'Kafka broker 3' }).waitFor();
-    await page.getByText('2 ephemeral znodes · 1 lock or election · 1 watched znode').waitFor();
+    await page.getByText('2 ephemeral znodes · 1 lock znode · 1 watched znode').waitFor();
 
     await page.getByRole('button', { name: 'Add label' }).click();
     const dialog = page.getByRole('dialog', { name: 'Add label' });

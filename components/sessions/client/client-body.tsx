@@ -56,13 +56,13 @@ export function ClientBody({ cluster, client, changes }: ClientBodyProps) {
           >
             {changes(key)}
           </Panel>
+          <PathPanel cluster={cluster} title={words('ephemerals')} paths={client.ephemerals} />
+          <PathPanel cluster={cluster} title={words('watches')} paths={client.watches} />
         </div>
         <div className="flex min-w-0 flex-col gap-3">
           <Panel flush title={t('identity')}>
             <ClientIdentity cluster={cluster} client={client} />
           </Panel>
-          <PathPanel cluster={cluster} title={words('ephemerals')} paths={client.ephemerals} />
-          <PathPanel cluster={cluster} title={words('watches')} paths={client.watches} />
           {row !== null && (
             <Panel flush title={t('connection')}>
               <Facts>

@@ -3,6 +3,7 @@
 import { ChevronLeft, Tag } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useSearchParams } from 'next/navigation';
+import { useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useNameText } from '@/components/clients/name-sources';
 import { useFreshSessions } from '@/components/clients/use-fresh-sessions';
@@ -56,15 +57,20 @@ export function ClientPage({ cluster, changes }: ClientPageProps) {
 function OneClient({ cluster, client, changes }: ClientPageProps & { readonly client: ClientKey }) {
   const t = useTranslations('clients');
   const textOf = useNameText();
-  const { data, error, refetch } = useClient(cluster, client);
-  const { read, refresh } = useFreshSessions(cluster, data !== undefined);
+  const { data: known, error, refetch } = useClient(cluster, client);
+  const { read, refresh, needsConfirmation } = useFreshSessions(cluster, known !== undefined);
+  // An older reading may lack a new client, which must not look absent while the first read is running.
+  const [isSettled, setSettled] = useState(false);
+  const isAnswered = read.isSuccess || read.isError || needsConfirmation;
+  if (!isSettled && (isAnswered || (known?.current ?? 0) > 0)) setSettled(true);
+  const data = isSettled ? known : undefined;
   const { open, dialog } = useLabelDialog(cluster);
-  const [name] = data?.names ?? [];
+  const [name] = known?.names ?? [];
   const title =
     name !== undefined
       ? textOf(name)
       : 'session' in client
-        ? t('page.session', { id: data?.session ?? client.session })
+        ? t('page.session', { id: known?.session ?? client.session })
         : client.address;
   const label = data?.names.find(({ source }) => source === 'label')?.name ?? null;
   const address = data?.address ?? null;
@@ -72,7 +78,11 @@ function OneClient({ cluster, client, changes }: ClientPageProps & { readonly cl
     <>
       <PageHeader
         title={<span className="wrap-anywhere">{visibleName(title)}</span>}
-        note={data !== undefined && data.session !== null && <SessionState session={data.sessions[0]!} />}
+        note={
+          'session' in client
+            ? data !== undefined && <SessionState session={data.sessions[0]!} />
+            : name !== undefined && <span className="font-mono">{client.address}</span>
+        }
       >
         {open !== null && address !== null && (
           <Button icon={Tag} onClick={() => open({ range: address, label })}>

@@ -24,7 +24,7 @@ export function ClientSessions({ cluster, client }: ClientTableProps) {
     {
       key: 'client',
       head: words('columns.client'),
-      className: 'w-full max-w-0 min-w-36',
+      className: 'w-2/5 max-w-0 min-w-36',
       cell: ({ id, row }) => (
         <ClientName cluster={cluster} session={id} address={row?.address ?? client.address} />
       ),
@@ -47,7 +47,10 @@ export function ClientSessions({ cluster, client }: ClientTableProps) {
     <Panel
       flush
       title={words('title')}
-      note={t('shown', { shown: client.sessions.length, total: client.total })}
+      note={t(client.sessions.length < client.total ? 'shown' : 'shownAll', {
+        shown: client.sessions.length,
+        total: client.total,
+      })}
     >
       <Table
         label={words('title')}
@@ -75,7 +78,7 @@ export function ClientLocks({ cluster, client }: ClientTableProps) {
     {
       key: 'path',
       head: t('columns.node'),
-      className: 'w-full max-w-0 min-w-36',
+      className: 'w-1/2 max-w-0 min-w-36',
       cell: ({ path }) => (
         <Link href={pagePaths.locks(cluster, path)} className="link block">
           <NodeName name={path} />
@@ -100,7 +103,10 @@ export function ClientLocks({ cluster, client }: ClientTableProps) {
     <Panel
       flush
       title={t('title')}
-      note={page('shown', { shown: client.locks.length, total: client.locksTotal })}
+      note={page(client.locks.length < client.locksTotal ? 'shown' : 'shownAll', {
+        shown: client.locks.length,
+        total: client.locksTotal,
+      })}
     >
       <Table
         label={t('title')}

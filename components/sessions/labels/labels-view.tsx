@@ -28,7 +28,7 @@ export function LabelsView({ cluster }: { readonly cluster: string }) {
     {
       key: 'label',
       head: t('label'),
-      className: 'wrap-anywhere',
+      className: 'w-2/5 wrap-anywhere',
       cell: ({ label }) => (
         <Link href={pagePaths.sessions(cluster, { q: label })} className="link">
           <VisibleText text={label} />

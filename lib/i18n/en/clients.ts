@@ -29,7 +29,7 @@ export const clients = {
   states: {
     connected: 'Connected',
     silent: 'Silent',
-    disconnected: 'Disconnected',
+    disconnected: 'Not connected',
     ended: 'Ended',
     unknown: 'Not listed',
   },
@@ -43,7 +43,7 @@ export const clients = {
     address:
       '{current, plural, =0 {No open sessions} one {# open session} other {# open sessions}} from this address{earlier, plural, =0 {.} other {, and # seen earlier.}}',
     ephemerals: '{count, plural, one {# ephemeral znode} other {# ephemeral znodes}}',
-    locks: '{count, plural, one {# lock or election} other {# locks and elections}}',
+    locks: '{count, plural, one {# lock znode} other {# lock znodes}}',
     watches: '{count, plural, one {# watched znode} other {# watched znodes}}',
   },
   page: {
@@ -57,6 +57,7 @@ export const clients = {
     allChanges: 'Show all changes',
     state: 'State',
     memberOrSeen: 'Member or last seen',
+    shownAll: '{total, number}',
     shown: '{shown, number} of {total, number}',
   },
   labels: {

@@ -40,7 +40,7 @@ export const locks = {
       'Nobody yet, because others hold this lock too ({count, plural, one {# is waiting} other {# are waiting}})',
     alive:
       'The holder may still be working, and ZooKeeper will not notify it. Stop it first, or two clients may work at the same time. This cannot be undone.',
-    dead: 'Its client is disconnected. ZooKeeper releases the lock automatically when the session expires, at most {time} after the last request. This cannot be undone.',
+    dead: 'Its client is not connected. ZooKeeper releases the lock automatically when the session expires, at most {time} after the last request. This cannot be undone.',
     noSession: 'No session',
     persists:
       'No session owns this znode, so ZooKeeper never deletes it. Make sure that no program relies on this lock. This cannot be undone.',
@@ -116,7 +116,7 @@ export const locks = {
   persists: 'No session',
   persistsHint:
     'This znode is persistent, so ZooKeeper never deletes it. The clients behind it wait until someone does.',
-  gone: 'Disconnected',
+  gone: 'Not connected',
   goneHint:
     'The client is not connected to any member that responded. It has stopped or is reconnecting. When the session expires, ZooKeeper deletes the znode.',
   silent: 'Silent for',

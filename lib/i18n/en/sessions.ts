@@ -7,7 +7,6 @@ export const sessions = {
     watches: 'Watches',
     labels: 'Labels',
   },
-  readAgo: 'loaded {ago}',
   search: 'Name, address, session id or member',
   count: '{shown, number} of {total, plural, one {# session} other {# sessions}}',
   countAll: '{total, plural, one {# session} other {# sessions}}',
@@ -43,8 +42,8 @@ export const sessions = {
     connectedFor: 'Connected for',
   },
   local: 'Local',
-  gone: 'Disconnected',
-  noHost: 'Disconnected',
+  gone: 'Not connected',
+  noHost: 'Not connected',
   detail: {
     title: 'Session {id}',
     close: 'Close details',

@@ -32,7 +32,7 @@ export const clients: Translation<typeof source> = {
   states: {
     connected: '已连接',
     silent: '无心跳',
-    disconnected: '已断开',
+    disconnected: '未连接',
     ended: '已结束',
     unknown: '不在列表中',
   },
@@ -46,7 +46,7 @@ export const clients: Translation<typeof source> = {
     address:
       '该地址{current, plural, =0 {当前没有会话} other {当前有 # 个会话}}{earlier, plural, =0 {。} other {，此前出现过 # 个。}}',
     ephemerals: '{count, plural, other {# 个临时 znode}}',
-    locks: '{count, plural, other {# 个锁或选举}}',
+    locks: '{count, plural, other {# 个锁 znode}}',
     watches: '{count, plural, other {监听 # 个 znode}}',
   },
   page: {
@@ -60,6 +60,7 @@ export const clients: Translation<typeof source> = {
     allChanges: '查看全部变更',
     state: '状态',
     memberOrSeen: '成员或最后出现时间',
+    shownAll: '{total, number} 个',
     shown: '显示 {shown, number} 个，共 {total, number} 个',
   },
   labels: {

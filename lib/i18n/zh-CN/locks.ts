@@ -41,7 +41,7 @@ export const locks: Translation<typeof source> = {
     others: '暂无，因为该锁还有其他持有者（{count, plural, other {# 个等待中}}）',
     alive:
       '持有者可能仍在工作，而 ZooKeeper 不会通知它。请先停止持有者，否则可能有两个客户端同时工作。此操作无法撤销。',
-    dead: '其客户端已断开。会话过期时（最后一次请求后最多 {time}），ZooKeeper 会自动释放该锁。此操作无法撤销。',
+    dead: '其客户端未连接。会话过期时（最后一次请求后最多 {time}），ZooKeeper 会自动释放该锁。此操作无法撤销。',
     noSession: '无会话',
     persists: '该 znode 不属于任何会话，ZooKeeper 不会自动删除它。请确认没有程序依赖该锁。此操作无法撤销。',
     gone: '该锁已被释放。',
@@ -109,7 +109,7 @@ export const locks: Translation<typeof source> = {
   longWaitHint: '客户端等待该锁的时间比平时长。',
   persists: '无会话',
   persistsHint: '这是持久 znode，ZooKeeper 不会自动删除它。排在其后的客户端会一直等待，直到有人删除它。',
-  gone: '已断开',
+  gone: '未连接',
   goneHint: '该客户端未连接到任何已响应的成员，可能已停止或正在重连。会话过期后，ZooKeeper 会删除该 znode。',
   silent: '无心跳',
   silentHint:

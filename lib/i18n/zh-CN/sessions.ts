@@ -10,7 +10,6 @@ export const sessions: Translation<typeof source> = {
     watches: '监听',
     labels: '标签',
   },
-  readAgo: '{ago}加载',
   search: '名称、地址、会话 ID 或成员',
   count: '显示 {shown, number} 个，共 {total, plural, other {# 个会话}}',
   countAll: '{total, plural, other {# 个会话}}',
@@ -46,8 +45,8 @@ export const sessions: Translation<typeof source> = {
     connectedFor: '连接时长',
   },
   local: '本地',
-  gone: '已断开',
-  noHost: '已断开',
+  gone: '未连接',
+  noHost: '未连接',
   detail: {
     title: '会话 {id}',
     close: '关闭详情',
