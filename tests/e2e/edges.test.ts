@@ -182,7 +182,7 @@ describe('what listens where a member should', () => {
         await go(page, pagePaths.sessions('away'));
         await page.getByText('Sessions could not be loaded').waitFor();
         await go(page, pagePaths.changes('away'));
-        await page.getByRole('main').getByText('No session with the cluster').waitFor();
+        await page.getByRole('main').getByText('Not connected to the cluster').waitFor();
         await go(page, pagePaths.metrics('away'));
         await page.getByText('The overview shows members that do not answer.').waitFor();
         await go(page, pagePaths.members('refusing'));
@@ -232,7 +232,7 @@ describe.each(memberKinds)('a tree on %s', (kind) => {
         await panel.getByText('no READ').waitFor();
         await panel.getByText('null', { exact: true }).first().waitFor();
         await go(page, pagePaths.tree(kind, '/odd/null'));
-        await page.getByText('This znode has no data (null)').waitFor();
+        await page.getByText('This znode has no value (null)').waitFor();
         await go(page, pagePaths.tree(kind, '/odd/closed'));
         // Apache 3.8.0 still tells everybody the Stat.
         if (kind === 'zoodeck') return page.getByText('The ACL does not allow this').first().waitFor();

@@ -75,7 +75,7 @@ async function isForEveryone(
 async function openCreate(page: Page, cluster: string): Promise<void> {
   await page.goto(pageUrl(console.url, cluster, 'tree', '/'));
   await page
-    .getByRole('button', { name: /^(Create child|创建子节点)$/ })
+    .getByRole('button', { name: /^(Create child|创建子 znode)$/ })
     .first()
     .click();
   await page
@@ -159,7 +159,7 @@ test('a quota is set after one sees what it changes, shown with what is used, un
   const { page, faults, close } = await openPage(browser);
   const dialog = page.getByRole('dialog');
   await openQuota(page, 'zoodeck', '/shop');
-  await dialog.getByText('ZooKeeper counts the usage once a quota exists.').waitFor();
+  await dialog.getByText('ZooKeeper starts counting usage once a quota exists.').waitFor();
   const save = dialog.getByRole('button', { name: 'Save quota' });
   expect(await save.isDisabled()).toBe(true);
   await dialog.getByLabel('Znodes, soft').fill('5');
@@ -186,7 +186,7 @@ test('a quota is set after one sees what it changes, shown with what is used, un
   await page.getByRole('button', { name: 'More actions' }).click();
   await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
   await dialog.getByLabel('To path').fill('/shop/stock');
-  await dialog.getByRole('button', { name: 'Plan', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Review changes', exact: true }).click();
   await dialog.getByText('The plan exceeds a hard quota:').waitFor();
   await dialog.getByText('7 B of 2 KiB used, 2 KiB more planned').waitFor();
 
@@ -284,12 +284,15 @@ test('a deletion tells its watches and clients when asked, and is told as over o
   await close();
 
   const phone = await openPage(browser, { viewport: { width: 390, height: 844 } });
-  await phone.page.goto(`${pageUrl(console.url, 'zoodeck', 'changes')}?view=jobs`);
-  const state = phone.page.getByRole('row').filter({ hasText: '/gone' }).getByText('done', { exact: true });
+  await phone.page.goto(pageUrl(console.url, 'zoodeck', 'jobs'));
+  const state = phone.page
+    .locator('[data-change]')
+    .filter({ hasText: '/gone' })
+    .getByText('Done', { exact: true });
   await state.waitFor();
   const box = (await state.boundingBox())!;
   expect(box.x + box.width).toBeLessThanOrEqual(390);
-  await phone.page.getByRole('button', { name: 'Deletion of a subtree: job on /gone' }).click();
+  await phone.page.getByRole('button', { name: 'Deleted subtree: /gone' }).click();
   await phone.page.getByText('2 znodes with 1 B of data were deleted.').waitFor();
   expect(await axeFaults(phone.page)).toEqual([]);
   expect(phone.faults).toEqual([]);

@@ -75,7 +75,7 @@ describe('over Apache’s server', () => {
         await page.getByText('Created /palette/made').waitFor();
         await page.getByRole('region', { name: '/palette/made' }).waitFor();
 
-        await page.getByText('The data of this znode is empty').waitFor();
+        await page.getByText('This value is empty').waitFor();
         await command(page, 'Edit value');
         await page
           .getByRole('textbox', { name: 'Value of /palette/made' })
@@ -135,12 +135,12 @@ describe('over Apache’s server', () => {
       );
       await page.getByRole('region', { name: '/palette-goes-copy' }).waitFor();
       for (const [label, address] of [
-        ['Watch changes', /\/changes\?path=%2Fpalette-goes-copy/],
+        ['Show changes', /\/changes\?path=%2Fpalette-goes-copy/],
         ['Search below', /\/tree\/search\?path=%2Fpalette-goes-copy/],
         ['Show watchers', /\/sessions\?view=watches&watched=%2Fpalette-goes-copy/],
-        ['Locks and elections', /\/locks\?path=%2Fpalette-goes-copy/],
+        ['Show locks', /\/locks\?path=%2Fpalette-goes-copy/],
         ['Changes', /\/changes/],
-        ['This console', /\/console/],
+        ['Console', /\/console/],
       ] as const) {
         await command(page, label);
         await page.waitForURL(address);
@@ -200,7 +200,7 @@ test('in Chinese it finds pages, actions and paths by their Chinese names', asyn
       expect(latin).toEqual([]);
       await page.keyboard.press('Escape');
       await dialog.waitFor({ state: 'detached' });
-      await choose('创建子', '创建子节点');
+      await choose('创建子', '创建子 znode');
       await page.getByRole('dialog').getByRole('textbox').and(page.locator(':focus')).waitFor();
       await page.keyboard.press('Escape');
       await choose('会话', '会话');
@@ -258,7 +258,7 @@ test('its list follows the arrow keys, round the end and back', async () => {
 
 test('what is refused says why, and Enter leaves it', async () => {
   await inPage(readOnlyCluster, '/', async (page) => {
-    await find(page, 'Create child', 'This cluster is set read-only in the console');
+    await find(page, 'Create child', 'This cluster is read-only in the console');
     await page.keyboard.press('Enter');
     await page.keyboard.press('Control+a');
     await page.keyboard.type('Copy path');

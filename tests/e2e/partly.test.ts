@@ -72,7 +72,7 @@ test('what roles do not grant says why, in its menu and on the way down', async 
   expect(await remove.innerText()).toContain('“delete”');
   await page.keyboard.press('Escape');
   await page.getByRole('navigation', { name: 'Path' }).getByRole('button', { name: 'app' }).click();
-  await page.getByText('You see only the way to what your roles grant').waitFor();
+  await page.getByText('You can see only part of this subtree').waitFor();
   expect(await page.getByRole('link', { name: 'My permissions' }).last().getAttribute('href')).toBe(
     '/account/rights',
   );
@@ -88,7 +88,7 @@ test('a path that is hidden looks like one that is not there', async () => {
   for (const name of ['xmark', 'other']) {
     const { page, close } = await openPageAs(browser, running, 'ann', { locale: 'zh-CN' }, [/status of 403/]);
     await page.goto(address(`/app/${name}`));
-    await page.getByText('您的角色不显示此路径').waitFor();
+    await page.getByText('您没有查看此路径的权限').waitFor();
     const pane = page.getByRole('region', { name: `/app/${name}`, exact: true });
     texts.push((await pane.innerText()).replaceAll(name, ''));
     await close();

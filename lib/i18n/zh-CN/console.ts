@@ -22,7 +22,7 @@ export const console = {
     cluster: '集群',
     session: '会话',
     sessions: '会话数',
-    watches: 'watch 数',
+    watches: '监听数',
     browsers: '浏览器',
     streams: '事件流',
     perSecond: '每秒请求',
@@ -48,7 +48,7 @@ export const console = {
     probe: '读取成员的自身状态',
     job: '计划、批量变更和导出',
     search: '对 znode 和锁的搜索，以及子树大小的统计',
-    holds: '按请求或为说明问题而读取的会话、watch 和锁队列',
+    holds: '按请求或为说明问题而读取的会话、监听和锁队列',
     command: '用户执行的四字命令',
   },
   facts: {
@@ -62,7 +62,7 @@ export const console = {
   },
   databases: { metrics: '指标数据库', changes: '变更历史' },
   limits: {
-    watches: 'watch 上限',
+    watches: '监听上限',
     streams: '事件流上限',
     requestsUnderWay: '同时进行的请求上限',
     liveReads: '实时事件的读取上限',
@@ -70,7 +70,7 @@ export const console = {
     jobWrites: '任务变更 znode 的上限',
     probe: '有人查看时探测成员的间隔',
     sample: '采样指标的间隔',
-    reading: '读取会话与 watch 的最短间隔',
+    reading: '读取会话与监听的最短间隔',
   },
   retention: {
     samples: '采样',

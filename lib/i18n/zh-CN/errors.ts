@@ -90,19 +90,19 @@ export const errors: Translation<typeof source> = {
   TURNED_OFF: { title: '此功能未开启', next: '请在控制台的配置中开启。' },
   NO_NODE: {
     title: '该 znode 不存在',
-    next: '它可能刚刚被删除。请前往父节点，或重新加载。',
+    next: '它可能刚刚被删除。请前往父 znode，或重新加载。',
   },
   NODE_EXISTS: {
     title: '该路径的 znode 已存在',
     next: '请换一个名称，或打开已有的 znode。',
   },
   NOT_EMPTY: {
-    title: '该 znode 有子节点',
-    next: '请先删除子节点，或删除整个子树。',
+    title: '该 znode 有子 znode',
+    next: '请先删除子 znode，或删除整个子树。',
   },
   NO_CHILDREN_FOR_EPHEMERALS: {
-    title: '临时节点不能有子节点',
-    next: '请在持久节点下创建。',
+    title: '临时 znode 不能有子 znode',
+    next: '请在持久 znode 下创建。',
   },
   VERSION_CONFLICT: {
     title: '该 znode 在此期间已被他人修改',
