@@ -51,7 +51,7 @@ function finder(cluster: ClusterSettings): (id: number) => Found | null {
 }
 
 const aclLines = ({ acl }: NodeImage): string[] =>
-  (acl ?? []).map(({ scheme, id, permissions }) => `${scheme}:${id}:${permissionLetters(permissions)}`);
+  (acl ?? []).map(({ scheme, id, permissions }) => `${permissionLetters(permissions)} ${scheme}:${id}`);
 
 /** Shows the first removed and the first added entry. */
 function aclPreview(before: NodeImage, after: NodeImage): Preview {
@@ -62,7 +62,7 @@ function aclPreview(before: NodeImage, after: NodeImage): Preview {
   // Entries whose digests are hidden look equal, although they may differ.
   if (more < 0) return before.aclHash === null ? { omitted: 'noAuth' } : { omitted: 'same' };
   const [from, to] = [removed, added].map(([line]) =>
-    line === undefined ? undefined : Buffer.from(line.replace(/^(digest:[^:]*):[^:]*/, '$1')),
+    line === undefined ? undefined : Buffer.from(line.replace(/^(\S+ digest:[^:]*):.*/, '$1')),
   );
   return { ...valuePreview(from, to), ...(more > 0 && { more }) };
 }

@@ -79,7 +79,7 @@ beforeAll(async () => {
 
 test('a preview has the changed field or ACL entry, and no large value', async () => {
   expect(await previewOf('/orders/db', ann)).toEqual({ field: 'pool', before: '5', after: '20' });
-  expect(await previewOf('/acl')).toEqual({ after: 'digest:alice:r' });
+  expect(await previewOf('/acl')).toEqual({ after: '--r-- digest:alice' });
   expect(await previewOf('/orders/large')).toEqual({ omitted: 'tooLarge' });
   const write = (text: string, version: number) =>
     callRoute(data.PUT, 'PUT', 'main', { body: { path: '/own', data: base64(text), version }, headers: sam });
