@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { sources } from '../support/sources';
+
+// The pages have one form for each thing, and one word for each concept.
+
+const pages = sources(/^(app|components)\/.*\.tsx?$/);
+const filesWith = (pattern: RegExp, allowed: RegExp): string[] =>
+  pages.filter(({ file, text }) => !allowed.test(file) && pattern.test(text)).map(({ file }) => file);
+
+test('links have one style', () => {
+  expect(filesWith(/["' ](hover:)?underline["' ]/, /terms\/term\.tsx|reader\/line\.tsx/)).toEqual([]);
+});
+
+test('times have one format', () => {
+  expect(filesWith(/<time\b/, /^components\/ui\/time\.tsx$/)).toEqual([]);
+});
+
+test('Chinese has one word for each concept', () => {
+  // The palette's keywords in frame.ts are synonyms on purpose. The glossary defines a znode as a node.
+  const texts = sources(/^lib\/i18n\/(terms\/)?zh-CN\/(?!frame\.ts).*\.ts$/);
+  const synonyms = /(?<!树中的一个|Kubernetes )节点|监视|领导者|跟随者|观察者|遮盖|显示详情|你/g;
+  const found = texts.flatMap(({ file, text }) =>
+    (text.match(synonyms) ?? []).map((word) => `${file}: ${word}`),
+  );
+  expect(found).toEqual([]);
+});
