@@ -1,7 +1,7 @@
 'use client';
 
 import { Maximize2 } from 'lucide-react';
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { IconButton } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
@@ -31,6 +31,7 @@ export function ChartPanel(props: ChartPanelProps) {
   const { id, title, note, actions, controls, view } = props;
   const t = useTranslations('metrics');
   const { state } = view;
+  const large = useRef<HTMLDivElement>(null);
   return (
     <section className="flex min-w-0 flex-col rounded-base border border-line bg-surface">
       <header className="flex items-start pt-1 pr-1 pl-3">
@@ -59,15 +60,16 @@ export function ChartPanel(props: ChartPanelProps) {
         onOpenChange={() => state.enlarge(null)}
         title={<VisibleText text={title} />}
         description={note}
+        initialFocus={large}
       >
         <div className="flex flex-wrap items-center gap-2">
           {controls}
-          <span className="ml-auto">
+          <span className="ml-auto flex items-center justify-end gap-2 max-sm:w-full">
             <ValuesTime view={view} />
+            <ZoomControls state={state} range={view.range} />
           </span>
-          <ZoomControls state={state} range={view.range} />
         </div>
-        <div className="relative my-2 h-[42vh] min-h-44">
+        <div ref={large} tabIndex={-1} className="relative my-2 h-[42vh] min-h-44 outline-none">
           <PanelPlot {...props} isLarge />
         </div>
         <LegendTable {...props} />
