@@ -103,7 +103,7 @@ export type ComparisonView = z.infer<typeof comparisonView>;
 
 export const differencePart = z.enum(['value', 'acl', 'kind']);
 /** The first field that differs, or an excerpt of the whole values. A side that lacks the field or the znode is null. */
-export const differencePreview = z.object({
+const differencePreview = z.object({
   field: z.string().nullable(),
   left: z.string().nullable(),
   right: z.string().nullable(),

@@ -192,7 +192,7 @@ export const approvalView = z.object({
 export type ApprovalView = z.infer<typeof approvalView>;
 
 /** The changes that a job undoes. `session`, `client` and `address` need the `clients` permission. */
-export const undoScope = z.object({
+const undoScope = z.object({
   /** The history entry of the undone job or single change. */
   entry: z.object({ id: z.int(), kind: z.enum(changeKinds), at: epochMs }).optional(),
   /** The filter of the request. */

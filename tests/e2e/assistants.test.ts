@@ -94,13 +94,14 @@ test('a person opens the address of a proposal and runs it', async () => {
   const { page, faults } = await openPageAs(browser, running, 'ann');
   await page.goto(data.url);
   const plan = page.getByRole('dialog');
-  await plan.getByText('An assistant proposed this as bot').getByText('<b>as asked</b>').waitFor();
-  await plan.getByText('The same as a command').click();
+  await plan.getByText('An assistant proposed this as bot').waitFor();
+  await plan.getByText('<b>as asked</b>').waitFor();
+  await plan.getByText('Show zkCli command').click();
   await plan.getByText('set -v 0 /billing new', { exact: true }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const value = async () => (await clients[0]!.getData('/billing')).value.data?.toString();
   expect(await value()).toBe('old');
-  await plan.getByRole('button', { name: 'Make 1 change' }).click();
+  await plan.getByRole('button', { name: 'Save', exact: true }).click();
   await expect.poll(value).toBe('new');
   expect(faults).toEqual([]);
 });

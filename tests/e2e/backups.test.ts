@@ -147,7 +147,8 @@ test('the overview says that a backup failed, and no longer once there is one', 
   await panel.getByRole('button', { name: 'Back up now' }).click();
   await panel.getByText(`The folder ${folder} does not exist; create it, or mount its disk.`).waitFor();
   await page.goto(pageUrl(stage.console.url, 'prod', 'overview'));
-  await page.getByText('The backup nightly failed').waitFor();
+  await page.getByRole('button', { name: 'The backup nightly failed' }).click();
+  await page.getByRole('link', { name: 'Open backups' }).waitFor();
   expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const problemFigureIs = async (figure: 0 | 1): Promise<boolean> => {
     const metrics = await (await fetch(`${stage.console.url}/api/metrics`)).text();
