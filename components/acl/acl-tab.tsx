@@ -49,6 +49,7 @@ function AclEditor({
 }: AclTabProps & { readonly acl: readonly AclEntry[] }) {
   const t = useTranslations('acl');
   const toast = useToast();
+  const announce = useSubmittedToast();
   const [edited, setEdited] = useState<{ readonly base: Base; readonly entries: readonly AclEntry[] } | null>(
     null,
   );
@@ -60,12 +61,11 @@ function AclEditor({
   const system = node.stat.aversion < 0;
   const locked = system ? t('system') : readOnly;
   const faults = aclEntryErrors(entries);
-  const save = useSaveAcl(cluster, node.path, () => {
+  const save = useSaveAcl(cluster, node.path, (mode) => {
     setEdited(null);
-    if (save.submission.mode !== 'direct') announce(node.path);
+    if (mode !== 'direct') announce(mode, node.path);
     else toast({ tone: 'good', title: t('save.saved'), detail: node.path });
   });
-  const announce = useSubmittedToast(save.submission);
   const isComplete = entries.length > 0 && faults.every((fault) => fault === null);
   const change = (next: readonly AclEntry[]): void => setEdited({ base, entries: next });
   const isStale = dirty && node.stat.aversion !== base.aversion;

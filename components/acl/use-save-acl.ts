@@ -34,7 +34,11 @@ export interface SaveAcl {
 }
 
 /** Tracks an ACL save from the review to success, an error, a lockout warning or a version conflict. */
-export function useSaveAcl(cluster: ClusterView, path: string, onSaved: () => void): SaveAcl {
+export function useSaveAcl(
+  cluster: ClusterView,
+  path: string,
+  onSaved: (mode: Submission['mode']) => void,
+): SaveAcl {
   const [step, setStep] = useState<AclStep>({ kind: 'idle' });
   const submission = useSubmission(cluster, [path]);
   const setAcl = useSetAcl(cluster.id);
@@ -51,7 +55,7 @@ export function useSaveAcl(cluster: ClusterView, path: string, onSaved: () => vo
     const finish = (): void => {
       setStep({ kind: 'idle' });
       submission.reset();
-      onSaved();
+      onSaved(submission.mode);
     };
     try {
       const change = { path, acl: [...entries], aversion };

@@ -24,7 +24,7 @@ import type { StatView } from '@/lib/api/common';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { nameHas } from '@/lib/base/readable-names';
 import { joinPath } from '@/lib/protocol/path';
-import { useChildren } from '@/lib/queries/children';
+import { useChildren, type ChildList } from '@/lib/queries/children';
 import { useLingeringLists } from '@/lib/queries/deleted-children';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useRowStats } from '@/lib/queries/live';
@@ -52,24 +52,13 @@ export interface ChildrenTabProps {
 export function ChildrenTab(props: ChildrenTabProps) {
   const { cluster, path, stat, filter } = props;
   const t = useTranslations('node.children');
-  const { locale, zone } = useDisplay();
-  const clock = clockOf(zone);
+  const { locale } = useDisplay();
   const client = useQueryClient();
   const { data, error, refetch } = useChildren(client, cluster, path, '');
   const sizes = useSizes(cluster, path);
   const measured = sizes.view?.state === 'done' ? sizes.view.children : null;
   const needle = useDeferredValue(filter.trim().toLowerCase());
-  const complete = useMemo(
-    () => new Map(data !== undefined && data.names.length === data.total ? [[path, data.names]] : []),
-    [data, path],
-  );
-  const lingering = useLingeringLists(usePointInTime()?.at, complete).get(path);
-  const listed = (lingering ?? data)?.names;
-  const names = useMemo(
-    () => (listed ?? []).filter((name) => needle === '' || nameHas(name, needle, clock)),
-    [listed, needle, clock],
-  );
-  const deleted = [...(lingering?.deleted.keys() ?? [])].filter((name) => names.includes(name));
+  const { names, deleted } = useShownNames(path, data, needle);
   if (data === undefined && error !== null) {
     return <ErrorState error={error} subject={path} onRetry={() => void refetch()} />;
   }
@@ -117,6 +106,25 @@ export function ChildrenTab(props: ChildrenTabProps) {
       )}
     </div>
   );
+}
+
+/** Returns the names that match the filter, and those among them that were just deleted. */
+function useShownNames(path: string, list: ChildList | undefined, needle: string) {
+  const { zone } = useDisplay();
+  const complete = useMemo(
+    () => new Map(list !== undefined && list.names.length === list.total ? [[path, list.names]] : []),
+    [list, path],
+  );
+  const lists = useLingeringLists(usePointInTime()?.at, complete);
+  return useMemo(() => {
+    const lingering = lists.get(path);
+    const clock = clockOf(zone);
+    const matches = (name: string): boolean => needle === '' || nameHas(name, needle, clock);
+    return {
+      names: (lingering ?? list)?.names.filter(matches) ?? [],
+      deleted: [...(lingering?.deleted.keys() ?? [])].filter(matches),
+    };
+  }, [lists, list, path, needle, zone]);
 }
 
 function CreateButton({ onCreate }: { readonly onCreate: () => void }) {

@@ -18,9 +18,7 @@ import { useLiveNode } from '@/lib/queries/live';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { useReadersBaseline } from '@/lib/queries/readers';
 import { isAncestorOnlyError, useNode } from '@/lib/queries/znodes';
-import { ChangedBanner, UnsavedBar } from './edit-bars';
 import { NodeActions } from './node-actions';
-import { PastNote } from './past-note';
 import { PathBar } from './path-bar';
 import { ProvenanceLine } from './provenance-line';
 import { useBookmark, type BookmarkState } from './use-bookmark';
@@ -47,6 +45,11 @@ const NodeSummary = dynamic(() => import('./node-status').then((module) => modul
 const NodeNotices = dynamic(() => import('./node-status').then((module) => module.NodeNotices), {
   ssr: false,
 });
+const PastNote = dynamic(() => import('./past-note').then((module) => module.PastNote), { ssr: false });
+const ChangedBanner = dynamic(() => import('./edit-bars').then((module) => module.ChangedBanner), {
+  ssr: false,
+});
+const UnsavedBar = dynamic(() => import('./edit-bars').then((module) => module.UnsavedBar), { ssr: false });
 const SaveFlow = dynamic(() => import('./save/save-flow').then((module) => module.SaveFlow), { ssr: false });
 
 export const nodeTabs = ['value', 'stat', 'acl', 'children', 'history'] as const;
@@ -126,7 +129,7 @@ export function NodePane(props: NodePaneProps) {
         {hasStatus && <NodeSummary {...status} />}
       </PaneHeader>
       {hasStatus && <NodeNotices {...status} />}
-      {node !== undefined && !gone && <PastNote node={node} />}
+      {present?.certainty !== undefined && <PastNote node={present} />}
       {node !== undefined && !gone && node.stat.ephemeralOwner !== '0x0' && props.owner(node)}
       {node !== undefined && !gone && (
         <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
@@ -244,7 +247,7 @@ function NodeTabs(props: NodeTabsProps) {
   const review = (): void => setReviewAt(node.path);
   return (
     <>
-      <ChangedBanner value={value} node={node} onCompare={review} />
+      {value.dirty && <ChangedBanner value={value} node={node} onCompare={review} />}
       <Tabs<NodeTab>
         label={t('label')}
         value={tab}

@@ -1,6 +1,7 @@
 'use client';
 
 import { ChevronsDownUp, RotateCw } from 'lucide-react';
+import dynamic from 'next/dynamic';
 import type { ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
@@ -8,14 +9,14 @@ import { IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
-import { MarksBar } from './marks-bar';
-
 import { useLensNames } from '@/lib/queries/lenses';
 import { TreeView } from './tree-view';
 import type { Expansion } from './use-expanded';
 import { useMarks } from './use-marks';
 import { useTree } from './use-tree';
 import type { TreeMenuActions } from './row-menu';
+
+const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
 
 export interface TreePaneProps {
   readonly cluster: string;

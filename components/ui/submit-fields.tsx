@@ -60,9 +60,9 @@ export function SubmitButton({ submission, danger, disabled, children, ...rest }
 }
 
 /** Returns a function that reports a submitted change of a path. */
-export function useSubmittedToast({ mode }: SubmitState): (path: string) => void {
+export function useSubmittedToast(): (mode: SubmitState['mode'], path: string) => void {
   const t = useTranslations('node.approval.submitted');
   const toast = useToast();
-  return (path) =>
+  return (mode, path) =>
     toast({ tone: 'good', title: t(mode === 'emergency' ? 'emergency' : 'request'), detail: path });
 }

@@ -38,11 +38,8 @@ describe('over our server', () => {
     expect(await writer().exists('/lacks/x/y/leaf')).toBe(true);
 
     await page.goto(pageUrl(scene.console.url, kind, 'changes'));
-    await page
-      .getByRole('row', { name: /Creation with parents/ })
-      .first()
-      .click();
-    await page.getByRole('button', { name: /Undo the whole job/ }).click();
+    await page.getByRole('row').filter({ hasText: 'Created path' }).getByText('/lacks/x/y/leaf').click();
+    await page.getByRole('button', { name: 'Undo job…' }).click();
     await page.getByRole('button', { name: 'Undo 3 changes' }).click();
     await until('undone', async () => ((await writer().exists('/lacks/x')) ? undefined : true));
     expect(await writer().exists('/lacks')).toBe(true);

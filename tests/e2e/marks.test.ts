@@ -118,7 +118,7 @@ describe('over Apache’s server', () => {
         expect(paths).toEqual(['/ea', '/eb']);
 
         await bar(page, 2).getByRole('button', { name: 'Copy or move…' }).click();
-        await page.getByLabel('Below path').fill('/acted-target');
+        await page.getByLabel('Parent path').fill('/acted-target');
         await page.keyboard.press('Enter');
         await page.getByRole('button', { name: 'Copy 2 znodes' }).click();
         await until('copied', async () => ((await writer().exists('/acted-target/eb')) ? true : undefined));

@@ -103,7 +103,7 @@ test('one too many is refused with the reason, and the list says that it is full
   }, bookmarksMax);
   await openZnode(page, 'zoodeck', '/too-many');
   await page.getByRole('button', { name: 'Bookmark this znode' }).click();
-  await page.getByText('The limit is 200 bookmarks').first().waitFor();
+  await page.getByText('You can have at most 200 bookmarks').first().waitFor();
   await page.getByRole('button', { name: 'Bookmarks and recent paths' }).click();
   await places(page).getByText('All 200 bookmarks are used').waitFor();
   await places(page).getByRole('button', { name: 'Remove the bookmark /n7', exact: true }).click();

@@ -109,11 +109,11 @@ test('a request for an outdated value shows the conflict, and an emergency needs
   await replaceValue(page, '/live/value', 'mine');
   await button('Review and save').click();
   await button('Request approval').waitFor();
-  await client.setData('/live/value', Buffer.from('by another'), -1);
+  await client.setData('/live/value', Buffer.from('their text'), -1);
   await button('Request approval').click();
   await page
     .getByRole('dialog', { name: 'Someone else saved a new version' })
-    .getByText('another')
+    .getByText('their text')
     .first()
     .waitFor();
   await page.getByRole('switch', { name: 'Emergency' }).click();

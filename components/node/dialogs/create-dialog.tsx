@@ -147,11 +147,11 @@ function useCreate({ cluster, onClose, onCreated }: CreateDialogProps, paths: re
   const t = useTranslations('node.create');
   const toast = useToast();
   const submission = useSubmission(cluster, paths);
-  const announce = useSubmittedToast(submission);
+  const announce = useSubmittedToast();
   const direct = useCreateNode(cluster.id);
   const finish = (path: string): void => {
     onClose();
-    if (submission.mode === 'request') return announce(path);
+    if (submission.mode === 'request') return announce('request', path);
     toast({ tone: 'good', title: t('created', { path }) });
     onCreated(path);
   };

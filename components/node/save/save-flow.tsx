@@ -8,6 +8,7 @@ import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { NodeResponse } from '@/lib/api/znodes';
+import type { Submission } from '@/lib/queries/submission';
 import { useCreateNode } from '@/lib/queries/znodes';
 import { toBase64 } from '@/lib/data/values/bytes';
 import type { Draft } from '../value/draft';
@@ -31,6 +32,12 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
   const t = useTranslations('node.save');
   const toast = useToast();
   const create = useCreateNode(cluster.id);
+  const announce = useSubmittedToast();
+  // The request now holds the new value. A draft that stayed would conflict with it once it is approved.
+  const submitted = (mode: Submission['mode']): void => {
+    announce(mode, draft.path);
+    value.discard();
+  };
   const save = useSave(
     cluster,
     draft,
@@ -42,14 +49,8 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
       });
       value.markSaved(stored, answer.stat);
     },
-    () => submitted(),
+    submitted,
   );
-  const announce = useSubmittedToast(save.submission);
-  // The request now holds the new value. A draft that stayed would conflict with it once it is approved.
-  const submitted = (): void => {
-    announce(draft.path);
-    value.discard();
-  };
   useEffect(() => {
     if (!asked) return;
     onHandled();
@@ -67,7 +68,7 @@ export function SaveFlow({ cluster, node, draft, value, asked, onHandled }: Save
     const wanted = { path: draft.path, data: stored === null ? null : toBase64(stored), acl: node.acl };
     save.close();
     try {
-      if (mode !== 'direct') return await submit({ op: 'create', ...wanted }).then(submitted);
+      if (mode !== 'direct') return await submit({ op: 'create', ...wanted }).then(() => submitted(mode));
       await create.mutateAsync({ ...wanted, mode: 'persistent', reason });
       value.discard();
     } catch (error) {

@@ -37,7 +37,7 @@ export function useSave(
   draft: Draft,
   onSaved: (answer: Saved, stored: Uint8Array | null) => void,
   /** Called instead of `onSaved` if the change needs approval. */
-  onSubmitted: () => void,
+  onSubmitted: (mode: Submission['mode']) => void,
 ): Save {
   const [step, setStep] = useState<SaveStep>({ kind: 'idle' });
   const submission = useSubmission(cluster, [draft.path]);
@@ -59,7 +59,7 @@ export function useSave(
     const finish = (answer: Saved | null): void => {
       setStep({ kind: 'idle' });
       submission.reset();
-      if (answer === null) onSubmitted();
+      if (answer === null) onSubmitted(submission.mode);
       else onSaved(answer, stored);
     };
     try {

@@ -10,7 +10,6 @@ import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
 import { useRefusal } from '@/components/node/use-refusal';
 import { useLeaveGuard, type LeaveGuard } from '@/components/node/use-leave-guard';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
-import { PointInTimeBar, PointInTimeButton } from '@/components/tree/point-in-time-bar';
 import { TreePane } from '@/components/tree/tree-pane';
 
 import { useExpanded } from '@/components/tree/use-expanded';
@@ -61,6 +60,14 @@ const HistoryTab = dynamic(
 const OwnerPanel = dynamic(
   () => import('@/components/sessions/owner-panel').then((module) => module.OwnerPanel),
   { ssr: false, loading: () => <Skeleton className="mx-3 my-2 h-6" /> },
+);
+const PointInTimeBar = dynamic(
+  () => import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeBar),
+  { ssr: false },
+);
+const PointInTimeButton = dynamic(
+  () => import('@/components/tree/point-in-time-bar').then((module) => module.PointInTimeButton),
+  { ssr: false },
 );
 const CreateDialog = dynamic(
   () => import('@/components/node/dialogs/create-dialog').then((module) => module.CreateDialog),
