@@ -40,8 +40,12 @@ function linesOf(groups: readonly ChangeGroup[], expanded: ReadonlySet<string>):
 }
 
 const steps: Readonly<Record<string, number>> = {
-  ...{ ArrowDown: 1, ArrowUp: -1, PageDown: 15, PageUp: -15 },
-  ...{ Home: -Infinity, End: Infinity },
+  ArrowDown: 1,
+  ArrowUp: -1,
+  PageDown: 15,
+  PageUp: -15,
+  Home: -Infinity,
+  End: Infinity,
 };
 
 /**

@@ -49,9 +49,9 @@ const pathOf = (item: ChangeItem): string =>
 export const isGap = (item: ChangeItem): boolean =>
   item.kind === 'gap' || (item.kind === 'made' && item.change.kind === 'gap');
 
-/** Replaces a sequence number, and the random prefix that Curator puts before it. */
+/** Replaces a sequence number, and the random id that recipes put before it. */
 const patternOf = (path: string): string =>
-  /\d{10}$/.test(path) ? `${path.slice(0, -10).replace(/_c_[0-9a-f-]{36}-(?=[^/]*$)/, '*')}*` : path;
+  /\d{10}$/.test(path) ? `${path.slice(0, -10).replace(/(_c_)?[0-9a-f-]{36}-(?=[^/]*$)/, '*')}*` : path;
 
 type Run = [ChangeItem, ...ChangeItem[]];
 

@@ -84,7 +84,7 @@ export const changes = {
   footer: {
     count: '{count, plural, one {# change} other {# changes}}',
     newest: '{count, plural, one {# change} other {# changes}} loaded',
-    since: 'Recorded since <time></time>',
+    since: 'History since <time></time>',
     held: 'Scroll to the top for new changes',
     evicted: '{count, plural, one {# older live change} other {# older live changes}} dropped',
     dropped: 'Older entries may have been deleted to free space.',

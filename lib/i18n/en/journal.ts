@@ -72,7 +72,7 @@ export const journal = {
       subtree:
         'The client deleted this znode and its descendants. Undo recreates them, after you review the plan.',
     },
-    checked: 'It is refused if the znode changes first.',
+    checked: 'It fails if someone changes the znode first.',
     needsApproval: 'This change needs approval.',
     blocked: 'This change cannot be undone.',
     does: {

@@ -86,7 +86,7 @@ export const changes: Translation<typeof source> = {
   footer: {
     count: '共 {count, plural, other {#}} 项变更',
     newest: '已加载 {count, plural, other {#}} 项变更',
-    since: '记录始于 <time></time>',
+    since: '历史始于 <time></time>',
     held: '滚动到顶部以查看新变更',
     evicted: '已丢弃 {count, plural, other {#}} 项较早的实时变更',
     dropped: '较早的记录可能已被删除以释放空间。',
