@@ -45,6 +45,7 @@ export function ClientBody({ cluster, client, changes }: ClientBodyProps) {
         <div className="flex min-w-0 flex-col gap-3">
           {session === null && client.total > 0 && <ClientSessions cluster={cluster} client={client} />}
           {client.locksTotal > 0 && <ClientLocks cluster={cluster} client={client} />}
+          <PathPanel cluster={cluster} title={words('ephemerals')} paths={client.ephemerals} />
           <Panel
             flush
             title={t('changes')}
@@ -56,7 +57,6 @@ export function ClientBody({ cluster, client, changes }: ClientBodyProps) {
           >
             {changes(key)}
           </Panel>
-          <PathPanel cluster={cluster} title={words('ephemerals')} paths={client.ephemerals} />
           <PathPanel cluster={cluster} title={words('watches')} paths={client.watches} />
         </div>
         <div className="flex min-w-0 flex-col gap-3">

@@ -102,6 +102,7 @@ test('names a session by its application and its user, without a request to the 
   const requests = () =>
     meter()
       .requestsOf('a')
+      .filter(({ purpose }) => purpose !== 'probe')
       .map(({ total }) => total);
   const before = requests();
   expect(await namesOf('vera', { session: ids.broker }, { session: '0x7' }, { session: '0x99' })).toEqual([
