@@ -127,12 +127,6 @@ export type ProblemKind = keyof typeof kinds;
 export const problemKinds: Readonly<Record<ProblemKind, KindDefinition>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
-const applicationPages: readonly Page[] = ['systems', 'checks', 'compare'];
-
-/** Whether a problem is about the data of applications, and says nothing about ZooKeeper's own health. */
-export const isApplicationProblem = ({ kind }: { readonly kind: ProblemKind }): boolean =>
-  applicationPages.includes(problemKinds[kind].page);
-
 /** Distinguishes problems of the same kind: by their check, or else by their member. */
 export const subjectOf = (problem: {
   readonly member: string | null;

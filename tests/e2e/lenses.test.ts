@@ -98,8 +98,8 @@ test('the tree shows a broker’s address, and its deletion names the consequenc
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Broker 1 is running.').waitFor();
     await dialog.getByText('kafka-server-stop.sh').waitFor();
-    // The diff loads on demand, and axe must see its colours.
-    await dialog.locator('.cm-changedText').first().waitFor();
+    // The value loads on demand, and axe must see its colours.
+    await dialog.locator('.cm-line').first().waitFor();
   }));
 
 test('a scan finds an application that was just installed', () =>

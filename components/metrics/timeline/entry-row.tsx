@@ -91,7 +91,6 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
     .join(' · ');
   const hasValues =
     kind === 'change' && entry.change.outcome === 'done' && ['set', 'acl'].includes(entry.change.kind);
-  const isClientKnown = kind === 'deletion' && entry.deletion.session !== null;
   return (
     <>
       <div
@@ -121,18 +120,7 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
               </span>
             )
           }
-          who={
-            isClientKnown ? (
-              <ClientName
-                cluster={cluster}
-                session={entry.deletion.session}
-                address={entry.deletion.client}
-                user={entry.deletion.user}
-              />
-            ) : (
-              who && <VisibleText text={who} />
-            )
-          }
+          who={<Author cluster={cluster} entry={entry} name={who} />}
           status={
             <span className="flex justify-end *:focus-visible:-outline-offset-2">
               {kind === 'note' && (
@@ -174,6 +162,18 @@ function EntryRow({ entry, ...list }: EntryRowsProps & { readonly entry: Timelin
 /** Each step has a row as a change, so the start that a probe noticed would repeat it. */
 const partsOf = (restart: string, parts: readonly TimelineEntry[]): TimelineEntry[] =>
   parts.filter((part) => part.partOf === restart && !(part.kind === 'member' && part.what === 'restarted'));
+
+function Author(props: {
+  readonly cluster: string;
+  readonly entry: TimelineEntry;
+  readonly name: string | null;
+}) {
+  const { cluster, entry, name } = props;
+  if (entry.kind !== 'deletion' || entry.deletion.session === null)
+    return name && <VisibleText text={name} />;
+  const { session, client, user } = entry.deletion;
+  return <ClientName cluster={cluster} session={session} address={client} user={user} />;
+}
 
 function ValueChange({ cluster, id }: { readonly cluster: string; readonly id: number }) {
   const { field, before, after, more } = useChangePreview(cluster, id) ?? {};

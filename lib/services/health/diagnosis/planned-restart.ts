@@ -29,7 +29,7 @@ interface PlannedStep {
 }
 
 /** Returns the member that a running plan restarts, while it is within its allowed time. */
-export function memberWithinTime(plan: Plan, rows: readonly MemberRow[], now: number): string | null {
+function memberWithinTime(plan: Plan, rows: readonly MemberRow[], now: number): string | null {
   const step = plan.state === 'running' ? openStep(plan) : undefined;
   if (step === undefined) return null;
   const { member, attempt } = step;
