@@ -64,7 +64,7 @@ export function ProblemRow({ tone, title, since, kind, isOpen, onToggle, childre
         />
       </button>
       {isOpen && (
-        <div className="flex flex-col items-start gap-1.5 pt-0.5 pr-3 pb-3 pl-9.5 wrap-anywhere">
+        <div className="flex flex-col items-start gap-1.5 pt-1.5 pr-3 pb-3 pl-9.5 wrap-anywhere">
           {children}
         </div>
       )}

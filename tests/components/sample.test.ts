@@ -19,14 +19,12 @@ test('the lock has a holder and a queue, or nobody', () => {
     'worker-2 has the lock. Waiting: worker-1, worker-3.',
   );
   expect(describeSampleActivity('worker', busy, zhCN)).toBe('worker-2 持有锁。等待中：worker-1、worker-3。');
-  expect(describeSampleActivity('worker', actors('worker', 'rests'), en)).toBe(
-    'Nobody has the lock at this moment.',
-  );
+  expect(describeSampleActivity('worker', actors('worker', 'rests'), en)).toBe('The lock is free.');
 });
 
 test('a client that crashed is named', () => {
   const now = describeSampleActivity('candidate', actors('candidate', 'crashed', 'leads'), en);
-  expect(now).toBe('candidate-2 leads. candidate-1 crashed and will be back soon.');
+  expect(now).toBe('candidate-2 is the leader. candidate-1 crashed and will be back soon.');
 });
 
 test('subscribers are told apart while a change is on its way', () => {

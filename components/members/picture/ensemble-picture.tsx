@@ -112,7 +112,7 @@ function Drawing({ cluster, overview, newest }: EnsemblePictureProps & { readonl
                   'tnum absolute top-0 left-0 rounded-full px-1.5 text-xs whitespace-nowrap',
                   lag.isBehind
                     ? 'z-10 bg-warn-soft font-medium text-warn-text ring-1 ring-warn'
-                    : 'bg-surface text-ink-3',
+                    : cx('bg-surface text-ink-3', around.length > 2 && '@max-[460px]:hidden'),
                 )}
               >
                 {lag.short}
