@@ -72,9 +72,8 @@ function RequestNotice({ job }: { readonly job: JobView }) {
         </Link>
       }
     >
-      {t('requested', {
+      {t(`requested.${ops.length === 1 ? ops[0]! : 'other'}`, {
         name: asked.name ?? t('someone'),
-        op: ops.length === 1 ? ops[0]! : 'other',
         count: job.items,
       })}
       {' · '}

@@ -129,11 +129,7 @@ export function NodePane(props: NodePaneProps) {
         {hasStatus && <NodeSummary {...status} />}
       </PaneHeader>
       {hasStatus && <NodeNotices {...status} />}
-      {present?.certainty !== undefined && <PastNote node={present} />}
-      {node !== undefined && !gone && node.stat.ephemeralOwner !== '0x0' && props.owner(node)}
-      {node !== undefined && !gone && (
-        <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
-      )}
+      {present !== undefined && <NodeNotes node={present} owner={props.owner} />}
       {gone && (
         <GoneState
           key={path}
@@ -194,6 +190,16 @@ function PaneHeader({ path, actions, bookmark, watchButton, onBack, onGo, childr
       </div>
       <div className="flex min-h-5 flex-wrap items-center gap-x-2 gap-y-1 text-xs text-ink-2">{children}</div>
     </header>
+  );
+}
+
+function NodeNotes({ node, owner }: { readonly node: NodeResponse } & Pick<NodePaneProps, 'owner'>) {
+  return (
+    <>
+      {node.certainty !== undefined && <PastNote node={node} />}
+      {node.stat.ephemeralOwner !== '0x0' && owner(node)}
+      <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
+    </>
   );
 }
 

@@ -49,13 +49,8 @@ export function QuotaDialog(props: QuotaDialogProps) {
   );
 }
 
-function QuotaEditor({
-  cluster,
-  path,
-  quota,
-  refused,
-  onClose,
-}: QuotaDialogProps & { readonly quota: QuotaResponse }) {
+function QuotaEditor(props: QuotaDialogProps & { readonly quota: QuotaResponse }) {
+  const { cluster, path, quota, refused, onClose } = props;
   const t = useTranslations('quota');
   const common = useTranslations('common');
   const toast = useToast();
@@ -79,6 +74,10 @@ function QuotaEditor({
         onSettled: () => setDeleting(false),
       },
     );
+  const submit = (event: FormEvent): void => {
+    event.preventDefault();
+    if (ready) send(plan.limits);
+  };
   return (
     <>
       <Dialog
@@ -112,14 +111,7 @@ function QuotaEditor({
           </>
         }
       >
-        <form
-          id="quota"
-          className="flex flex-col gap-4"
-          onSubmit={(event: FormEvent) => {
-            event.preventDefault();
-            if (ready) send(plan.limits);
-          }}
-        >
+        <form id="quota" className="flex flex-col gap-4" onSubmit={submit}>
           <QuotaUsageFacts quota={quota} />
           <OtherQuotas quota={quota} />
           {refused !== null && <p className="text-sm text-ink-2">{refused}</p>}

@@ -107,7 +107,7 @@ test('one too many is refused with the reason, and the list says that it is full
   await page.getByRole('button', { name: 'Bookmarks and recent paths' }).click();
   await places(page).getByText('All 200 bookmarks are used').waitFor();
   await places(page).getByRole('button', { name: 'Remove the bookmark /n7', exact: true }).click();
-  await places(page).getByText('199 of at most 200').waitFor();
+  await places(page).getByText('199 of 200').waitFor();
   await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Bookmark this znode' }).click();
   await page.getByRole('button', { name: 'Remove the bookmark', exact: true }).waitFor();

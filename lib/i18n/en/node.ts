@@ -69,8 +69,13 @@ export const node = {
       refused: 'Rejected by {name}',
       emergency: 'Changed by {name} without approval',
     },
-    requested:
-      '{name} asked to {op, select, create {create} delete {delete} acl {change the ACL of} set {change the value of} other {change}} {count, plural, one {# znode} other {# znodes}}',
+    requested: {
+      create: '{name} asked to create {count, plural, one {# znode} other {# znodes}}',
+      set: '{name} asked to change the value of {count, plural, one {# znode} other {# znodes}}',
+      acl: '{name} asked to change the ACL of {count, plural, one {# znode} other {# znodes}}',
+      delete: '{name} asked to delete {count, plural, one {# znode} other {# znodes}}',
+      other: '{name} asked to change {count, plural, one {# znode} other {# znodes}}',
+    },
     someone: 'an unknown user',
     view: 'View request',
     review: 'Review request',

@@ -65,8 +65,13 @@ export const node: Translation<typeof source> = {
       refused: '{name} 已驳回',
       emergency: '{name} 未经审批执行了变更',
     },
-    requested:
-      '{name} 申请{op, select, create {创建} delete {删除} acl {修改 ACL，涉及} set {修改值，涉及} other {修改}} {count, plural, other {# 个 znode}}',
+    requested: {
+      create: '{name} 申请创建 {count, plural, other {# 个 znode}}',
+      set: '{name} 申请修改 {count, plural, other {# 个 znode}} 的值',
+      acl: '{name} 申请修改 {count, plural, other {# 个 znode}} 的 ACL',
+      delete: '{name} 申请删除 {count, plural, other {# 个 znode}}',
+      other: '{name} 申请修改 {count, plural, other {# 个 znode}}',
+    },
     someone: '未知用户',
     view: '查看申请',
     review: '前往审批',
