@@ -135,7 +135,7 @@ const cluster: Descriptions = {
   ...below('backups[]', {
     name: 'Name of the schedule; required if two schedules have the same paths.',
     paths: 'Subtrees to back up.',
-    when: 'Schedule, such as `daily at 02:30`, `every 6 hours` or a cron expression.',
+    when: 'Schedule, such as `daily at 02:30`, `every 6 hours` or a cron expression. `manually` runs it only on request.',
     timeZone: "Time zone of `when`, such as `Europe/Berlin`; the console's time zone if omitted.",
     folder: 'Existing folder for the files.',
     keep: 'Number of files to keep.',

@@ -23,7 +23,7 @@ const variants: Readonly<Record<string, BrowserContextOptions>> = {
 const cluster = 'local';
 const shownZnode = '/zoodeck-sample/config/features.json';
 /** Long enough for the charts to have a few samples, and for the console to notice trouble. */
-const warmUpMs = 20_000;
+const warmUpMs = 40_000;
 /** Live pages never fall silent, but what they show settles within this time. */
 const settleMs = 1_500;
 
@@ -33,7 +33,7 @@ await mkdir(folder, { recursive: true });
 const running = await startWithLogin({
   ensemble: true,
   users: { sam: ['sre'] },
-  env: { ZOODECK_SAMPLE_SECONDS: '2' },
+  env: { ZOODECK_SAMPLE_SECONDS: '5' },
 });
 const browser = await launchBrowser();
 const login = await fetch(`${running.url}/api/login`, {

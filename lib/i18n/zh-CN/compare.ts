@@ -91,7 +91,7 @@ export const compare: Translation<typeof source> = {
     treat: '在此字段中将 {from} 视为 {to}',
     treatAll: '在所有值中将 {from} 视为 {to}',
     nullData: '{side, select, left {左侧} other {右侧}} znode 的值为 null，另一侧的值为空。',
-    unread: '值已脱敏、ACL 拒绝控制台读取，或你没有读取该 znode 的权限。',
+    unread: '值已脱敏、ACL 拒绝控制台读取，或您没有读取该 znode 的权限。',
     showValues: '查看完整的值',
     hideValues: '收起完整的值',
     rawNote: '此视图也会标出格式、顺序和已忽略的字段，这些不计入差异。',

@@ -142,7 +142,7 @@ export const jobs: Translation<typeof source> = {
   counters: '{count, plural, other {# 个 znode}}的顺序子 znode 编号将重新开始：',
   countersNext: '在那里新建的顺序子 znode 可能得到以前用过的编号，从而排在已恢复的 znode 之前。',
   busy: '有应用一直在写入其中 {count, plural, other {#}} 个 znode：',
-  busyNext: '它可能会覆盖你恢复的内容。请先停止该应用。',
+  busyNext: '它可能会覆盖您恢复的内容。请先停止该应用。',
   quotas: {
     over: '计划会超出 {count, plural, other {#}} 个配额硬限制：',
     count: '上限 {limit} 个 znode，已有 {used} 个，将新增 {added} 个',
@@ -185,7 +185,7 @@ export const jobs: Translation<typeof source> = {
   },
   approval: {
     title: '审批',
-    needed: '此变更需要审批。审批人会看到你填写的原因和这些变更。',
+    needed: '此变更需要审批。审批人会看到您填写的原因和这些变更。',
     ask: '申请审批',
     runNow: '紧急执行',
     runNowHint: '不经审批立即执行，并发送告警。',

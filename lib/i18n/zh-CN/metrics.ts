@@ -104,7 +104,7 @@ export const metrics: Translation<typeof source> = {
       counter: { value: '计数器 · 启动或重置以来的累计值', rate: '计数器 · 每秒增量' },
       unknown: { value: '类型未知 · 上报的原始数值', rate: '类型未知 · 每秒增量' },
     },
-    notReported: '没有成员上报此指标，或你没有查看权限。',
+    notReported: '没有成员上报此指标，或您没有查看权限。',
     needsTwo: '下次采样后显示速率。',
     noValues: '此时间段内没有数据。',
   },
