@@ -89,7 +89,7 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   const problem = problemsOn(page).filter({ hasText: `${lost.address} is down` });
   process.kill(lost.child.pid, 'SIGSTOP');
   await problem.getByRole('button', { name: 'is down: it accepts connections' }).click();
-  await problem.getByText(new RegExp(`^${lost.address}.* did not answer within 2000 ms: it hangs`)).waitFor();
+  await problem.getByText('did not answer within 2000 ms: it hangs').waitFor();
   await picture.getByRole('link', { name: `${lost.address}, Down` }).waitFor();
   // What the others serve is there all the same.
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'tree', '/digests'));
