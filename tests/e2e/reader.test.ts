@@ -135,6 +135,9 @@ test('the editor has the colours of the reader, folds, indents and marks what be
     const before = await coloured(page, path);
     expect(before.length).toBeGreaterThan(5);
     await beginEdit(page, path);
+    // A bracket beside the caret is highlighted in another colour.
+    for (const key of ['Control+Home', 'ArrowDown']) await page.keyboard.press(key);
+    await text.locator('.cm-paired').first().waitFor({ state: 'detached' });
     expect(await coloured(page, path)).toEqual(before);
     await page.keyboard.press('Control+Home');
     expect(await text.locator('.cm-paired').allTextContents()).toEqual(['{', '}']);
