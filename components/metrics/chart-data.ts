@@ -320,3 +320,5 @@ export function toggledMembers(
   const next = all.map(({ name }) => name).filter((name) => shown.includes(name) !== (name === toggled));
   return next.length === 0 || next.length === all.length ? null : next;
 }
+
+export type PlotMargin = Readonly<Record<'top' | 'right' | 'bottom' | 'left', number>>;

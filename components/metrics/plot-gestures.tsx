@@ -1,9 +1,8 @@
 'use client';
 
 import { useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
-import { nearestIndex, type TimeRange } from './chart-data';
+import { nearestIndex, type TimeRange, type PlotMargin } from './chart-data';
 import type { CursorStore } from './cursor';
-import type { PlotMargin } from './plot';
 
 export interface PlotActions {
   readonly cursor: CursorStore;

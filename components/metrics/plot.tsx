@@ -2,7 +2,15 @@
 
 import { Area, ComposedChart, Line, XAxis, YAxis } from 'recharts';
 import { useTranslations } from 'use-intl';
-import { bandKey, chartRows, lineKey, type PlotLine, type TimeRange, type Unit } from './chart-data';
+import {
+  bandKey,
+  chartRows,
+  lineKey,
+  type PlotLine,
+  type TimeRange,
+  type Unit,
+  type PlotMargin,
+} from './chart-data';
 import { ChartBackdrop, ChartCursor, LonePoints, type Drawing } from './chart-overlay';
 import { PlotGestures, type PlotActions } from './plot-gestures';
 import { secondAxis, valueAxis } from './value-axis';
@@ -18,8 +26,6 @@ export interface PlotProps extends PlotActions {
   readonly isLarge?: boolean;
   readonly margin?: PlotMargin;
 }
-
-export type PlotMargin = Readonly<Record<'top' | 'right' | 'bottom' | 'left', number>>;
 
 const defaultMargin: PlotMargin = { top: 8, right: 12, bottom: 22, left: 44 };
 const bytesMargin: PlotMargin = { ...defaultMargin, left: 64 };

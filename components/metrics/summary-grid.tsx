@@ -122,7 +122,7 @@ function CardHeader({ chart, metrics, cursor, href, title }: CardProps & { reado
     <header className="px-3 pt-2">
       <div className="flex h-5 items-baseline justify-between gap-2">
         <h2 className="text-sm whitespace-nowrap">
-          <Link href={href} className="hover:underline">
+          <Link href={href} className="hover:text-accent-text">
             {title}
           </Link>
         </h2>

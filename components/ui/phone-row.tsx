@@ -1,5 +1,15 @@
 import type { ReactNode } from 'react';
-import type { Column } from './table';
+
+export interface PhoneColumn {
+  readonly head: ReactNode;
+  /** Aligns the column to the right and uses tabular digits. */
+  readonly numeric?: boolean;
+  /**
+   * The cell's place on a phone, where a row has two lines: `title` and `aside` share the first, and `hidden` is left
+   * out. Other cells follow on the second line, numbers with their header. The default title is the first column.
+   */
+  readonly phone?: 'title' | 'aside' | 'labelled' | 'hidden';
+}
 
 /** The two-line rows that all tables have on a phone. The row's `::after` is the line break. */
 export const phoneRowClass =
@@ -13,19 +23,19 @@ const cellClasses = {
     'max-sm:flex max-sm:!w-auto max-sm:!max-w-full max-sm:!min-w-0 max-sm:items-center max-sm:gap-1 max-sm:text-xs max-sm:empty:hidden',
 } as const;
 
-export function phoneCellClass<Row>(column: Column<Row>, columns: readonly Column<Row>[]): string {
+export function phoneCellClass(column: PhoneColumn, columns: readonly PhoneColumn[]): string {
   const title = columns.find(({ phone }) => phone === 'title') ?? columns[0];
   if (column === title) return cellClasses.title;
   return cellClasses[column.phone === 'aside' || column.phone === 'hidden' ? column.phone : 'detail'];
 }
 
-interface PhoneLabelProps<Row> {
-  readonly column: Column<Row>;
+interface PhoneLabelProps {
+  readonly column: PhoneColumn;
   readonly children: ReactNode;
 }
 
 /** Repeats the header on a phone, before a value that does not explain itself. */
-export function PhoneLabel<Row>({ column, children }: PhoneLabelProps<Row>) {
+export function PhoneLabel({ column, children }: PhoneLabelProps) {
   if (children === null || children === false || children === undefined) return null;
   const isLabelled = column.phone === 'labelled' || (column.phone === undefined && column.numeric === true);
   return (

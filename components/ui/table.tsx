@@ -4,25 +4,17 @@ import { ArrowDown, ArrowUp } from 'lucide-react';
 import { useMemo, type ReactNode } from 'react';
 import { cx } from './cx';
 import { useDisplay } from './display';
-import { phoneCellClass, PhoneLabel, phoneRowClass } from './phone-row';
+import { phoneCellClass, PhoneLabel, phoneRowClass, type PhoneColumn } from './phone-row';
 import { nextSort, sortRows, type Sort, type SortKey } from './sort';
 
-export interface Column<Row> {
+export interface Column<Row> extends PhoneColumn {
   readonly key: string;
-  readonly head: ReactNode;
   /** Shown after the header, outside the sort button. */
   readonly aside?: ReactNode;
-  /** Aligns the column to the right and uses tabular digits. */
-  readonly numeric?: boolean;
   readonly cell: (row: Row) => ReactNode;
   /** Makes the column sortable. */
   readonly sortKey?: (row: Row) => SortKey;
   readonly className?: string;
-  /**
-   * The cell's place on a phone, where a row has two lines: `title` and `aside` share the first, and `hidden` is left
-   * out. Other cells follow on the second line, numbers with their header. The default title is the first column.
-   */
-  readonly phone?: 'title' | 'aside' | 'labelled' | 'hidden';
 }
 
 export interface TableProps<Row> {

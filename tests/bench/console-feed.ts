@@ -64,14 +64,14 @@ export async function benchFeed(
     if (eventName === 'znode') received += 1;
   });
   await page.goto(`${console.url}${pagePaths.changes(cluster, '/feed')}`);
-  await page.getByRole('button', { name: 'Pause' }).waitFor();
+  await page.getByText('Live', { exact: true }).waitFor();
   const stop = new AbortController();
   const sending = setAtPace(connection, stop.signal, {
     ...{ prefix: '/feed/n', paths, perSecond: eventsPerSecond },
   });
   // Until the feed is full and everything that is made once is made.
   await page
-    .getByText(/older changes by other clients dropped/)
+    .getByText(/older live changes dropped/)
     .first()
     .waitFor({ timeout: 60_000 });
   const heaps: number[] = [];

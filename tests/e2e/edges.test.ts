@@ -184,7 +184,7 @@ describe('what listens where a member should', () => {
         await go(page, pagePaths.changes('away'));
         await page.getByRole('main').getByText('Not connected to the cluster').waitFor();
         await go(page, pagePaths.metrics('away'));
-        await page.getByText('The overview shows members that do not answer.').waitFor();
+        await page.getByText('check the members on the Overview.').waitFor();
         await go(page, pagePaths.members('refusing'));
         await page.getByText('Not checked, because the id (conf)').waitFor();
       },

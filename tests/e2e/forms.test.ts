@@ -191,9 +191,14 @@ test('a quota is set after one sees what it changes, shown with what is used, un
   await dialog.getByText('7 B of 2 KiB used, 2 KiB more planned').waitFor();
 
   await page.goto(pageUrl(console.url, 'zoodeck', 'changes'));
-  await page.getByRole('row').filter({ hasText: 'Quota' }).filter({ hasText: '/shop' }).first().click();
-  await dialog.getByRole('button', { name: 'Restore the old quota' }).click();
-  await page.getByText('Undone').first().waitFor();
+  await page
+    .getByRole('row')
+    .filter({ hasText: 'Changed quota' })
+    .getByText('/shop', { exact: true })
+    .first()
+    .click();
+  await dialog.getByRole('button', { name: 'Undo change' }).click();
+  await page.getByText('Change undone').first().waitFor();
   expect((await writer.data(limits)).text).toContain('count=5,');
 
   await openQuota(page, 'zoodeck', '/shop');
@@ -261,7 +266,7 @@ test('the form of members is for everyone', async () => {
     await page.getByLabel(/^(Id \(myid\)|编号（myid）)$/).fill('4');
     await page.getByLabel(/^(Host|主机)$/).fill('zk4');
     await page.getByRole('button', { name: /^(Remove server 2|移除 server 2)$/ }).click();
-    await page.getByText(/^(Result|将会发生什么)$/).waitFor();
+    await page.getByText(/^(Result|变更结果)$/).waitFor();
   });
 });
 

@@ -99,7 +99,7 @@ describe.each(memberKinds)('over %s', (kind) => {
       [
         pagePaths.changes(kind, '/names'),
         async (page) => {
-          await page.getByText('watching', { exact: true }).first().waitFor();
+          await page.getByText('Live', { exact: true }).first().waitFor();
           // The one looked for last, since the newest stand in sight.
           for (const name of [...hostileNames, hostileImage])
             await hostile.client(kind).setData(`/names/${name}`, Buffer.from(`value of ${name}`), -1);

@@ -118,7 +118,7 @@ test('a login that ends while somebody works continues on the same page', async 
   await create.getByLabel('Name').fill('typed-before');
   // Every login of ann's ends, as after a new password.
   await addUsers(running, { ann: ['sre'] });
-  const again = page.getByRole('dialog', { name: 'Your login has ended' });
+  const again = page.getByRole('dialog', { name: 'Your login has expired' });
   await again.waitFor();
   expect(await again.getByLabel('Name').inputValue()).toBe('ann');
   await again.getByLabel('Password').click();
@@ -137,7 +137,7 @@ test('a dialog that opens later does not hide the login', async () => {
   const button = page.locator('button:enabled', { hasText: 'Create child' }).first();
   await button.waitFor();
   await addUsers(running, { ann: ['sre'] });
-  const again = page.getByRole('dialog', { name: 'Your login has ended' });
+  const again = page.getByRole('dialog', { name: 'Your login has expired' });
   await again.waitFor();
   // As if its code had been on the way when the login ended.
   await button.evaluate((element: HTMLElement) => element.click());

@@ -18,7 +18,7 @@ afterAll(async () => {
 /** Something each page shows only once it has what it asked for. */
 const landmarks = {
   overview: (page: Page) => page.getByText('The server is up'),
-  members: (page: Page) => page.getByText('Compare configurations'),
+  members: (page: Page) => page.getByRole('region', { name: 'Members' }).getByText('Standalone'),
   systems: (page: Page) => page.getByText('No applications found'),
   tree: (page: Page) => page.getByRole('treeitem').filter({ hasText: /^zoodeck-sample/ }),
   changes: (page: Page) => page.getByRole('grid', { name: 'Changes' }).getByText('/zoodeck-sample').first(),

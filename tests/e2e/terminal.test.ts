@@ -117,7 +117,7 @@ test('dialogs show the same as a command, which Apache’s zkCli.sh runs', async
   const work = async (page: Page): Promise<void> => {
     const dialog = page.getByRole('dialog');
     const runInstead = async (line: string): Promise<void> => {
-      await dialog.getByText('The same as a command').click();
+      await dialog.getByText('Show zkCli command').click();
       await dialog.getByText(line, { exact: true }).waitFor();
       await runCopied(dialog);
     };

@@ -27,7 +27,7 @@ function flatten(catalogue: object, prefix = ''): Map<string, string> {
 
 /** Argument and tag names of an ICU message; a plural's own words are not arguments. */
 function slots(message: string): string[] {
-  const names = [...message.matchAll(/\{\s*(\w+)\s*[,}]|<(\w+)>/g)].map(
+  const names = [...message.matchAll(/(?<!=\d )\{\s*(\w+)\s*[,}]|<(\w+)>/g)].map(
     (match) => match[1] ?? `<${match[2]}>`,
   );
   return [...new Set(names)].sort();

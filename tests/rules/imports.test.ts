@@ -86,7 +86,10 @@ test('pages load no schemas: the checker is large, and makes code of text, which
 /** What is left of a graph when all that imports nothing else of it is taken away, again and again: its circles. */
 function circlesIn(imported: Map<string, Set<string>>): string[] {
   for (let isSmaller = true; isSmaller;) {
-    const free = [...imported].filter(([, own]) => ![...own].some((other) => imported.has(other)));
+    const used = new Set([...imported.values()].flatMap((own) => [...own]));
+    const free = [...imported].filter(
+      ([one, own]) => !used.has(one) || ![...own].some((other) => imported.has(other)),
+    );
     for (const [one] of free) imported.delete(one);
     isSmaller = free.length > 0;
   }

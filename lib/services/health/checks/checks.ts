@@ -18,7 +18,7 @@ import { currentViewer } from '@/lib/services/core/access/viewer';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { journalFirst } from '@/lib/services/core/journal/journal';
-import { trackedSince } from '../timeline/tracked-periods';
+import { trackedSince } from '../periods/tracked-periods';
 import { dropCheck, putCheck } from './check-store';
 import { clusterChecks, type KnownCheck, type CheckRun, runCheck } from './rounds';
 import { otherSources, seesCheck } from './sources';

@@ -11,7 +11,7 @@ import { clusterChecks } from '../checks/rounds';
 import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
 import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { systemFindings } from '../lenses/problems';
-import { trackedSince } from '../timeline/tracked-periods';
+import { trackedSince } from '../periods/tracked-periods';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';

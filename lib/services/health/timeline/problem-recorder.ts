@@ -5,9 +5,9 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { problemsOf } from '../diagnosis/diagnosis';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { PeriodStore } from './period-store';
-import { trackPeriods, type Period } from './periods';
-import { trackedPeriods } from './tracked-periods';
+import { PeriodStore } from '../periods/period-store';
+import { trackPeriods, type Period } from '../periods/periods';
+import { trackedPeriods } from '../periods/tracked-periods';
 
 const everyMs = { least: 10_000, most: 30_000, perCluster: 1_000 };
 /** How often an ongoing problem is saved. */

@@ -15,7 +15,7 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { TermStore } from '@/lib/services/core/databases/terms';
-import { PeriodStore } from '@/lib/services/health/timeline/period-store';
+import { PeriodStore } from '@/lib/services/health/periods/period-store';
 import { outageEntriesOf } from '@/lib/services/health/timeline/outage-entries';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';

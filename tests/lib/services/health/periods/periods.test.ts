@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
-import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/services/health/timeline/periods';
+import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/services/health/periods/periods';
 
 /** From when to when problems held, told from what is wrong at each look. */
 
