@@ -42,11 +42,8 @@ test('the overview shows one leader, two followers and an observer, their number
   const health = page.getByRole('region', { name: 'Health' });
   await health.getByText('3 of 3').waitFor();
   await health.getByText('1 of 1').waitFor();
-  for (const [index, id] of ['1', '2', '3', '4'].entries()) {
-    const row = page.getByRole('row').filter({ hasText: `127.0.0.1:${console.serverPort + index}` });
-    expect(await row.getByRole('cell', { name: id, exact: true }).count()).toBeGreaterThan(0);
-  }
-  await page.getByRole('list', { name: 'Leaders' }).getByText('epoch 1').waitFor();
+  const picture = page.getByRole('region', { name: 'Ensemble' });
+  expect(await picture.getByRole('link').count()).toBe(4);
   // All of the table stands in 1280 pixels, the last column too.
   const table = page.getByRole('region', { name: 'Members', exact: true });
   expect(await table.evaluate((region) => region.scrollWidth - region.clientWidth)).toBe(0);
@@ -57,13 +54,19 @@ test('the overview shows one leader, two followers and an observer, their number
 test('the ensemble page compares its members, and names the observer first to be restarted', async () => {
   const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(pageUrl(console.url, cluster, 'members'));
-  await page.getByText('No unexpected differences').waitFor();
+  await page.getByText('All members have the same settings').waitFor();
   await page.getByText('The connection string matches the ensemble').waitFor();
-  const steps = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
+  for (const [index, id] of ['1', '2', '3', '4'].entries()) {
+    const row = page.getByRole('row').filter({ hasText: `127.0.0.1:${console.serverPort + index}` });
+    expect(await row.getByRole('cell', { name: id, exact: true }).count()).toBeGreaterThan(0);
+  }
+  await page.getByRole('list', { name: 'Leaders' }).getByText('epoch 1').waitFor();
+  expect(await page.getByRole('columnheader', { name: 'fsync, ms' }).count()).toBe(1);
+  expect(await axeFaults(page)).toEqual([]);
+  await page.getByRole('button', { name: 'Restart members…' }).click();
+  const steps = page.getByRole('dialog').getByRole('listitem');
   await steps.first().filter({ hasText: 'Observer' }).waitFor();
   await steps.nth(3).filter({ hasText: 'Leader' }).waitFor();
-  const pace = page.getByRole('region', { name: 'Slow members' });
-  expect(await pace.getByRole('row').count()).toBe(5);
   expect(await axeFaults(page)).toEqual([]);
   expect(faults).toEqual([]);
   await close();
@@ -71,7 +74,7 @@ test('the ensemble page compares its members, and names the observer first to be
 
 test('the leader is killed: the election is seen live, and the member comes back', async () => {
   const { page, faults, close } = await openPage(browser);
-  await page.goto(overviewUrl());
+  await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByText('4 of 4 up').waitFor();
   const before = await leaderShown(page);
   const name = `zk${Number(before.split(':')[1]) - console.serverPort + 1}`;
@@ -120,7 +123,7 @@ describe.each(pageNames)('%s', (name) => {
     });
     await page.goto(pageUrl(console.url, cluster, name));
     await page.getByRole('main').waitFor();
-    if (name === 'overview') await page.getByText('历任 Leader').waitFor();
+    if (name === 'overview') await page.getByRole('region', { name: '集群拓扑' }).waitFor();
     expect(
       await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
     ).toBeLessThanOrEqual(0);

@@ -118,7 +118,7 @@ describe('what listens where a member should', () => {
   test.each(Object.keys(words))('%s is named with what to do, beside a member that is well', async (name) => {
     const address = strangers.get(name)!;
     await inPage(async (page) => {
-      await go(page, pagePaths.overview(name));
+      await go(page, pagePaths.members(name));
       const told = blind(page).getByText(words[name]!).first();
       await told.waitFor();
       expect(await told.innerText()).toContain(address);
@@ -173,10 +173,9 @@ describe('what listens where a member should', () => {
     await inPage(
       async (page) => {
         await go(page, pagePaths.members('away'));
-        await page.getByText('One member did not report everything').waitFor();
-        expect(await page.getByText('127.0.0.1:1 refuses connections.').count()).toBe(2);
-        await page.getByText('Not checked, because the id (conf)').waitFor();
-        await page.getByText('No member reports its connections').waitFor();
+        await page.getByRole('region', { name: 'Members' }).getByText('Down', { exact: true }).waitFor();
+        await blind(page).getByText('127.0.0.1:1 refuses connections.').waitFor();
+        expect(await page.getByText(/^(All members|No member is slow)/).count()).toBe(0);
         // No line of zoo.cfg makes a member answer that is away.
         expect(await page.getByText('4lw.commands.whitelist').count()).toBe(0);
         await go(page, pagePaths.sessions('away'));
@@ -186,7 +185,7 @@ describe('what listens where a member should', () => {
         await go(page, pagePaths.metrics('away'));
         await page.getByText('check the members on the Overview.').waitFor();
         await go(page, pagePaths.members('refusing'));
-        await page.getByText('Not checked, because the id (conf)').waitFor();
+        await blind(page).getByText('mntr is not allowed.').waitFor();
       },
       { expected: [/503/] },
     );
@@ -196,6 +195,8 @@ describe('what listens where a member should', () => {
     await inPage(async (page) => {
       await go(page, pagePaths.overview('mixed'));
       const told = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
+      await told.getByRole('button').first().click();
+      await told.getByText(members.get('apache')!.address).first().waitFor();
       const detail = await told.innerText();
       for (const name of ['apache', 'zoodeck']) expect(detail).toContain(members.get(name)!.address);
     });

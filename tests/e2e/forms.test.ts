@@ -252,7 +252,7 @@ test('members of an ensemble are seen and changed, with what that does to the qu
   await page.goto(pageUrl(console.url, 'voters', 'changes'));
   await page
     .getByRole('row')
-    .filter({ hasText: 'Members changed' })
+    .filter({ hasText: 'Changed members' })
     .filter({ hasText: '/zookeeper/config' })
     .waitFor();
   expect(faults).toEqual([]);
