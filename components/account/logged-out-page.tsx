@@ -1,13 +1,17 @@
 'use client';
 
 import { LogOut } from 'lucide-react';
+import { useEffect } from 'react';
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { EmptyState } from '@/components/ui/states';
+import { forgetWatchLogs } from '@/lib/queries/login';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 
 export function LoggedOutPage() {
   const t = useTranslations('account.loggedOut');
+  // A busy watch may have written again between the logout and this page.
+  useEffect(() => forgetWatchLogs(), []);
   return (
     <main className="pt-[8vh]">
       <EmptyState

@@ -3,7 +3,7 @@
 import { DatabaseBackup, Play, Plus } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { parseAsString, useQueryState } from 'nuqs';
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
@@ -85,20 +85,10 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
           {error !== null && <ErrorNote error={error} onRetry={() => void refetch()} />}
           {step.error !== null && <ErrorNote error={step.error} />}
           {data.schedules.length === 0 && (
-            <Panel>
-              <EmptyState
-                icon={DatabaseBackup}
-                title={t('empty')}
-                actions={
-                  <>
-                    {backUpNow}
-                    {add}
-                  </>
-                }
-              >
-                {t('emptyNext')}
-              </EmptyState>
-            </Panel>
+            <NoBackups>
+              {backUpNow}
+              {add}
+            </NoBackups>
           )}
           {data.schedules.map((schedule) => (
             <SchedulePanel
@@ -121,5 +111,16 @@ export function BackupsPage({ cluster, onRestore }: BackupsPageProps) {
         />
       )}
     </Page>
+  );
+}
+
+function NoBackups({ children: actions }: { readonly children: ReactNode }) {
+  const t = useTranslations('backups');
+  return (
+    <Panel>
+      <EmptyState icon={DatabaseBackup} title={t('empty')} actions={actions}>
+        {t('emptyNext')}
+      </EmptyState>
+    </Panel>
   );
 }

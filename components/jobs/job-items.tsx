@@ -58,15 +58,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             }}
             options={[
               { value: 'all', label: t('all') },
-              ...kinds.map((value) => ({
-                value,
-                label: (
-                  <span className="whitespace-nowrap">
-                    {t(`kinds.${value}`)}
-                    <span className="tnum text-ink-3 max-phone:hidden"> {number(view.ops[value])}</span>
-                  </span>
-                ),
-              })),
+              ...kinds.map((value) => ({ value, label: <KindLabel op={value} count={view.ops[value]} /> })),
             ]}
           />
         )}
@@ -115,6 +107,17 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
         </nav>
       )}
     </section>
+  );
+}
+
+function KindLabel({ op, count }: { readonly op: JobOp; readonly count: number }) {
+  const t = useTranslations('jobs.items');
+  const { locale } = useDisplay();
+  return (
+    <span className="whitespace-nowrap">
+      {t(`kinds.${op}`)}
+      <span className="tnum text-ink-3 max-phone:hidden"> {formatNumber(count, locale)}</span>
+    </span>
   );
 }
 

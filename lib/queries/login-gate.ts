@@ -6,6 +6,8 @@ export type GateState = 'open' | 'asking' | 'dismissed';
 
 export class LoginGate {
   private state: GateState = 'open';
+  /** The user has logged out, and the page is about to be replaced. Its remaining requests must not open the dialog. */
+  isLeaving = false;
   private waiting: ((loggedIn: boolean) => void)[] = [];
   private readonly listeners = new Set<() => void>();
   private readonly loginListeners = new Set<() => void>();
@@ -24,6 +26,7 @@ export class LoginGate {
 
   /** Resolves to true if the request may be sent again, and to false if the login dialog was dismissed. */
   wait(isChange: boolean): Promise<boolean> {
+    if (this.isLeaving) return Promise.resolve(false);
     if (this.state === 'dismissed' && !isChange) return Promise.resolve(false);
     this.setState('asking');
     return new Promise((resolve) => this.waiting.push(resolve));

@@ -1,5 +1,6 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
 import { request } from './fetcher';
+import { loginGate } from './login-gate';
 import { apiPaths } from './paths';
 
 /** The password was correct, but the browser did not send the session cookie back. */
@@ -21,11 +22,16 @@ export const watchLogName = 'watch-log';
 
 export async function logOut(): Promise<LogoutResponse> {
   const answer = await request<LogoutResponse>(apiPaths.logOut(), { method: 'POST' });
+  loginGate.isLeaving = true;
+  forgetWatchLogs();
+  return answer;
+}
+
+export function forgetWatchLogs(): void {
   try {
     for (const key of Object.keys(localStorage))
       if (key.startsWith(`zoodeck.${watchLogName}`)) localStorage.removeItem(key);
   } catch {
     // The browser allows no storage, so nothing was stored.
   }
-  return answer;
 }

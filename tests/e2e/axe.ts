@@ -5,6 +5,11 @@ import type { Page } from 'playwright-core';
 async function settled(page: Page): Promise<void> {
   await page.locator('h1').first().waitFor({ state: 'attached' });
   await page.waitForFunction(() =>
+    [...document.querySelectorAll('.skeleton')]
+      .map((skeleton) => skeleton.getBoundingClientRect())
+      .every(({ top, bottom, height }) => height === 0 || top >= innerHeight || bottom <= 0),
+  );
+  await page.waitForFunction(() =>
     document.getAnimations().every((animation) => animation.effect?.getTiming().iterations === Infinity),
   );
 }

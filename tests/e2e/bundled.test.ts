@@ -108,7 +108,7 @@ describe.each(pageNames)('%s', (name) => {
         .filter({ hasText: /^zoodeck-sample/ })
         .waitFor();
     if (name === 'commands') await page.getByRole('button', { name: 'Run again', disabled: false }).waitFor();
-    if (name === 'members') await page.getByRole('button', { name: 'Refresh', disabled: false }).waitFor();
+    if (name === 'members') await page.getByText('All members have the same settings').waitFor();
     // A line of one value has no height, and is drawn all the same.
     if (name === 'metrics') await page.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
     expect(await axeFaultsLightAndDark(page)).toEqual([]);

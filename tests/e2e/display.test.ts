@@ -17,8 +17,16 @@ test('absolute times are shown in any zone, chosen in the display menu or brough
   const { page, faults, close } = await scene.open({ timezoneId: 'America/New_York' });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/zoned'));
   await page.getByRole('tab', { name: 'Stat' }).click();
-  const time = page.getByText(/^\d{4}-\d{2}-\d{2} \d{2}:\d{2}:\d{2}\.\d{3} /).first();
-  await expect.poll(() => time.innerText()).toMatch(/(EST|EDT|GMT-[45])$/);
+  const time = page
+    .locator('time')
+    .filter({ hasText: /\d{2}:\d{2}:\d{2}\.\d{3} / })
+    .first();
+  /** Returns the full time of the tooltip, if the page shows the same clock time. */
+  const shownTime = async () => {
+    const full = (await time.getAttribute('title'))!;
+    return (await time.innerText()).includes(full.split(' ')[1]!) ? full : '';
+  };
+  await expect.poll(shownTime).toMatch(/(EST|EDT|GMT-[45])$/);
   await page.getByRole('button', { name: 'Display settings' }).click();
   await page.getByRole('menuitem', { name: 'Other zone…' }).click();
   const dialog = page.getByRole('dialog');
@@ -30,15 +38,15 @@ test('absolute times are shown in any zone, chosen in the display menu or brough
   await dialog.getByLabel('Zone', { exact: true }).fill('Asia/Kolkata');
   await dialog.getByText(/^Now: .* GMT\+5:30$/).waitFor();
   await page.keyboard.press('Enter');
-  await expect.poll(() => time.innerText()).toMatch(/GMT\+5:30$/);
+  await expect.poll(shownTime).toMatch(/GMT\+5:30$/);
   await expect.poll(hasFocus(page.getByRole('button', { name: 'Display settings' }))).toBe(true);
   // The choice is kept; a link's zone holds for its tab.
   await page.reload();
   await page.getByRole('tab', { name: 'Stat' }).click();
-  await expect.poll(() => time.innerText()).toMatch(/GMT\+5:30$/);
+  await expect.poll(shownTime).toMatch(/GMT\+5:30$/);
   await page.goto(`${pageUrl(scene.console.url, 'zoodeck', 'tree', '/zoned')}&zone=utc`);
   await page.getByRole('tab', { name: 'Stat' }).click();
-  await expect.poll(() => time.innerText()).toMatch(/ UTC$/);
+  await expect.poll(shownTime).toMatch(/ UTC$/);
   expect(faults).toEqual([]);
   await close();
 });
@@ -75,7 +83,7 @@ async function passMinute(page: Page): Promise<void> {
 }
 
 test.each(['overview', 'metrics', 'console'] as const)(
-  'a hidden tab on %s asks for nothing, off means off, and a press reads at once',
+  'a hidden tab on %s asks only for the health, off means off, and a press reads at once',
   async (name) => {
     const { page, faults, close } = await scene.open();
     await page.clock.install();
@@ -104,7 +112,8 @@ test.each(['overview', 'metrics', 'console'] as const)(
     // Asked before the tab was hidden.
     await fetched(page);
     await page.clock.runFor(600_000);
-    expect(await fetched(page)).toEqual([]);
+    // The favicon and the title show the health.
+    expect(new Set(await fetched(page))).toEqual(new Set(['/api/clusters']));
     await setHidden(page, false);
     await expect.poll(ownAsked).toBeGreaterThan(0);
     await page.getByRole('button', { name: /^Refreshing: Auto/ }).click();

@@ -181,7 +181,7 @@ describe('what listens where a member should', () => {
         await go(page, pagePaths.sessions('away'));
         await page.getByText('Sessions could not be loaded').waitFor();
         await go(page, pagePaths.changes('away'));
-        await page.getByRole('main').getByText('Not connected to the cluster').waitFor();
+        await page.getByRole('main').getByText('Disconnected from the cluster').waitFor();
         await go(page, pagePaths.metrics('away'));
         await page.getByText('check the members on the Overview.').waitFor();
         await go(page, pagePaths.members('refusing'));
@@ -204,7 +204,7 @@ describe('what listens where a member should', () => {
 
   test('a word that is not in the whitelist comes with the line that allows it', async () => {
     await inPage(async (page) => {
-      await go(page, pagePaths.overview('refusing'));
+      await go(page, pagePaths.members('refusing'));
       await blind(page).getByText('4lw.commands.whitelist=srvr, mntr').waitFor();
       await go(page, pagePaths.sessions('refusing'));
       await page
@@ -306,7 +306,7 @@ describe('clocks that differ', () => {
       await go(page, pagePaths.tree('ahead', '/early'));
       await page.getByRole('tab', { name: 'Stat' }).click();
       await page
-        .getByText(/^in [12] h\b/)
+        .getByText(/^\(in [12] h\)$/)
         .first()
         .waitFor();
     });

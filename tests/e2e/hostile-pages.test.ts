@@ -91,7 +91,7 @@ describe.each(memberKinds)('over %s', (kind) => {
         async (page) => {
           await page.getByText('1 holder, 0 waiting').waitFor();
           await hostile.go(page, pagePaths.locks(kind, '/queues'));
-          await button(page, 'Search below').click();
+          await button(page, 'Search subtree').click();
           await page.getByText('Searched below /queues').waitFor();
           await button(page, `/queues/${hostileImage}`).waitFor();
         },

@@ -166,6 +166,7 @@ test('below a sub-path, the login and the logout stay there', async () => {
   await page.getByRole('button', { name: 'Logged in as ann' }).click();
   await page.getByRole('menuitem', { name: 'Log out' }).click();
   await page.waitForURL(`${below.url}/zk/logged-out`);
-  expect(faults).toEqual([]);
+  // The page reads until it is replaced, so a request can arrive after the logout.
+  expect(faults.filter((fault) => !/status of 401.*\/zk\/api\//.test(fault))).toEqual([]);
   await close();
 });

@@ -226,7 +226,7 @@ test('a path that ends in a blank is opened as it is', async () => {
       await page.getByText('kept').waitFor();
       // Pasted along, they are said to be there.
       await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/zookeeper  '));
-      await page.getByRole('button', { name: 'Go to /zookeeper, without the trailing blanks' }).click();
+      await page.getByRole('button', { name: 'Go to /zookeeper (without trailing spaces)' }).click();
       await page.getByRole('region', { name: '/zookeeper', exact: true }).waitFor();
     },
     [/404/],

@@ -1,6 +1,6 @@
 /** The labels of the terms dialog. */
 export const labels = {
-  title: 'Words of ZooKeeper',
+  title: 'ZooKeeper glossary',
   search: 'Search words, commands and settings',
   groups: {
     ensemble: 'Ensemble and members',
