@@ -6,7 +6,7 @@ export type GateState = 'open' | 'asking' | 'dismissed';
 
 export class LoginGate {
   private state: GateState = 'open';
-  /** The user has logged out, and the page is about to be replaced. Its remaining requests must not open the dialog. */
+  /** The user has logged out, and the page is about to be replaced. Its remaining reads must not open the dialog. */
   isLeaving = false;
   private waiting: ((loggedIn: boolean) => void)[] = [];
   private readonly listeners = new Set<() => void>();
@@ -26,7 +26,7 @@ export class LoginGate {
 
   /** Resolves to true if the request may be sent again, and to false if the login dialog was dismissed. */
   wait(isChange: boolean): Promise<boolean> {
-    if (this.isLeaving) return Promise.resolve(false);
+    if (this.isLeaving && !isChange) return Promise.resolve(false);
     if (this.state === 'dismissed' && !isChange) return Promise.resolve(false);
     this.setState('asking');
     return new Promise((resolve) => this.waiting.push(resolve));
@@ -40,6 +40,7 @@ export class LoginGate {
   };
 
   readonly resume = (): void => {
+    this.isLeaving = false;
     this.setState('open');
     this.settle(true);
     for (const listener of this.loginListeners) listener();
