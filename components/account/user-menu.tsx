@@ -9,7 +9,7 @@ import { logOut } from '@/lib/queries/login';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 import { useVisitor } from './visitor';
 
-async function signOut(): Promise<void> {
+export async function signOut(): Promise<void> {
   const { next } = await logOut();
   window.location.assign(next ?? `${basePath}${pagePaths.loggedOut()}`);
 }

@@ -26,6 +26,7 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   if (copy !== null) return <CopySource cluster={cluster} from={copy.from} count={items ?? 0} />;
   if (items !== null && restoredTo !== undefined)
     return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });
+  if (change.itemKind !== undefined && outcome === 'done') return <Preview cluster={cluster} id={id} />;
   if (items !== null) return t('znodes', { count: items });
   if (outcome !== 'done') return <span title={message ?? undefined}>{code}</span>;
   if (recorded?.sessionEnded === true) return t('sessionEnded');

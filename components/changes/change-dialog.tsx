@@ -133,8 +133,11 @@ function useDirectUndo(cluster: string, onDone: () => void) {
 
 function Title({ change, offer }: { readonly change: ChangeRow; readonly offer: UndoOffer | null }) {
   const actionOf = useChangeAction();
-  return actionOf(offer?.kind === 'subtree' ? 'deleteTree' : actionKindOf(change.kind, change.restoredTo))
-    .label;
+  return actionOf(
+    offer?.kind === 'subtree'
+      ? 'deleteTree'
+      : actionKindOf(change.itemKind ?? change.kind, change.restoredTo),
+  ).label;
 }
 
 type Plan = (request: JobRequest) => void;

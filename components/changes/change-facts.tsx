@@ -10,6 +10,8 @@ import type { ValueChangeProps } from '@/components/ui/value-change';
 import { Time } from '@/components/ui/time';
 import { CopyId } from '@/components/ui/values';
 import type { ChangeResponse, ChangeRow, NodeImage } from '@/lib/api/changes';
+import { useApprovalRequests } from '@/lib/queries/approvals';
+import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { valuePreview, type ValuePreview } from '@/lib/data/values/change-preview';
@@ -92,6 +94,9 @@ function Person({ cluster, change }: ChangeAuthorProps) {
   const author = useTranslations('changes.author');
   const actionOf = useChangeAction();
   const { name, address, reason, job, jobKind, items } = change;
+  const hasApproval = (useCluster(cluster)?.approvalPaths.length ?? 0) > 0;
+  const requests = useApprovalRequests(cluster, change.path, hasApproval && job !== null).data?.jobs;
+  const decided = requests?.find(({ id }) => id === job)?.approval?.decided;
   return (
     <>
       <Fact name={t('who')}>
@@ -101,6 +106,11 @@ function Person({ cluster, change }: ChangeAuthorProps) {
       {reason !== null && (
         <Fact name={t('reason')}>
           <span className="wrap-anywhere">{reason}</span>
+        </Fact>
+      )}
+      {decided?.how === 'approved' && (
+        <Fact name={t('approver')}>
+          <span className="wrap-anywhere">{decided.name}</span>
         </Fact>
       )}
       {job !== null && (

@@ -70,7 +70,7 @@ interface Parts {
 function changeParts(cluster: string, change: Change): Parts {
   const isUndone = change.undoneBy !== null;
   return {
-    kind: actionKindOf(change.kind, change.restoredTo),
+    kind: actionKindOf(change.itemKind ?? change.kind, change.restoredTo),
     destination: change.copy?.to,
     // The new value of an undone change is no longer in effect.
     detail: isUndone ? (

@@ -21,7 +21,7 @@ export interface LiveChanges {
 }
 
 /**
- * Stands in for the recorder while the page is open: watches the whole tree if it changes slowly, and otherwise the
+ * Replaces the recorder while the page is open: watches the whole tree if it changes slowly, and otherwise the
  * path that the list is filtered by.
  */
 export function useLiveChanges(cluster: string, filteredPath: string | null, isNeeded: boolean): LiveChanges {

@@ -35,7 +35,8 @@ interface CheckDialogProps {
 export function CheckDialog({ cluster, edited, path, onClose }: CheckDialogProps) {
   const t = useTranslations('checks.form');
   const common = useTranslations('common');
-  const label = useCluster(cluster)?.label ?? cluster;
+  const view = useCluster(cluster);
+  const label = view?.label ?? cluster;
   const change = useCheckChange(cluster);
   const first = useRef<HTMLInputElement>(null);
   const [form, setForm] = useState(() =>
@@ -53,6 +54,7 @@ export function CheckDialog({ cluster, edited, path, onClose }: CheckDialogProps
     <Dialog
       open
       size="large"
+      cluster={view}
       onOpenChange={(open) => !open && onClose()}
       title={t(edited === null ? 'newTitle' : 'editTitle', { cluster: label })}
       description={t('description')}

@@ -13,6 +13,7 @@ import type { JobItemResponse } from '@/lib/api/jobs';
 import { useJobItem } from '@/lib/queries/jobs';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { Substitutions } from './substitutions';
+import { useFaultText } from './use-fault-text';
 
 export interface ItemChangeProps {
   readonly cluster: string;
@@ -23,6 +24,7 @@ export interface ItemChangeProps {
 
 export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) {
   const t = useTranslations('jobs.items');
+  const faultText = useFaultText();
   const { data, error, refetch } = useJobItem(cluster, job, seq);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined) return <Skeleton className="h-16" />;
@@ -35,7 +37,7 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
     <div className="flex flex-col gap-2">
       {fault !== null && (
         <p className="rounded-base bg-warn-soft px-2 py-1 text-warn-text">
-          {fault.code}: {fault.message}
+          {faultText(fault)} {t('willSkip')}
         </p>
       )}
       {item.op !== 'acl' && hasPreview && <Values data={data} valueChange={valueChange} />}

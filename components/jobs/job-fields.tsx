@@ -2,23 +2,20 @@
 
 import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
-import { ReasonField } from '@/components/ui/reason-field';
+import { SubmitFields } from '@/components/ui/submit-fields';
 import { Switch } from '@/components/ui/switch';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobView } from '@/lib/api/jobs';
-import { reasonLengthMax } from '@/lib/api/reason';
 import type { JobForm } from './use-job-form';
 
 interface RunFieldsProps {
   readonly view: JobView;
   readonly form: JobForm;
-  readonly requireReason: boolean;
 }
 
 /** The confirmations and the reason that a plan needs before it runs or is submitted for approval. */
-export function RunFields({ view, form, requireReason }: RunFieldsProps) {
+export function RunFields({ view, form }: RunFieldsProps) {
   const t = useTranslations('jobs');
-  const common = useTranslations('common');
   const { expected, enter } = form;
   return (
     <>
@@ -39,18 +36,7 @@ export function RunFields({ view, form, requireReason }: RunFieldsProps) {
           <Input mono value={form.typed} onChange={(event) => enter({ typed: event.target.value })} />
         </Field>
       )}
-      {form.mustAsk ? (
-        <Field label={common('reason')} help={t('approval.needed')}>
-          <Input
-            required
-            maxLength={reasonLengthMax}
-            value={form.reason}
-            onChange={(event) => enter({ reason: event.target.value })}
-          />
-        </Field>
-      ) : (
-        <ReasonField required={requireReason} value={form.reason} onChange={(reason) => enter({ reason })} />
-      )}
+      <SubmitFields submission={form.submission} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import type { RefObject } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { ConfirmButton } from '@/components/ui/confirm-button';
+import { SubmitButton } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
@@ -100,7 +101,7 @@ function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly 
 
 function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly view: JobView }) {
   const t = useTranslations('jobs');
-  const { ready, decision } = form;
+  const { submission, decision } = form;
   if (view.mayDecide) {
     const pending = decision.isPending ? decision.variables.decision : null;
     return (
@@ -120,31 +121,15 @@ function MainButtons({ cluster, view, form, busy }: JobFooterProps & { readonly 
     );
   }
   if (!form.canRun) return null;
-  if (form.mustAsk) {
-    return (
-      <>
-        <Button
-          disabled={!ready || busy}
-          title={t('approval.runNowHint')}
-          onClick={() => form.run('emergency')}
-        >
-          {t('approval.runNow')}
-        </Button>
-        <Button tone="primary" busy={busy} disabled={!ready} onClick={() => form.run('ask')}>
-          {t('approval.ask')}
-        </Button>
-      </>
-    );
-  }
   return (
-    <ConfirmButton
+    <SubmitButton
+      submission={submission}
       cluster={cluster}
-      danger={view.ops.delete > 0}
+      danger={view.ops.delete > 0 && submission.mode !== 'request'}
       busy={busy}
-      disabled={!ready}
       onClick={() => form.run()}
     >
       {view.resumable ? t('resume') : t(`run.${purposeOf(view)}`, { count: view.items })}
-    </ConfirmButton>
+    </SubmitButton>
   );
 }

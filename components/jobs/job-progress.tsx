@@ -5,12 +5,14 @@ import { useDisplay } from '@/components/ui/display';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { useFaultText } from './use-fault-text';
 
 /** Shorter durations are not worth showing. */
 const shownSecondsMin = 20;
 
 export function JobProgress({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
+  const faultText = useFaultText();
   const { locale } = useDisplay();
   const left =
     view.leastSeconds >= shownSecondsMin ? formatDuration(view.leastSeconds * 1_000, locale) : null;
@@ -50,9 +52,7 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           {view.faults.map((fault, index) => (
             <li key={`${index} ${fault.path}`} className="border-b border-line py-1">
               <span className="font-mono break-all">{fault.path}</span>
-              <span className="block text-danger-text">
-                {fault.code}: {fault.message}
-              </span>
+              <span className="block text-danger-text">{faultText(fault)}</span>
             </li>
           ))}
         </ul>

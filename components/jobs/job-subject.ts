@@ -8,11 +8,13 @@ export type JobSubject = Pick<JobView, 'kind' | 'path' | 'roots' | 'undoes' | 'r
 export type JobPurpose =
   JobKind | 'create' | 'set' | 'acl' | 'undoChange' | 'restoreBackup' | 'restoreTime' | 'restoreDeleted';
 
-export function purposeOf({ kind, undoes, restoredTo, ops }: JobSubject): JobPurpose {
+export function purposeOf({ kind, path, undoes, restoredTo, ops }: JobSubject): JobPurpose {
   if (restoredTo !== undefined) return kind === 'import' ? 'restoreBackup' : 'restoreTime';
   if (kind === 'undoChanges') {
-    const hasAuthor = (undoes?.session ?? undoes?.client ?? undoes?.zxid) !== undefined;
-    return undoes?.kinds?.join() === 'delete' && !hasAuthor ? 'restoreDeleted' : kind;
+    const { kinds, session, client, zxid } = undoes ?? {};
+    // The restore of a deleted subtree also names the session that deleted it.
+    const isOfSubtree = client === undefined && ((session ?? zxid) === undefined || path !== '/');
+    return kinds?.join() === 'delete' && isOfSubtree ? 'restoreDeleted' : kind;
   }
   if (kind !== 'change') return kind;
   if (undoes !== undefined) return undoes.entry?.kind === 'delete' ? 'restoreDeleted' : 'undoChange';

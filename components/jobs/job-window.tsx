@@ -101,7 +101,7 @@ function JobBody({
       {(form.canRun || view.mayDecide) && view.ops.delete > 0 && (
         <JobEffects key={id} cluster={cluster.id} id={id} />
       )}
-      {form.canRun && <RunFields view={view} form={form} requireReason={cluster.requireReason} />}
+      {form.canRun && <RunFields view={view} form={form} />}
       {view.mayDecide && <CommentField form={form} />}
       {state === 'planned' && items > 0 && <JobCommands cluster={cluster} id={id} />}
       {!isAhead(view) && !wasDeclined && <JobProgress view={view} />}

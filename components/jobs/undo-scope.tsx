@@ -6,7 +6,7 @@ import { ClientName } from '@/components/clients/client-name';
 import { useChangeAction } from '@/components/ui/change-kinds';
 import { Time } from '@/components/ui/time';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { JobSubject } from './job-subject';
+import { purposeOf, type JobSubject } from './job-subject';
 
 /** Shows what an undo or a restore covers, because the dialog hides the filter or the backup that selected it. */
 export function UndoScope({ cluster, subject }: { readonly cluster: string; readonly subject: JobSubject }) {
@@ -29,12 +29,15 @@ export function UndoScope({ cluster, subject }: { readonly cluster: string; read
       t('client'),
       hasAuthor && <ClientName key="name" cluster={cluster} session={session} address={address ?? client} />,
     ],
-    [t('session'), code(session)],
+    [t('session'), (address ?? client) !== undefined && code(session)],
     [t('zxid'), code(zxid)],
     [t('under'), (hasAuthor || zxid !== undefined) && path !== '/' && code(path)],
     [t('from'), time(from)],
     [t('to'), time(to)],
-    [t('kinds'), kinds?.map((one) => action(one).label).join(' · ')],
+    [
+      t('kinds'),
+      purposeOf(subject) !== 'restoreDeleted' && kinds?.map((one) => action(one).label).join(' · '),
+    ],
   ];
   const given = facts.filter(([, value]) => value);
   if (given.length === 0) return null;

@@ -2,6 +2,7 @@
 
 import { useRef, useState } from 'react';
 import { reasonMissing } from '@/components/ui/reason-field';
+import type { SubmitState } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
@@ -22,7 +23,13 @@ export function useJobForm(
   view: JobView | undefined,
   step: ReturnType<typeof useJobStep>,
 ) {
-  const [entered, setEntered] = useState({ typed: '', reason: '', allowLockout: false, comment: '' });
+  const [entered, setEntered] = useState({
+    typed: '',
+    reason: '',
+    allowLockout: false,
+    comment: '',
+    isEmergency: false,
+  });
   const [lacksComment, setLacksComment] = useState(false);
   const commentRef = useRef<HTMLInputElement>(null);
   const decision = useDecision(cluster.id);
@@ -33,23 +40,32 @@ export function useJobForm(
   const isRunnable = view !== undefined && view.items > 0 && (view.state === 'planned' || view.resumable);
   const mustAsk = view?.needsApproval === true && view.approval === null;
   const id = view?.id ?? '';
+  const enter = (change: Partial<typeof entered>) => setEntered((before) => ({ ...before, ...change }));
+  const mode = !mustAsk ? 'direct' : entered.isEmergency ? 'emergency' : 'request';
+  const isReasonRequired = cluster.requireReason || mode === 'emergency';
+  const submission: SubmitState = {
+    mode,
+    setEmergency: (isEmergency) => enter({ isEmergency }),
+    reason,
+    setReason: (text) => enter({ reason: text }),
+    isReasonRequired,
+    isReady:
+      (expected === null || typed === expected) &&
+      !reasonMissing(isReasonRequired, reason) &&
+      (view?.lockout.length === 0 || allowLockout),
+  };
+  const without = ({ direct: undefined, request: 'ask', emergency: 'emergency' } as const)[mode];
   return {
     ...entered,
-    enter: (change: Partial<typeof entered>) => setEntered((before) => ({ ...before, ...change })),
+    enter,
+    submission,
     /** The text that the user must type, or null. */
     expected,
-    mustAsk,
     canRun: isRunnable && cluster.refusesChanges === null,
-    /** Whether all required confirmations and the reason are given. */
-    ready:
-      (expected === null || typed === expected) &&
-      !reasonMissing(cluster.requireReason || mustAsk, reason) &&
-      (view?.lockout.length === 0 || allowLockout),
     lacksComment: lacksComment && comment.trim() === '',
     commentRef,
     decision,
-    run: (without?: 'ask' | 'emergency') =>
-      step.mutate({ id, step: 'run', confirm: confirm ?? undefined, allowLockout, without, reason }),
+    run: () => step.mutate({ id, step: 'run', confirm: confirm ?? undefined, allowLockout, without, reason }),
     stop: () => step.mutate({ id, step: 'stop' }),
     approve: () => decision.mutate({ id, decision: 'approve', note: comment }),
     reject: () => {

@@ -10,6 +10,7 @@ export type PaletteEntry =
   | ({ readonly kind: 'page' } & PalettePage)
   | { readonly kind: 'action'; readonly action: Action; readonly subject: string }
   | { readonly kind: 'session'; readonly id: string }
+  | { readonly kind: 'client'; readonly id: string; readonly title: string }
   | { readonly kind: 'member' | 'memberCommands' | 'memberMetrics'; readonly member: string }
   | { readonly kind: 'cluster'; readonly id: string; readonly title: string };
 
@@ -30,6 +31,8 @@ export interface PaletteSources {
   readonly everywhere: ActionGroup;
   /** Names of the cluster's members, `host:port`. */
   readonly members: readonly string[];
+  /** Sessions that have a name. */
+  readonly clients?: readonly { readonly id: string; readonly title: string }[];
   readonly clusters: readonly { readonly id: string; readonly title: string }[];
 }
 
@@ -41,7 +44,7 @@ const savedMax = 5;
  * Returns the palette's entries for a text, in this order:
  * - For a path (it starts with a slash): the path without a trailing slash, the path without trailing spaces, bookmarks
  *   and recent paths that contain it, then known paths that start with it.
- * - For other text: matching actions, bookmarks, recent paths, pages, members and clusters (prefix matches first, keywords last), then
+ * - For other text: matching actions, bookmarks, recent paths, pages, members, clusters and clients (prefix matches first, keywords last), then
  *   the session with that hex or decimal ID, then the text as a path.
  * - For an empty text: all actions, the first bookmarks and recent paths, the pages and the other clusters.
  */
@@ -72,6 +75,10 @@ export function paletteEntries(
     ...actionsOf(sources.everywhere),
     ...(typed === '' ? [] : sources.members.flatMap(pagesOfMember)),
     ...sources.clusters.map((cluster) => ({ kind: 'cluster' as const, ...cluster })),
+    ...(typed === '' ? [] : (sources.clients ?? [])).map((client) => ({
+      kind: 'client' as const,
+      ...client,
+    })),
   ];
   if (typed === '') return named;
   const session = parseSessionId(typed);
@@ -149,6 +156,7 @@ export function paletteLabelOf(entry: PaletteEntry): string {
     case 'memberMetrics':
       return entry.member;
     case 'page':
+    case 'client':
     case 'cluster':
       return entry.title;
   }

@@ -19,6 +19,8 @@ import { Dialog } from '@/components/ui/dialog';
 import { Input } from '@/components/ui/input';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import { KeyHint } from '@/components/ui/values';
+import { useSessionNames } from '@/lib/queries/client-details';
+import { useSeesClients } from '@/lib/queries/client-names';
 import { clustersQuery } from '@/lib/queries/clusters';
 import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
@@ -163,7 +165,12 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
   const clusters = useQuery(clustersQuery).data?.clusters ?? [];
+  const isName = text.trim().length > 1 && !text.trimStart().startsWith('/');
+  const named = useSessionNames(cluster, useSeesClients(cluster) && isName).data?.sessions ?? {};
   const sources = {
+    clients: Object.entries(named).flatMap(([id, [first]]) =>
+      first === undefined || first.source === 'console' ? [] : [{ id, title: first.name }],
+    ),
     pages: destinations
       .filter(({ right = 'read' }) => may.has(right))
       .map(({ name }) => ({
@@ -194,7 +201,8 @@ function EntryRow({ id, entry, current, onHover, onChoose }: EntryRowProps) {
   const t = useTranslations('frame.palette');
   const action = entry.kind === 'action' ? entry.action : null;
   const isName =
-    ['action', 'page', 'cluster'].includes(entry.kind) || (entry.kind === 'bookmark' && entry.name !== '');
+    ['action', 'page', 'cluster', 'client'].includes(entry.kind) ||
+    (entry.kind === 'bookmark' && entry.name !== '');
   const disabled = action?.disabled === true;
   return (
     <li
@@ -241,7 +249,7 @@ function EntryIcon({ entry }: { readonly entry: PaletteEntry }) {
   if (entry.kind === 'recent') return <History aria-hidden size={14} />;
   if (entry.kind === 'action') return <entry.action.icon aria-hidden size={14} />;
   if (entry.kind === 'path') return <FolderTree aria-hidden size={14} />;
-  if (entry.kind === 'session') return <Users aria-hidden size={14} />;
+  if (entry.kind === 'session' || entry.kind === 'client') return <Users aria-hidden size={14} />;
   if (entry.kind === 'cluster') return <ArrowRightLeft aria-hidden size={14} />;
   if (entry.kind !== 'page') return <Server aria-hidden size={14} />;
   const Icon = destinations.find(({ name }) => name === entry.page)!.icon;
@@ -261,6 +269,8 @@ function hrefOf(cluster: string, entry: Exclude<PaletteEntry, { readonly kind: '
       return pagePaths.tree(cluster, entry.path);
     case 'session':
       return pagePaths.sessions(cluster, { id: entry.id });
+    case 'client':
+      return pagePaths.client(cluster, { session: entry.id });
     case 'member':
       return pagePaths.member(cluster, entry.member);
     case 'memberCommands':

@@ -1,7 +1,21 @@
 'use client';
 
-import { BookOpen, Clock, Globe, Keyboard, Languages, Monitor, Moon, Pause, Play, Sun } from 'lucide-react';
+import {
+  BookOpen,
+  Clock,
+  Globe,
+  Keyboard,
+  Languages,
+  LogOut,
+  Monitor,
+  Moon,
+  Pause,
+  Play,
+  Sun,
+} from 'lucide-react';
 import { useLocale, useTranslations } from 'use-intl';
+import { signOut } from '@/components/account/user-menu';
+import { useVisitor } from '@/components/account/visitor';
 import { openGlossary } from '@/components/terms/glossary-host';
 import type { ActionGroup } from '@/components/ui/actions';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
@@ -13,6 +27,8 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
   const display = useTranslations('frame.display');
   const { theme, zone, setTheme, setZone, setLocale } = usePreferences();
   const other = useLocale() === 'en' ? 'zh-CN' : 'en';
+  const account = useTranslations('account.menu');
+  const { person } = useVisitor();
   const paused = useRefreshChoice() === 'off';
   const themes = [
     { value: 'light', icon: Sun },
@@ -48,6 +64,9 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
         : { id: 'pause', icon: Pause, label: t('pause'), run: () => setRefreshChoice('off') },
       { id: 'keys', icon: Keyboard, label: t('keys'), run: openSheet },
       { id: 'words', icon: BookOpen, label: t('words'), run: openGlossary },
+      ...(person === null || person.way === 'proxy'
+        ? []
+        : [{ id: 'logOut', icon: LogOut, label: account('logOut'), run: () => void signOut() }]),
     ],
   };
 }

@@ -15,13 +15,14 @@ import { drawnRange, latestValue, markTimes, valueAt, type TimeRange, type PlotM
 import { CursorStore, useCursor } from './cursor';
 import { CursorTime } from './cursor-time';
 import { Plot } from './plot';
-import type { SummaryChartsProps } from './summary-charts';
 import { isMarked, summaryCharts, type SummaryChart } from './summary-data';
 import { SummaryMarks } from './summary-marks';
 import { useMetricFormatter } from './use-metric-formatter';
 import { zoomBetween, zoomText } from './zoom';
 
-interface SummaryGridProps extends SummaryChartsProps {
+interface SummaryGridProps {
+  readonly cluster: string;
+  readonly member: string | undefined;
   readonly metrics: MetricsResponse | undefined;
   readonly error: unknown;
   readonly onRetry: () => void;

@@ -57,12 +57,15 @@ function RequestNotice({ job }: { readonly job: JobView }) {
   if (job.approval === null) return null;
   const { asked, decided } = job.approval;
   const state = requestStateOf(job);
-  const note = decided?.note ?? asked.note;
+  const noteBy = decided !== null && decided.note !== null ? decided : asked;
+  const { note } = noteBy;
   const ops = (['create', 'set', 'acl', 'delete'] as const).filter((op) => job.ops[op] > 0);
   return (
     <NoticeBar
       {...marks[state]}
-      title={t(`states.${state}`, { name: decided?.name ?? t('someone') })}
+      title={t(`states.${state === 'notApplied' && job.done === 0 ? 'failed' : state}`, {
+        name: decided?.name ?? t('someone'),
+      })}
       actions={
         <Link
           href={pagePaths.jobs(job.cluster, job.id)}
@@ -77,10 +80,10 @@ function RequestNotice({ job }: { readonly job: JobView }) {
         count: job.items,
       })}
       {' · '}
-      <Time at={(decided ?? asked).at} />
+      <Time at={asked.at} />
       {note !== null && (
         <span className="line-clamp-2 text-ink">
-          <VisibleText text={note} />
+          <VisibleText text={t('note', { name: noteBy.name ?? t('someone'), note })} />
         </span>
       )}
     </NoticeBar>

@@ -12,9 +12,13 @@ import { pagePaths } from '@/lib/queries/paths';
 /** The recorder normally has a change within this time. */
 const retryDelayMs = 500;
 const attemptsMax = 4;
+/** Failed attempts to change the znode can be newer than its last change. */
+const rowsMax = 10;
+
+const newestApplied = (rows: readonly ChangeRow[]) => rows.find(({ outcome }) => outcome !== 'failed');
 
 function isLatestChange(row: ChangeRow | undefined, mzxid: string | null): row is ChangeRow {
-  if (row === undefined || row.outcome === 'failed') return false;
+  if (row === undefined) return false;
   if (mzxid === null) return row.kind === 'delete' || row.kind === 'deleteTree';
   return typeof row.zxid === 'string' && BigInt(row.zxid) >= BigInt(mzxid);
 }
@@ -28,12 +32,12 @@ export function useLastChange(
   path: string,
   mzxid: string | null,
 ): ChangeRow | null | undefined {
-  const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, 1, {
+  const { data, isPending } = useNewestChanges(cluster, { by: 'all', path }, rowsMax, {
     mark: mzxid,
-    again: ({ changes: [row] }, attempts) =>
-      !isLatestChange(row, mzxid) && attempts < attemptsMax && retryDelayMs,
+    again: ({ changes }, attempts) =>
+      !isLatestChange(newestApplied(changes), mzxid) && attempts < attemptsMax && retryDelayMs,
   });
-  const row = data?.changes[0];
+  const row = newestApplied(data?.changes ?? []);
   return isPending ? undefined : isLatestChange(row, mzxid) ? row : null;
 }
 

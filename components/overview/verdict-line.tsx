@@ -22,7 +22,8 @@ export function VerdictLine({ overview }: { readonly overview: OverviewResponse 
   const facts = useTranslations('overview.facts');
   const { title, detail, tone } = verdictOf(overview);
   const { voters, votersUp, canLose } = ensembleStatusOf(overview);
-  const { mode, observers, observersUp } = overview.quorum;
+  const { mode, observersUp, observersUnlisted = 0 } = overview.quorum;
+  const observers = (overview.quorum.observers ?? 0) - observersUnlisted;
   const { icon: Icon, box, mark } = styles[tone];
   const counts = { down: voters - votersUp, canLose: canLose ?? 0 };
   const hasCounts = mode === 'ensemble' && !['unreached', 'strangers', 'reading'].includes(title);
@@ -46,7 +47,7 @@ export function VerdictLine({ overview }: { readonly overview: OverviewResponse 
           <Fact name={<Term id="quorum">{facts('votersUp')}</Term>}>
             {facts('of', { up: String(votersUp), all: String(voters) })}
           </Fact>
-          {observers !== null && observers > 0 && (
+          {observers > 0 && (
             <Fact name={<Term id="observer">{facts('observersUp')}</Term>}>
               {facts('of', { up: String(observersUp ?? 0), all: String(observers) })}
             </Fact>

@@ -105,7 +105,7 @@ function Subject({ subject, isUndone = false, className }: ChangeRowProps & { re
   if (typeof subject !== 'string') return <span className={classes}>{subject}</span>;
   const isPath = subject.startsWith('/');
   return (
-    // A long path loses its beginning, because its end tells it from its neighbours.
+    // A long path loses its beginning, because its end distinguishes it from its neighbours.
     <span
       title={subject}
       dir={isPath ? 'rtl' : undefined}

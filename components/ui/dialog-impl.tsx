@@ -3,7 +3,7 @@
 import { AlertDialog as BaseAlert } from '@base-ui/react/alert-dialog';
 import { Dialog as Base } from '@base-ui/react/dialog';
 import { X } from 'lucide-react';
-import { useRef, type RefObject, type ReactNode } from 'react';
+import { useEffect, useRef, type RefObject, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from './button';
 import { ClusterName, type ClusterNameProps } from './cluster-name';
@@ -78,6 +78,7 @@ export function Dialog(props: DialogProps) {
           finalFocus={() => props.finalFocus?.() ?? true}
           className={cx('pop', position, sheet, widths[props.size ?? 'medium'])}
         >
+          <FocusFallback />
           <ClusterBand cluster={props.cluster} />
           <header className="flex items-start gap-3 border-b border-line px-4 py-3">
             <div className="min-w-0 grow pt-1">
@@ -115,6 +116,7 @@ export function AlertDialog(props: AlertDialogProps) {
       <BaseAlert.Portal>
         <BaseAlert.Backdrop className={backdrop} />
         <BaseAlert.Popup className={cx('pop', position, sheet, widths.small)}>
+          <FocusFallback />
           <ClusterBand cluster={props.cluster} />
           <div className="min-h-0 overflow-y-auto px-4 pt-4 pb-3">
             <BaseAlert.Title className="text-md break-words">{props.title}</BaseAlert.Title>
@@ -153,4 +155,17 @@ function ClusterBand({ cluster }: { readonly cluster: DialogCluster | undefined 
       <ClusterName cluster={cluster} />
     </p>
   );
+}
+
+/** Focuses the page after the dialog closes, if the control that opened it no longer exists. */
+function FocusFallback() {
+  useEffect(
+    () => () =>
+      void setTimeout(() => {
+        if (document.activeElement === document.body)
+          document.getElementById('content')?.focus({ preventScroll: true });
+      }),
+    [],
+  );
+  return null;
 }

@@ -8,7 +8,7 @@ import { Switch } from './switch';
 import { useToast } from './toast';
 
 /** The part of `Submission` (lib/queries/submission.ts) that a dialog shows. */
-interface SubmitState {
+export interface SubmitState {
   readonly mode: 'direct' | 'request' | 'emergency';
   readonly setEmergency: (isEmergency: boolean) => void;
   readonly reason: string;
@@ -17,7 +17,7 @@ interface SubmitState {
   readonly isReady: boolean;
 }
 
-/** The reason for a change of one znode, and what happens next if the change needs approval. */
+/** The reason for a change, and what happens next if the change needs approval. */
 export function SubmitFields({ submission }: { readonly submission: SubmitState }) {
   const t = useTranslations('node.approval');
   const { mode, reason, setReason, isReasonRequired } = submission;

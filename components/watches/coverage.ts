@@ -1,6 +1,10 @@
 import { parentPath } from '@/lib/protocol/path';
 import type { Watch } from './watch-list';
-import type { WatchChange } from './watch-log';
+
+interface Covered {
+  readonly kind: 'create' | 'set' | 'acl' | 'delete' | 'children' | 'gap';
+  readonly path: string;
+}
 
 export const isBelow = (path: string, root: string): boolean =>
   path !== root && (root === '/' || path.startsWith(`${root}/`));
@@ -12,7 +16,7 @@ export const receives = (watch: Watch, path: string): boolean =>
   watch.path === path || (watch.mode === 'subtree' && isBelow(path, watch.path));
 
 /** Whether the change is one that the watch asks for. A gap without a path concerns all subtrees. */
-export function covers(watch: Watch, { kind, path }: Pick<WatchChange, 'kind' | 'path'>): boolean {
+export function covers(watch: Watch, { kind, path }: Covered): boolean {
   switch (kind) {
     case 'gap':
       return watch.mode === 'subtree' && (path === '' || path === watch.path);

@@ -103,6 +103,8 @@ export const changeRow = z.object({
   undone: z.object({ at: epochMs, name: z.string().nullable(), address: z.string().nullable() }).optional(),
   /** With `by`, and in the details of a change: the kind of the job, on the row of one of its znodes. */
   jobKind: z.enum(changeKinds).optional(),
+  /** With `by`, and in the details: on the row of a planned change of one znode, the kind of that change. */
+  itemKind: z.enum(changeKinds).optional(),
   /** Details from the recorder, in lists that include other clients' changes (docs/recorder.md). */
   client: z.string().nullable().optional(),
   session: hexId.nullable().optional(),

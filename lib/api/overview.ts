@@ -113,6 +113,8 @@ export const quorumView = z.object({
   holds: z.boolean().nullable(),
   observers: z.int().nullable(),
   observersUp: z.int().nullable(),
+  /** How many of `observers` are missing from the connection string, so that their state is unknown. */
+  observersUnlisted: z.int().optional(),
   /** The quorum is hierarchical (groups and weights), so the number of voters does not decide it. */
   grouped: z.boolean(),
   /** Servers of the ensemble that are missing from the connection string. */

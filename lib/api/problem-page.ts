@@ -7,7 +7,8 @@ type Query = Readonly<Record<string, string | null | undefined>>;
 
 function address(cluster: string, page: string, query: Query = {}): string {
   const given = Object.entries(query).filter((pair): pair is [string, string] => typeof pair[1] === 'string');
-  const search = given.length === 0 ? '' : `?${new URLSearchParams(given).toString()}`;
+  const pairs = given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
+  const search = pairs.length === 0 ? '' : `?${pairs.join('&')}`;
   return `/c/${encodeURIComponent(cluster)}/${page}${search}`;
 }
 

@@ -81,6 +81,11 @@ describe('the palette', () => {
       expect(paletteEntries(word, { ...places, pages: all }, [])[0]?.kind).toBe('page');
     }
   });
+  test('a client is found by its name, but not listed without a text', () => {
+    const all = { ...places, clients: [{ id: '0x1a', title: 'Kafka broker 3' }] };
+    expect(labels(paletteEntries('broker', all, []))).toEqual(['Kafka broker 3', '/broker']);
+    expect(labels(paletteEntries('', all, []))).not.toContain('Kafka broker 3');
+  });
   test('bookmarks are found by name and path, recent paths by path, each path once', () => {
     const kept = { bookmarks: [{ path: '/app/cfg', name: 'Orders' }], recent: ['/app/cfg', '/jobs/app'] };
     const all = { ...places, kept };

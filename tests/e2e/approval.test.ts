@@ -77,6 +77,14 @@ test('a value is changed once somebody else approved it', async () => {
   await until('the value is changed', async () => (await valueOf('/live')) === 'the new value' || undefined);
   await job.getByText('Approved by bob').waitFor();
   await ann.page.getByRole('main').getByText('Approved by bob').first().waitFor();
+
+  // Changes shows it like any other edit, and names the approver.
+  await ann.page.goto(`${running.url}${pagePaths.changes('local')}`);
+  const row = ann.page.getByRole('row').filter({ hasText: 'Updated' }).filter({ hasText: 'ticket 7' });
+  await row.getByRole('insertion').getByText('the new value').click();
+  const details = ann.page.getByRole('dialog', { name: 'Updated' });
+  await details.getByRole('definition').getByText('bob', { exact: true }).waitFor();
+  await details.getByText('of /live').first().waitFor();
   for (const { faults, close } of [ann, bob]) {
     expect(faults).toEqual([]);
     await close();

@@ -108,10 +108,10 @@ test('a deletion by zkCli is explained and undone in three clicks', async () => 
     await dialog.getByText('jdbc:mysql://primary/orders').waitFor();
     await dialog.getByRole('button', { name: 'Updated: /config/prod/limits' }).waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    await dialog.getByRole('button', { name: 'Undo deletion of 3 znodes…' }).click();
+    await dialog.getByRole('button', { name: 'Restore 3 znodes…' }).click();
     await dialog.getByText('3 znodes to create').waitFor();
-    await dialog.getByRole('button', { name: 'Undo 3 changes', exact: true }).click();
-    await page.getByText('Undid 3 changes').waitFor();
+    await dialog.getByRole('button', { name: 'Restore', exact: true }).click();
+    await page.getByText('Restored 3 znodes').waitFor();
     await rowOf(page, 'Deleted subtree', '/config/prod/db')
       .getByRole('link', { name: /^Undone at / })
       .waitFor();

@@ -50,7 +50,7 @@ export function layoutOf(count: number): Layout {
 const hostOf = (name: string): string => name.replace(/:\d+$/, '');
 const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
 
-/** Shortens `host:port` to fit in `lengthMax`, as far as the names still tell the members apart. */
+/** Shortens `host:port` to fit in `lengthMax`, as long as the names stay distinct. */
 export function shortNames(names: readonly string[], lengthMax: number): readonly string[] {
   const firstLabel = (name: string) => (isAddress(hostOf(name)) ? hostOf(name) : hostOf(name).split('.')[0]!);
   const ending = (name: string) =>

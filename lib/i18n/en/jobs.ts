@@ -78,7 +78,8 @@ export const jobs = {
   leftAtLeast: 'at least {time} left',
   madePersistent:
     '{count, plural, one {# container or TTL znode becomes} other {# containers and TTL znodes become}} persistent, because the members cannot create such znodes.',
-  nothing: 'Nothing to change: {count, plural, one {# znode is} other {# znodes are}} already up to date.',
+  nothing:
+    '{count, plural, =0 {Nothing to change.} one {Nothing to change: # znode is already up to date.} other {Nothing to change: # znodes are already up to date.}}',
   ephemerals: {
     delete: 'This includes {count, plural, one {# ephemeral} other {# ephemerals}} of these sessions:',
     deleteNext:
@@ -182,6 +183,7 @@ export const jobs = {
       noAuth: 'The console has no permission to read the value.',
     },
     notKept: 'The history does not have the values of this change.',
+    willSkip: 'This change will not be applied.',
     notDone: 'This change failed. The znode was not changed.',
   },
   proposal: {
@@ -191,10 +193,6 @@ export const jobs = {
   },
   approval: {
     title: 'Approval',
-    needed: 'This change needs approval. The approver sees your reason and exactly these changes.',
-    ask: 'Request approval',
-    runNow: 'Run as emergency',
-    runNowHint: 'Runs now without approval, and sends an alert.',
     withdraw: 'Withdraw request',
     withdrawn: 'The request was withdrawn.',
     someone: 'Someone',
@@ -241,6 +239,11 @@ export const jobs = {
   failed: '{done} of {items} changes were made. These failed:',
   finished: '{done} of {items} done',
   faults: 'Failed changes',
+  conflicts: {
+    CHANGED: 'Someone changed this znode after the plan was made.',
+    NODEEXISTS: 'Another znode now exists at this path.',
+    NONODE: 'This znode or its parent no longer exists.',
+  },
   progress: 'Progress',
   planAgain: 'Plan again',
   storable: 'This file cannot be converted to znodes without loss',

@@ -6,6 +6,7 @@ export const journal = {
   reason: 'Reason',
   status: 'Status',
   job: 'Job',
+  approver: 'Approved by',
   field: 'Changed field',
   openNode: 'Open znode',
   showItems: 'Show {count, plural, one {# changed znode} other {# changed znodes}}',
@@ -65,12 +66,12 @@ export const journal = {
     direct: 'Undo change',
     job: 'Undo job…',
     approval: 'Request approval to undo…',
-    subtree: 'Undo deletion of {count, plural, one {# znode} other {# znodes}}…',
-    subtreeOrMore: 'Undo deletion of {count, number}+ znodes…',
+    subtree: 'Restore {count, plural, one {# znode} other {# znodes}}…',
+    subtreeOrMore: 'Restore {count, number}+ znodes…',
     plans: {
       job: 'Undoing the job reverts all its changes. You review the plan before anything changes.',
       subtree:
-        'The client deleted this znode and its descendants. Undo recreates them, after you review the plan.',
+        'The client deleted this znode and its descendants. Restore recreates them, after you review the plan.',
     },
     checked: 'It fails if someone changes the znode first.',
     needsApproval: 'This change needs approval.',

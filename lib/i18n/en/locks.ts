@@ -91,7 +91,7 @@ export const locks = {
   columns: {
     place: 'Position',
     holder: 'Held by',
-    held: 'Held for',
+    held: 'Held for at most',
     ends: 'Session expires',
     next: 'Next',
     node: 'Znode',

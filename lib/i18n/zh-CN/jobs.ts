@@ -7,7 +7,7 @@ export const jobs: Translation<typeof source> = {
   titles: {
     change: '变更 {path}？',
     create: '创建 {path}？',
-    set: '更新 {path}？',
+    set: '修改 {path} 的值？',
     acl: '修改 {path} 的 ACL？',
     deleteTree: '删除 {path}？',
     aclTree: '修改 {path} 中的全部 ACL？',
@@ -23,7 +23,7 @@ export const jobs: Translation<typeof source> = {
   actions: {
     change: '变更',
     create: '创建',
-    set: '更新',
+    set: '修改值',
     acl: '修改 ACL',
     deleteTree: '删除子树',
     aclTree: '批量修改 ACL',
@@ -46,7 +46,7 @@ export const jobs: Translation<typeof source> = {
     under: '路径 {path} 下的{count, plural, =0 {变更} other { # 项变更}}',
     transaction: '事务 {zxid}',
     entry:
-      '对 {path} 的{kind, select, deleteTree {删除} delete {删除} create {创建} createPath {创建} set {更新} acl { ACL 修改} aclTree { ACL 修改} copyTree {复制} moveTree {移动} import {导入或恢复} bringOver {同步} change {变更} other {任务}}',
+      '对 {path} 的{kind, select, deleteTree {删除} delete {删除} create {创建} createPath {创建} set {修改} acl { ACL 修改} aclTree { ACL 修改} copyTree {复制} moveTree {移动} import {导入或恢复} bringOver {同步} change {变更} other {任务}}',
   },
   review: '预览变更',
   planning: '正在生成计划：已读取 {read} 个 znode',
@@ -61,7 +61,7 @@ export const jobs: Translation<typeof source> = {
     acl: '{state, select, over {已设置} other {设置}} {count, plural, other {#}} 个 ACL',
     delete: '{state, select, over {已删除} other {删除}} {count, plural, other {#}} 个 znode',
   },
-  ops: { create: '创建', set: '更新', acl: 'ACL', delete: '删除' },
+  ops: { create: '创建', set: '修改值', acl: 'ACL', delete: '删除' },
   unchanged: '{count, plural, other {#}} 个 znode 不变。',
   undo: {
     all: '期间被他人修改的 znode 会被跳过。此任务之后可以撤销。',
@@ -76,7 +76,7 @@ export const jobs: Translation<typeof source> = {
   leftAtLeast: '至少还需 {time}',
   madePersistent:
     '{count, plural, other {#}} 个容器 znode 或 TTL znode 将变为持久 znode，因为成员不支持创建这类 znode。',
-  nothing: '无需变更：{count, plural, other {#}} 个 znode 不变。',
+  nothing: '{count, plural, =0 {无需变更。} other {无需变更：# 个 znode 不变。}}',
   ephemerals: {
     delete: '其中 {count, plural, other {#}} 个临时 znode，属于以下会话：',
     deleteNext:
@@ -159,7 +159,7 @@ export const jobs: Translation<typeof source> = {
     one: '变更内容',
     filter: '变更类型',
     all: '全部',
-    kinds: { create: '创建', set: '更新', acl: '修改 ACL', delete: '删除' },
+    kinds: { create: '创建', set: '修改值', acl: '修改 ACL', delete: '删除' },
     pages: '变更分页',
     range: '第 {from}–{to} 项，共 {total} 项',
     previous: '上一页',
@@ -176,6 +176,7 @@ export const jobs: Translation<typeof source> = {
       noAuth: '控制台无权读取该值。',
     },
     notKept: '变更历史未保留此项变更的内容。',
+    willSkip: '此项变更不会生效。',
     notDone: '此项未执行，znode 保持原样。',
   },
   proposal: {
@@ -185,10 +186,6 @@ export const jobs: Translation<typeof source> = {
   },
   approval: {
     title: '审批',
-    needed: '此变更需要审批。审批人会看到您填写的原因和这些变更。',
-    ask: '申请审批',
-    runNow: '紧急执行',
-    runNowHint: '不经审批立即执行，并发送告警。',
     withdraw: '撤回申请',
     withdrawn: '申请已撤回。',
     someone: '某位用户',
@@ -235,6 +232,11 @@ export const jobs: Translation<typeof source> = {
   failed: '已完成 {done} / {items} 项变更，以下变更失败：',
   finished: '已完成 {done} / {items}',
   faults: '失败的变更',
+  conflicts: {
+    CHANGED: '生成计划后，此 znode 已被修改。',
+    NODEEXISTS: '此路径上已有另一个 znode。',
+    NONODE: '此 znode 或其父 znode 已不存在。',
+  },
   progress: '进度',
   planAgain: '重新生成计划',
   storable: '此文件无法无损转换为 znode',

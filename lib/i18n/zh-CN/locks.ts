@@ -86,7 +86,7 @@ export const locks: Translation<typeof source> = {
   columns: {
     place: '位置',
     holder: '持有者',
-    held: '持有时长',
+    held: '最多已持有',
     ends: '会话过期',
     next: '下一个',
     node: 'znode',

@@ -62,6 +62,7 @@ export const node: Translation<typeof source> = {
       waiting: '等待审批',
       approved: '{name} 已批准',
       notApplied: '{name} 已批准，但未全部生效',
+      failed: '{name} 已批准，但未生效',
       refused: '{name} 已驳回',
       emergency: '{name} 未经审批执行了变更',
     },
@@ -74,7 +75,8 @@ export const node: Translation<typeof source> = {
     },
     someone: '未知用户',
     view: '查看申请',
-    review: '前往审批',
+    note: '{name}：{note}',
+    review: '去审批',
   },
   checks: {
     add: '添加检查',

@@ -10,6 +10,8 @@ test.each([
   [{ from: 5, to: 9 }, 'undoChanges'],
   [{ from: 5, session: '0x1' }, 'undoChanges'],
   [{ from: 5, kinds: ['delete'] }, 'restoreDeleted'],
+  [{ kinds: ['delete'], session: '0x1' }, 'restoreDeleted'],
+  [{ kinds: ['delete'], session: '0x1', path: '/' }, 'undoChanges'],
   [{ kinds: ['delete'], client: '10.0.0.7' }, 'undoChanges'],
   [{ kinds: ['delete', 'set'] }, 'undoChanges'],
 ])('an undo with the filter %j is called %s', (filter, purpose) => {

@@ -35,6 +35,12 @@ export function isOfEphemeral(id: number): boolean {
 export const summaryOfJob = (job: string): ChangeRow | null =>
   rowWhere('c.id = (SELECT min(id) FROM changes WHERE job = ?) AND c.head = 1', job);
 
+/** Returns the one change of a job that exists only so that this change could be reviewed. */
+export const soleChangeOf = ({ kind, items, job }: ChangeRow): ChangeRow | null =>
+  kind === 'change' && items === 1 && job !== null
+    ? rowWhere('c.job = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1', job)
+    : null;
+
 /** The number of later entries of a znode that are searched for an undo. */
 const laterEntriesMax = 200;
 

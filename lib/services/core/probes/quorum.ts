@@ -141,6 +141,7 @@ function fromConfig(members: readonly QuorumMember[], config: EnsembleConfig): Q
     holds: guess !== null && known ? isQuorum(config, new Set(guess)) : null,
     observers: observers.length,
     observersUp: upIds(observers, isUp).length,
+    ...(unlisted.length > hidden && { observersUnlisted: unlisted.length - hidden }),
     grouped,
     unlisted: unlisted.map(serverName),
     configVersion: config.version,

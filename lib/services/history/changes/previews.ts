@@ -8,7 +8,7 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { valuePreview } from '@/lib/data/values/change-preview';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { hasLargeImage, journalRow } from '@/lib/services/core/journal/change-facts';
+import { hasLargeImage, journalRow, soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { journal } from '@/lib/services/core/journal/journal';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -36,8 +36,10 @@ function finder(cluster: ClusterSettings): (id: number) => Found | null {
   let block: readonly ReadChange[] = [];
   return (id) => {
     if (makerOf(id) === 'console') {
-      const load = () => journal().get(cluster.id, id);
-      return { row: journalRow(cluster.id, id), isLarge: hasLargeImage(id), load };
+      const listed = journalRow(cluster.id, id);
+      if (listed === null) return null;
+      const row = soleChangeOf(listed) ?? listed;
+      return { row, isLarge: hasLargeImage(row.id), load: () => journal().get(cluster.id, row.id) };
     }
     if (!block.some((one) => one.id === id))
       [block = []] = recordedHistoryOf(cluster).find({ before: id + 1 });

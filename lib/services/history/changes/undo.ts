@@ -11,6 +11,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { makerOf } from '@/lib/data/history/change-ids';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
+import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -139,10 +140,12 @@ export function readChange(cluster: ClusterSettings, id: number): Promise<Change
   return withApiErrors(clusterSession(cluster), row.path, async () => {
     const gate = new ValueGate(cluster);
     const origin = { isRecorded: isRecorded(change) };
+    const item = soleChangeOf(row);
+    const { before, after } = (item && journal().get(cluster.id, item.id)) ?? change;
     return {
       change: withVisibleClient(cluster.id, row),
-      before: await gate.image(row.path, change.before, origin),
-      after: await gate.image(row.path, change.after, origin),
+      before: await gate.image(row.path, before, origin),
+      after: await gate.image(row.path, after, origin),
       certainty: certaintyOf(doubtsOfChange(cluster, change)),
       undo: await undoView(cluster, change),
       ...(row.kind !== 'quota' &&

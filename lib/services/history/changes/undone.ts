@@ -2,7 +2,12 @@ import 'server-only';
 import { shownKinds, type ChangeRow } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
-import { coveringUndo, journalRow, summaryOfJob } from '@/lib/services/core/journal/change-facts';
+import {
+  coveringUndo,
+  journalRow,
+  soleChangeOf,
+  summaryOfJob,
+} from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { rowOf } from '../recorder/recorded-rows';
@@ -20,8 +25,10 @@ export function withUndoAndJob(cluster: string, row: ChangeRow): ChangeRow {
   const undo = undoOf(cluster, row);
   const seen = undo && visibleChange(cluster, undo);
   const job = row.job !== null && row.items === null ? summaryOfJob(row.job) : null;
+  const item = soleChangeOf(row);
   return {
     ...row,
+    ...(item !== null && { itemKind: item.kind }),
     ...(seen !== null && {
       undoneBy: seen.id,
       undone: { at: seen.at, name: seen.name, address: seen.address },

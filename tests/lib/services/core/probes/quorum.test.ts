@@ -133,6 +133,12 @@ describe('with the configuration', () => {
     });
   });
 
+  test('an observer that is missing from the connection string is unknown, not down', () => {
+    const lines = [...[1, 2, 3].map((id) => server(id)), server(4, 'observer')];
+    const view = quorumView(members(leader, follower, follower), config(...lines));
+    expect(view).toMatchObject({ observers: 1, observersUp: 0, observersUnlisted: 1 });
+  });
+
   test('one that runs and served nothing while others did does not count', () => {
     const [one, full, gone] = members(looking, looking, down);
     const all = [one!, { ...full!, servesNothing: true }, gone!];

@@ -98,6 +98,34 @@ test('a preview respects masks, ACLs and roles', async () => {
   expect(await previewOf('/own', ann)).toBeUndefined();
 });
 
+test('a planned change of one znode shows its values like any other, unless they are masked', async () => {
+  for (const path of ['/own/planned', '/orders/password']) {
+    await scene.client.create(path, Buffer.from('old'), openAcl, 'persistent');
+    await runJob({ kind: 'change', change: { op: 'set', path, data: base64('new'), version: 0 } });
+  }
+  const detailsOf = async (path: string, headers: typeof sam) => {
+    const row = (await list({ by: 'console' })).find((one) => one.path === path)!;
+    expect(row).toMatchObject({ kind: 'change', itemKind: 'set' });
+    const params = { id: String(row.id) };
+    const { body } = await callRoute(change.GET, 'GET', 'main', { params, headers });
+    return { ...body, previews: (await ask(params.id, headers)).body.previews };
+  };
+  expect(await detailsOf('/own/planned', sam)).toMatchObject({
+    before: { data: base64('old') },
+    after: { data: base64('new') },
+    previews: [{ before: 'old', after: 'new' }],
+  });
+  expect(await detailsOf('/own/planned', ann)).toMatchObject({
+    error: { code: 'UNKNOWN_CHANGE' },
+    previews: [],
+  });
+  expect(await detailsOf('/orders/password', ann)).toMatchObject({
+    before: { data: null },
+    after: { data: null },
+    previews: [{ omitted: 'masked' }],
+  });
+});
+
 test('a request for previews is bounded, and skips unknown ids', async () => {
   expect((await ask('1,2')).body).toEqual({ previews: [] });
   const many = Array.from({ length: 31 }, (_, id) => id).join();

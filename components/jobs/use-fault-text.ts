@@ -1,0 +1,14 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+
+const explained = ['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE'] as const;
+
+/** Says why a job skips a znode. Rare reasons keep ZooKeeper's code and the server's English sentence. */
+export function useFaultText(): (fault: { readonly code: string; readonly message: string }) => string {
+  const t = useTranslations('jobs.conflicts');
+  return ({ code, message }) => {
+    const known = explained.find((one) => one === code);
+    return known === undefined ? `${code}: ${message}` : t(known === 'BADVERSION' ? 'CHANGED' : known);
+  };
+}
