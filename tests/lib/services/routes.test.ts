@@ -36,6 +36,8 @@ const harmless = [
   'POST clusters/[cluster]/kerberos',
   'POST clusters/[cluster]/silences',
   'POST clusters/[cluster]/restarts/[id]/close',
+  'POST clusters/[cluster]/client-names',
+  'PUT clusters/[cluster]/client-labels',
   'POST clusters/[cluster]/checks',
   'POST clusters/[cluster]/checks/preview',
   'PUT clusters/[cluster]/checks/[id]',
