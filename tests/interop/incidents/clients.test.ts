@@ -26,11 +26,22 @@ const loops: ReturnType<typeof loop>[] = [];
 /** Clients of other hosts do what they should not, all at the same time. */
 function stage(port: number): void {
   const as = (from: string) => () => HostClient.open(port, from);
-  const passOnce = async () => (await HostClient.open(port, hosts.passer)).close();
+  // The console can only name a host whose session is open while it reads the connections. Each batch therefore stays
+  // until the next one is open. It has several sessions, so that a slow disk does not lower their rate.
+  let batch: HostClient[] = [];
+  const pass = async () => {
+    const earlier = batch;
+    batch = await Promise.all([1, 2, 3, 4].map(as(hosts.passer)));
+    await Promise.all(earlier.map((client) => client.close()));
+  };
+  const passing = loop(100, as(hosts.passer), pass);
+  const stopPassing = async () => {
+    await passing.stop();
+    for (const client of batch) client.drop();
+  };
   loops.push(
     loop(60, as(hosts.reader), (client) => client.read('/reports/all')),
-    // Several at a time, so that a slow disk does not hold them up.
-    loop(100, as(hosts.passer), () => Promise.all([1, 2, 3, 4].map(passOnce))),
+    { stop: stopPassing },
     loop(1_000, as(hosts.breaker), (client) => client.breakOff()),
   );
 }

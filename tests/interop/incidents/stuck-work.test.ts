@@ -118,7 +118,7 @@ test('two clients that wait for each other are told until one lets go', async ()
   new Lock(other!, '/accounts/a').acquire().catch(() => undefined);
   const deadlock = await untilTold('deadlock', /accounts/);
   expect(deadlock.english).toMatch(
-    /^Deadlock: 2 clients \(.+, .+\) are waiting for each other at \/accounts\/., \/accounts\/.\. None/,
+    /^Deadlock: 2 clients \(.+, .+\) are waiting for each other at \/accounts\/., \/accounts\/.\. The deadlock will not resolve/,
   );
   expect(deadlock.chinese).toMatch(/^死锁：2 个客户端/);
   await taken.release();
