@@ -15,6 +15,14 @@ export function LiveBadge({ cluster, live }: { readonly cluster: string; readonl
   const { connection, watches } = useLiveState();
   const session = useCluster(cluster)?.session.state;
   const { target, tooMany } = live;
+  // The stream to the browser stays open even when the ZooKeeper session is down.
+  const isDown = session === 'disconnected' || session === 'authFailed';
+  if (isDown)
+    return (
+      <Badge tone="warn" icon={Radio}>
+        {t('states.noSession')}
+      </Badge>
+    );
   if (target === null)
     return (
       <Button
@@ -28,9 +36,7 @@ export function LiveBadge({ cluster, live }: { readonly cluster: string; readonl
     );
   const status = watches.get(watchKey(target));
   const watch = status === undefined ? 'connecting' : status.active ? 'open' : 'inactive';
-  // The stream to the browser stays open even when the ZooKeeper session is down.
-  const isDown = session === 'disconnected' || session === 'authFailed';
-  const shown = connection !== 'open' ? connection : isDown ? 'noSession' : watch;
+  const shown = connection !== 'open' ? connection : watch;
   return (
     <Badge tone={shown === 'open' ? 'good' : 'warn'} icon={Radio} title={t('hint', { path: target.path })}>
       {t(`states.${shown}`)}
