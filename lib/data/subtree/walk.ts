@@ -44,6 +44,8 @@ export interface TreeReader {
 export interface TreeWalkOptions {
   readonly acl?: boolean;
   readonly data?: boolean;
+  /** How many levels below the roots to read. With 0, it reads only the roots. */
+  readonly depth?: number;
   /** Skips a znode and its whole subtree. */
   readonly skip?: (path: string) => boolean;
   /** Skips the members' system znodes, unless they are roots of the walk. */
@@ -90,6 +92,13 @@ async function passThrough(
   return { place, node: null, children: [...children] };
 }
 
+function isAtDepth(place: WalkPosition, depth: number | undefined): boolean {
+  if (depth === undefined) return false;
+  let level = 0;
+  for (let above = place.parent; above !== null; above = above.parent) level += 1;
+  return level >= depth;
+}
+
 /** Returns null if the znode was deleted in the meantime. */
 async function readOne(
   client: ZooKeeperClient,
@@ -110,7 +119,7 @@ async function readOne(
     // getACL returns the Stat too. Older members answer `exists` even if the value may not be read.
     const stat = read?.stat ?? acl?.stat ?? (await readable(client.exists(path)));
     if (stat !== null && part === null) options.expect?.(path, stat.numChildren);
-    const hasNone = stat !== null && stat.numChildren === 0;
+    const hasNone = stat?.numChildren === 0 || (part === null && isAtDepth(place, options.depth));
     const listed = hasNone ? null : await readable(client.getChildren(path));
     const isReadable = (hasNone || listed !== null) && (options.data !== true || read !== null);
     const children = part?.visibleChildren(path, listed?.children ?? []) ?? listed?.children ?? [];
@@ -179,7 +188,8 @@ export async function* walkTree(
     largest = existing.reduce((max, { node }) => Math.max(max, node?.data?.byteLength ?? 0), 1);
     // The rate limit counts getChildren requests afterwards, when their number is known.
     await reads.wait(existing.filter(({ children }) => children.length > 0).length);
-    for (const { place, children } of [...existing].reverse()) waiting.add(place, children);
+    for (const { place, children } of [...existing].reverse())
+      if (!isAtDepth(place, options.depth)) waiting.add(place, children);
     const nodes = existing.flatMap(({ node }) => node ?? []);
     if (nodes.length > 0) yield nodes;
   }
