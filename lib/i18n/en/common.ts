@@ -41,6 +41,7 @@ export const common = {
   yes: 'Yes',
   no: 'No',
   zxid: 'zxid',
+  treeOrigin: { recorder: 'Read from the recorder’s copy at zxid {zxid}', members: 'Read from the members' },
   sessionId: 'session id',
   explain: 'Explain {word}',
   moreAbout: 'More',

@@ -44,6 +44,7 @@ export const common: Translation<typeof source> = {
   yes: '是',
   no: '否',
   zxid: ' zxid',
+  treeOrigin: { recorder: '读取自记录器的副本，截至 zxid {zxid}', members: '读取自成员' },
   sessionId: '会话 ID',
   explain: '解释“{word}”',
   moreAbout: '更多',
