@@ -4,7 +4,6 @@ import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
 import { SubmitFields } from '@/components/ui/submit-fields';
 import { Switch } from '@/components/ui/switch';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { JobView } from '@/lib/api/jobs';
 import type { JobForm } from './use-job-form';
 
@@ -26,11 +25,7 @@ export function RunFields({ view, form }: RunFieldsProps) {
       )}
       {expected !== null && (
         <Field
-          label={
-            <span className="wrap-anywhere">
-              <VisibleText text={t('confirmLabel', { name: expected })} />
-            </span>
-          }
+          label={<span className="wrap-anywhere">{t('confirmLabel', { name: expected })}</span>}
           help={view.kind === 'deleteTree' ? undefined : t('confirmHelp', { count: view.ops.delete })}
         >
           <Input mono value={form.typed} onChange={(event) => enter({ typed: event.target.value })} />

@@ -5,6 +5,7 @@ import { reasonMissing } from '@/components/ui/reason-field';
 import type { SubmitState } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
+import { confirms, nameToType } from '@/lib/base/typed-name';
 import { nodeName } from '@/lib/protocol/path';
 import { useDecision } from '@/lib/queries/approvals';
 import type { useJobStep } from '@/lib/queries/jobs';
@@ -36,7 +37,7 @@ export function useJobForm(
   const { typed, reason, allowLockout, comment } = entered;
   const confirm = view === undefined ? null : confirmOf(view);
   // Typing "/" would not show that the user has noticed the deletions.
-  const expected = confirm === '/' ? String(view?.ops.delete) : confirm;
+  const expected = confirm && ((confirm === '/' ? null : nameToType(confirm)) ?? String(view?.ops.delete));
   const isRunnable = view !== undefined && view.items > 0 && (view.state === 'planned' || view.resumable);
   const mustAsk = view?.needsApproval === true && view.approval === null;
   const id = view?.id ?? '';
@@ -50,7 +51,7 @@ export function useJobForm(
     setReason: (text) => enter({ reason: text }),
     isReasonRequired,
     isReady:
-      (expected === null || typed === expected) &&
+      (expected === null || confirms(typed, expected)) &&
       !reasonMissing(isReasonRequired, reason) &&
       (view?.lockout.length === 0 || allowLockout),
   };

@@ -1,4 +1,4 @@
-import { nameHas, shortNameMax, utcClock, type Clock } from '@/lib/base/readable-names';
+import { dependsOnSiblings, nameHas, utcClock, type Clock } from '@/lib/base/readable-names';
 import { joinPath } from '@/lib/protocol/path';
 import type { LingeringList } from '@/lib/queries/deleted-children';
 
@@ -223,10 +223,10 @@ export function nearestRow(rows: readonly TreeRow[], path: string): number {
 /** Siblings within this many rows are compared to find the distinctive part of a long name. */
 const aroundRows = 30;
 
-/** Returns the names of the row and its nearby siblings, joined by `/`. Returns an empty string for a short name. */
+/** Returns the names of the row and its nearby siblings, joined by `/`. Empty for a short, plain name. */
 export function namesAround(rows: readonly TreeRow[], index: number): string {
   const row = rows[index];
-  if (row?.kind !== 'node' || row.name.length <= shortNameMax) return '';
+  if (row?.kind !== 'node' || !dependsOnSiblings(row.name)) return '';
   const parent = row.path.slice(0, -row.name.length);
   return rows
     .slice(Math.max(0, index - aroundRows), index + aroundRows + 1)

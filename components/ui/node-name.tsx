@@ -1,4 +1,5 @@
 import type { Difference } from '@/lib/base/readable-names';
+import { cx } from './cx';
 import { VisibleText } from './visible-text';
 
 /** The number of trailing characters that stay visible: enough for a sequence number and a distinguishing suffix. */
@@ -12,22 +13,29 @@ export interface NodeNameProps {
   readonly title?: string;
   /** The positions at which the name differs from its neighbours. They stay visible. */
   readonly difference?: Difference | null;
+  /** Underlines the name, because it is stored differently. */
+  readonly isDecoded?: boolean;
 }
 
 /** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
-export function NodeName({ name, quietFrom = name.length, title = name, difference = null }: NodeNameProps) {
+export function NodeName(props: NodeNameProps) {
+  const { name, quietFrom = name.length, title = name, difference = null } = props;
+  const look = cx(
+    'min-w-0 font-mono text-xs whitespace-pre',
+    props.isDecoded === true && 'underline decoration-ink-3 decoration-dotted underline-offset-2',
+  );
   const boundaries = cutsOf(name, difference);
   const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
   if (boundaries.length === 0) {
     return (
-      <span className="block min-w-0 truncate font-mono text-xs whitespace-pre" title={title}>
+      <span className={cx('block truncate', look)} title={title}>
         {part(0, name.length)}
       </span>
     );
   }
   const last = boundaries.length - 1;
   return (
-    <span className="flex min-w-0 font-mono text-xs whitespace-pre" title={title}>
+    <span className={cx('flex', look)} title={title}>
       {/* Screen readers would read the segments as separate words, so they get the whole name here. */}
       <span className="sr-only select-none">{name}</span>
       {[0, ...boundaries].map((from, index) => (

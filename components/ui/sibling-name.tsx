@@ -1,6 +1,12 @@
 'use client';
 
-import { differenceOf, readableName, shortNameMax, type Clock } from '@/lib/base/readable-names';
+import {
+  dependsOnSiblings,
+  differenceOf,
+  distinctName,
+  readableName,
+  type Clock,
+} from '@/lib/base/readable-names';
 import { useDisplay } from './display';
 import { clockOf } from '@/lib/base/format';
 import { NodeName } from './node-name';
@@ -10,7 +16,7 @@ const neighboursMax = 30;
 
 /** Joins a name's neighbours into one string, so that an unchanged string means an unchanged rendering. */
 export function namesAround(names: readonly string[], index: number): string {
-  if ((names[index]?.length ?? 0) <= shortNameMax) return '';
+  if (!dependsOnSiblings(names[index] ?? '')) return '';
   return names.slice(Math.max(0, index - neighboursMax), index + neighboursMax + 1).join('/');
 }
 
@@ -28,12 +34,16 @@ export function SiblingName({
 }) {
   const { zone } = useDisplay();
   const clock: Clock = clockOf(zone);
-  const shown = readableName(name, clock);
-  const others = around === '' ? [] : around.split('/').map((other) => readableName(other, clock));
+  const siblings = around === '' ? [] : around.split('/');
+  const shown = distinctName(name, siblings, clock);
+  // A name that stays encoded must be compared with the stored names.
+  const isKept = shown !== readableName(name, clock);
+  const others = isKept ? siblings : siblings.map((other) => readableName(other, clock));
   return (
     <NodeName
       name={shown}
       title={shown === name ? name : `${shown}\n${name}`}
+      isDecoded={shown !== name}
       quietFrom={shown.length - quiet}
       difference={differenceOf(shown, others)}
     />

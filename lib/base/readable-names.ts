@@ -31,6 +31,13 @@ function decoded(name: string): string {
   }
 }
 
+/** Returns the name as it is stored if a sibling would otherwise look the same. */
+export function distinctName(name: string, siblings: readonly string[], clock: Clock = utcClock): string {
+  const shown = readableName(name, clock);
+  if (shown === name) return name;
+  return siblings.some((other) => other !== name && readableName(other, clock) === shown) ? name : shown;
+}
+
 /** Whether the raw or the readable name contains `wanted`, which must be in lower case. */
 export function nameHas(name: string, wanted: string, clock: Clock = utcClock): boolean {
   return name.toLowerCase().includes(wanted) || readableName(name, clock).toLowerCase().includes(wanted);
@@ -43,7 +50,11 @@ export interface Difference {
 }
 
 /** Shorter names are shown in full. */
-export const shortNameMax = 16;
+const shortNameMax = 16;
+
+/** Whether the way a name is shown depends on its siblings: it may be truncated, or decoded. */
+export const dependsOnSiblings = (name: string): boolean =>
+  name.length > shortNameMax || readableName(name) !== name;
 
 /** The minimum length of a common prefix. Other names can be distinguished by their start. */
 const prefixMin = 8;

@@ -45,6 +45,18 @@ test('XML of one line gets a line for each element; a text stays beside its tags
   );
 });
 
+test.each([
+  [
+    '<a><b>s3cret </b><c> </c><d>\u00a0x</d></a>',
+    '<a>\n  <b>s3cret </b>\n  <c> </c>\n  <d>\u00a0x</d>\n</a>',
+  ],
+  ['<p>Hello <b>you</b> two</p>', '<p>Hello <b>you</b> two\n</p>'],
+  ['<a> <b/> <!-- c --> <b/> </a>', '<a>\n  <b/>\n  <!-- c -->\n  <b/>\n</a>'],
+  ['<a><b><![CDATA[ x ]]> </b></a>', '<a>\n  <b><![CDATA[ x ]]> </b>\n</a>'],
+])('indented XML keeps each space of a text: %j', (text, shown) => {
+  expect(prettyPrintValue('xml', text)).toBe(shown);
+});
+
 test('letters of properties that were written as codes are letters', () => {
   expect(prettyPrintValue('properties', 'a=Gr\\u00fc\\u00dfe\nb=\\\\u00fc')).toBe('a=Grüße\nb=\\\\u00fc');
 });

@@ -7,7 +7,7 @@ import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
 import { runToEnd } from '../support/child';
 import { connectTo } from '../support/connect';
 import { callRoute, cluster } from '../support/console-host';
-import { fieldCases, unfixedCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.mjs';
 import { exported, plan, run, upload } from '../support/import-jobs';
 import { startMember } from '../support/member';
 import { freePorts } from '../support/ports';
@@ -95,6 +95,12 @@ test('import-spring-empty-list', async () => {
   expect(await created('import-spring-empty-list', '/empty-list')).toEqual({
     ...{ 'access.allowed[0]': 'web', 'access.allowed[1]': 'mobile', 'access.denied': '' },
   });
+});
+
+test('import-toml-sections', async () => {
+  const { view } = await importing('import-toml-sections', '/toml');
+  expect(view).toMatchObject({ state: 'failed', items: 0 });
+  expect(view.error?.message).toMatch(/settings\.toml.*it is TOML/);
 });
 
 test('import-yaml-tags', async () => {
@@ -254,8 +260,8 @@ test('over-100000-znodes', async () => {
 }, 400_000);
 
 test('every case that concerns files is here', () => {
-  const files = /^(delete-|import-|jute-|own-export-|over-|plan-|spring-|zk-shell-|zkui-)/;
-  const cases = readdirSync(folder).filter((name) => files.test(name) && !unfixedCases.includes(name));
+  const files = /^(delete-(?!name-)|import-|jute-|own-export-|over-|plan-|spring-|zk-shell-|zkui-)/;
+  const cases = readdirSync(folder).filter((name) => files.test(name));
   const own = readFileSync(import.meta.filename, 'utf8');
   expect(existsSync(folder)).toBe(true);
   expect(cases.filter((name) => !own.includes(`test('${name}'`))).toEqual([]);

@@ -8,8 +8,9 @@ import type { LocksResponse } from '@/lib/api/locks';
 import type { SearchView } from '@/lib/api/searches';
 import { bundledCluster, pageUrl, valueText } from '../e2e/pages';
 import { launchBrowser, openPage } from '../support/browser';
+import { runToEnd } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
-import { fieldCases, unfixedCases } from '../support/field-cases.mjs';
+import { fieldCases } from '../support/field-cases.mjs';
 import { until } from '../support/wait';
 
 /** Values and names that other programs write: read in the browser, and found by the search. */
@@ -168,6 +169,8 @@ const values: Readonly<Record<string, readonly [shown: readonly string[], sought
     '"info_port": 16010',
   ],
   'value-java-string': [['"appKey": "app1"'], '"appKey":"app1"'],
+  'value-marathon-entry': [['"/shop/cart"', 'bin/cart --port $PORT0'], '$PORT0'],
+  'value-xml-blanks': [['<password>s3cret </password>'], 's3cret '],
   'value-mostly-text': [['columns_hash: \\x80\\x81'], 'hash: \\x80'],
   'value-solr-zlib': [['"name": "compositeId"', '"state": "active"'], 'compositeId'],
   'value-trailing-space': [['server.port=28080 \n'], '28080 '],
@@ -240,6 +243,32 @@ test('name-trailing-space', async () => {
   });
 });
 
+/** A program of a case, which fills the server. */
+const fill = (name: string) =>
+  runToEnd('/usr/bin/python3', [path.join(folder, name, 'make.py'), `127.0.0.1:${running.serverPort}`]);
+
+test('names-that-look-alike', async () => {
+  await fill('names-that-look-alike');
+  await inTree('/menu/price list', async (page) => {
+    const rows = page.getByRole('treeitem').filter({ hasText: /^(caf|price)/ });
+    const shown = async () => (await rows.allInnerTexts()).map((text) => text.trim().normalize()).sort();
+    await expect.poll(shown, slow).toEqual(['café', 'café[NFD]', 'price list', 'price%20list']);
+  });
+});
+
+test('delete-name-with-blanks', async () => {
+  await fill('delete-name-with-blanks');
+  for (const name of ['orders ', ' orders', 'orders\u00a0'])
+    await inTree(`/blanks/${name}`, async (page) => {
+      await page.getByRole('button', { name: 'More actions' }).click();
+      await page.getByRole('menuitem', { name: /^Delete/ }).click();
+      const dialog = page.getByRole('dialog');
+      await dialog.getByLabel('Type orders to confirm').fill('orders');
+      await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+      await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
+    });
+});
+
 test('names-hiveserver2', async () => {
   await create('/hiveserver2', Buffer.alloc(0));
   for (const name of namesOf('names-hiveserver2'))
@@ -254,9 +283,7 @@ test('names-hiveserver2', async () => {
 
 test('every case of a value or a name is here', () => {
   expect(existsSync(folder)).toBe(true);
-  const cases = readdirSync(folder).filter(
-    (name) => /^(value-|names?-|search-in-)/.test(name) && !unfixedCases.includes(name),
-  );
+  const cases = readdirSync(folder).filter((name) => /^(value-|names?-|search-in-|delete-name-)/.test(name));
   const own = readFileSync(import.meta.filename, 'utf8');
   expect(cases.filter((name) => !own.includes(`'${name}'`))).toEqual([]);
 });

@@ -1,2 +1,1 @@
 export const fieldCases: string;
-export const unfixedCases: readonly string[];

@@ -30,17 +30,25 @@ function layOut(shape: Shape, text: string): string | null {
   }
 }
 
+/** Declarations and comments are not part of any element's text. */
+const withoutText = /^(?:<!--(?:(?!-->)[^])*-->|<\?(?:(?!\?>)[^])*\?>|<!DOCTYPE[^>]*>|[ \t\r\n\uFEFF])*$/;
+
 function* xmlParts(text: string): Generator<XmlPart> {
   let at = 0;
-  const between = (to: number): XmlPart[] => {
-    const content = text.slice(at, to).trim();
+  let before: XmlPart['kind'] | null = null;
+  // Spaces are dropped only between elements. Inside a text, or as an element's whole content, they are data.
+  const between = (to: number, next: XmlPart['kind'] | null): XmlPart[] => {
+    const raw = text.slice(at, to);
+    const isWholeContent = before === 'open' && next === 'close';
+    const content = !isWholeContent && withoutText.test(raw) ? raw.trim() : raw;
     return content === '' ? [] : [{ text: content, kind: 'text' }];
   };
   for (const { from, to } of xmlTags(text)) {
-    yield* between(from);
     const tag = text.slice(from, to);
-    yield { text: tag, kind: tag.startsWith('</') ? 'close' : tag.endsWith('/>') ? 'whole' : 'open' };
-    at = to;
+    const kind = tag.startsWith('</') ? 'close' : tag.endsWith('/>') ? 'whole' : 'open';
+    yield* between(from, kind);
+    yield { text: tag, kind };
+    [at, before] = [to, kind];
   }
-  yield* between(text.length);
+  yield* between(text.length, null);
 }

@@ -1,4 +1,5 @@
 import type { JobRequest, JobView } from '@/lib/api/jobs';
+import { confirms, nameToType } from '@/lib/base/typed-name';
 import { nodeName } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { pollUntilDone, TerminalRefusal, type TerminalContext, type TerminalNote } from './context';
@@ -12,7 +13,7 @@ export async function confirm(
   word = 'yes',
 ): Promise<void> {
   const answer = await ask({ note, values: { cluster: cluster.label, word } });
-  if (answer.trim() !== word.trim()) throw new TerminalRefusal({ note: 'declined' });
+  if (!confirms(answer, word)) throw new TerminalRefusal({ note: 'declined' });
 }
 
 /** Confirms a change that has no plan, and returns the reason that the user gave. */
@@ -29,7 +30,8 @@ async function consentToPlan(context: TerminalContext, plan: JobView): Promise<s
   const { production, requireReason } = context.cluster;
   context.print({ job: plan });
   if (plan.lockout.length > 0) await confirm(context, 'askLockout');
-  const word = production && plan.ops.delete > 0 ? nodeName(plan.path) : 'yes';
+  const word =
+    production && plan.ops.delete > 0 ? (nameToType(nodeName(plan.path)) ?? String(plan.ops.delete)) : 'yes';
   await confirm(context, plan.needsApproval ? 'askApproval' : production ? 'askProduction' : 'askPlan', word);
   return requireReason || plan.needsApproval ? context.reason() : '';
 }

@@ -1,6 +1,7 @@
 import { textOf } from './decode';
 import { parseJson } from './formats/json';
 import { parseText } from './formats/text';
+import { rejectToml } from './formats/toml';
 import { isZip, parseZip } from './formats/zip';
 import { checkedPath, importError, type ParsedImport } from './imported';
 
@@ -34,6 +35,7 @@ export async function parseImport(
   if (isZip(file)) return parseZip(Buffer.from(file), keepTop);
   const text = textOf(file, name);
   if (text.trim() === '') throw importError('it is empty');
+  rejectToml(text, name);
   const start = text.replace(comments, '');
   // A leading quote means a list or an object whose bracket is missing.
   const isJson = (/^[[{]/.test(start) && !section.test(start)) || (/^"/.test(start) && /\.json$/i.test(name));

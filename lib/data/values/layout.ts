@@ -42,14 +42,18 @@ export function layOutXml(parts: Iterable<XmlPart>): string | null {
   let depth = 0;
   let before: XmlPart['kind'] | null = null;
   let isInline = false;
+  let endsInSpace = false;
   for (const { text, kind } of parts) {
     if (kind === 'close') depth = Math.max(0, depth - 1);
+    // A space at the start or the end of a line could not be seen.
+    const hasSpace = endsInSpace || /^\s/.test(text);
     const sameLine =
-      kind === 'text' ? before === 'open' : kind === 'close' && (isInline || before === 'open');
+      hasSpace || (kind === 'text' ? before === 'open' : kind === 'close' && (isInline || before === 'open'));
     if (before !== null && !sameLine) written += `\n${'  '.repeat(Math.min(depth, indentMax))}`;
     written += text;
     if (kind === 'open') depth += 1;
     isInline = kind === 'text' && before === 'open';
+    endsInSpace = /\s/.test(text.slice(-1));
     before = kind;
     if (written.length > charactersMax) return null;
   }

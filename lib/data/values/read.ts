@@ -7,6 +7,7 @@ import { isJavaObject, readJavaObject } from './java/stream';
 import { canReplaceIn, writeJavaObject } from './java/write';
 import { looksLikeMessagePack, readMessagePack } from './message-pack';
 import { looksLikeNumber, readNumber, writeNumber } from './numbers';
+import { textWithUnpackedFields } from './packed-fields';
 import { plainText, type Plain } from './plain';
 import { parsePlain } from './plain-parse';
 import { readBookkeeper, writeBookkeeper } from './products/bookkeeper';
@@ -113,15 +114,15 @@ export function textAs(
       case 'solr':
         return plainText(readSolr(bytes));
       case 'thrift':
-        return plainText(readThrift(bytes));
+        return textWithUnpackedFields(readThrift(bytes));
       case 'protobuf':
-        return plainText(readWire(bytes));
+        return textWithUnpackedFields(readWire(bytes));
       case 'messagepack':
-        return plainText(readMessagePack(bytes));
+        return textWithUnpackedFields(readMessagePack(bytes));
       case 'archive':
         return plainText(readZipList(bytes));
       case 'avro':
-        return plainText(readAvro(bytes));
+        return textWithUnpackedFields(readAvro(bytes));
       case 'javaObject':
         return plainText(readJavaObject(bytes, path));
     }

@@ -160,7 +160,7 @@ test('a file with the other format’s name is read by what is in it', async () 
   for (const text of [yaml, properties, '{"web": {"port": 80}, "db": {"url": "jdbc:x?a=b"}}'])
     for (const name of ['a.yml', 'a.properties', 'a.txt'])
       expect(await read(text, name), name).toEqual(wanted);
-  expect(await faultOf('title = "x"\n', 'a.toml')).toMatch(
+  expect(await faultOf('title = "x"\n', 'a.conf')).toMatch(
     'line 1: in .properties the quotes belong to the value',
   );
   expect(await faultOf('/a=b=c\n', 'a.properties')).toMatch(
@@ -223,4 +223,20 @@ LAST='x'`;
   expect(await faultOf('A=1\nset B=2\n', '.env')).toMatch('line 2: it is not of the form NAME=value');
   expect(await faultOf('export A=1 B=2\n', 'run.sh')).toMatch('line 1: it sets several variables');
   expect(await faultOf('A=1\\\n2\n', '.env')).toMatch('line 1: it ends with a backslash');
+});
+
+test.each([
+  ['a.toml', 'title = "x"\n'],
+  ['a.toml', 'port = 1_000 # comment\n'],
+  ['a.toml', '# c\n[[servers]]\nport = 1\n'],
+  ['settings', 'title = "x"\n\n[db]\nhost = "a"\n[cache]\nhost = "b"\n'],
+  ['a.txt', '[db."eu-1"] # comment\nports = [1, 2]\n'],
+])('TOML is refused by name: %s, %j', async (name, text) => {
+  expect(await faultOf(text, name)).toMatch('it is TOML');
+});
+
+test('text that only contains TOML, or means the same as .properties, is imported', async () => {
+  expect(await read('port = 1\n', 'a.toml')).toEqual(await read('port=1\n', 'a.properties'));
+  const yaml = 'file: |\n  [db]\n  host = "a"\n';
+  expect(await read(yaml, 'settings')).toEqual(await read(yaml, 'a.yaml'));
 });
