@@ -15,6 +15,7 @@ import { benchSessions, benchWatches } from './standing';
 import { benchStart } from './start';
 import { Results } from './table';
 import { benchTools } from './tools';
+import { benchTrees } from './trees';
 
 /**
  * Our server and Apache's 3.8.0 on the same load in one run, and the console's own figures. Progress goes to standard
@@ -35,6 +36,7 @@ const parts = [
   'backups',
   'console',
   'recorder',
+  'trees',
 ] as const;
 type Part = (typeof parts)[number];
 
@@ -85,7 +87,7 @@ const command = new Command('bench')
   .option('--only <server>', 'one of the servers: apache or zoodeck', kind)
   .option(
     '--nodes <number>',
-    'znodes of the parts memory, start, snapshot, resync, backups and console',
+    'znodes of the parts memory, start, snapshot, resync, backups, console and trees',
     positive,
     1_000_000,
   )
@@ -115,6 +117,8 @@ const command = new Command('bench')
   .option('--pairs <number>', 'pairs of windows with and without the console, of its harm', positive, 30)
   .option('--browsers <number>', 'browsers on the console then', positive, 200)
   .option('--gigabytes <number>', 'length of the log of the part tools', positive, 2)
+  .option('--release <commit>', 'the earlier release that the part trees also measures', '92849a03')
+  .option('--no-peers', 'leave that release and zkCli out of the part trees')
   .parse();
 const options = command.opts<{
   rounds: number;
@@ -129,6 +133,8 @@ const options = command.opts<{
   feedSeconds: number;
   pairs: number;
   browsers: number;
+  release: string;
+  peers: boolean;
   only?: MemberKind[];
 }>();
 const kinds = options.only ?? memberKinds;
@@ -155,14 +161,16 @@ const consoleTable = chosen.includes('console')
 const recorderTable = chosen.includes('recorder')
   ? await benchRecorder({ ...options, kinds, figures: options.recorded ?? recorderFigures })
   : null;
+const treesTable = chosen.includes('trees') ? await benchTrees(options) : null;
 const cpu = cpus();
 console.log(
   `${cpu.length} × ${cpu[0]?.model ?? 'processor'}, ${(totalmem() / 2 ** 30).toFixed(0)} GiB, Linux ${release()}, ` +
     `Node ${process.versions.node}; medians of ${options.rounds} rounds\n`,
 );
-const ownTables: readonly Part[] = ['tools', 'backups', 'console', 'recorder'];
+const ownTables: readonly Part[] = ['tools', 'backups', 'console', 'recorder', 'trees'];
 if (chosen.some((name) => !ownTables.includes(name))) console.log(results.markdown());
 if (toolsTable !== null) console.log(`\n${toolsTable}`);
 if (backupsTable !== null) console.log(`\n${backupsTable}`);
 if (consoleTable !== null) console.log(`\n${consoleTable}`);
 if (recorderTable !== null) console.log(`\n${recorderTable}`);
+if (treesTable !== null) console.log(`\n${treesTable}`);

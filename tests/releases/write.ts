@@ -7,20 +7,11 @@ import { root } from '../support/member';
 import { ensemblePorts, freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
+import { builtCheckout } from './checkout';
 import { fill } from './fill';
 import { features, fixtureFolder, loginConfig, password, type Fixture } from './fixture';
 
 /** Lets the code of a release write a data folder. `zoodeck backup` then packs it, which migrates nothing. */
-
-async function build(commit: string, home: string): Promise<string> {
-  const checkout = path.join(home, 'checkout');
-  await runToEnd('git', ['clone', '--quiet', '--no-checkout', root, checkout]);
-  const options = { cwd: checkout, timeoutMs: 900_000 };
-  await runToEnd('git', ['checkout', '--quiet', commit], options);
-  await runToEnd('npm', ['ci', '--ignore-scripts'], options);
-  await runToEnd('npm', ['run', 'build'], options);
-  return checkout;
-}
 
 async function writeData(checkout: string, home: string, dataDir: string): Promise<Fixture> {
   const has = features.filter((name) =>
@@ -52,7 +43,7 @@ if (commit === undefined) throw new Error('Usage: node tests/releases/write.mjs 
 const home = await tempDir('release');
 try {
   const dataDir = path.join(home, 'data');
-  const fixture = await writeData(built ?? (await build(commit, home)), home, dataDir);
+  const fixture = await writeData(built ?? (await builtCheckout(commit)), home, dataDir);
   const file = path.join(fixtureFolder, commit);
   console.log(zoodeck(['backup', `${file}.zip`, '--force', '--data', dataDir]));
   await writeFile(`${file}.json`, JSON.stringify(fixture));

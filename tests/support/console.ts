@@ -33,6 +33,8 @@ export interface ConsoleOptions {
   /** The text of a configuration file naming clusters, instead. */
   readonly config?: string;
   readonly env?: Record<string, string>;
+  /** Another built checkout to run. */
+  readonly checkout?: string;
   /** Fills the data folder before the first start. */
   readonly prepare?: (dataDir: string) => unknown;
 }
@@ -63,11 +65,11 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
   const launch = async () => {
     const program = [
       '--import=./tests/support/test-clock-server.mjs',
-      path.join(root, 'lib/launch/start.mjs'),
+      path.join(options.checkout ?? root, 'lib/launch/start.mjs'),
     ];
     const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...options.env };
     const started = startChild(process.execPath, [...program, ...args], {
-      cwd: root,
+      cwd: options.checkout ?? root,
       // Tests must not query the machine's name servers.
       env: { ...env, ZOODECK_REVERSE_DNS: '0', ZOODECK_TEST_CLOCK_PORT: String(clockPort) },
     });
