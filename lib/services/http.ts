@@ -277,7 +277,7 @@ export function settingsRoute<
 type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
   cluster: ClusterSettings,
   input: RouteInput<Parsed<Query>, Parsed<Body>>,
-) => Promise<z.input<Reply>> | z.input<Reply>;
+) => Promise<z.input<Reply> | Response> | z.input<Reply>;
 
 export interface RequiredPermission<Input> {
   readonly right: RolePermission | ((input: Input) => RolePermission);

@@ -41,6 +41,11 @@ export class Runner<One extends Run> {
     );
   }
 
+  /** Returns all runs, oldest first, including those of other users. */
+  retained(): One[] {
+    return [...this.all().values()];
+  }
+
   keep(run: One): One {
     const all = this.all();
     for (const [id, { isRunning }] of all) {

@@ -1,6 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { sizesRequest, sizesView } from '@/lib/api/sizes';
-import { startMeasure } from '@/lib/services/bulk/jobs/subtree-sizes';
+import { startMeasurement } from '@/lib/services/bulk/usage/measurements';
+import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -8,5 +9,5 @@ export const dynamic = 'force-dynamic';
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: sizesRequest, reply: sizesView },
-  (cluster, { body }) => startMeasure(cluster, body.path),
+  async (cluster, { body }) => sizesResponse(await startMeasurement(cluster, body)),
 );

@@ -3,7 +3,6 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as one from '@/app/api/clusters/[cluster]/sizes/[id]/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import type { SizesView } from '@/lib/api/sizes';
-import { withZnode } from '@/lib/services/bulk/jobs/subtree-sizes';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -34,15 +33,13 @@ test('znodes and bytes are added up below a path and below each child, new ones 
   const app = await measure('/app');
   expect(app).toMatchObject({
     state: 'done',
+    source: 'members',
+    zxid: null,
+    rest: null,
     total: { znodes: 4, bytes: 8, newZnodes: 4, newBytes: 8 },
     children: { a: { znodes: 2, bytes: 4 }, c: { znodes: 1, bytes: 0 } },
   });
   const root = await measure('/');
   expect(root.children.app).toEqual(app.total);
   expect(root.children.application).toMatchObject({ znodes: 1, bytes: 9 });
-});
-
-test('an old znode counts, but not as new', () => {
-  const none = { znodes: 0, bytes: 0, newZnodes: 0, newBytes: 0 };
-  expect(withZnode(none, 5, false)).toEqual({ znodes: 1, bytes: 5, newZnodes: 0, newBytes: 0 });
 });
