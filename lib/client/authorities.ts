@@ -41,3 +41,14 @@ export function systemAuthorities(): readonly string[] {
   }
   return known;
 }
+
+/**
+ * Returns the TLS options that trust exactly these certificates. As in Java and curl, each one is a trust anchor, even
+ * an intermediate CA or a peer's own certificate. Node's default requires a self-signed root.
+ */
+export function trustOptions(certificates: readonly string[] = systemAuthorities()): {
+  ca: string[];
+  allowPartialTrustChain: true;
+} {
+  return { ca: [...certificates], allowPartialTrustChain: true };
+}

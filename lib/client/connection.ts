@@ -223,8 +223,7 @@ export class Connection extends PackageConnection {
   private onHandshakeEnd(end: HandshakeEnd): void {
     if (end.kind === 'open') return this.attach(end.session);
     if (end.kind === 'refused') return this.failAuth(`${this.member} ${end.fault}`);
-    if (end.kind === 'notServing')
-      return this.drop(`${this.member} serves no requests: it has no quorum, or is still starting`);
+    if (end.kind === 'unavailable') return this.drop(`${this.member} ${end.fault}`);
     if (end.kind === 'expired') {
       this.setState(STATES.SESSION_EXPIRED);
       this.rounds.stay();
@@ -326,6 +325,8 @@ export class Connection extends PackageConnection {
 
   private failAuth(reason: string): void {
     this.authRefused = true;
+    // Each attempt renews the session. Abandon it, or it would keep its locks although it is unusable.
+    if ((this.lostForMs ?? 0) > this.sessionTimeout) this.forgetSession();
     this.setState(STATES.AUTHENTICATION_FAILED);
     this.drop(reason);
   }

@@ -35,6 +35,8 @@ export class ConnectionFault extends Error {
     message: string,
     readonly size: number | null = null,
     readonly limit: number | null = null,
+    /** With `authFailed`: nothing was sent, and the session resumes if a later login succeeds in time. */
+    readonly mayResume = false,
   ) {
     super(message);
   }
@@ -56,7 +58,7 @@ const transientKinds: ReadonlySet<ConnectionFaultKind> = new Set([
 
 /** Whether the error is transient and a retry is safe: a read failed, or the request was never sent. */
 export function isPassing(error: unknown): boolean {
-  return isConnectionFault(error) && transientKinds.has(error.kind);
+  return isConnectionFault(error) && (transientKinds.has(error.kind) || error.mayResume);
 }
 
 /** A `multi` was rolled back because one operation failed. The code and the path belong to that operation. */

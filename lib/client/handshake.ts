@@ -5,7 +5,7 @@ import * as proto from '@/lib/protocol/proto';
 import type { MemberKind } from './capabilities';
 import { KindQuestions } from './member-kind';
 import { frameOf } from './protocol-request';
-import { saslLogin, type SaslLogin, type SaslTarget } from './sasl-login';
+import { saslLogin, type SaslLogin, type SaslStep, type SaslTarget } from './sasl-login';
 import type { ConnectionOptions } from './session-status';
 
 /** The session to resume (id 0 requests a new one), and the last zxid that the client has seen. */
@@ -32,12 +32,15 @@ export interface OpenSession {
 /** ClickHouse Keeper sends this protocol version to refuse a session when it has no leader. */
 const keeperRejects = 42;
 
+const notServing = 'serves no requests: it has no quorum, or is still starting';
+
 /** `fault` is a message that follows the member's name. */
 export type HandshakeEnd =
   | { readonly kind: 'open'; readonly session: OpenSession }
   | { readonly kind: 'expired'; readonly checksZxid: boolean }
   | { readonly kind: 'behind' }
-  | { readonly kind: 'notServing' }
+  /** The session cannot open now, but may at the next attempt. */
+  | { readonly kind: 'unavailable'; readonly fault: string }
   | { readonly kind: 'refused'; readonly fault: string };
 
 /**
@@ -48,6 +51,7 @@ export class Handshake {
   private phase: 'hello' | 'sasl' | 'auth' | 'proof' | 'done' = 'hello';
   private session: OpenSession | null = null;
   private sasl: SaslLogin | null = null;
+  private firstSaslStep: SaslStep | null = null;
   private authRepliesDue = 0;
   private isAbandoned = false;
   private readonly questions: KindQuestions;
@@ -80,7 +84,25 @@ export class Handshake {
     return this.phase === 'done';
   }
 
+  /**
+   * Gets the ticket before the connect request. Each request renews the session, so a client that cannot log in would
+   * keep its locks for as long as the KDC is down.
+   */
   start(): void {
+    if (this.options.sasl === null) return this.sendConnect();
+    this.sasl = saslLogin(this.options.sasl);
+    const begin = (step: SaslStep): void => {
+      if (this.isAbandoned) return;
+      if (step !== 'passed' && 'fault' in step) return this.onSaslStep(step);
+      this.firstSaslStep = step;
+      this.sendConnect();
+    };
+    const first = this.sasl.start(this.options.target());
+    if (first instanceof Promise) void first.then(begin);
+    else begin(first);
+  }
+
+  private sendConnect(): void {
     const { offer } = this;
     const writer = new JuteWriter(64);
     writer.int(0);
@@ -100,7 +122,8 @@ export class Handshake {
   onConnect(bytes: Buffer): void {
     const reader = new JuteReader(bytes);
     const response = proto.connectResponse.read(reader);
-    if (response.protocolVersion === keeperRejects) return this.onEnd({ kind: 'notServing' });
+    if (response.protocolVersion === keeperRejects)
+      return this.onEnd({ kind: 'unavailable', fault: notServing });
     const isReadOnly = reader.remaining > 0 && reader.boolean();
     if (response.timeOut <= 0) return this.onEnd({ kind: 'expired', checksZxid: this.offer.checksZxid });
     this.session = {
@@ -109,12 +132,9 @@ export class Handshake {
       timeoutMs: response.timeOut,
       isReadOnly,
     };
-    if (this.options.sasl === null) return this.sendAuth();
+    if (this.firstSaslStep === null) return this.sendAuth();
     this.phase = 'sasl';
-    this.sasl = saslLogin(this.options.sasl);
-    const first = this.sasl.start(this.options.target());
-    if (first instanceof Promise) void first.then((step) => this.isAbandoned || this.onSaslStep(step));
-    else this.onSaslStep(first);
+    this.onSaslStep(this.firstSaslStep);
   }
 
   /** Ignores pending results, such as a Kerberos ticket, after the connection has closed. */
@@ -132,10 +152,10 @@ export class Handshake {
     return true;
   }
 
-  private onSaslStep(step: ReturnType<SaslLogin['onReply']>): void {
+  private onSaslStep(step: SaslStep): void {
     if (step === 'passed') this.sendAuth();
     else if ('send' in step) this.send(step.send);
-    else this.onEnd({ kind: 'refused', fault: step.fault });
+    else this.onEnd({ kind: step.isOutage === true ? 'unavailable' : 'refused', fault: step.fault });
   }
 
   private sendAuth(): void {

@@ -28,14 +28,18 @@ export function saslTarget(member: string, stream: Duplex | undefined): SaslTarg
   return { host: typeof parsed === 'string' ? member : parsed.host, address };
 }
 
-/** `fault` is a message that follows the member's name. */
-type Step = 'passed' | { readonly send: Buffer } | { readonly fault: string };
+/** `fault` is a message that follows the member's name. `isOutage` means that nobody rejected the credentials. */
+export type SaslStep =
+  'passed' | { readonly send: Buffer } | { readonly fault: string; readonly isOutage?: boolean };
+
+/** Part of a session's `fault` if the client could not get or use a ticket. */
+export const kerberosFailed = 'is not accessible because the Kerberos login failed';
 
 /** The SASL exchange of one connection, which runs before any other request. */
 export interface SaslLogin {
   /** Returns the first frame. It may have to fetch a ticket first. */
-  start(target: SaslTarget): Step | Promise<Step>;
-  onReply(err: number, body: JuteReader): Step;
+  start(target: SaslTarget): SaslStep | Promise<SaslStep>;
+  onReply(err: number, body: JuteReader): SaslStep;
 }
 
 export const saslLogin = (login: Login | KerberosClient): SaslLogin =>
@@ -50,11 +54,11 @@ class PasswordLogin implements SaslLogin {
     this.client = new DigestClient(login, clientService);
   }
 
-  start(): Step {
+  start(): SaslStep {
     return { send: tokenFrame(Buffer.alloc(0)) };
   }
 
-  onReply(err: number, body: JuteReader): Step {
+  onReply(err: number, body: JuteReader): SaslStep {
     if (err !== 0) return { fault: 'refused the SASL user or password' };
     const { token } = saslResponse.read(body);
     if (token === null) return { fault: 'does not authenticate by SASL' };
@@ -66,9 +70,9 @@ class PasswordLogin implements SaslLogin {
   }
 }
 
-const refusal = (error: unknown): Step => {
+const refusal = (error: unknown): SaslStep => {
   if (!(error instanceof KerberosError)) throw error;
-  return { fault: `is not accessible because the Kerberos login failed: ${error.message}` };
+  return { fault: `${kerberosFailed}: ${error.message}`, isOutage: error.reason === 'unreachable' };
 };
 
 /** GSSAPI: sends the ticket, verifies the member's proof, and declines the security layers that it offers. */
@@ -77,7 +81,7 @@ class TicketLogin implements SaslLogin {
 
   constructor(private readonly client: KerberosClient) {}
 
-  async start({ host, address }: SaslTarget): Promise<Step> {
+  async start({ host, address }: SaslTarget): Promise<SaslStep> {
     try {
       this.exchange = await this.client.begin(host, address);
       return { send: tokenFrame(this.exchange.start()) };
@@ -86,7 +90,7 @@ class TicketLogin implements SaslLogin {
     }
   }
 
-  onReply(err: number, body: JuteReader): Step {
+  onReply(err: number, body: JuteReader): SaslStep {
     const exchange = this.exchange!;
     if (err !== 0) {
       // The service may have a new key, which requires a new ticket.

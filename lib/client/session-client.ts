@@ -396,10 +396,10 @@ export class SessionClient extends PackageClientClass {
   }
 
   private refusal(): ConnectionFault | null {
-    const { state, fault } = this.status;
+    const { state, fault, sessionId } = this.status;
     const lostForMs = this.connectionManager.lostForMs ?? Number.POSITIVE_INFINITY;
     const why = fault ?? 'no member was reached yet';
-    if (state === 'authFailed') return new ConnectionFault('authFailed', why);
+    if (state === 'authFailed') return new ConnectionFault('authFailed', why, null, null, sessionId !== null);
     if (state === 'closed') return closedFault();
     return state === 'connecting' || lostForMs < reattachWaitMs
       ? null

@@ -1,7 +1,7 @@
 import net from 'node:net';
 import type { Duplex } from 'node:stream';
 import tls from 'node:tls';
-import { systemAuthorities } from './authorities';
+import { trustOptions } from './authorities';
 import { dialFault } from './dial-fault';
 import { untilOpen } from './until-open';
 
@@ -22,8 +22,8 @@ function contextOf({ ca, cert, key }: Pick<ConnectionTls, 'ca' | 'cert' | 'key'>
   const id = JSON.stringify([ca, cert, key]);
   let context = contexts.get(id);
   if (context === undefined) {
-    const trusted = ca ?? [...systemAuthorities()];
-    context = tls.createSecureContext({ ca: trusted, cert: cert ?? undefined, key: key ?? undefined });
+    const trust = ca === null ? trustOptions() : trustOptions([ca]);
+    context = tls.createSecureContext({ ...trust, cert: cert ?? undefined, key: key ?? undefined });
     if (contexts.size >= contextsMax) contexts.clear();
     contexts.set(id, context);
   }

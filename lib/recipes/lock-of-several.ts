@@ -62,5 +62,8 @@ export class LockOfSeveral {
 
 /** Releases in reverse order, so that the next client does not run into a lock that is still held. */
 async function releaseAll(held: readonly Held[]): Promise<void> {
-  for (const each of held.toReversed()) await each.release();
+  const errors: unknown[] = [];
+  // One failure must not leave the other locks held.
+  for (const each of held.toReversed()) await each.release().catch((error: unknown) => errors.push(error));
+  if (errors.length > 0) throw errors[0];
 }

@@ -9,6 +9,9 @@ export interface AuthDraft {
   saslProvider: boolean;
   x509Provider: boolean;
   digestProvider: boolean;
+  ensembleProvider: boolean;
+  keyProvider: boolean;
+  ensembleNames: string | null;
   digestEnabled: boolean;
   readonly superUsers: Set<string>;
   x509SuperUser: string | null;
@@ -29,6 +32,9 @@ export function authDefaults(): AuthDraft {
     saslProvider: false,
     x509Provider: false,
     digestProvider: false,
+    ensembleProvider: false,
+    keyProvider: false,
+    ensembleNames: null,
     digestEnabled: true,
     superUsers: new Set(),
     x509SuperUser: null,
@@ -53,6 +59,8 @@ const providers: Readonly<Record<string, (draft: AuthDraft) => void>> = {
   [classOf('SASL')]: (draft) => void (draft.saslProvider = true),
   [classOf('X509')]: (draft) => void (draft.x509Provider = true),
   [classOf('Digest')]: (draft) => void (draft.digestProvider = true),
+  [classOf('Ensemble')]: (draft) => void (draft.ensembleProvider = true),
+  [classOf('Key')]: (draft) => void (draft.keyProvider = true),
   [classOf('IP')]: () => {},
 };
 
@@ -93,6 +101,7 @@ export const authPropertyKeys: Record<string, KeyReader<AuthDraft>> = {
   'DigestAuthenticationProvider.enabled': flag('digestEnabled'),
   'X509AuthenticationProvider.superUser': text('x509SuperUser'),
   'SASLAuthenticationProvider.superPassword': readSuperPassword,
+  ensembleAuthName: (draft, _key, value) => void (draft.ensembleNames = value),
   letAnySaslUserDoX: text('saslAnyUser'),
   'enforce.auth.enabled': flag('enforceEnabled'),
   'enforce.auth.schemes': readSchemes,
@@ -128,6 +137,7 @@ function enforced(
 
 function enableHint(scheme: string): string {
   if (scheme === 'sasl') return `set authProvider.1=${classOf('SASL')}`;
+  if (scheme === 'key') return `set authProvider.1=${classOf('Key')}`;
   if (scheme === 'x509') return 'set secureClientPort';
   return scheme === 'digest' ? 'it was switched off' : 'use digest, ip, sasl or x509';
 }
@@ -138,8 +148,13 @@ export function makeAuth(draft: AuthDraft, hasTls: boolean, faults: ConfigErrors
   if (draft.digestEnabled || draft.digestProvider) schemes.add('digest');
   if (draft.saslProvider) schemes.add('sasl');
   if (draft.x509Provider || hasTls) schemes.add('x509');
+  if (draft.keyProvider) schemes.add('key');
+  if (draft.ensembleProvider) schemes.add('ensemble');
+  else if (draft.ensembleNames !== null)
+    faults.warn(`ensembleAuthName has no effect without authProvider.1=${classOf('Ensemble')}.`);
   return {
     schemes,
+    ensembleNames: draft.ensembleNames?.split(',').map((name) => name.trim()),
     enforcedSchemes: enforced(draft, schemes, faults),
     x509SuperUser: draft.x509SuperUser,
     saslSuperUsers: draft.superUsers,

@@ -11,7 +11,8 @@ import { readTextFile } from '@/lib/store/files/text-file';
  * Writes the files of a reconfig (Apache's QuorumPeerConfig.writeDynamicConfig and editStaticConfig). The members go
  * into `zoo.cfg.dynamic.<version hex>`, and zoo.cfg refers to that file instead of listing them. An uncommitted config
  * is in `zoo.cfg.dynamic.next`. As in Apache, zoo.cfg loses its comments, and the original is kept as `zoo.cfg.bak`.
- * Each file is replaced atomically and synced, the dynamic one first.
+ * Each file is replaced atomically and synced, the dynamic one first. If the folder is read-only, the member logs the
+ * error and continues, as Apache's does. After a restart it learns the current config from the other members.
  */
 export class DynamicConfigStore {
   private proposed: QuorumConfig | null;
@@ -21,6 +22,7 @@ export class DynamicConfigStore {
     private readonly file: string | null,
     private readonly serverId: ServerId,
     next: QuorumConfig | null,
+    private readonly report: (sentence: string) => void = () => {},
   ) {
     this.proposed = next;
   }
@@ -32,30 +34,70 @@ export class DynamicConfigStore {
   /** Stores a config that is proposed but not committed. */
   setNext(config: QuorumConfig): void {
     this.proposed = config;
-    if (this.file !== null) replaceFile(`${this.file}.dynamic.next`, sortedLines(config, true));
+    this.onDisk((file) => replaceLike(dynamicModel(file), `${file}.dynamic.next`, sortedLines(config, true)));
   }
 
   commit(config: QuorumConfig): void {
-    if (this.file !== null) this.write(this.file, config);
+    this.onDisk((file) => this.write(file, config));
     if (this.proposed !== null && this.proposed.version <= config.version) this.clearNext();
   }
 
   /** Removes the proposed config, after it was abandoned or committed. */
   clearNext(): void {
     this.proposed = null;
-    if (this.file !== null) fs.rmSync(`${this.file}.dynamic.next`, { force: true });
+    this.onDisk((file) => fs.rmSync(`${file}.dynamic.next`, { force: true }));
+  }
+
+  private onDisk(change: (file: string) => void): void {
+    if (this.file === null) return;
+    try {
+      change(this.file);
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).syscall === undefined) throw error;
+      this.report(
+        `The configuration of the ensemble cannot be saved beside ${this.file}, so it applies only until this server restarts: ${(error as Error).message}.`,
+      );
+    }
   }
 
   private write(file: string, config: QuorumConfig): void {
     const dynamicFile = `${path.resolve(file)}.dynamic.${BigInt.asUintN(64, config.version).toString(16)}`;
-    replaceFile(dynamicFile, sortedLines(config, false));
+    replaceLike(dynamicModel(file), dynamicFile, sortedLines(config, false));
     const text = readTextFile(file);
     const settings = parseProperties(text);
-    if ([...settings.keys()].some(isQuorumKey)) replaceFile(`${file}.bak`, text);
-    replaceFile(
+    if ([...settings.keys()].some(isQuorumKey)) replaceLike(file, `${file}.bak`, text);
+    replaceLike(
+      file,
       file,
       staticText(withDataFolders(settings, text), dynamicFile, config.servers.get(this.serverId)),
     );
+  }
+}
+
+/** Returns the file whose permissions a new dynamic file gets: the current dynamic file, or else zoo.cfg. */
+function dynamicModel(file: string): string {
+  const current = parseProperties(readTextFile(file)).get('dynamicConfigFile')?.trim();
+  return current !== undefined && fs.existsSync(current) ? current : file;
+}
+
+/** Replaces `file`, and gives it the mode and owner of `model`, because zoo.cfg may contain passwords. */
+function replaceLike(model: string, file: string, text: string): void {
+  const { mode, uid, gid } = fs.statSync(model);
+  const unfinished = `${file}.tmp`;
+  // A leftover file would keep its own mode.
+  fs.rmSync(unfinished, { force: true });
+  try {
+    replaceFile(file, text, unfinished, mode & 0o777);
+  } finally {
+    fs.rmSync(unfinished, { force: true });
+  }
+  try {
+    // The umask may have removed permissions.
+    fs.chmodSync(file, mode & 0o777);
+    fs.chownSync(file, -1, gid);
+    fs.chownSync(file, uid, -1);
+  } catch {
+    // Only root may change the owner, and some file systems have no permissions.
   }
 }
 

@@ -132,19 +132,12 @@ function propertyReader({ property }: Readers, key: string): Apply | undefined {
   return property.get(key) ?? property.get(key.replace(/\..*$/, '.*'));
 }
 
-function applyUnsupported(
-  readers: Readers,
-  key: string,
-  shown: string,
-  value: string,
-  faults: ConfigErrors,
-): void {
+function applyUnsupported(readers: Readers, key: string, shown: string, faults: ConfigErrors): void {
   const found = classifyUnsupportedKey(key, [...readers.file.keys(), ...readers.property.keys()]);
   if (found.kind === 'unknown')
     faults.warn(
       `${shown} is not a known setting; it is ignored.${found.meant === null ? '' : ` Did you mean ${found.meant}?`}`,
     );
-  else if (found.kind === 'refused') faults.add(`${shown}=${value}: ${found.reason}.`);
   else if (found.kind === 'ignored') faults.warn(`${shown} has no meaning for this server; it is ignored.`);
 }
 
@@ -158,7 +151,7 @@ function applyProperties(readers: Readers, source: ConfigSource, faults: ConfigE
       const key = name.slice(prefix.length);
       const read = propertyReader(readers, key);
       if (read !== undefined) read(name, value, faults);
-      else applyUnsupported(readers, key, name, value, faults);
+      else applyUnsupported(readers, key, name, faults);
     }
   }
 }
@@ -173,7 +166,7 @@ function applySettings(readers: Readers, source: ConfigSource, faults: ConfigErr
     } else if (readers.plain.has(key)) {
       faults.warn(`${key} has no effect in zoo.cfg; set it with -D${key}=${value} in SERVER_JVMFLAGS.`);
     } else {
-      applyUnsupported(readers, key, key, value, faults);
+      applyUnsupported(readers, key, key, faults);
     }
   }
 }

@@ -108,8 +108,10 @@ export interface AuditConfig {
 }
 
 export interface AuthConfig {
-  /** The enabled schemes, out of ip, digest, sasl and x509. */
+  /** The enabled schemes, out of ip, digest, sasl, x509, key and ensemble. */
   readonly schemes: ReadonlySet<string>;
+  /** The names that the ensemble scheme accepts. Without them, it accepts any name. */
+  readonly ensembleNames?: readonly string[];
   /** A connection must authenticate with one of these before any request. Null if this is not enforced. */
   readonly enforcedSchemes: ReadonlySet<string> | null;
   /** The certificate subject of the super user, or null. */

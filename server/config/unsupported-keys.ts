@@ -1,6 +1,6 @@
 /**
- * The keys of Apache's zoo.cfg that this server does not support. A key is refused if the server would otherwise behave
- * differently than configured, and otherwise ignored, with or without a warning.
+ * The keys of Apache's zoo.cfg that this server does not support. They are ignored, with or without a warning. Keys
+ * that would change the server's behaviour have a reader that rejects them.
  */
 
 const words = (text: string): ReadonlySet<string> => new Set(text.trim().split(/\s+/));
@@ -51,7 +51,6 @@ const manualNames: Readonly<Record<string, string>> = {
 };
 
 export type UnsupportedKey =
-  | { readonly kind: 'refused'; readonly reason: string }
   | { readonly kind: 'silentlyIgnored' }
   | { readonly kind: 'ignored' }
   /** `meant` is the setting that was probably intended. Apache's server ignores unknown keys silently. */
@@ -59,8 +58,6 @@ export type UnsupportedKey =
 
 /** Classifies an unsupported key. `supported` lists the keys that have a reader. */
 export function classifyUnsupportedKey(key: string, supported: Iterable<string>): UnsupportedKey {
-  if (key === 'ensembleAuthName')
-    return { kind: 'refused', reason: 'the ensemble scheme is not supported yet; remove it' };
   if (silentlyIgnored.has(key)) return { kind: 'silentlyIgnored' };
   if (internal.has(key) || families.test(key)) return { kind: 'ignored' };
   const lower = key.toLowerCase();

@@ -108,7 +108,9 @@ export class EnsembleNode extends ServerNode {
           (event) => this.handle(event),
           (error) => this.fail(error),
         ),
-        configs: new DynamicConfigStore(this.config.file, ensemble.serverId, ensemble.next),
+        configs: new DynamicConfigStore(this.config.file, ensemble.serverId, ensemble.next, (sentence) =>
+          log.error(sentence),
+        ),
       },
       history,
       database,

@@ -90,6 +90,7 @@ export function meterOf(stats: ServerStats, metrics: ServerMetrics, isMember: bo
     requestStale: (isDropped) => (isDropped ? staleDropped : stale).add(),
     largeRequestRejected: () => tooLarge.add(),
     authFailed: () => stats.authFailed.add(),
+    ensembleChecked: (result) => metrics.counters[`ensemble_auth_${result}`].add(),
     sessionExpired: () => expired.add(),
     quotaExceeded: (path) => metrics.quotaExceededPerNamespace.of(namespaceOf(path))?.add(),
     nodeRead: byNamespace(metrics, metrics.readPerNamespace),

@@ -8,7 +8,7 @@ import type { PipelineSettings } from './settings';
 
 /**
  * Authentication and ACL checks (Apache's authentication providers, PrepRequestProcessor.fixupACL and checkACL).
- * Supported schemes: world, auth, digest, ip, sasl, x509, super.
+ * Supported schemes: world, auth, digest, ip, sasl, x509, key, super.
  */
 export class Access {
   constructor(private readonly settings: PipelineSettings) {}
@@ -101,7 +101,8 @@ export class Access {
   }
 
   private isValid({ scheme, id }: Acl): boolean {
-    if (!this.supports(scheme)) return false;
+    if (!this.supports(scheme) || scheme === 'ensemble') return false;
+    if (scheme === 'key') return true;
     if (scheme === 'ip') return isIpExpression(id);
     if (scheme === 'digest') return javaSplitLength(id, ':') === 2;
     return scheme === 'sasl' ? isPrincipal(id) : isDistinguishedName(id);

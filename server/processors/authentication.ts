@@ -4,8 +4,10 @@ import type { Id } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import { authPacket, saslRequest } from '@/lib/protocol/proto';
 import type { RecordCodec } from '@/lib/jute/codec';
+import type { NodeStore } from '@/server/tree/node-store';
 import type { Access } from './access';
 import { beginReply, countAnswer, endConnection, endReply, type Client } from './client';
+import { keyIds } from './key-scheme';
 import type { PipelineMeter } from './meter';
 import type { AuthSettings, SaslMechanism } from './settings';
 
@@ -21,6 +23,7 @@ export class Authentication {
     /** Null if SASL is not configured. */
     private readonly mechanism: SaslMechanism | null,
     private readonly meter: PipelineMeter,
+    private readonly nodes: NodeStore,
   ) {}
 
   /** Whether connections must authenticate before any other request, including pings. */
@@ -44,8 +47,11 @@ export class Authentication {
   auth(client: Client, xid: number, bytes: Buffer, start: number, end: number): void {
     const packet = decoded(client, authPacket, bytes, start, end);
     if (packet === null) return;
-    const { remoteAddress, subject } = client;
-    const granted = this.access.authenticate(packet.scheme, packet.auth, remoteAddress, subject);
+    const { scheme, auth } = packet;
+    // A reply would make the client give up. Without one, it tries the next server of its list.
+    if (scheme === 'ensemble' && this.settings.schemes.has(scheme) && !this.isThisEnsemble(auth))
+      return client.io.drop('it expects an ensemble whose name is not in ensembleAuthName');
+    const granted = this.grant(client, scheme, auth);
     if (granted === null) {
       this.meter.authFailed();
       return this.fail(client, xid, errorCodes.AUTHFAILED, false);
@@ -54,6 +60,25 @@ export class Authentication {
     endReply(writer, beginReply(writer, xid, 0, 0, errorCodes.OK));
     countAnswer(client, this.meter);
     addIds(client, granted);
+  }
+
+  /** Returns the ids that an auth packet grants, or null if it is rejected. */
+  private grant(
+    { remoteAddress, subject }: Client,
+    scheme: string | null,
+    auth: Buffer | null,
+  ): readonly Id[] | null {
+    if (scheme === 'ensemble' && this.settings.schemes.has(scheme)) return [];
+    if (scheme === 'key' && this.settings.schemes.has(scheme)) return keyIds(this.nodes, auth);
+    return this.access.authenticate(scheme, auth, remoteAddress, subject);
+  }
+
+  /** Apache's EnsembleAuthenticationProvider. The check is skipped unless both sides have a name. */
+  private isThisEnsemble(auth: Buffer | null): boolean {
+    const name = auth?.toString('utf8') ?? '';
+    const isKnown = name === '' ? undefined : this.settings.ensembleNames?.includes(name);
+    this.meter.ensembleChecked(isKnown === undefined ? 'skip' : isKnown ? 'success' : 'fail');
+    return isKnown !== false;
   }
 
   /** If SASL is not configured, the reply is an empty token, and clients continue without SASL. */

@@ -6,6 +6,7 @@ import type { SessionTracker } from '@/server/session/session-tracker';
 import { DataTree } from '@/server/tree/data-tree';
 import { looksLikeTtl, type ExtendedTypes } from '@/lib/protocol/owners';
 import { highHalf, joinHalves } from '@/lib/base/ints';
+import { adoptPathCharset } from '@/server/tree/path-charsets';
 import { TreeRestore, TreeWalk } from '@/server/tree/tree-snapshot';
 import { readTxn, Txn } from '@/server/tree/txn';
 
@@ -32,6 +33,8 @@ export class Database {
   private lastTxn: Txn | null = null;
   /** The `drift` against the snapshot's own digest. */
   private restoredDrift: bigint | null = null;
+  /** The last comparison failed in every charset. The search is too slow to repeat for each transaction. */
+  private isMismatched = false;
 
   constructor(
     readonly sessions: SessionTracker,
@@ -64,11 +67,19 @@ export class Database {
   private compare(txn: Txn): void {
     const { digest } = this.tree;
     if (txn.zxid < this.comparableFrom) return;
-    if (digest.lowHalf !== txn.digestLow || digest.highHalf !== txn.digestHigh)
-      this.onDigestMismatch(txn.zxid);
+    if (digest.lowHalf === txn.digestLow && digest.highHalf === txn.digestHigh) this.isMismatched = false;
+    else if (!this.hasDigest(joinHalves(txn.digestHigh, txn.digestLow))) this.onDigestMismatch(txn.zxid);
     if ((txn.zxidLow & digestLogMask) !== 0) return;
     this.digestLog.push({ zxid: txn.zxid, treeDigest: digest.value });
     if (this.digestLog.length > digestLogMax) this.digestLog.shift();
+  }
+
+  /** Whether the tree has this digest. If it does only with paths in another charset, it adopts that charset. */
+  hasDigest(expected: bigint): boolean {
+    const { tree } = this;
+    this.isMismatched =
+      tree.digest.value !== expected && (this.isMismatched || !adoptPathCharset(tree, expected));
+    return !this.isMismatched;
   }
 
   replay(payload: Buffer): void {
@@ -124,6 +135,7 @@ export class Database {
     sessions.clear();
     this.digestLog.length = 0;
     this.lastTxn = null;
+    this.isMismatched = false;
     const nodes = new TreeRestore(tree);
     let expected: { readonly zxid: bigint; readonly treeDigest: bigint } | null = null;
     return {
@@ -143,8 +155,8 @@ export class Database {
         // The very first snapshot is not fuzzy, and has no digest.
         this.comparableFrom = expected?.zxid ?? (zxid === 0n ? 0n : never);
         const exact = this.digestEnabled && expected?.zxid === zxid;
+        if (exact && !this.hasDigest(expected!.treeDigest)) this.onDigestMismatch(zxid);
         this.restoredDrift = exact ? BigInt.asIntN(64, tree.digest.value - expected!.treeDigest) : null;
-        if (exact && this.restoredDrift !== 0n) this.onDigestMismatch(zxid);
       },
     };
   }

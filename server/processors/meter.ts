@@ -35,6 +35,8 @@ export interface PipelineMeter extends PrepMeter {
   requestStale(isDropped: boolean): void;
   largeRequestRejected(): void;
   authFailed(): void;
+  /** A client sent the name of the ensemble that it expects. */
+  ensembleChecked(result: 'success' | 'fail' | 'skip'): void;
   sessionExpired(): void;
   /** A write to `path` exceeded a quota. */
   quotaExceeded(path: string): void;

@@ -147,7 +147,7 @@ export class OutstandingChanges {
 
   private recompute(record: ChangeRecord): void {
     const data = record.dataInTree ? this.tree.nodes.data(record.slot) : record.data;
-    const crc = record.exists ? nodeCrc(record.path, data, record.stat, 0) : 0;
+    const crc = record.exists ? nodeCrc(record.path, data, record.stat, 0, this.tree.pathEncoder) : 0;
     this.digest.remove(record.crc);
     this.digest.add(crc);
     record.crc = crc;

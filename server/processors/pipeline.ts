@@ -57,7 +57,7 @@ export class Pipeline implements WriteFinisher {
     private readonly audit: Audit | null = null,
   ) {
     this.access = new Access(settings);
-    this.authentication = new Authentication(this.access, settings.auth, sasl, meter);
+    this.authentication = new Authentication(this.access, settings.auth, sasl, meter, database.tree.nodes);
     this.reads = new ReadProcessor(database.tree, this.access, meter, settings.throttle);
     this.final = new FinalProcessor(database, meter, audit);
     const { largeRequestBytes, largeRequestsBytesMax } = settings.throttle;

@@ -41,8 +41,10 @@ export interface PipelineSettings {
 }
 
 export interface AuthSettings {
-  /** The schemes that have a provider, out of ip, digest, sasl and x509. */
+  /** The schemes that have a provider, out of ip, digest, sasl, x509, key and ensemble. */
   readonly schemes: ReadonlySet<string>;
+  /** The names that the ensemble scheme accepts. Without them, it accepts any name. */
+  readonly ensembleNames?: readonly string[];
   /** A connection must authenticate with one of these before any other request. Null if that is not enforced. */
   readonly enforcedSchemes: ReadonlySet<string> | null;
   readonly x509SuperUser: string | null;

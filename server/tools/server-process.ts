@@ -1,19 +1,21 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { findDataFolder } from '@/server/config/data-folder';
+import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
 import type { StoreConfig } from '@/server/config/ensemble-config';
 import { parseProperties } from '@/lib/base/properties';
 import { isAsOldAs } from '@/server/runtime/process-age';
 import { readTextFile } from '@/lib/store/files/text-file';
-import type { HostPort } from '@/server/quorum/contract';
+import type { HostPort, QuorumServer } from '@/server/quorum/contract';
 import { parseServer } from '@/server/quorum/server-line';
 
 /** The settings that zkServer needs. They are parsed leniently, so a server with an invalid zoo.cfg can be stopped. */
 export interface ServerFiles {
   readonly configFile: string;
   readonly dataDir: string;
-  readonly clientPort: number;
+  /** The plain port, or else the secure one. Null if neither is set. */
+  readonly clientPort: number | null;
   /** clientPortAddress, or localhost if the server listens on all addresses. */
   readonly host: string;
   /** The server's key store, which also serves as the client certificate. Null without TLS. */
@@ -36,29 +38,41 @@ export function locateServer(configFile: string, env: Environment): ServerFiles 
   }
   const dataDir = findDataFolder(text, 'dataDir')?.path;
   if (dataDir === undefined) throw new Error(`${configFile} does not set dataDir.`);
-  const plain = ownClientAddress(settings, dataDir) ?? clientAddress(settings, 'clientPort');
-  const isSecure = Number.isNaN(plain.port) && settings.has('secureClientPort');
-  const { host, port } = isSecure ? clientAddress(settings, 'secureClientPort') : plain;
-  const isWildcard = host === '' || host === '0.0.0.0' || host === '::';
+  const own = ownServer(settings, dataDir);
+  const plain = own?.clientAddress ?? clientAddress(settings, 'clientPort');
+  const secure = own?.secureClientAddress ?? clientAddress(settings, 'secureClientPort');
+  const isSecure = plain === null && secure !== null;
+  const { host, port } = plain ?? secure ?? { host: '', port: null };
+  const isWildcard = host === '' || ['0.0.0.0', '::', '0:0:0:0:0:0:0:0'].includes(host);
   return {
     configFile,
     dataDir,
     clientPort: port,
     host: isWildcard ? 'localhost' : host,
-    keyStore: isSecure ? keyStoreOf(settings) : null,
+    keyStore: isSecure ? keyStoreOf(settings, env) : null,
     pidFile: env.ZOOPIDFILE ?? path.join(dataDir, 'zookeeper_server.pid'),
     outFile: path.join(env.ZOO_LOG_DIR ?? dataDir, 'zkServer.out'),
   };
 }
 
-function keyStoreOf(settings: ReadonlyMap<string, string>): StoreConfig {
-  const store = settings.has('ssl.client.keyStore.location') ? 'ssl.client.keyStore' : 'ssl.keyStore';
-  const of = (name: string): string => settings.get(`${store}.${name}`)?.trim() ?? '';
-  return {
-    location: of('location'),
-    password: passwordOf(of('passwordPath')) ?? of('password'),
-    type: 'PEM',
+/** Prefers the client's flags, which Apache's script uses, then zoo.cfg, then the server's flags. */
+function keyStoreOf(settings: ReadonlyMap<string, string>, env: Environment): StoreConfig {
+  const flags = (variable: string) => {
+    const properties = propertiesOf(flagsIn(env, variable, 'JVMFLAGS'));
+    return (key: string) => properties.get(`zookeeper.${key}`);
   };
+  const [client, server] = [flags('CLIENT_JVMFLAGS'), flags('SERVER_JVMFLAGS')];
+  for (const get of [client, (key: string) => settings.get(key) ?? server(key)])
+    for (const store of ['ssl.client.keyStore', 'ssl.keyStore']) {
+      const of = (name: string): string => get(`${store}.${name}`)?.trim() ?? '';
+      if (of('location') === '') continue;
+      return {
+        location: of('location'),
+        password: passwordOf(of('passwordPath')) ?? of('password'),
+        type: 'PEM',
+      };
+    }
+  return { location: '', password: '', type: 'PEM' };
 }
 
 function passwordOf(file: string): string | null {
@@ -69,22 +83,20 @@ function passwordOf(file: string): string | null {
   }
 }
 
-function clientAddress(settings: ReadonlyMap<string, string>, key: string): HostPort {
+function clientAddress(settings: ReadonlyMap<string, string>, key: string): HostPort | null {
   const host = settings.get(`${key}Address`)?.trim() ?? '';
-  return {
-    host: host.replace(/^\[(.*)\]$/, '$1'),
-    port: Number(settings.get(key)?.trim() ?? NaN),
-  };
+  const port = Number(settings.get(key)?.trim() ?? NaN);
+  return port > 0 ? { host: host.replace(/^\[(.*)\]$/, '$1'), port } : null;
 }
 
-/** Returns the client address from the server's own line in zoo.cfg or the dynamic file, or null. */
-function ownClientAddress(settings: ReadonlyMap<string, string>, dataDir: string): HostPort | null {
+/** Returns the server's own line from zoo.cfg or the dynamic file, or null. */
+function ownServer(settings: ReadonlyMap<string, string>, dataDir: string): QuorumServer | null {
   const dynamicFile = settings.get('dynamicConfigFile')?.trim();
   try {
     const lines = dynamicFile === undefined ? settings : parseProperties(readTextFile(dynamicFile));
     const serverId = Number(readTextFile(path.join(dataDir, 'myid')).trim());
     const server = parseServer(serverId, lines.get(`server.${serverId}`) ?? '');
-    return typeof server === 'string' ? null : server.clientAddress;
+    return typeof server === 'string' ? null : server;
   } catch {
     return null;
   }

@@ -29,9 +29,8 @@ function serverCommand(files: ServerFiles): string[] {
   return [process.execPath, ...flags, fileURLToPath(new URL('./main.js', import.meta.url)), files.configFile];
 }
 
-async function queryMode(files: ServerFiles): Promise<string | null> {
+async function queryMode({ host, keyStore }: ServerFiles, clientPort: number): Promise<string | null> {
   try {
-    const { host, clientPort, keyStore } = files;
     const keys = keyStore === null ? null : keyOptions('ssl.', keyStore);
     const text = await askFourLetterWord(host, clientPort, 'srvr', askTimeoutMs, keys);
     return /^Mode: .*$/m.exec(text)?.[0] ?? null;
@@ -115,9 +114,13 @@ async function stop(files: ServerFiles): Promise<number> {
 }
 
 async function status(files: ServerFiles): Promise<number> {
+  if (files.clientPort === null) {
+    say('Unable to find either secure or unsecure client port in any configs. Terminating.');
+    return 1;
+  }
   const isSecure = files.keyStore !== null;
   say(`Client port found: ${files.clientPort}. Client address: ${files.host}. Client SSL: ${isSecure}.`);
-  const mode = await queryMode(files);
+  const mode = await queryMode(files, files.clientPort);
   if (mode !== null) {
     say(mode);
     return 0;

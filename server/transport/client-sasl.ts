@@ -54,7 +54,11 @@ export class ClientSasl {
     if (accepted === null) return null;
     if ('secret' in accepted)
       return new ClientSasl(ticketExchange(KerberosService.open(accepted, section), options), warn);
-    if (passwords === 'refused') throw new CredentialsError(fipsPasswordMessage);
+    if (accepted.size === 0)
+      warn(
+        `${loginConfig.file}: section ${section} names no user, as in user_bob="password", so no client can log in by SASL.`,
+      );
+    else if (passwords === 'refused') throw new CredentialsError(fipsPasswordMessage);
     return passwords === 'ignored' ? null : new ClientSasl(passwordExchange(accepted, options), warn);
   }
 

@@ -8,11 +8,10 @@ import { readTextFile } from '@/lib/store/files/text-file';
 import { CredentialsError } from './credentials-error';
 
 /**
- * Reads the options of Apache's DigestLoginModule and Java's Krb5LoginModule from a JAAS file
- * (`-Djava.security.auth.login.config`). Other sections are ignored.
+ * Reads a section of a JAAS file (`-Djava.security.auth.login.config`). Like Apache's server, it takes users and
+ * passwords from the options of any login module, such as Kafka's PlainLoginModule. No module's code runs.
  */
 
-const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule';
 /** The prefix of options that define a user. The value is the password. */
 const userPrefix = 'user_';
 
@@ -56,24 +55,16 @@ type Section =
   | { readonly kind: 'digest'; readonly modules: readonly Options[] }
   | { readonly kind: 'kerberos'; readonly login: KerberosLogin };
 
-/** The first module determines the kind of a section. Returns null if the section does not exist. */
+/** As in Java, a section uses Kerberos if any of its modules does, and an empty section counts as missing (null). */
 function findSection(config: LoginConfig, section: string): Section | null {
-  const modules = readSections(config.file).get(section);
-  if (modules === undefined) return null;
-  const name = modules[0]?.name ?? '';
-  if (name === digestModule) {
-    const digests = modules.filter((one) => one.name === digestModule);
-    return { kind: 'digest', modules: digests.map((one) => expanded(one, config)) };
-  }
-  if (isKerberosModule(name)) {
-    const krb5Conf = config.properties.get('java.security.krb5.conf') ?? null;
-    const login = kerberosLoginOf(expanded(modules[0]!, config), krb5Conf);
-    if ('fault' in login) throw new CredentialsError(`${config.file}: section ${section} ${login.fault}.`);
-    return { kind: 'kerberos', login };
-  }
-  throw new CredentialsError(
-    `${config.file}: section ${section} uses ${name || 'no module'}, but only ${digestModule} and Krb5LoginModule are supported.`,
-  );
+  const modules = readSections(config.file).get(section) ?? [];
+  if (modules.length === 0) return null;
+  const kerberos = modules.find(({ name }) => isKerberosModule(name));
+  if (kerberos === undefined) return { kind: 'digest', modules: modules.map((one) => expanded(one, config)) };
+  const krb5Conf = config.properties.get('java.security.krb5.conf') ?? null;
+  const login = kerberosLoginOf(expanded(kerberos, config), krb5Conf);
+  if ('fault' in login) throw new CredentialsError(`${config.file}: section ${section} ${login.fault}.`);
+  return { kind: 'kerberos', login };
 }
 
 /** The accepted logins: passwords by user, or any Kerberos ticket for this server. */
@@ -87,10 +78,6 @@ export function findAccepted(config: LoginConfig, section: string): AcceptedLogi
   const users = found.modules
     .flatMap((options) => [...options])
     .filter(([name]) => name.startsWith(userPrefix));
-  if (users.length === 0)
-    throw new CredentialsError(
-      `${config.file}: section ${section} names no user, as in user_bob="password".`,
-    );
   return new Map(users.map(([name, password]) => [name.slice(userPrefix.length), password]));
 }
 
@@ -106,8 +93,9 @@ export function loginOf(config: LoginConfig, section: string): Login | KerberosL
   const found = findSection(config, section);
   if (found === null) throw new CredentialsError(`${config.file} has no section ${section}.`);
   if (found.kind === 'kerberos') return found.login;
-  const username = found.modules[0]?.get('username');
-  const password = found.modules[0]?.get('password');
+  const options = found.modules.find((one) => one.has('username'));
+  const username = options?.get('username');
+  const password = options?.get('password');
   if (username !== undefined && password !== undefined) return { username, password };
   throw new CredentialsError(`${config.file}: section ${section} needs username="…" and password="…".`);
 }

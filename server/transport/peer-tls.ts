@@ -46,7 +46,10 @@ export class PeerTls {
   private readonly reload = (): void => {
     try {
       this.contexts = secureContexts(this.settings);
-      for (const acceptor of this.acceptors) acceptor.setSecureContext(this.contexts.accept);
+      for (const acceptor of this.acceptors) {
+        acceptor.setSecureContext(this.contexts.accept);
+        allowPartialTrustChain(acceptor);
+      }
       this.log.info(`The stores of ${this.settings.prefix}keyStore and trustStore were reloaded.`);
     } catch (error) {
       if (!(error instanceof CredentialsError)) throw error;
@@ -93,6 +96,7 @@ export class PeerTls {
       rejectUnauthorized: false,
       handshakeTimeout: this.settings.handshakeDetectionTimeoutMs,
     });
+    allowPartialTrustChain(server);
     // A TLS socket is matched to its plain socket by the remote address.
     const waiting = new Map<string, { readonly secured: Secured; readonly refused: Refused }>();
     const take = (socket: Socket) => {
@@ -161,6 +165,15 @@ export class PeerTls {
   close(): void {
     for (const file of this.files) fs.unwatchFile(file, this.reload);
   }
+}
+
+/**
+ * Node's TLS server drops this option when it creates its context, and accepts no prepared context. If a release lacks
+ * these internals, the server only trusts less: chains must then end in a root.
+ */
+function allowPartialTrustChain(server: Server): void {
+  const { _sharedCreds } = server as { _sharedCreds?: { context?: { setAllowPartialTrustChain?(): void } } };
+  _sharedCreds?.context?.setAllowPartialTrustChain?.();
 }
 
 /** Returns OpenSSL's reason without the source location. */

@@ -152,6 +152,8 @@ export function secureContexts(settings: TlsConfig): SecureContexts {
     ...(keyStore === null ? {} : keyOptions(prefix, keyStore)),
     // Without an explicit CA list, Node would trust its default CAs.
     ca: trustStore === null ? [] : [...trusted(prefix, trustStore)],
+    // As in Java, every certificate of a trust store is a trust anchor, not only a self-signed root.
+    allowPartialTrustChain: true,
     minVersion: protocols[0]!,
     maxVersion: protocols.at(-1)!,
     ...(ciphers === null ? {} : { ciphers: ciphers.join(':'), honorCipherOrder: true }),

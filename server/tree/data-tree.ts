@@ -7,7 +7,7 @@ import { compareHalves, highHalf, highInt, lowHalf } from '@/lib/base/ints';
 import { column, NodeStore, noSlot, rootSlot } from './node-store';
 import { ownerKind, type ExtendedTypes, type OwnerKind } from '@/lib/protocol/owners';
 import { Quotas, quotaOwner } from './quota';
-import { isBelowSystem, nodeCrc, TreeDigest } from './tree-digest';
+import { isBelowSystem, nodeCrc, TreeDigest, type PathEncoder } from './tree-digest';
 import { ownerOf, type Txn } from './txn';
 import { WatchTable } from './watch-manager';
 import { emptyValue } from './value-store';
@@ -33,6 +33,8 @@ export class DataTree {
   readonly dataWatches = new WatchTable();
   readonly childWatches = new WatchTable();
   readonly digest = new TreeDigest();
+  /** The charset of paths in the digest. Null means UTF-8. */
+  pathEncoder: PathEncoder | null = null;
   readonly quotas: Quotas;
   readonly containers = new Set<string>();
   readonly ttls = new Set<string>();
@@ -93,6 +95,7 @@ export class DataTree {
     this.nodes.clear();
     this.acls = new AclCache();
     this.digest.clear();
+    this.pathEncoder = null;
     this.quotas.clear();
     this.containers.clear();
     this.ttls.clear();
@@ -408,8 +411,9 @@ export class DataTree {
 
   recountCrc(slot: number): void {
     if (!this.digestEnabled) return;
-    const row = this.nodes.row(slot);
-    this.replaceCrc(slot, nodeCrc(this.nodes.path(slot), this.nodes.data(slot), row, this.nodes.base(slot)));
+    const { nodes, pathEncoder } = this;
+    const crc = nodeCrc(nodes.path(slot), nodes.data(slot), nodes.row(slot), nodes.base(slot), pathEncoder);
+    this.replaceCrc(slot, crc);
   }
 
   /** Counts the znodes below `path`. As in Apache, the count for "" (the root's other name) includes the root. */

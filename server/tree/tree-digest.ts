@@ -15,17 +15,22 @@ export function isBelowSystem(path: string): boolean {
   return path.length > 10 && path.charCodeAt(1) === 0x7a && path.startsWith('/zookeeper/');
 }
 
+/** Encodes a path in another charset than UTF-8 (path-charsets.ts). Returns null if the bytes are the same. */
+export type PathEncoder = (path: string) => Uint8Array | null;
+
 /** Returns the node's CRC as a signed int. StatPersisted starts at `base` in `row`. `from` and `to` delimit the data. */
 export function nodeCrc(
   path: string,
   data: Uint8Array | null,
   row: Int32Array,
   base: number,
+  encoder: PathEncoder | null = null,
   from = 0,
   to = data?.length ?? 0,
 ): number {
   if (isBelowSystem(path)) return 0;
-  let state = crcOfText(-1, path);
+  const encoded = encoder === null ? null : encoder(path);
+  let state = encoded === null ? crcOfText(-1, path) : crcOfBytes(-1, encoded, 0, encoded.length);
   if (data !== null) state = crcOfBytes(state, data, from, to);
   for (let index = 0; index < digestOrder.length; index += 1)
     state = crcOfInt(state, row[base + digestOrder[index]!]!);

@@ -117,7 +117,8 @@ export class TreeRestore {
     row[base + column.aclId] = acls.retainId(this.tails.read(bytes, dataEnd, row, base));
     nodes.setDataFrom(slot, this.tails.view, dataStart, length);
     if (this.hasCrcs && slot !== rootSlot) tree.digest.add(row[base + column.crc]!);
-    else if (tree.digestEnabled) tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, dataStart, dataEnd));
+    else if (tree.digestEnabled)
+      tree.replaceCrc(slot, nodeCrc(path, bytes, row, base, null, dataStart, dataEnd));
     tree.adopt(slot);
   }
 
@@ -166,7 +167,7 @@ export class NodeCrcs {
     const dataEnd = reader.need(tailBytes);
     if (path.length === 0) return;
     this.tails.read(reader.bytes, dataEnd, this.stat, 0);
-    const crc = nodeCrc(path, reader.bytes, this.stat, 0, dataEnd - length, dataEnd);
+    const crc = nodeCrc(path, reader.bytes, this.stat, 0, null, dataEnd - length, dataEnd);
     this.rows[this.count++ * slotInts + column.crc] = crc;
     if (this.count < chunkSlots) return;
     this.prepared(this.rows);

@@ -23,6 +23,7 @@ export const silentMeter: PipelineMeter = {
   requestStale() {},
   largeRequestRejected() {},
   authFailed() {},
+  ensembleChecked() {},
   sessionExpired() {},
   quotaExceeded() {},
   nodeRead() {},

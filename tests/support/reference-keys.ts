@@ -129,7 +129,7 @@ leader.nodelay=true follower.nodelay=true
 
 /** What is no part of this server, and refused with a sentence whatever its value. */
 const refused = `
-oraclePath=/x ensembleAuthName=x syncEnabled=false observer.syncEnabled=false
+oraclePath=/x syncEnabled=false observer.syncEnabled=false
 electionAlg=2 ssl.crl=true ssl.ocsp=true ssl.context.supplier.class=x ssl.quorum.context.supplier.class=x
 `;
 

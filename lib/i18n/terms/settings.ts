@@ -291,7 +291,7 @@ export const onlyProperties: ReadonlySet<SettingId> = new Set<SettingId>([
 
 /** The bundled server does not start if one of these is on. */
 export const refusedHere: ReadonlySet<SettingId> = new Set<SettingId>([
-  ...(['oraclePath', 'ensembleAuthName', 'ssl.crl', 'ssl.ocsp', 'ssl.context.supplier.class'] as const),
+  ...(['oraclePath', 'ssl.crl', 'ssl.ocsp', 'ssl.context.supplier.class'] as const),
 ]);
 
 export const unusedHere: ReadonlySet<SettingId> = new Set<SettingId>([

@@ -28,6 +28,20 @@ export interface Accepted {
   readonly context: GssContext;
 }
 
+/** Version 0 means "unknown". */
+const versionsMatch = (own: number, asked: number | null): boolean => own === 0 || !asked || own === asked;
+
+/**
+ * Selects keys like Java's EncryptionKey.findKey: those with the ticket's type and version, or else the newest of that
+ * type. A keytab that was made from a password often has the right key under an arbitrary version.
+ */
+function keysFor({ type, keyVersion }: records.Ticket['sealed'], own: readonly KeytabEntry[]): KeytabEntry[] {
+  const ofType = own.filter(({ key }) => key.type === type);
+  const matching = ofType.filter((entry) => versionsMatch(entry.keyVersion, keyVersion));
+  const newest = Math.max(...ofType.map((entry) => entry.keyVersion));
+  return matching.length > 0 ? matching : ofType.filter((entry) => entry.keyVersion === newest);
+}
+
 export class Acceptor {
   /** The replay cache: maps the hash of each recent authenticator to its time of use. */
   private readonly used = new Map<string, number>();
@@ -64,31 +78,26 @@ export class Acceptor {
         `its ticket is for ${asked}, and this server is ${formatPrincipal(principal)}`,
         'foreign',
       );
-    const find = (isStale: boolean): readonly KeytabEntry[] =>
-      this.keys.entries(isStale).filter((entry) => isSamePrincipal(entry.principal, service));
-    const fits = ({ key, keyVersion }: KeytabEntry): boolean =>
-      key.type === sealed.type && (sealed.keyVersion === null || keyVersion === sealed.keyVersion);
-    let own = find(false);
-    if (!own.some(fits)) own = find(true);
+    let own: readonly KeytabEntry[] = [];
+    for (const isStale of [false, true]) {
+      own = this.keys.entries(isStale).filter((entry) => isSamePrincipal(entry.principal, service));
+      for (const { key } of keysFor(sealed, own)) {
+        const plain = readPeerMessage('its ticket', () => unseal(key, usages.ticket, sealed.cipher));
+        if (plain !== null) return readPeerMessage('its ticket', () => records.readTicketContent(plain));
+      }
+    }
     if (own.length === 0) {
       const known = principalsOf(this.keys.entries(false)).join(', ') || 'nobody';
       throw new KerberosError(`its ticket is for ${asked}, and ${name} has keys of ${known}`, 'foreign');
     }
-    const fitting = own.filter(fits);
-    if (fitting.length === 0) {
-      const version = sealed.keyVersion === null ? '' : `version ${sealed.keyVersion} `;
-      const keyText = `${version}(${typeName(sealed.type)})`;
-      const reason = own.some(({ key }) => key.type === sealed.type) ? 'wrongKey' : 'encryptionType';
-      throw new KerberosError(
-        `its ticket needs the key of ${asked} in ${keyText}, and ${name} has ${describeKeys(own)}`,
-        reason,
-      );
-    }
-    for (const { key } of fitting) {
-      const plain = readPeerMessage('its ticket', () => unseal(key, usages.ticket, sealed.cipher));
-      if (plain !== null) return readPeerMessage('its ticket', () => records.readTicketContent(plain));
-    }
-    throw new KerberosError(`the key of ${asked} in ${name} does not match the KDC's`, 'wrongKey');
+    const tried = keysFor(sealed, own);
+    if (tried.some(({ keyVersion }) => versionsMatch(keyVersion, sealed.keyVersion)))
+      throw new KerberosError(`the key of ${asked} in ${name} does not match the KDC's`, 'wrongKey');
+    const version = sealed.keyVersion === null ? '' : `version ${sealed.keyVersion} `;
+    throw new KerberosError(
+      `its ticket needs the key of ${asked} in ${version}(${typeName(sealed.type)}), and ${name} has ${describeKeys(own)}`,
+      tried.length > 0 ? 'wrongKey' : 'encryptionType',
+    );
   }
 
   private checkTimes({ flags, startTime, endTime, client }: records.TicketContent): void {

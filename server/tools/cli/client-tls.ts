@@ -7,13 +7,14 @@ import type { StoreConfig } from '@/server/config/ensemble-config';
 import { flagsIn, propertiesOf } from '@/server/config/jvm-flags';
 import { readPassword } from '@/server/config/password-file';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { loginOf } from '@/server/transport/jaas';
+import { CredentialsError } from '@/server/transport/credentials-error';
+import { fipsPasswordMessage, loginOf } from '@/server/transport/jaas';
 import { keyOptions, trusted } from '@/server/transport/tls-stores';
 import { CommandError } from '@/lib/shell/words';
 
 /**
  * The shell's TLS and SASL settings, in the properties of Apache's client, such as `zookeeper.client.secure=true`. As
- * with zkCli.sh, they come from a file (`-client-configuration`) or from -D flags in CLIENT_JVMFLAGS.
+ * with zkCli.sh, they come from a file (`-client-configuration`) or from -D flags in CLIENT_JVMFLAGS or JVMFLAGS.
  */
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -21,7 +22,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 const prefix = 'zookeeper.';
 
 function clientProperties(file: string | null, environment: Environment): Map<string, string> {
-  const properties = propertiesOf(flagsIn(environment, 'CLIENT_JVMFLAGS'));
+  const properties = propertiesOf(flagsIn(environment, 'CLIENT_JVMFLAGS', 'JVMFLAGS'));
   if (file === null) return properties;
   try {
     for (const [key, value] of propertyPairs(readTextFile(file))) properties.set(key, value.trim());
@@ -52,7 +53,10 @@ export function clientSasl(file: string | null, environment: Environment): Login
   const jaas = properties.get('java.security.auth.login.config');
   if (jaas === undefined || properties.get(`${prefix}sasl.client`)?.toLowerCase() === 'false') return null;
   const login = loginOf({ file: jaas, properties }, properties.get(`${prefix}sasl.clientconfig`) ?? 'Client');
-  return 'secret' in login ? new KerberosClient(login, namingOf(properties)) : login;
+  if ('secret' in login) return new KerberosClient(login, namingOf(properties));
+  if (properties.get(`${prefix}fips-mode`)?.trim().toLowerCase() === 'true')
+    throw new CredentialsError(`${prefix}${fipsPasswordMessage}`);
+  return login;
 }
 
 /** Returns how the members' Kerberos principals are named. */

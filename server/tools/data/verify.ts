@@ -296,7 +296,7 @@ class LogCheck {
       return;
     }
     const expected = this.options.digests.get(zxid);
-    if (expected !== undefined && expected.treeDigest !== database.tree.digest.value)
+    if (expected !== undefined && !database.hasDigest(expected.treeDigest))
       this.options.report(
         'error',
         `${expected.file} does not match the digest of the tree that the logs produce up to ${formatZxid(zxid)}.`,

@@ -244,7 +244,6 @@ test.each([
   ['connection_throttle_drop_increase=2', /must be a number from 0 to 1/],
   ['audit.enable=true\naudit.impl.class=org.example.Mine', /a Java class cannot be loaded here; remove it/],
   ['SASLAuthenticationProvider.superPassword=${SUPER}', /superPassword is an unresolved placeholder/],
-  ['ensembleAuthName=ours', /the ensemble scheme is not supported/],
 ])('%s is refused, not ignored', (line, reason) => {
   expect(faultsOf(`${least}${line}\n`)).toEqual([expect.stringMatching(reason)]);
 });

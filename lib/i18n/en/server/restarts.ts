@@ -34,6 +34,7 @@ export const restarts = {
     uncompared:
       '{member} counted digest mismatches while it loaded its data ({count}). The next transaction will show whether its data differs',
     data: '{member} came back with data that differs from the leader’s',
+    leaderData: '{member} and other members have digests that differ from the leader’s',
     asked: '{name} stopped it',
     interrupted: 'The console stopped while the plan ran',
     accountGone: 'The account that started the plan was removed, or may no longer restart members',
@@ -75,6 +76,8 @@ export const restarts = {
     settings: 'Correct its zoo.cfg and restart it, or continue and allow new settings.',
     uncompared: 'Continue the plan, and change any znode meanwhile.',
     data: 'Stop it, move version-2 out of its data folders, and start it. It then gets the leader’s data. Continue the plan afterwards.',
+    leaderData:
+      'Do not delete any data: the leader’s may be wrong, or its JVM may use another charset. Compare the members with zkData compare.',
     asked: '',
     interrupted: 'Check the members, then continue the plan.',
     accountGone: 'Somebody else can continue it.',

@@ -35,6 +35,7 @@ export const restarts: Translation<typeof source> = {
     settings: '{member} 恢复后的配置不同：{changes}',
     uncompared: '{member} 加载数据时记录了摘要不匹配（{count} 次）。下一个事务将表明其数据是否不同',
     data: '{member} 恢复后的数据与 Leader 不同',
+    leaderData: '{member} 和其他成员的数据摘要都与 Leader 不同',
     asked: '{name} 停止了它',
     interrupted: '计划运行期间控制台停止了',
     accountGone: '启动该计划的账号已被移除，或已无权重启成员',
@@ -73,6 +74,8 @@ export const restarts: Translation<typeof source> = {
     settings: '请修正其 zoo.cfg 并重启，或允许新配置后继续。',
     uncompared: '请继续该计划，并在此期间修改任意 znode。',
     data: '请停止它，把 version-2 移出其数据目录，然后启动。它会重新获得 Leader 的数据，之后请继续该计划。',
+    leaderData:
+      '请勿删除任何数据：可能是 Leader 的数据有误，或其 JVM 使用了其他字符集。请用 zkData compare 比较各成员。',
     asked: '',
     interrupted: '请检查各成员，然后继续该计划。',
     accountGone: '其他人可以继续该计划。',

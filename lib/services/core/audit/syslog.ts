@@ -5,6 +5,7 @@ import { connect, type Socket } from 'node:net';
 import { hostname } from 'node:os';
 import { connect as connectTls } from 'node:tls';
 import type { AuditLine } from '@/lib/access/accounts/audit';
+import { trustOptions } from '@/lib/client/authorities';
 import type { SyslogAddress } from '@/lib/config/audit-schema';
 import { jsonLine } from './line-text';
 
@@ -116,5 +117,5 @@ export function syslogTo(to: SyslogAddress): Send {
   const { host, port } = to;
   if (to.way === 'udp') return overUdp(host, port);
   if (to.way === 'tcp') return overStream(() => connect({ host, port }), 'connect');
-  return overStream(() => connectTls({ host, port, servername: host }), 'secureConnect');
+  return overStream(() => connectTls({ host, port, servername: host, ...trustOptions() }), 'secureConnect');
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { EnvHttpProxyAgent, fetch, type RequestInit, type Response } from 'undici';
-import { systemAuthorities } from '@/lib/client/authorities';
+import { trustOptions } from '@/lib/client/authorities';
 
 /**
  * Fetches URLs outside the ensembles. It honours HTTPS_PROXY, HTTP_PROXY and NO_PROXY and trusts the system's CAs. In
@@ -10,7 +10,7 @@ import { systemAuthorities } from '@/lib/client/authorities';
 let dispatcher: EnvHttpProxyAgent | null = null;
 
 function outboundDispatcher(): EnvHttpProxyAgent {
-  const trust = { ca: [...systemAuthorities()] };
+  const trust = trustOptions();
   dispatcher ??= new EnvHttpProxyAgent({ connect: trust, requestTls: trust, proxyTls: trust });
   return dispatcher;
 }

@@ -1,11 +1,11 @@
 import { restartRank, restartRole } from '../members/restart-advice';
-import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { Bystanders } from './bystanders';
+import { DigestCheck } from './digest-check';
 import { nextStep, openStep, type OpenStep, type Plan, type Settings, type Step } from './plan';
 import { isNewProcess, markOf } from './process-mark';
 import { absence, type EnsembleSnapshot, serves, whyNotReady, whyUnhealthy } from './readiness';
 import { reason, type Reason } from './reasons';
-import { latencyMs, whySlow, whyUncompared, wrongData, wrongSettings, wrongVersion } from './verify-member';
+import { latencyMs, whySlow, wrongSettings, wrongVersion, wrongZnodeCount } from './verify-member';
 
 /**
  * Runs one plan until it finishes or stops. Invariants: a member restarts only directly after a snapshot showed a
@@ -80,8 +80,8 @@ export function newSteps(snapshot: EnsembleSnapshot): Step[] {
 
 export class RollingRestart {
   private before: EnsembleSnapshot;
-  /** The first reading of the restarted member after it began to serve. */
-  private returned: ProbeReading | null = null;
+  /** Null until the restarted member serves. */
+  private digests: DigestCheck | null = null;
 
   constructor(
     readonly plan: Plan,
@@ -210,12 +210,12 @@ export class RollingRestart {
     let outcome = null as RestartOutcome | null;
     void command.then((result) => (outcome = result));
     let since = this.last.now;
-    this.returned = null;
+    this.digests = null;
     for (let good = 0; good < healthySnapshotsNeeded;) {
       const snapshot = await this.snapshot();
       const reading = snapshot.readings.get(member)!;
       this.observe(step);
-      if (!serves(reading)) this.returned = null;
+      if (!serves(reading)) this.digests = null;
       if (outcome !== null) step.output = outcome.output;
       if (outcome?.fault && outcome.mayAct !== true) attempt.actsUntil = 0;
       stopIf(others.fault(snapshot) ?? outcome?.fault ?? null);
@@ -245,15 +245,11 @@ export class RollingRestart {
     const { member, attempt } = step;
     if (!attempt.isRestarted) return reason('notRestarted', { member });
     const reading = last.readings.get(member)!;
-    // A reading from another source than `mntr` has no count.
-    if ((this.returned?.digestMismatches ?? null) === null) {
-      this.returned = reading;
-      if ((reading.digestMismatches ?? 0) > 0) this.ports.transact();
-    }
-    const first = this.returned!;
-    stopIf(wrongVersion(step, reading, plan.options) ?? wrongData(step, first, before, last));
-    const wait =
-      whyUnhealthy(last, before) ?? whyUncompared(step, first, last) ?? whySlow(step, before, last);
+    stopIf(wrongVersion(step, reading, plan.options) ?? wrongZnodeCount(step, before, last));
+    this.digests ??= new DigestCheck(member, () => this.ports.transact());
+    const verdict = this.digests.next(last);
+    if (verdict?.isFinal === true) stopIf(verdict.reason);
+    const wait = whyUnhealthy(last, before) ?? verdict?.reason ?? whySlow(step, before, last);
     if (wait !== null || good > 0 || attempt.settings === null) return wait;
     const settings = await this.settings(member);
     if (settings === null && plan.options.newSettings) return null;

@@ -64,37 +64,18 @@ export function wrongSettings(
     : reason('settings', { member, changes: changes.slice(0, changesShown).join(', ') });
 }
 
-/**
- * A member compares its digest with the leader's at each transaction, and counts the mismatches. The count of its first reading proves
- * nothing: followers of Apache 3.8.0 log some transactions twice, and count a mismatch for each copy when they load that log. Only a
- * later transaction shows whether the data differs.
- */
-export function whyUncompared(
+/** Detects a different znode count at the leader's zxid. This also works for members without digests. */
+export function wrongZnodeCount(
   { member }: OpenStep,
-  first: ProbeReading,
-  snapshot: EnsembleSnapshot,
-): Reason | null {
-  const { digestMismatches, zxid } = snapshot.readings.get(member)!;
-  const hasApplied = zxid !== null && first.zxid !== null && zxid !== first.zxid;
-  return (digestMismatches ?? 0) === 0 || hasApplied
-    ? null
-    : reason('uncompared', { member, count: digestMismatches! });
-}
-
-/** Detects more digest mismatches than in the `first` reading, or a different znode count at the leader's zxid. */
-export function wrongData(
-  { member }: OpenStep,
-  first: ProbeReading,
   before: EnsembleSnapshot,
   snapshot: EnsembleSnapshot,
 ): Reason | null {
-  const { digestMismatches, zxid, version } = snapshot.readings.get(member)!;
+  const { zxid, version } = snapshot.readings.get(member)!;
   const differs = (one: EnsembleSnapshot): boolean => {
     const [own, leader] = [one.readings.get(member)!, leaderOf(one)];
     if (zxid === null || own.zxid !== zxid || leader?.zxid !== zxid || leader.version !== version)
       return false;
     return own.znodes !== null && leader.znodes !== null && own.znodes !== leader.znodes;
   };
-  const isRising = (digestMismatches ?? 0) > (first.digestMismatches ?? Infinity);
-  return isRising || (differs(before) && differs(snapshot)) ? reason('data', { member }) : null;
+  return differs(before) && differs(snapshot) ? reason('data', { member }) : null;
 }

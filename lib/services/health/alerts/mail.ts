@@ -1,6 +1,6 @@
 import 'server-only';
 import nodemailer from 'nodemailer';
-import { systemAuthorities } from '@/lib/client/authorities';
+import { trustOptions } from '@/lib/client/authorities';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 
 /** Sends an e-mail to some of a target's recipients. The header lists all of them, so that people see who else knows. */
@@ -35,7 +35,7 @@ export async function sendMail(
     port: port === '' ? undefined : Number(port),
     secure: protocol === 'smtps:',
     requireTLS: requireTls,
-    tls: { ca: [...systemAuthorities()] },
+    tls: trustOptions(),
     connectionTimeout: withinMs,
     socketTimeout: withinMs,
     ...(username === null ? {} : { auth: { user: username, pass: password?.reveal() ?? '' } }),

@@ -5,6 +5,7 @@ import { gaugeNames } from '@/lib/api/measures';
 import type { Difference, Problem } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
+import { kerberosFailed } from '@/lib/client/sasl-login';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterChecks } from '../checks/rounds';
@@ -100,7 +101,8 @@ const originsOf = perCluster(
 
 function failedLoginOf(cluster: ClusterSettings): Facts['failedLogin'] {
   const { state, since, fault } = clusterSession(cluster).view();
-  if (state !== 'authFailed') return null;
+  const lacksKdc = state === 'disconnected' && fault?.includes(kerberosFailed) === true;
+  if (state !== 'authFailed' && !lacksKdc) return null;
   return { since, reason: fault, method: cluster.kerberos === null ? 'other' : 'kerberos' };
 }
 
