@@ -87,7 +87,7 @@ class TreesBench {
 
   /** Returns a new data folder with this snapshot. Servers add files of their own. */
   private async folderWith(snapshot: string, name: string): Promise<string> {
-    const snapDir = path.join(this.dir, name, 'version-2');
+    const snapDir = path.join(this.dir, `zoodeck-${name}`, 'version-2');
     await mkdir(snapDir, { recursive: true });
     await link(snapshot, path.join(snapDir, path.basename(snapshot)));
     return path.dirname(snapDir);

@@ -1,15 +1,15 @@
 import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { runToEnd } from '../support/child';
 import { root } from '../support/member';
+import { cacheFolder } from '../support/releases.mjs';
 import { removeDir } from '../support/temp';
 
-/** Returns a built checkout of an earlier commit. It is kept in the temporary folder, because building takes minutes. */
+/** Returns a built checkout of an earlier commit. It is kept in the user's cache folder, because building takes minutes. */
 export async function builtCheckout(commit: string): Promise<string> {
   const hash = (await runToEnd('git', ['rev-parse', `${commit}^{commit}`], { cwd: root })).trim();
-  const checkout = path.join(tmpdir(), `zoodeck-checkout-${hash}`);
+  const checkout = path.join(cacheFolder, `zoodeck-checkout-${hash}`);
   const mark = path.join(checkout, '.git', 'built');
   if (existsSync(mark)) return checkout;
   await removeDir(checkout);
