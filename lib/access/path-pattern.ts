@@ -39,10 +39,17 @@ function prefixMatches({ names }: PathPattern, path: readonly string[]): boolean
   return true;
 }
 
-export function patternMatchesPath(pattern: PathPattern, path: string): boolean {
-  const names = namesOf(path);
-  const fits = pattern.isDeep ? names.length >= pattern.names.length : names.length === pattern.names.length;
-  return fits && prefixMatches(pattern, names);
+/** Allocates nothing, because walks call it for millions of znodes. */
+export function patternMatchesPath({ names, isDeep }: PathPattern, path: string): boolean {
+  let end = path === '/' ? 1 : 0;
+  for (const name of names) {
+    if (end >= path.length) return false;
+    const start = end + 1;
+    const slash = path.indexOf('/', start);
+    end = slash < 0 ? path.length : slash;
+    if (name !== null && (name.length !== end - start || !path.startsWith(name, start))) return false;
+  }
+  return isDeep || end >= path.length;
 }
 
 /** Whether the pattern matches this znode and all of its present and future descendants. */

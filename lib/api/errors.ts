@@ -67,6 +67,8 @@ export const errorStatus = {
   TOO_MANY: 429,
   UNSUPPORTED: 501,
   OUTSIDE_CHROOT: 501,
+  /** The recorder's copy was lost while it was being read. */
+  SCAN_INTERRUPTED: 503,
   /** Not connected: nothing was sent. */
   DISCONNECTED: 503,
   /** The request was sent, but no response arrived. The write may or may not have happened. */

@@ -9,6 +9,19 @@ const patterns = lenses.flatMap((lens) =>
   (lens.secrets?.places ?? []).map((place) => ({ lens, pattern: pathPattern(`/${place}`) })),
 );
 
+/** Every path that a pattern can match contains one of these: the first name of the pattern, or the system's own name. */
+const hint = new RegExp(
+  patterns
+    .map(({ lens, pattern: { names } }) => {
+      const name = lens.secrets?.name?.source;
+      if (name?.startsWith('^') === true) return `/${name.slice(1)}`;
+      return `/${(names[0] ?? '').replace(/\W/g, '\\$&')}`;
+    })
+    .join('|'),
+);
+
+export const mayBeCredential = (path: string): boolean => hint.test(path) && possibleRoots(path).length > 0;
+
 /** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
 export function possibleRoots(path: string): LensRoot[] {
   const roots: LensRoot[] = [];

@@ -58,6 +58,8 @@ export interface FollowedEvents {
   ended(reason: string): void;
 }
 
+type Confirmed = (lastCommitted: bigint) => void;
+
 const dialMs = 5_000;
 /** A leader sends its epoch as soon as a quorum has connected. A port forwarder without a target may never reply. */
 const offerMs = 15_000;
@@ -75,6 +77,10 @@ export class FollowedLeader implements LearnerHost {
   private isOffered = false;
   private hasSnapshotBegun = false;
   private isInSync = false;
+  private lastCommitted = 0n;
+  /** The callers of `confirm`: those whose probe is not sent yet, and those of each unanswered probe. */
+  private unprobed: Confirmed[] = [];
+  private readonly probed: Confirmed[][] = [];
 
   constructor(
     private readonly parts: FollowedParts,
@@ -132,17 +138,32 @@ export class FollowedLeader implements LearnerHost {
   }
 
   private probe(nowMs: number): void {
-    if (this.lag!.takeProbe(nowMs)) this.learner!.revalidate(probeSession, 0);
+    if (!this.lag!.takeProbe(nowMs, this.unprobed.length > 0)) return;
+    this.probed.push(this.unprobed);
+    this.unprobed = [];
+    this.learner!.revalidate(probeSession, 0);
+  }
+
+  /** Calls `done` once everything has arrived that the leader has committed by now. Only for a connection in sync. */
+  confirm(nowMs: number, done: Confirmed): void {
+    this.unprobed.push(done);
+    this.probe(nowMs);
+  }
+
+  get epoch(): number {
+    return this.learner?.epoch ?? 0;
   }
 
   revalidated(): void {
     this.lag!.answered();
+    for (const done of this.probed.shift() ?? []) done(this.lastCommitted);
     if (this.isInSync) return;
     this.isInSync = true;
     this.events.caughtUp(this.lag!.syncBytes);
   }
 
-  commit(_zxid: bigint, payload: Buffer): void {
+  commit(zxid: bigint, payload: Buffer): void {
+    this.lastCommitted = zxid;
     this.events.committed(payload);
   }
 

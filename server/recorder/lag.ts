@@ -78,9 +78,13 @@ export class LeaderLag {
     this.isSyncing = false;
   }
 
-  /** Whether to send a probe now. A silent leader gets only one, because probes keep it from dropping the connection. */
-  takeProbe(nowMs: number): boolean {
-    if (this.isSyncing || !this.hasDataSinceProbe) return false;
+  /**
+   * Whether to send a probe now. A silent leader gets only one, because probes keep it from dropping the connection. A
+   * probe that `isAwaited` need not wait for the answer to a recent one.
+   */
+  takeProbe(nowMs: number, isAwaited = false): boolean {
+    const isDue = this.hasDataSinceProbe || (isAwaited && this.behindMs(nowMs) < silenceMsMax);
+    if (this.isSyncing || !isDue) return false;
     this.hasDataSinceProbe = false;
     this.probes.push({ sentMs: nowMs, busyMs: this.busyMs });
     return true;

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
-import { chmodSync, mkdirSync } from 'node:fs';
+import { chmodSync, mkdirSync, rmdir } from 'node:fs';
 import path from 'node:path';
+import { serveTreeCopy } from '@/server/net/copy-server';
 import { Database } from '@/server/processors/database';
 import { SessionTracker } from '@/server/session/session-tracker';
 import { imageAt } from './images';
@@ -53,6 +54,16 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
   const recorder = new Recorder({ settings, database, writer, storage, warn, failed: fail, nowMs: Date.now });
   await recorder.start();
   watch = (message) => reporter.watch(message, database.lastApplied, recorder.status().phase === 'level');
+  const { copySocket } = settings;
+  if (copySocket !== undefined) {
+    const isCurrent = (zxid: bigint) => recorder.reaches(zxid);
+    const server = serveTreeCopy(copySocket, { tree: database.tree, isCurrent, warn });
+    // A console that was killed cannot remove the folder.
+    process.once('disconnect', () => {
+      server.close();
+      rmdir(path.dirname(copySocket), () => {});
+    });
+  }
   return recorder;
 }
 

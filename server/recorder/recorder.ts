@@ -1,5 +1,6 @@
 import path from 'node:path';
-import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { epochOf, formatZxid, zxidCounter, zxidNone } from '@/lib/protocol/zxid';
 import type { RecorderBudget } from '@/lib/data/history/budget';
 import { openBudget } from '@/lib/data/history/budget-file';
 import type { HistoryWriter } from '@/lib/data/history/writer';
@@ -39,6 +40,8 @@ const retryMsMin = 500;
 const retryMsMax = 30_000;
 /** The retries (15 s in all) after the recorder disconnects because the leader has not applied what it sent. */
 const deferralsMax = 5;
+/** How long a reader of the tree waits for transactions that are on their way. */
+const reachesWithinMs = 900;
 
 export interface RecorderParts {
   readonly settings: RecorderSettings;
@@ -155,6 +158,27 @@ export class Recorder {
 
   observe({ zxid, proposalBytes }: WritesMessage): void {
     this.following?.observe({ zxid: BigInt(zxid), proposalBytes });
+  }
+
+  /**
+   * Whether the tree has every transaction up to `zxid`, which a member reported. The leader must also answer a probe,
+   * because a zxid alone could be that of another ensemble at the same address, or of a member that applies late.
+   */
+  async reaches(zxid: bigint): Promise<boolean> {
+    const { following, applier } = this;
+    if (following === null || this.phase !== 'level') return false;
+    let committed: bigint | null = null;
+    this.handle((nowMs) => following.confirm(nowMs, (last) => void (committed = last)));
+    // Members report the start of an epoch as their zxid, although no transaction has it.
+    const isReached = (wanted: bigint): boolean =>
+      applier.lastApplied >= wanted || (zxidCounter(wanted) === 0n && following.epoch >= epochOf(wanted));
+    const untilMs = performance.now() + reachesWithinMs;
+    while (performance.now() < untilMs) {
+      await sleep(1);
+      if (this.following !== following) break;
+      if (committed !== null && isReached(committed) && isReached(zxid)) return applier.isExact;
+    }
+    return false;
   }
 
   private connect(): void {

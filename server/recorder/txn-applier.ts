@@ -63,6 +63,8 @@ export class TxnApplier {
   private suspect: ChangeDraft[] | null = null;
   private resyncedMs = -Infinity;
   private mismatch = false;
+  /** A transaction did not fit the tree, which has not been fetched again since. */
+  private hasDiverged = false;
   private readonly sessions: SessionLifetimes;
   private isInSync = false;
   /** The leader has sent everything that was missing. Some of it may still be queued here. */
@@ -88,6 +90,11 @@ export class TxnApplier {
   /** Whether the tree is complete, and has no known mismatch. */
   get hasTree(): boolean {
     return !this.isPartial && this.suspect === null;
+  }
+
+  /** Whether the tree is the leader's tree at `lastApplied`, as far as anything shows. */
+  get isExact(): boolean {
+    return this.hasTree && this.isInSync && !this.mismatch && !this.hasDiverged;
   }
 
   /** How long the oldest unapplied transaction has waited. */
@@ -164,6 +171,7 @@ export class TxnApplier {
     const beforeMs = writer.clock.lastMs;
     const atMs = writer.clock.date({ leaderMs: txn.timeMs, receivedMs, isLive });
     const changes = this.changes.apply(txn, atMs);
+    this.hasDiverged ||= this.changes.isMismatch;
     if ((this.mismatch || this.changes.isMismatch) && this.requestResync(txn, changes, lastApplied, beforeMs))
       return;
     if (txn.type === ops.createSession.code) this.began.push({ id: formatZxid(txn.clientId), atMs });
@@ -262,6 +270,7 @@ export class TxnApplier {
         sink.finish(zxid);
         this.isPartial = zxid < 0n;
         this.suspect = null;
+        this.mismatch = this.hasDiverged = false;
         this.gap?.extend(this.parts.nowMs());
         if (from === 'disk') this.findGap(zxid);
       },

@@ -218,6 +218,7 @@ export class DataTree {
     const counted = row[base + column.cversion]!;
     const cversion = txn.parentCVersion === -1 ? (counted + 1) | 0 : txn.parentCVersion;
     if (cversion <= counted) return;
+    this.nodes.willChange(parent);
     row[base + column.cversion] = cversion;
     row[base + column.pzxid] = txn.zxidHigh;
     row[base + column.pzxid + 1] = txn.zxidLow;
@@ -286,6 +287,7 @@ export class DataTree {
     const parent = this.nodes.get(slot, column.parent);
     const dataLength = Math.max(this.nodes.get(slot, column.dataLength), 0);
     const acl = this.acl(slot);
+    this.nodes.willChange(slot);
     this.dropOwner(slot);
     this.acls.release(this.nodes.get(slot, column.aclId));
     this.digest.remove(this.nodes.get(slot, column.crc));
@@ -316,6 +318,7 @@ export class DataTree {
     const row = this.nodes.row(parent);
     const base = this.nodes.base(parent) + column.pzxid;
     if (compareHalves(txn.zxidHigh, txn.zxidLow, row[base]!, row[base + 1]!) <= 0) return;
+    this.nodes.willChange(parent);
     row[base] = txn.zxidHigh;
     row[base + 1] = txn.zxidLow;
     this.putParentCrc(parent, txn);
@@ -350,6 +353,7 @@ export class DataTree {
   }
 
   private replaceAcl(slot: number, acl: readonly Acl[]): void {
+    this.nodes.willChange(slot);
     this.acls.release(this.nodes.get(slot, column.aclId));
     this.nodes.set(slot, column.aclId, this.acls.retain(acl));
   }

@@ -54,7 +54,15 @@ export const znodesMax = 16_000_000;
 export const noSlot = -1;
 export const rootSlot = 0;
 
+/** Is notified before the store changes. */
+export interface SlotObserver {
+  willChange(slot: number): void;
+  willClear(): void;
+}
+
 export class NodeStore {
+  /** Replaced instead of modified, because an observer may leave while it is notified. */
+  private observers: readonly SlotObserver[] = [];
   private readonly chunks: Int32Array[] = [];
   private readonly paths: (string | undefined)[] = [];
   private readonly index: PathIndex;
@@ -71,7 +79,30 @@ export class NodeStore {
     this.clear();
   }
 
+  observe(observer: SlotObserver): void {
+    this.observers = [...this.observers, observer];
+  }
+
+  unobserve(observer: SlotObserver): void {
+    this.observers = this.observers.filter((other) => other !== observer);
+  }
+
+  /** The store's own methods call this. So must code that writes to a `row`, or releases the slot's ACL. */
+  willChange(slot: number): void {
+    if (this.observers.length > 0) for (const observer of this.observers) observer.willChange(slot);
+  }
+
+  /** Includes free slots. */
+  get slotCount(): number {
+    return this.paths.length;
+  }
+
+  isUsed(slot: number): boolean {
+    return this.paths[slot] !== undefined;
+  }
+
   clear(): void {
+    for (const observer of this.observers) observer.willClear();
     this.index.clear();
     this.chunks.length = this.paths.length = this.freeSlots.length = 0;
     this.arena = new Arena();
@@ -95,6 +126,7 @@ export class NodeStore {
   }
 
   set(slot: number, at: number, value: number): void {
+    this.willChange(slot);
     this.chunks[slot >> chunkBits]![(slot & chunkMask) * slotInts + at] = value;
   }
 
@@ -175,6 +207,7 @@ export class NodeStore {
     const used = this.freeSlots.pop();
     const slot = used ?? this.paths.length;
     if (slot >> chunkBits === this.chunks.length) this.chunks.push(this.arena.ints(slotInts << chunkBits));
+    this.willChange(slot);
     this.paths[slot] = path;
     const row = this.row(slot);
     const base = this.base(slot);
@@ -263,6 +296,7 @@ export class NodeStore {
   }
 
   setData(slot: number, data: Uint8Array | null): void {
+    this.willChange(slot);
     const row = this.row(slot);
     const base = this.base(slot);
     const index = row[base + column.valueIndex]!;
@@ -295,6 +329,11 @@ export class NodeStore {
     if (length < 0) return null;
     if (length === 0) return emptyValue;
     return this.values.view(this.get(slot, column.valueIndex), length);
+  }
+
+  /** Writes the data without a length. */
+  writeValue(writer: JuteWriter, slot: number): void {
+    this.values.writeTo(writer, this.get(slot, column.valueIndex), this.get(slot, column.dataLength));
   }
 
   /** Writes the data as a jute buffer: the length (−1 for null) and the bytes. */

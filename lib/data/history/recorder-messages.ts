@@ -25,6 +25,8 @@ export interface RecorderSettings {
   readonly firstPauseMs?: number;
   /** The console's socket that relays through its jump hosts or proxy. Absent if the recorder connects directly. */
   readonly relay?: string;
+  /** The socket file at which the recorder serves its tree. It has a folder of its own. */
+  readonly copySocket?: string;
 }
 
 /** PEM texts. */

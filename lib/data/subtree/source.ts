@@ -15,6 +15,8 @@ export interface TreeSource {
   walk(roots: readonly string[], options: TreeWalkOptions): AsyncGenerator<readonly WalkedZnode[]>;
   /** Returns the names of a znode's children, or null if it does not exist. Throws NOAUTH as a member does. */
   children(path: string): Promise<readonly string[] | null>;
+  /** Counts a znode and all its descendants, whatever their ACLs, for a progress bar. Only a copy can do that cheaply. */
+  count?(path: string): Promise<number>;
   /** Must be called, because a copy keeps the earlier state of each changed znode until then. */
   close(): void;
 }

@@ -199,6 +199,10 @@ export const errors = {
     title: 'This path is outside the cluster’s chroot',
     next: 'Nothing was read or changed. To reach it, configure the same cluster again without the chroot.',
   },
+  SCAN_INTERRUPTED: {
+    title: 'The recorder’s copy could not be read to the end',
+    next: 'Start again. If the recorder is not up to date, the console reads from the members.',
+  },
   DISCONNECTED: {
     title: 'The console has no session with the cluster',
     next: 'Nothing was sent. The console keeps reconnecting; the top bar shows its state.',

@@ -180,6 +180,10 @@ export const errors: Translation<typeof source> = {
     title: '它位于该集群的 chroot 之外',
     next: '未读取或更改任何内容。将同一集群再配置一次且不带 chroot，即可访问它。',
   },
+  SCAN_INTERRUPTED: {
+    title: '未能读完记录器的副本',
+    next: '请重新开始。如果记录器尚未同步，控制台会改从成员读取。',
+  },
   DISCONNECTED: {
     title: '控制台与集群之间没有会话',
     next: '请求未发出。控制台会持续重连，恢复后顶栏会显示。',

@@ -4,6 +4,7 @@ import type { NodeImage } from '@/lib/api/changes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { mayBeCredential } from '@/lib/lenses/secrets';
 import { permissions } from '@/lib/protocol/data';
 import { shownImage, type KnownAcl } from './hidden-images';
 import { aclGrants, type Identity } from '../acls/lockout';
@@ -45,6 +46,9 @@ export const isMaskedByUser = (cluster: string, path: string): boolean =>
 export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>
   isMaskedByUser(cluster.id, path) || isKnownSecret(cluster, path);
 
+/** `hides` returns this very promise for most paths, so that a walk of millions of znodes need not await each. */
+export const notHidden = Promise.resolve(false);
+
 /** For one request or walk. */
 export class ValueGate {
   private readonly access: ClusterPermissions;
@@ -72,7 +76,10 @@ export class ValueGate {
     return null;
   }
 
-  readonly hides = async (path: string): Promise<boolean> => (await this.refusal(path)) !== null;
+  readonly hides = (path: string): Promise<boolean> =>
+    this.access.at('read', path) && !isMaskedByUser(this.cluster.id, path) && !mayBeCredential(path)
+      ? notHidden
+      : this.refusal(path).then((refusal) => refusal !== null);
 
   /** A hidden value's hash is removed too, because a short value could be guessed from it. */
   async image(path: string, whole: NodeImage | null, origin: ImageOrigin): Promise<NodeImage | null> {

@@ -1,11 +1,25 @@
 import 'server-only';
+import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { treeReader } from '../clusters/walk';
+import { openCopy } from './copy-source';
+
+/** Returns the socket at which a process serves the cluster's tree (server/net/copy-server.ts), or null. */
+type CopyProvider = (cluster: ClusterSettings) => string | null;
+
+/** By a unique name. */
+export const copyProviders = () => processSingleton('copyProviders', () => new Map<string, CopyProvider>());
 
 /** Opens a cluster's tree for bulk reads: the recorder's copy if it is up to date, and otherwise the members. */
-export function openTree(cluster: ClusterSettings, cancelled: () => boolean): Promise<TreeSource> {
-  return Promise.resolve(membersSource(treeReader(cluster, cancelled)));
+export async function openTree(cluster: ClusterSettings, cancelled: () => boolean): Promise<TreeSource> {
+  const reader = treeReader(cluster, cancelled);
+  for (const provider of copyProviders().values()) {
+    const socket = provider(cluster);
+    const copy = socket === null ? null : await openCopy(cluster, socket, reader, cancelled);
+    if (copy !== null) return copy;
+  }
+  return membersSource(reader);
 }
 
 /** Opens the tree for one piece of work, and closes it afterwards. */

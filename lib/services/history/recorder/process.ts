@@ -13,6 +13,7 @@ import type {
   WatchMessage,
   WritesMessage,
 } from '@/lib/data/history/recorder-messages';
+import { privateSocket } from '@/lib/services/core/trees/private-socket';
 import { Heartbeat } from './heartbeat';
 import { Relay } from './relay';
 
@@ -45,6 +46,8 @@ function lowerPriority(pid: number | undefined): void {
 }
 
 export class RecorderProcess {
+  /** Where the process serves its tree. */
+  readonly copySocket = privateSocket('copy');
   private readonly child: ChildProcess;
   private readonly relay: Relay | null;
   private lastError = '';
@@ -83,10 +86,14 @@ export class RecorderProcess {
     void this.exited.then(() => {
       clearInterval(beats);
       this.relay?.close();
+      this.copySocket.remove();
       for (const answer of this.pendingWatches.values()) answer(null);
       if (!this.isEnding) events.ended(this.lastError.trim().split('\n').at(-1) ?? '');
     });
-    this.sendMessage({ type: 'start', settings: { ...settings, relay: this.relay?.path } });
+    this.sendMessage({
+      type: 'start',
+      settings: { ...settings, relay: this.relay?.path, copySocket: this.copySocket.path },
+    });
   }
 
   private onMessage(message: FromRecorder): void {

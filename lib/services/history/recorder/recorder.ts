@@ -17,6 +17,7 @@ import { changeFeed } from '@/lib/services/tree/live/change-feed';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { clusterProber } from '@/lib/services/core/probes/prober';
+import { copyProviders } from '@/lib/services/core/trees/source';
 import { AuditLogs } from './audit-logs';
 import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
@@ -86,6 +87,11 @@ export class ClusterRecorder {
     return this.status?.phase === 'level';
   }
 
+  /** The socket of the recorder's copy of the tree. A watch has no copy. */
+  get copySocket(): string | null {
+    return this.isInSync ? (this.process?.copySocket.path ?? null) : null;
+  }
+
   /** Makes the watch record everything up to now. Returns false if it cannot. */
   async catchUp(checked: HistoryScope): Promise<boolean> {
     return (await this.watcher?.settle(checked)) ?? false;
@@ -94,6 +100,7 @@ export class ClusterRecorder {
   start(): void {
     if (this.isOn || hasEnded(this.cluster)) return;
     this.isOn = true;
+    copyProviders().set('recorder', ({ id }) => clusterRecorder.made(id)?.copySocket ?? null);
     this.fault = null;
     this.auditLogs = new AuditLogs(this.cluster);
     const failed = (error: Error): void => {

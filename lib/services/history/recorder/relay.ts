@@ -1,12 +1,9 @@
 import 'server-only';
-import { mkdtempSync, rmSync } from 'node:fs';
 import net from 'node:net';
-import os from 'node:os';
-import path from 'node:path';
 import { pipeline } from 'node:stream';
 import type { Member } from '@/lib/base/connection-string';
 import type { Dialer } from '@/lib/client/dialer';
-import { consoleHost } from '@/lib/config/host';
+import { privateSocket } from '@/lib/services/core/trees/private-socket';
 
 /**
  * Lets a recorder process use the console's tunnel, over a socket file in a private folder. The recorder sends one
@@ -17,28 +14,18 @@ import { consoleHost } from '@/lib/config/host';
 const connectMs = 4_000;
 const lineMax = 1_000;
 
-/** Prefers the temp folder, because a socket path must be short. In a container, only the data folder may be writable. */
-function privateFolder(): string {
-  const within = (parent: string): string => mkdtempSync(`${parent}${path.sep}zoodeck-relay-`);
-  try {
-    return within(os.tmpdir());
-  } catch {
-    return within(consoleHost().settings.dataDir);
-  }
-}
-
 export class Relay {
   readonly path: string;
   /** The only addresses that it connects to. */
   allowed: readonly Member[] = [];
-  private readonly folder = privateFolder();
+  private readonly socket = privateSocket('relay');
   private readonly server = net.createServer((socket) => this.accept(socket));
 
   constructor(
     private readonly dialer: Dialer,
     failed: (error: Error) => void,
   ) {
-    this.path = process.platform === 'win32' ? `\\\\?\\pipe\\${this.folder}` : `${this.folder}/socket`;
+    this.path = this.socket.path;
     this.server.on('error', failed).listen(this.path).unref();
   }
 
@@ -68,6 +55,6 @@ export class Relay {
 
   close(): void {
     this.server.close();
-    rmSync(this.folder, { recursive: true, force: true });
+    this.socket.remove();
   }
 }
