@@ -3,8 +3,8 @@ import ExceptionClass, { type Exception } from 'node-zookeeper-client/lib/Except
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 import type { CreateMode } from '@/lib/protocol/proto';
+import { BatchReadClient } from './batch-reads';
 import { callSafely } from './listeners';
-import { OperationsClient } from './operations';
 import { PackageClientClass, type Answered } from './session-client';
 import type { Watching } from './watch-registry';
 
@@ -20,7 +20,7 @@ const endsWithCallback = (given: readonly unknown[]): boolean => typeof given.at
  * A ZooKeeper client that extends the one of node-zookeeper-client. Its operations return promises. A call that ends
  * with a callback uses node-zookeeper-client's arguments, results and errors, on the same session.
  */
-export class ZooKeeperClient extends OperationsClient {
+export class ZooKeeperClient extends BatchReadClient {
   override create(path: string, callback: Callback<[path: string]>): void;
   override create(path: string, data: Buffer | null, callback: Callback<[path: string]>): void;
   override create(
@@ -130,7 +130,7 @@ export class ZooKeeperClient extends OperationsClient {
         }),
       );
     // The list grows while it is read.
-    for (const parent of paths) paths.push(...(await names(parent)).map((name) => joinPath(parent, name)));
+    for (const parent of paths) for (const name of await names(parent)) paths.push(joinPath(parent, name));
     return paths;
   }
 

@@ -56,7 +56,17 @@ export abstract class PackageConnection extends ConnectionManager {
     if (!this.attached) return super.onPacketQueueReadable();
     const held = queue.splice(this.trials.sendable(queue, this.pendingQueue.length));
     super.onPacketQueueReadable();
-    queue.push(...held);
+    for (const packet of held) queue.push(packet);
+  }
+
+  /** Queues several of our requests, and writes them to the socket together. */
+  queueAll(packets: readonly Packet[]): void {
+    if (!this.attached) return packets.forEach(({ request, callback }) => this.queue(request, callback));
+    const { socket } = this;
+    for (const packet of packets) this.packetQueue.queue.push(packet);
+    socket?.cork();
+    this.onPacketQueueReadable();
+    socket?.uncork();
   }
 
   protected resume(): void {
@@ -114,7 +124,7 @@ export abstract class PackageConnection extends ConnectionManager {
     const others = queued.filter((packet) => !isOurs(packet));
     if (this.state === STATES.SESSION_EXPIRED) failAll(others, Exception.SESSION_EXPIRED);
     else if (this.state === STATES.AUTHENTICATION_FAILED) failAll(others, Exception.AUTH_FAILED);
-    else this.packetQueue.queue.push(...others);
+    else for (const packet of others) this.packetQueue.queue.push(packet);
     return queued.filter(isOurs);
   }
 

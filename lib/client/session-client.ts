@@ -61,14 +61,14 @@ export const PackageClientClass = Object.getPrototypeOf(createClient('localhost:
 export class SessionClient extends PackageClientClass {
   declare connectionManager: Connection;
   protected readonly watches = new WatchRegistry();
-  private inFlight = 0;
-  private readonly requestTimeoutMs: number;
+  protected inFlight = 0;
+  protected readonly requestTimeoutMs: number;
   private readonly requestBytesMax: number;
   /** Empty if there is no chroot. */
   readonly chroot: string;
-  private readonly onRequest: () => void;
+  protected readonly onRequest: () => void;
   protected readonly onStat: NonNullable<ClientOptions['onStat']>;
-  private readonly onRefused: NonNullable<ClientOptions['onRefused']>;
+  protected readonly onRefused: NonNullable<ClientOptions['onRefused']>;
   /** Receives the errors that listeners and watchers throw. */
   readonly report: FaultReport;
   private readonly capabilities: Capabilities;
@@ -407,7 +407,7 @@ export class SessionClient extends PackageClientClass {
   }
 
   /** Waits while the client connects or reconnects. Fails at once if the outage is longer than `reattachWaitMs`. */
-  private async waitForSession(deadline: number): Promise<void> {
+  protected async waitForSession(deadline: number): Promise<void> {
     while (!this.connectionManager.attached) {
       const refusal = this.refusal();
       if (refusal !== null) throw refusal;
@@ -434,7 +434,7 @@ export class SessionClient extends PackageClientClass {
 
 const closedFault = (): ConnectionFault => new ConnectionFault('closed', 'the session was closed');
 
-function keeperError(code: number, path: string): KeeperError {
+export function keeperError(code: number, path: string): KeeperError {
   const name = errorName(code);
   if (name !== null) return new KeeperError(name, { path });
   return new KeeperError('SYSTEMERROR', {

@@ -44,9 +44,13 @@ export class Trials {
 
   private countOf(queue: readonly Packet[], inFlight: number): number {
     if (this.trial !== null || this.refusals.length > 0) return 0;
-    const at = queue.findIndex(
-      (packet) => packet.request instanceof ProtocolRequest && this.ports.knows(codeOf(packet)) === 'unknown',
-    );
+    // A batch repeats one operation, which is looked up once.
+    let known: number | null = null;
+    const at = queue.findIndex((packet) => {
+      if (!(packet.request instanceof ProtocolRequest) || codeOf(packet) === known) return false;
+      known = codeOf(packet);
+      return this.ports.knows(known) === 'unknown';
+    });
     if (at !== 0) return at < 0 ? queue.length : at;
     if (inFlight > 0) return 0;
     this.trial = queue[0]!;

@@ -96,6 +96,9 @@ export const pagePaths = {
   compare: (cluster: string, options: { left?: string; right?: string } = {}) =>
     withQuery(page(cluster, 'compare'), options),
   jobs: (cluster: string, opened?: string) => withQuery(page(cluster, 'jobs'), { opened }),
+  /** Opens the form that plans to delete the children of `path` that are older than `days`. */
+  cleanup: (cluster: string, path: string, days = 30) =>
+    withQuery(page(cluster, 'jobs'), { cleanup: path, days }),
   watches: (cluster: string) => page(cluster, 'watches'),
   change: (cluster: string, id: number) => withQuery(page(cluster, 'changes'), { change: id }),
   audit: (cluster: string) => page(cluster, 'audit'),

@@ -16,7 +16,7 @@ export class Pacer {
   private freeAt = 0;
 
   constructor(
-    private readonly perSecond: number,
+    private readonly perSecond: number | (() => number),
     private readonly clock: PaceClock = realClock,
   ) {}
 
@@ -24,7 +24,8 @@ export class Pacer {
   async wait(count: number): Promise<void> {
     const now = this.clock.now();
     const start = Math.max(now, this.freeAt);
-    this.freeAt = start + (count * 1_000) / this.perSecond;
+    const perSecond = typeof this.perSecond === 'number' ? this.perSecond : this.perSecond();
+    this.freeAt = start + (count * 1_000) / perSecond;
     if (start - now >= waitMinMs) await this.clock.sleep(start - now);
   }
 }

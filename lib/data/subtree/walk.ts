@@ -1,21 +1,20 @@
 import type { Visibility } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import type { Acl, Stat } from '@/lib/protocol/data';
-import { isConnectionFault } from '@/lib/client/faults';
-import { isKeeperError } from '@/lib/protocol/errors';
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, nodeName } from '@/lib/protocol/path';
 import type { Pacer } from './pace';
+import { defaultPace } from './pace-control';
 import { partStat } from './part-stat';
-import { ReadWindow } from './read-window';
+import { BatchReader, readList, unreadZnode, type ZnodeRead } from './read-batch';
 
 /**
- * Reads subtrees, parents first, with limits on concurrency and request rate. The queue holds only the names of the
- * siblings along the current path, not a whole level of the tree.
+ * Reads subtrees from the members, parents first, in paced batches. The queue holds only the names of the siblings along
+ * the current path, not a whole level of the tree.
  */
 
-/** The limits of a batch: concurrent reads, and bytes of values as estimated from the previous batch. */
-const concurrencyMax = 64;
-const batchBytesMax = 16 * 1_048_576;
+/** With this many znodes left, the next batch is sent before the caller gets the current one. */
+const readAheadMin = 200;
 
 /** The position of a znode in a walk. There is one object per znode, and its children link to it. */
 export interface WalkPosition {
@@ -33,12 +32,24 @@ export interface WalkedZnode {
   /** Null if not requested, or not readable. */
   readonly acl: readonly Acl[] | null;
   readonly data: Buffer | null;
+  /** Set if it is not readable because members cannot return its list of children. The recorder's copy can. */
+  readonly isTooWide?: true;
+}
+
+/** Follows the load of the members, and sets the rate of `TreeReader.reads`. */
+export interface LoadGauge {
+  /** Returns how many znodes to read next. `backlog` is the number that is known to be left. */
+  batchSize(backlog: number): Promise<number>;
+  /** `roundTripMs` is 0 if it was not measured. */
+  noteBatch(batch: { readonly count: number; readonly bytes: number; readonly roundTripMs: number }): void;
 }
 
 /** Sends requests to a member. `run` may retry after a connection loss. */
 export interface TreeReader {
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   readonly reads: Pacer;
+  readonly load?: LoadGauge;
+  readonly juteMaxBuffer?: number;
 }
 
 export interface TreeWalkOptions {
@@ -46,7 +57,9 @@ export interface TreeWalkOptions {
   readonly data?: boolean;
   /** How many levels below the roots to read. With 0, it reads only the roots. */
   readonly depth?: number;
-  /** Skips a znode and its whole subtree. */
+  /** Reads only the roots, which may be nested. `readable` then says nothing about their children. */
+  readonly shallow?: boolean;
+  /** Skips a znode and its whole subtree. It may be called before the caller has seen the parent. */
   readonly skip?: (path: string) => boolean;
   /** Skips the members' system znodes, unless they are roots of the walk. */
   readonly withoutSystem?: boolean;
@@ -71,16 +84,6 @@ interface Found {
   readonly children: readonly string[];
 }
 
-/** Returns null if the ACL forbids the read, or the reply is too large. */
-async function readable<T>(read: Promise<{ value: T }>): Promise<T | null> {
-  try {
-    return (await read).value;
-  } catch (error) {
-    if (isKeeperError(error, 'NOAUTH') || isConnectionFault(error, 'tooLarge')) return null;
-    throw error;
-  }
-}
-
 /** Visits a znode that is only an ancestor of visible ones. Lists its children only if a role has a wildcard there. */
 async function passThrough(
   client: ZooKeeperClient,
@@ -88,58 +91,26 @@ async function passThrough(
   visibility: Visibility,
 ): Promise<Found> {
   const names = visibility.children(place.path);
-  const children = names ?? (await readable(client.getChildren(place.path)))?.children ?? [];
-  return { place, node: null, children: [...children] };
+  if (names !== null) return { place, node: null, children: [...names] };
+  const listed = await readList(client, place.path);
+  return { place, node: null, children: typeof listed === 'string' ? [] : listed.children };
 }
 
-function isAtDepth(place: WalkPosition, depth: number | undefined): boolean {
-  if (depth === undefined) return false;
-  let level = 0;
-  for (let above = place.parent; above !== null; above = above.parent) level += 1;
-  return level >= depth;
-}
-
-/** Returns null if the znode was deleted in the meantime. */
-async function readOne(
-  client: ZooKeeperClient,
-  place: WalkPosition,
-  options: TreeWalkOptions,
-): Promise<Found | null> {
-  const { path } = place;
+function foundOf(place: WalkPosition, read: ZnodeRead, options: TreeWalkOptions): Found {
+  const { path, stat, acl, data } = read;
   const part = options.sight?.seesBelow(path) === false ? options.sight : null;
-  if (options.withoutSystem === true && place.parent !== null && client.isSystem(path)) return null;
-  try {
-    if (part?.sees(path) === false) return await passThrough(client, place, part);
-    const readsValue =
-      options.data === true && (options.isMasked === undefined || !(await options.isMasked(path)));
-    const [read, acl] = await Promise.all([
-      readsValue ? readable(client.getData(path)) : null,
-      options.acl === true ? readable(client.getACL(path)) : null,
-    ]);
-    // getACL returns the Stat too. Older members answer `exists` even if the value may not be read.
-    const stat = read?.stat ?? acl?.stat ?? (await readable(client.exists(path)));
-    if (stat !== null && part === null) options.expect?.(path, stat.numChildren);
-    const hasNone = stat?.numChildren === 0 || (part === null && isAtDepth(place, options.depth));
-    const listed = hasNone ? null : await readable(client.getChildren(path));
-    const isReadable = (hasNone || listed !== null) && (options.data !== true || read !== null);
-    const children = part?.visibleChildren(path, listed?.children ?? []) ?? listed?.children ?? [];
-    const newest = listed?.stat ?? stat;
-    return {
-      place,
-      node: {
-        path,
-        place,
-        stat: part === null || newest === null ? newest : partStat(newest, children.length),
-        readable: isReadable,
-        acl: acl?.acl ?? null,
-        data: read?.data ?? null,
-      },
-      children,
-    };
-  } catch (error) {
-    if (isKeeperError(error, 'NONODE')) return null;
-    throw error;
-  }
+  const isListed = options.shallow === true || (stat !== null && typeof read.children !== 'string');
+  const names = typeof read.children === 'string' ? [] : read.children;
+  const children = part?.visibleChildren(path, names) ?? names;
+  const node: WalkedZnode = {
+    path,
+    place,
+    stat: part === null || stat === null ? stat : partStat(stat, children.length),
+    readable: isListed && (options.data !== true || data !== undefined),
+    acl,
+    data: data ?? null,
+  };
+  return { place, node: read.children === 'tooLarge' ? { ...node, isTooWide: true } : node, children };
 }
 
 class WalkQueue {
@@ -150,6 +121,12 @@ class WalkQueue {
     if (names.length === 0) return;
     this.stack.push({ parent, names, next: 0 });
     this.count += names.length;
+  }
+
+  /** Returns znodes to the queue, so that they are taken next and in the same order. */
+  putBack(places: readonly WalkPosition[]): void {
+    for (const { path, parent } of places.toReversed())
+      this.add(parent, [parent === null ? path : nodeName(path)]);
   }
 
   take(max: number): WalkPosition[] {
@@ -168,29 +145,94 @@ class WalkQueue {
   }
 }
 
+class MembersWalk {
+  readonly waiting = new WalkQueue();
+  private readonly batches: BatchReader;
+  /** Limits the batch after one whose values or lists were too large, so that few Stats are read twice. */
+  private fitting = Infinity;
+  /** The requests that the rate limit has counted. */
+  private counted = 0;
+
+  constructor(
+    private readonly reader: TreeReader,
+    private readonly options: TreeWalkOptions,
+  ) {
+    this.batches = new BatchReader(reader.juteMaxBuffer ?? jutemaxbufferDefault);
+  }
+
+  async next(): Promise<WalkedZnode[]> {
+    const { waiting, batches, options } = this;
+    const { run, reads, load } = this.reader;
+    const size = (await load?.batchSize(waiting.count)) ?? defaultPace.batchSize;
+    const places = waiting
+      .take(Math.min(size, this.fitting))
+      .filter(({ path }) => options.skip?.(path) !== true);
+    if (places.length === 0) return [];
+    // Requests for values and lists are counted with the next batch, when their number is known.
+    const cost = places.length + Math.max(0, batches.requests - this.counted);
+    this.counted = batches.requests + places.length;
+    await reads.wait(cost);
+    const { bytes } = batches;
+    const { found, postponed } = await run((client) => this.read(client, places));
+    load?.noteBatch({ count: places.length, bytes: batches.bytes - bytes, roundTripMs: batches.roundTripMs });
+    this.fitting = postponed.length > 0 ? (places.length - postponed.length) * 2 : this.fitting * 2;
+    waiting.putBack(postponed);
+    if (options.shallow !== true)
+      for (const { place, children } of found.toReversed()) waiting.add(place, children);
+    return found.flatMap(({ node }) => node ?? []);
+  }
+
+  private async read(client: ZooKeeperClient, all: readonly WalkPosition[]) {
+    const { batches, options } = this;
+    const { sight, isMasked, acl = false, data = false, shallow = false } = options;
+    const isSystem = ({ path, parent }: WalkPosition) => parent !== null && client.isSystem(path);
+    const wanted = options.withoutSystem === true ? all.filter((place) => !isSystem(place)) : all;
+    const isPassed = ({ path }: WalkPosition) => sight?.seesBelow(path) === false && !sight.sees(path);
+    const places = wanted.filter((place) => !isPassed(place));
+    const candidates = places.map(({ path }) => unreadZnode(path));
+    // The caller chose these znodes, so their values are no surprise, and one request each is enough.
+    const isDirect = shallow && data && !acl && isMasked === undefined;
+    await batches.readStats(client, candidates, isDirect ? 'getData' : acl ? 'getACL' : 'exists');
+    const count = batches.countFitting(candidates, { values: data && !isDirect, lists: !shallow });
+    const reads = candidates.slice(0, count);
+    if (data && !isDirect) {
+      const known = reads.filter(({ stat }) => stat !== null);
+      const masked = isMasked === undefined ? [] : await Promise.all(known.map(({ path }) => isMasked(path)));
+      await batches.readValues(
+        client,
+        known.filter((_, at) => masked[at] !== true),
+      );
+    }
+    const isPart = ({ path }: ZnodeRead) => sight?.seesBelow(path) === false;
+    if (!shallow && options.expect !== undefined)
+      for (const read of reads)
+        if (read.stat !== null && !isPart(read)) options.expect(read.path, read.stat.numChildren);
+    // The Stat of a partly visible znode counts its visible children.
+    await batches.readLists(client, shallow ? reads.filter(isPart) : reads);
+    const passed = shallow ? [] : wanted.filter(isPassed).map((place) => passThrough(client, place, sight!));
+    const found = reads.flatMap((read, at) => (read.isMissing ? [] : foundOf(places[at]!, read, options)));
+    return { found: found.concat(await Promise.all(passed)), postponed: places.slice(count) };
+  }
+}
+
 /** Yields the roots and their descendants in batches. Skips znodes that do not exist or are deleted during the walk. */
 export async function* walkTree(
-  { run, reads }: TreeReader,
+  reader: TreeReader,
   roots: readonly string[],
   options: TreeWalkOptions,
 ): AsyncGenerator<readonly WalkedZnode[]> {
-  const waiting = new WalkQueue();
-  waiting.add(null, roots);
-  const window = new ReadWindow();
-  const cost = options.acl === true && options.data === true ? 2 : 1;
-  let largest = 1;
-  while (waiting.count > 0) {
-    const max = Math.max(1, Math.min(concurrencyMax, Math.floor(batchBytesMax / largest)));
-    const batch = waiting.take(max).filter(({ path }) => options.skip?.(path) !== true);
-    await reads.wait(batch.length * cost);
-    const found = await run((client) => window.map(batch, (place) => readOne(client, place, options)));
-    const existing = found.filter((one) => one !== null);
-    largest = existing.reduce((max, { node }) => Math.max(max, node?.data?.byteLength ?? 0), 1);
-    // The rate limit counts getChildren requests afterwards, when their number is known.
-    await reads.wait(existing.filter(({ children }) => children.length > 0).length);
-    for (const { place, children } of [...existing].reverse())
-      if (!isAtDepth(place, options.depth)) waiting.add(place, children);
-    const nodes = existing.flatMap(({ node }) => node ?? []);
+  const walk = new MembersWalk(reader, options);
+  walk.waiting.add(null, roots);
+  let ahead: Promise<WalkedZnode[]> | null = null;
+  while (ahead !== null || walk.waiting.count > 0) {
+    const nodes: WalkedZnode[] = await (ahead ?? walk.next());
+    ahead = walk.waiting.count >= readAheadMin ? walk.next() : null;
+    if (ahead !== null) {
+      // The caller may stop before it asks for that batch.
+      ahead.catch(() => undefined);
+      // Let the requests go out, so that the member works while the caller does.
+      await new Promise((resolve) => setImmediate(resolve));
+    }
     if (nodes.length > 0) yield nodes;
   }
 }

@@ -28,7 +28,7 @@ export async function subtree(client: ZooKeeperClient, root: string): Promise<st
         }
       }),
     );
-    for (const children of found) paths.push(...children);
+    for (const children of found) for (const child of children) paths.push(child);
   }
   return paths;
 }

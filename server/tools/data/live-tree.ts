@@ -66,7 +66,7 @@ export async function* liveRecords(
     const read = await Promise.all(asked.map((path) => readNode(client, path, refused)));
     for (const { record, children } of read) {
       if (record !== null) yield record;
-      waiting.push(...children);
+      for (const child of children) waiting.push(child);
     }
   }
 }

@@ -11,6 +11,7 @@ import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
 import type { JobRecord, JobStore } from './job-store';
 import { requireItems } from './touched';
+import { loadWatchOf } from '@/lib/services/core/clusters/load-watch';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
@@ -78,17 +79,22 @@ export class JobRun {
     await this.journal.reserve();
     for (;;) {
       if (cancelled()) return 'cancelled';
-      const chunk = chunkOf(store.items.next(job.id, chunkItems.delete, chunkBytes));
-      const [first] = chunk;
+      const next = store.items.next(job.id, chunkItems.delete, chunkBytes);
+      const [first] = next;
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
       // A move deletes the source only after everything was copied.
       if (job.kind === 'moveTree' && first.op === 'delete' && this.faults > 0) return 'failed';
       const cluster = this.context.clusterOf(first.cluster);
       // The cluster may have become read-only since the run began, and its actor may have lost permissions.
       requireAllowed(cluster, 'prepare');
+      const load = loadWatchOf(cluster);
+      const { items, done, faults } = store.counts(job.id);
+      // A transaction costs each member a disk write, so even on a busy ensemble it has more znodes than a batch of reads.
+      const chunk = chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults))));
       requireItems(chunk, job.actor, job.kind);
       await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
       await this.perform(cluster, chunk);
+      load.noteBatch({ count: chunk.length, bytes: 0, roundTripMs: 0 });
       if (this.faults >= faultsMax) return 'failed';
     }
   }

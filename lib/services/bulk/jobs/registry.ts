@@ -7,7 +7,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { currentActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
-import { writesPerSecond } from '@/lib/services/core/clusters/paces';
+import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { journal } from '@/lib/services/core/journal/journal';
 import { deleteCost } from './job-run';
@@ -65,7 +65,7 @@ export function isResumable(job: JobRecord): boolean {
 
 /** Estimates the minimum remaining time. Deletes run last, and cost less. */
 function leastSecondsOf(left: number, deletes: number): number {
-  return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / writesPerSecond);
+  return Math.ceil((left - Math.min(left, deletes) * (1 - deleteCost)) / fastestPace.writesPerSecond);
 }
 
 /** The author of the undone changes reveals which znodes that client uses. */

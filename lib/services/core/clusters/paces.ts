@@ -1,18 +1,22 @@
 import 'server-only';
 import { perCluster } from '@/lib/config/per-cluster';
+import type { ClusterSettings } from '@/lib/config/settings';
 import { Pacer } from '@/lib/data/subtree/pace';
+import { defaultPace } from '@/lib/data/subtree/pace-control';
+import { loadWatchOf } from './load-watch';
 
-/** The rate limit shared by all plans, searches and exports on a cluster: a small part of a member's capacity. */
-export const readsPerSecond = 8_000;
-/** Znodes changed per second by all jobs on a cluster, in about 40 transactions. Each znode is read first. */
-export const writesPerSecond = 4_000;
-
+/** The rate limits of a cluster. All work of one kind shares a limit. */
 export interface Paces {
+  /** Single reads in the background, such as those after a watch event. They must not wait for a slow scan. */
   readonly reads: Pacer;
+  /** The reads of tree walks. The rate follows the members' load. */
+  readonly scans: Pacer;
+  /** The znodes that jobs change, each of which is read first. The rate follows the members' load. */
   readonly writes: Pacer;
 }
 
-export const pacesOf = perCluster('paces', (): Paces => ({
-  reads: new Pacer(readsPerSecond),
-  writes: new Pacer(writesPerSecond),
+export const pacesOf = perCluster('paces', (cluster: ClusterSettings): Paces => ({
+  reads: new Pacer(defaultPace.readsPerSecond),
+  scans: new Pacer(() => loadWatchOf(cluster).pace.readsPerSecond),
+  writes: new Pacer(() => loadWatchOf(cluster).pace.writesPerSecond),
 }));

@@ -6,6 +6,8 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { walkTree, type TreeReader, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { clusterSession } from './sessions';
+import { loadWatchOf } from './load-watch';
+import { knownRequestLimit } from './request-limit';
 import { pacesOf } from './paces';
 import { requireCurrent } from './require-current';
 
@@ -39,7 +41,12 @@ export function withReconnectRetry<T>(
 }
 
 export function treeReader(cluster: ClusterSettings, cancelled: () => boolean): TreeReader {
-  return { run: (work) => withReconnectRetry(cluster, cancelled, work), reads: pacesOf(cluster).reads };
+  return {
+    run: (work) => withReconnectRetry(cluster, cancelled, work),
+    reads: pacesOf(cluster).scans,
+    load: loadWatchOf(cluster),
+    juteMaxBuffer: cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id),
+  };
 }
 
 export function tooManyZnodesError(path: string, limit: number): ApiError {

@@ -5,6 +5,7 @@ import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { loadWatchOf } from '../clusters/load-watch';
 import { noteMemberVersion } from '../clusters/member-versions';
 import { clusterSession, type ClusterSession } from '../clusters/sessions';
 import { Stopwatch } from '../meter/lateness';
@@ -237,8 +238,9 @@ function makeProber(settings: ClusterSettings): Prober {
     }
     if (reading.inconclusive === 'exhausted') noteExhaustion();
     meter().probe(settings.id, memberName(member), (performance.now() - startedAt) / 1000);
+    const scannedBytes = loadWatchOf.made(settings.id)?.bytesFrom(memberName(member)) ?? 0;
     // Assign in place, so that all readings keep the same V8 object shape.
-    return Object.assign(reading, { lateMs: stopwatch.lateMs });
+    return Object.assign(reading, { lateMs: stopwatch.lateMs, scannedBytes });
   };
   const history = ensembleHistoryOf(settings);
   const prober = new Prober({

@@ -61,6 +61,8 @@ export interface ProbeReading extends Measured, EnsemblePart, ClientCounts {
   readonly probeMs: number;
   /** The part of `probeMs` during which the console was too busy to read a reply. */
   readonly lateMs?: number;
+  /** The part of `answerBytes` that the console's own tree walks have read. Only its increase has a meaning. */
+  readonly scannedBytes?: number;
   /** Set if the console caused the failure, or may have. Such a reading says nothing about the member. */
   readonly inconclusive?: 'late' | 'exhausted';
   readonly fault: string | null;
@@ -121,6 +123,7 @@ export const unread: ProbeReading = {
   source: 'none',
   probeMs: 0,
   lateMs: 0,
+  scannedBytes: 0,
   blindSpots: [],
   fault: 'It is being read for the first time.',
 };

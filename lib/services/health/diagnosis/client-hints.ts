@@ -36,8 +36,13 @@ function rise(before: ProbeReading, after: ProbeReading, figure: keyof ClientCou
 const perSecond = (before: ProbeReading, after: ProbeReading, count: number | null): number | null =>
   count === null ? null : (count * 1_000) / Math.max(1, after.at - before.at);
 
+/** A search or a backup by the console is paced and ends by itself, so its reads do not count. */
 const sent = (readings: readonly ProbeReading[]): Interval[] =>
-  intervalsBetween(readings, (before, after) => perSecond(before, after, rise(before, after, 'answerBytes')));
+  intervalsBetween(readings, (before, after) => {
+    const bytes = rise(before, after, 'answerBytes');
+    const own = Math.max(0, (after.scannedBytes ?? 0) - (before.scannedBytes ?? 0));
+    return perSecond(before, after, bytes === null ? null : Math.max(0, bytes - own));
+  });
 
 /** Sessions that stay open belong to clients that are starting, and do not count. */
 const shortLived = (readings: readonly ProbeReading[]): Interval[] =>

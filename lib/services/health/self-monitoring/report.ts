@@ -8,7 +8,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { readsPerSecond, writesPerSecond } from '@/lib/services/core/clusters/paces';
+import { fastestPace } from '@/lib/data/subtree/pace-control';
 import { readsPerSecondMax } from '@/lib/services/tree/live/event-coalescer';
 import { consoleCost } from '@/lib/services/tree/live/feeds';
 import { streamsMax } from '@/lib/services/tree/live/hub';
@@ -66,8 +66,8 @@ export function consoleReport(clusters: readonly ClusterSettings[]): ConsoleResp
       watches: upstreamWatchesMax,
       streams: streamsMax,
       liveReadsPerSecond: readsPerSecondMax,
-      jobReadsPerSecond: readsPerSecond,
-      jobWritesPerSecond: writesPerSecond,
+      jobReadsPerSecond: fastestPace.readsPerSecond,
+      jobWritesPerSecond: fastestPace.writesPerSecond,
       requestsUnderWay: requestsMax,
       probeEveryMs,
       sampleEveryMs: settings.sampleEveryMs,

@@ -27,7 +27,15 @@ function readerOf(asked: Set<string>): TreeReader {
   };
   const client = {
     isSystem: () => false,
-    getData: (path: string) => (asked.add(path), answer(path)),
+    readEach: async (op: string, paths: readonly string[]) => {
+      if (op !== 'getChildren2') for (const path of paths) asked.add(path);
+      const read = async (path: string) => {
+        if (!all.includes(path)) return 'NONODE';
+        const { data, children, stat } = (await answer(path)).value;
+        return op === 'getChildren2' ? { children, stat } : op === 'getData' ? { data, stat } : { stat };
+      };
+      return { results: await Promise.all(paths.map(read)), roundTripMs: 0 };
+    },
     getChildren: answer,
   } as unknown as ZooKeeperClient;
   return { run: (work) => work(client), reads: new Pacer(1_000_000) };
