@@ -34,7 +34,7 @@ snapshotSizeFactor=0.33 forceSync=yes flushDelay=0 maxWriteQueuePollTime=0 maxBa
 snapshot.compression.method= snapshot.trust.empty=false datadir.autocreate=true db.autocreate=true
 digest.enabled=true closeSessionTxn.enabled=true serializeLastProcessedZxid.enabled=true
 fsync.warningthresholdms=1000 globalOutstandingLimit=1000 maxCnxns=0 extendedTypesEnabled=false
-emulate353TTLNodes=false skipACL=no enableEagerACLCheck=false enforceQuota=false
+ensembleAuthName=x emulate353TTLNodes=false skipACL=no enableEagerACLCheck=false enforceQuota=false
 4lw.commands.whitelist=srvr leaderServes=yes cnxTimeout=5000 electionPortBindRetry=3 tcpKeepAlive=false
 clientTcpKeepAlive=false fastleader.minNotificationInterval=200 fastleader.maxNotificationInterval=60000
 quorumCnxnTimeoutMs=-1 leader.maxTimeToWaitForEpoch=-1 leader.maxConcurrentSnapSyncs=10

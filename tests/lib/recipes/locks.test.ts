@@ -49,6 +49,36 @@ test('work takes a reentrant lock again, and it is released when the last part h
   );
 });
 
+test('a second reentrant lock for a held path runs with the same client, and is rejected with another', async () => {
+  const [stage, elsewhere] = await Promise.all([openStage(), openStage()]);
+  const [own, other, foreign] = await Promise.all([stage.client(), stage.client(), elsewhere.client()]);
+  const take = ({ client }: typeof own, path: string) =>
+    new ReentrantLock(client, path).run((held) => Promise.resolve(held.path));
+  await new ReentrantLock(own.client, '/app/l').run((held) =>
+    new ReentrantLock(own.client, '/between').run(async () => {
+      expect(await take(own, '/app/l')).toBe(held.path);
+      await expect(take(other, '/app/l')).rejects.toThrow('/app/l is held through another client');
+      await expect(take(await stage.client(60_000, '/app'), '/l')).rejects.toThrow('another client');
+      expect(await take(foreign, '/app/l')).not.toBe(held.path);
+    }),
+  );
+  expect(await take(other, '/app/l')).toMatch(/^\/app\/l\//);
+});
+
+test('a lock that is released while members reject the login goes to the next client', async () => {
+  const stage = await openStage({
+    'zookeeper.authProvider.1': 'org.apache.zookeeper.server.auth.KeyAuthenticationProvider',
+  });
+  const [holder, { client }] = await Promise.all([stage.client(3_000), stage.client()]);
+  holder.client.addAuthInfo('key', Buffer.from('5'));
+  const held = await new Lock(holder.client, '/l').acquire();
+  await client.create('/key', Buffer.from('7'), openAcl, 'persistent');
+  holder.isolate();
+  holder.mend();
+  await expect.poll(() => holder.client.status.state, { timeout: 60_000 }).toBe('authFailed');
+  await Promise.all([held.release(), new Lock(client, '/l').acquire()]);
+});
+
 test('a semaphore lets as many in as it has leases, and the next when one is back', async () => {
   const stage = await openStage();
   const clients = await Promise.all([1, 2, 3, 4].map(() => stage.client()));

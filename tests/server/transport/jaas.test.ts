@@ -108,3 +108,16 @@ test('a Krb5LoginModule that asks people for a password is refused', () => {
   fs.writeFileSync(file, 'Client { com.sun.security.auth.module.Krb5LoginModule required; };');
   expect(() => loginOf({ file, properties }, 'Client')).toThrow(/section Client needs useKeyTab=true/);
 });
+
+test('any login module provides users and passwords, and a section may have no users', () => {
+  const plain = 'org.apache.kafka.common.security.plain.PlainLoginModule required username="a" password="1"';
+  expect(usersOf(`Server { ${plain} user_ann="one"; ${digest} user_bob="two"; };`)).toEqual({
+    ann: 'one',
+    bob: 'two',
+  });
+  const file = path.join(home, 'kafka.conf');
+  fs.writeFileSync(file, `Server { ${plain}; }; Client { ${plain}; }; Empty { };`);
+  expect(findAccepted({ file, properties }, 'Server')).toEqual(new Map());
+  expect(findAccepted({ file, properties }, 'Empty')).toBeNull();
+  expect(loginOf({ file, properties }, 'Client')).toEqual({ username: 'a', password: '1' });
+});

@@ -37,6 +37,16 @@ test('a good ticket makes a client known', () => {
   expect(outcome(new GssapiServer(acceptor()), new GssapiClient(ticketOf({ entry })))).toBe('ann');
 });
 
+test('as in Java, version 0 matches any ticket, and otherwise the newest key is tried', () => {
+  const ticket = ticketOf({ entry: { ...entry, keyVersion: 3 } });
+  const accepts = (right: number, ...wrong: number[]): boolean => {
+    const entries = [...wrong.map((one) => entryOf('zookeeper/zk1', one)), { ...entry, keyVersion: right }];
+    return outcome(new GssapiServer(acceptor(entries)), new GssapiClient(ticket)) === 'ann';
+  };
+  expect([accepts(0), accepts(1), accepts(0, 2), accepts(2, 1), accepts(3, 4)]).not.toContain(false);
+  expect([accepts(1, 2), accepts(4, 3)]).not.toContain(true);
+});
+
 describe('one sentence says why a ticket is refused', () => {
   test.each([
     [

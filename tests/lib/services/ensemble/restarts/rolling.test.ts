@@ -206,3 +206,25 @@ test('mismatches that no transaction explains stop the plan as uncertain', async
   );
   expect(sim.order).toBe('ob');
 });
+
+test.each([
+  ['only while it catches up', ['b'], 2, undefined],
+  ['at every transaction', ['b'], Infinity, 'data'],
+  ['at every transaction, like the others', ['b', 'o'], Infinity, 'leaderData'],
+])('a member that counts mismatches %s', async (_, names, times, cause) => {
+  let [count, isRestarted] = [0, false];
+  const report = () => names.forEach((name) => (sim.members[name]!.reports = { digestMismatches: count }));
+  sim.transact = () => {
+    sim.zxid += 2n;
+    if (isRestarted && count < times) count += 1;
+    report();
+  };
+  atB(async () => {
+    sim.kill('b', 5);
+    isRestarted = true;
+  });
+  report();
+  const plan = await sim.run();
+  expect([plan.state, plan.reason?.cause]).toEqual([cause === undefined ? 'done' : 'stopped', cause]);
+  expect(count).toBeGreaterThanOrEqual(2);
+});
