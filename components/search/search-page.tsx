@@ -7,7 +7,9 @@ import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Page, PageHeader, Panel } from '@/components/ui/panel';
+import { ProgressBar } from '@/components/ui/progress-bar';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { isApiError } from '@/lib/api/errors';
 import type { SearchView } from '@/lib/api/searches';
 import { useSearch, useStartSearch, useStopSearch } from '@/lib/queries/searches';
@@ -72,11 +74,18 @@ function StatusLine({ view, onStop }: { readonly view: SearchView; readonly onSt
   const t = useTranslations('search');
   const { locale } = useDisplay();
   const counts = { found: formatNumber(view.results.length, locale), read: view.read };
+  const total =
+    view.state === 'running' && view.expected !== null ? Math.max(view.expected, view.read) : null;
   return (
-    <div className="flex min-h-9.25 flex-wrap items-center gap-x-3 border-b border-line px-3 py-1">
+    <div className="relative flex min-h-9.25 flex-wrap items-center gap-x-3 border-b border-line px-3 py-1">
       <p role="status" className="tnum text-sm font-medium">
-        {view.full ? t('full', counts) : t(`states.${view.state}`, counts)}
+        {view.full
+          ? t('full', counts)
+          : total === null
+            ? t(`states.${view.state}`, counts)
+            : t('runningOf', { ...counts, total })}
       </p>
+      <TreeOriginNote origin={view} />
       {view.unreadable > 0 && (
         <p className="text-sm text-warn-text">{t('unreadable', { count: view.unreadable })}</p>
       )}
@@ -86,6 +95,11 @@ function StatusLine({ view, onStop }: { readonly view: SearchView; readonly onSt
         <Button className="ml-auto" onClick={onStop}>
           {t('stop')}
         </Button>
+      )}
+      {total !== null && (
+        <div className="absolute inset-x-0 top-full flex">
+          <ProgressBar label={t('progress')} value={view.read} max={total} />
+        </div>
       )}
     </div>
   );

@@ -1,13 +1,12 @@
 import { z } from 'zod';
 import { epochMs, partError, znodePath } from './common';
+import { treeOrigin } from './tree-origin';
 
 /**
  * POST /searches starts a search of a subtree, GET /searches/:id returns its progress and results, and DELETE stops it.
- * The number of znodes and the read rate are limited, and the search ends at `searchResultsMax` matches. A search by
- * value reads every value below the path.
+ * The search ends at `searchResultsMax` matches. A search by value reads every value below the path.
  */
 export const searchResultsMax = 1_000;
-export const searchNodesMax = 200_000;
 
 export const searchFields = ['name', 'path', 'value'] as const;
 export type SearchField = (typeof searchFields)[number];
@@ -37,9 +36,14 @@ export const searchView = z.object({
   /** `unreadable` counts the znodes whose value or children the console may not read. */
   read: z.int(),
   unreadable: z.int(),
+  expected: z
+    .int()
+    .nullable()
+    .describe('The number of znodes below the path, including itself. Null if unknown'),
   results: z.array(searchResult),
   /** The search ended at `searchResultsMax` matches. */
   full: z.boolean(),
   error: partError.nullable(),
+  ...treeOrigin.shape,
 });
 export type SearchView = z.infer<typeof searchView>;

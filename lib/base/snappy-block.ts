@@ -25,6 +25,23 @@ function numberAt(bytes: Uint8Array, at: number, size: number): number {
   return value;
 }
 
+/** Whether the elements fill the block and add up to its declared length. Other data almost never does. */
+export function isWholeBlock(block: Uint8Array): boolean {
+  if (!block.subarray(0, 5).some((byte) => byte < 0x80)) return false;
+  const { length, start } = blockLength(block);
+  let [from, total] = [start, 0];
+  while (from < block.length) {
+    const tag = block[from]!;
+    const kind = tag & 3;
+    const extra = kind === 0 ? Math.max(0, (tag >>> 2) - 59) : kind === 3 ? 4 : kind;
+    if (from + 1 + extra > block.length) return false;
+    const literal = kind === 0 ? 1 + (extra > 0 ? numberAt(block, from + 1, extra) : tag >>> 2) : 0;
+    total += kind === 0 ? literal : kind === 1 ? ((tag >>> 2) & 7) + 4 : (tag >>> 2) + 1;
+    from += 1 + extra + literal;
+  }
+  return from === block.length && total === length && length > 0;
+}
+
 /** Throws if the block is corrupt, or declares more than `bytesMax` bytes. */
 export function uncompressBlock(block: Uint8Array, bytesMax: number): Uint8Array {
   const { length, start } = blockLength(block);

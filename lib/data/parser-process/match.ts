@@ -1,8 +1,9 @@
-import type { SearchField } from '@/lib/api/searches';
+import { searchFields, type SearchField } from '@/lib/api/searches';
 import { readableName } from '@/lib/base/readable-names';
 import { nodeName } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 import type { Schema } from '@/lib/data/values/decoded-value';
+import { simpleTextOf } from './simple-text';
 
 /** Checks whether a znode matches a search, and in which parts. Pure. */
 
@@ -22,29 +23,69 @@ const after = 90;
 /** Only this much of a compressed value is searched, so that one znode does not delay the others. */
 const unpackedBytesMax = 4 * 1_048_576;
 
-/**
- * Names and paths match both as stored and as decoded. Values also match by their decompressed or decoded text. `data`
- * is null if the value was not read or is null.
- */
-export async function matchOf(
-  wanted: SearchCriteria,
-  path: string,
-  data: Uint8Array | null,
-  schema: Schema | null = null,
-): Promise<Match | null> {
-  const fold = (text: string) => (wanted.matchCase ? text : text.toLowerCase());
-  const needle = fold(wanted.text);
-  const has = (text: string): boolean => fold(text).includes(needle);
-  const places: SearchField[] = [];
-  const name = nodeName(path);
-  if (wanted.places.includes('name') && (has(name) || has(readableName(name)))) places.push('name');
-  if (wanted.places.includes('path') && (has(path) || has(readablePath(path)))) places.push('path');
-  const excerpt =
-    wanted.places.includes('value') && data !== null
-      ? await find(data, { path, schema }, fold, needle)
-      : null;
-  if (excerpt !== null) places.push('value');
-  return places.length === 0 ? null : { places, excerpt };
+/** A path without these reads as it is stored. */
+const encodedName = /%|\d{13}/;
+
+/** Names and paths match both as stored and as decoded. Values also match by their decompressed or decoded text. */
+export class Matcher {
+  private readonly needle: string;
+  private readonly matchCase: boolean;
+  private readonly inName: boolean;
+  private readonly inPath: boolean;
+  private readonly inValue: boolean;
+
+  constructor({ text, places, matchCase }: SearchCriteria) {
+    this.matchCase = matchCase;
+    this.needle = matchCase ? text : text.toLowerCase();
+    this.inName = places.includes('name');
+    this.inPath = places.includes('path');
+    this.inValue = places.includes('value');
+  }
+
+  /** Decodes nothing that needs a parser process. Returns undefined for such a value. */
+  simple(path: string, data: Buffer | null): Match | null | undefined {
+    if (data === null || !this.inValue) return this.withExcerpt(path, null);
+    const text = simpleTextOf(data);
+    if (text === undefined) return undefined;
+    // Decoding changes the length of base64, so such a text is the stored one.
+    const stored = text?.length === data.length && data.length > 8 ? text : data.toString('utf8');
+    const decoded = text === null || text === stored ? null : this.excerptIn(text);
+    return this.withExcerpt(path, this.excerptIn(stored) ?? decoded);
+  }
+
+  /** Prefers an excerpt of the stored value to one of the decoded value, except for a protobuf message. */
+  async decoding(path: string, data: Uint8Array, schema: Schema | null): Promise<Match | null> {
+    if (!this.inValue) return this.withExcerpt(path, null);
+    const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
+    const asStored = this.excerptIn(stored);
+    if (asStored !== null && schema === null) return this.withExcerpt(path, asStored);
+    const { text } = await readValue(data, { path, schema, bytesMax: unpackedBytesMax });
+    return this.withExcerpt(
+      path,
+      (text === null || text === stored ? null : this.excerptIn(text)) ?? asStored,
+    );
+  }
+
+  private indexIn(text: string): number {
+    return (this.matchCase ? text : text.toLowerCase()).indexOf(this.needle);
+  }
+
+  private excerptIn(text: string): string | null {
+    const at = this.indexIn(text);
+    return at < 0 ? null : excerptOf(text, at, this.needle.length);
+  }
+
+  private isIn(path: string): boolean {
+    return this.indexIn(path) >= 0 || (encodedName.test(path) && this.indexIn(readablePath(path)) >= 0);
+  }
+
+  private withExcerpt(path: string, excerpt: string | null): Match | null {
+    const isInName = this.inName && this.isIn(nodeName(path));
+    const isInPath = this.inPath && this.isIn(path);
+    if (!isInName && !isInPath && excerpt === null) return null;
+    const found = { name: isInName, path: isInPath, value: excerpt !== null };
+    return { places: searchFields.filter((place) => found[place]), excerpt };
+  }
 }
 
 function readablePath(path: string): string {
@@ -52,24 +93,6 @@ function readablePath(path: string): string {
     .split('/')
     .map((name) => readableName(name))
     .join('/');
-}
-
-/** Returns an excerpt of the stored value, or else of the decoded one, or null. Protobuf messages are decoded first. */
-async function find(
-  data: Uint8Array,
-  how: { readonly path: string; readonly schema: Schema | null },
-  fold: (text: string) => string,
-  needle: string,
-): Promise<string | null> {
-  const stored = Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString('utf8');
-  const excerptIn = (text: string): string | null => {
-    const at = fold(text).indexOf(needle);
-    return at < 0 ? null : excerptOf(text, at, needle.length);
-  };
-  const asStored = excerptIn(stored);
-  if (asStored !== null && how.schema === null) return asStored;
-  const { text } = await readValue(data, { ...how, bytesMax: unpackedBytesMax });
-  return (text === null || text === stored ? null : excerptIn(text)) ?? asStored;
 }
 
 /** Returns one line, with control characters replaced. */

@@ -66,9 +66,10 @@ export const tasks = {
   },
 
   async search({ wanted, set }: { readonly wanted: SearchCriteria; readonly set: Uint8Array | null }) {
-    const { matchOf } = await import('./match');
+    const { Matcher } = await import('./match');
+    const matcher = new Matcher(wanted);
     const schemaOf = await schemasIn(set);
-    return ({ path, data, message }: StoredValue) => matchOf(wanted, path, data, schemaOf(message));
+    return ({ path, data, message }: StoredValue) => matcher.decoding(path, data, schemaOf(message));
   },
 
   async checkValue(_: null) {

@@ -84,6 +84,17 @@ export function guessEncoding(bytes: Uint8Array): Encoding | null {
   return guessUtf16(bytes) ?? guessLegacy(bytes);
 }
 
+/** A quick check: false only if `guessEncoding` finds none. Only in UTF-16 can text have the bytes of control characters. */
+export function mayHaveEncoding(bytes: Uint8Array): boolean {
+  let [zeros, hasControl] = [0, false];
+  for (const byte of bytes) {
+    if (byte === 0) zeros += 1;
+    if (byte < 9) hasControl = true;
+  }
+  const hasByteOrderMark = bytes[0]! >= 0xfe && bytes[1]! >= 0xfe;
+  return !hasControl || hasByteOrderMark || (zeros >= bytes.length * 0.3 && zeros <= bytes.length / 2);
+}
+
 function readable(bytes: Uint8Array, encoding: Encoding): boolean {
   const text = decodeAs(bytes, encoding);
   return text !== null && isReadable(text) && !/[\u0080-\u009f\ufffe\uffff]/.test(text);

@@ -31,6 +31,29 @@ interface WireField {
 const fieldsMax = 50_000;
 const fieldNumberMax = 20_000;
 
+/** Whether the bytes have the framing of fields. It reads no values, and throws nothing. */
+export function hasWireFraming(bytes: Uint8Array): boolean {
+  let at = 0;
+  const next = (): number => {
+    let value = 0;
+    for (let factor = 1; ; factor *= 128) {
+      const byte = bytes[at++] ?? 0;
+      value += (byte & 0x7f) * factor;
+      if (byte < 0x80) return value;
+    }
+  };
+  while (at < bytes.length) {
+    const tag = next();
+    const wire = tag % 8;
+    if (tag < 8) return false;
+    if (wire === varint) next();
+    else if (wire === delimited) at = next() + at;
+    else if (wire === fixed64 || wire === fixed32) at += wire === fixed64 ? 8 : 4;
+    else return false;
+  }
+  return at === bytes.length;
+}
+
 function fieldsOf(bytes: Uint8Array): WireField[] {
   const reader = new ByteReader(bytes);
   const fields: WireField[] = [];

@@ -1,7 +1,7 @@
 import { isReadable } from '@/lib/base/readable';
 import { isAvro, readAvro } from './avro';
 import { decodeText, sameBytes } from './bytes';
-import { decodeAs, encodeAs, guessEncoding, isMisreadGbk } from './encodings';
+import { decodeAs, encodeAs, guessEncoding, isMisreadGbk, mayHaveEncoding } from './encodings';
 import { escapeBytes, isMostlyText, unescapeBytes } from './escaped';
 import { isJavaObject, readJavaObject } from './java/stream';
 import { canReplaceIn, writeJavaObject } from './java/write';
@@ -10,7 +10,7 @@ import { looksLikeNumber, readNumber, writeNumber } from './numbers';
 import { textWithUnpackedFields } from './packed-fields';
 import { plainText, type Plain } from './plain';
 import { parsePlain } from './plain-parse';
-import { readBookkeeper, writeBookkeeper } from './products/bookkeeper';
+import { isLedger, readBookkeeper, writeBookkeeper } from './products/bookkeeper';
 import { hadoop } from './products/hadoop';
 import { isHbase, readHbase, writeHbase } from './products/hbase';
 import { readProductMessage, writeProductMessage } from './products/product-messages';
@@ -18,7 +18,7 @@ import { readNifi, writeNifi } from './products/nifi';
 import { pulsar } from './products/pulsar';
 import { readSolr } from './products/solr';
 import { readStorm, writeStorm } from './products/storm';
-import { looksLikeMessage, readWire } from './protobuf';
+import { hasWireFraming, looksLikeMessage, readWire } from './protobuf';
 import {
   attempt,
   isEncoding,
@@ -81,6 +81,24 @@ function guessForm(bytes: Uint8Array, path: string): ValueForm | null {
   if (looksLikeThrift(bytes)) return 'thrift';
   if (looksLikeMessage(bytes)) return 'protobuf';
   return guessEncoding(bytes) ?? (isMostlyText(bytes) ? 'escaped' : null);
+}
+
+/** Longer values are not decoded just to rule a format out. */
+const triedBytesMax = 1_024;
+
+/**
+ * A quick check of bytes that are not packed, plain text or a number: false only if `guessForm` finds no format at any
+ * path. A search of millions of binary values cannot try every decoder on each.
+ */
+export function mayHaveForm(bytes: Uint8Array): boolean {
+  const [first = 0] = bytes;
+  // The versions of NiFi and Solr, and the type of a Thrift struct's first field.
+  if (first === 1 || first === 2 || (first > 0 && first <= 16 && bytes.at(-1) === 0)) return true;
+  if (isHbase(bytes) || isJavaObject(bytes) || isAvro(bytes) || isLedger(bytes) || hasWireFraming(bytes))
+    return true;
+  if (looksLikeMessagePack(bytes) && (bytes.length > triedBytesMax || textAs(bytes, 'messagepack') !== null))
+    return true;
+  return bytes.length === 1 || mayHaveEncoding(bytes) || isMostlyText(bytes);
 }
 
 /** Decodes the bytes in the given format. Returns null if they do not fit. */

@@ -1,4 +1,5 @@
 import { isReadable } from '@/lib/base/readable';
+import { isWholeBlock } from '@/lib/base/snappy-block';
 import { decodeText, encodeText, fromBase64, isBase64, sameBytes, toBase64 } from './bytes';
 import { deflateKind, deflateLike, inflate } from './deflate';
 import { isJavaText, packJavaText, unpackJavaText } from './java/text';
@@ -7,7 +8,7 @@ import { attempt, unpackedBytesMax, type Layer, type Packing } from './decoded-v
 import { isPulsarPacked, pulsarLike, unpackPulsar } from './pulsar-packing';
 import { isQueueItem, packQueueItem, unpackQueueItem } from './queue-item';
 import { isSnappy, unpackSnappy } from './snappy';
-import { isZip, unpackZip, zipLike } from './zip';
+import { isZip, startsLikeZip, unpackZip, zipLike } from './zip';
 import { isZstd, unpackZstd, type UnpackZstd } from './zstd';
 
 const layersMax = 6;
@@ -57,17 +58,31 @@ function isText(bytes: Uint8Array): boolean {
   return text !== null && isReadable(text);
 }
 
-function packingOf(bytes: Uint8Array): Packing | null {
-  const kind = deflateKind(bytes);
-  if (kind !== null && (kind === 'gzip' || !isText(bytes))) return kind;
+function markedPacking(bytes: Uint8Array): Packing | null {
   if (isZstd(bytes)) return 'zstd';
-  if (isZip(bytes)) return 'zip';
   if (isPulsarPacked(bytes)) return 'pulsar';
   if (isQueueItem(bytes)) return 'queue';
   if (isLz4(bytes)) return 'lz4';
   if (isJavaText(bytes)) return 'java';
-  if (isSnappy(bytes) || isBareSnappy(bytes)) return 'snappy';
-  return bytes.length >= 16 && bytes.length % 4 === 0 && isBase64Text(bytes) ? 'base64' : null;
+  return isSnappy(bytes) ? 'snappy' : null;
+}
+
+function packingOf(bytes: Uint8Array): Packing | null {
+  const kind = deflateKind(bytes);
+  if (kind !== null && (kind === 'gzip' || !isText(bytes))) return kind;
+  if (isZip(bytes)) return 'zip';
+  const marked = markedPacking(bytes) ?? (isBareSnappy(bytes) ? 'snappy' : null);
+  return marked ?? (bytes.length >= 16 && bytes.length % 4 === 0 && isBase64Text(bytes) ? 'base64' : null);
+}
+
+/** A quick check that unpacks nothing. It is true for every packing except base64, and for little else. */
+export function mayBePacked(bytes: Uint8Array): boolean {
+  return (
+    deflateKind(bytes) !== null ||
+    startsLikeZip(bytes) ||
+    markedPacking(bytes) !== null ||
+    isWholeBlock(bytes)
+  );
 }
 
 function isBase64Text(bytes: Uint8Array): boolean {

@@ -11,6 +11,8 @@ const listMagic = [0x50, 0x4b, 1, 2];
 const endMagic = [0x50, 0x4b, 5, 6];
 const endBytes = 22;
 
+export const startsLikeZip = (bytes: Uint8Array): boolean => startsWith(bytes, localMagic);
+
 export function isZip(bytes: Uint8Array): boolean {
   return startsWith(bytes, localMagic) && oneFile(bytes) !== null;
 }

@@ -27,8 +27,10 @@ const bookie: ProductMessages = {
 /** Versions 1 and 2 are plain text. */
 const ledgerMark = encodeText('BookieMetadataFormatVersion\t3\n');
 
+export const isLedger = (bytes: Uint8Array): boolean => startsWith(bytes, ledgerMark);
+
 export function readBookkeeper(bytes: Uint8Array, path: string): Plain {
-  if (!startsWith(bytes, ledgerMark)) return readProductMessage(bytes, path, bookie);
+  if (!isLedger(bytes)) return readProductMessage(bytes, path, bookie);
   const reader = new ByteReader(bytes.subarray(ledgerMark.length));
   const ledger = reader.take(reader.count());
   if (reader.left > 0) throw new ValueFormatError('something follows');
@@ -36,7 +38,7 @@ export function readBookkeeper(bytes: Uint8Array, path: string): Plain {
 }
 
 export function writeBookkeeper(value: Plain, before: Uint8Array, path: string): Uint8Array {
-  if (!startsWith(before, ledgerMark)) return writeProductMessage(value, before, path, bookie);
+  if (!isLedger(before)) return writeProductMessage(value, before, path, bookie);
   const ledger = writeMessage(value, message('LedgerMetadata'));
   return new ByteWriter().raw(ledgerMark).varint(BigInt(ledger.length)).raw(ledger).finish();
 }

@@ -11,6 +11,10 @@ type CopyProvider = (cluster: ClusterSettings) => string | null;
 /** By a unique name. */
 export const copyProviders = () => processSingleton('copyProviders', () => new Map<string, CopyProvider>());
 
+/** Whether `openTree` will probably return a copy. Only opening it proves that it is up to date. */
+export const hasTreeCopy = (cluster: ClusterSettings): boolean =>
+  [...copyProviders().values()].some((provider) => provider(cluster) !== null);
+
 /** Opens a cluster's tree for bulk reads: the recorder's copy if it is up to date, and otherwise the members. */
 export async function openTree(cluster: ClusterSettings, cancelled: () => boolean): Promise<TreeSource> {
   const reader = treeReader(cluster, cancelled);

@@ -119,9 +119,17 @@ const search = clusterTool(
     const results = view.results
       .slice(0, limit)
       .map(({ excerpt, ...found }) => ({ ...found, untrustedText: excerpt }));
-    const isComplete = view.state === 'done' && view.results.length <= limit;
+    const isComplete = view.state === 'done' && !view.full && view.results.length <= limit;
     return {
-      data: { read: view.read, unreadable: view.unreadable, found: view.results.length, isComplete, results },
+      data: {
+        read: view.read,
+        unreadable: view.unreadable,
+        found: view.results.length,
+        isComplete,
+        source: view.source,
+        zxid: view.zxid,
+        results,
+      },
       next: isComplete ? undefined : 'There may be more. Search a deeper path or a longer text.',
     };
   },

@@ -4,7 +4,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as one from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import type { SearchView } from '@/lib/api/searches';
-import { matchOf } from '@/lib/data/parser-process/match';
+import { Matcher, type SearchCriteria } from '@/lib/data/parser-process/match';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
@@ -30,6 +30,11 @@ async function search(body: object, of = 'c'): Promise<SearchView> {
     return reply.body.state === 'running' ? undefined : (reply.body as SearchView);
   });
 }
+async function matchOf(wanted: SearchCriteria, path: string, data: Buffer | null) {
+  const matcher = new Matcher(wanted);
+  const match = matcher.simple(path, data);
+  return match === undefined ? matcher.decoding(path, data!, null) : match;
+}
 const pathsOf = ({ results }: SearchView) => results.map(({ path }) => path);
 
 test('names, whole paths and values are searched, each only when asked, and only below the path', async () => {
@@ -39,7 +44,7 @@ test('names, whole paths and values are searched, each only when asked, and only
     '/app/db/password',
   ]);
   const values = await search({ path: '/app', text: 'primary', places: ['value'] });
-  expect(values).toMatchObject({ state: 'done', read: 3, full: false });
+  expect(values).toMatchObject({ state: 'done', read: 3, full: false, source: 'members', zxid: null });
   expect(values.results).toMatchObject([
     { path: '/app/db', places: ['value'], excerpt: 'jdbc:mysql://Primary/orders' },
   ]);
@@ -71,7 +76,7 @@ test('an excerpt is one line around the match, without what would disturb it', a
 
 test('names match as they are read, and values by the text inside of what packs or encodes them', async () => {
   const name = '/dubbo%3A%2F%2F10.0.0.21%3A20880%2Fa';
-  const find = (text: string, place: 'name' | 'value', path: string, data: Uint8Array | null) =>
+  const find = (text: string, place: 'name' | 'value', path: string, data: Buffer | null) =>
     matchOf({ text, places: [place], matchCase: false }, path, data);
   expect(await find('10.0.0.21:20880', 'name', name, null)).toMatchObject({ places: ['name'] });
   expect(await find('%3A20880', 'name', name, null)).toMatchObject({ places: ['name'] });

@@ -1,0 +1,249 @@
+import type { ChildProcess } from 'node:child_process';
+import { gzipSync } from 'node:zlib';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import * as oneSearch from '@/app/api/clusters/[cluster]/searches/[id]/route';
+import * as searches from '@/app/api/clusters/[cluster]/searches/route';
+import { pathPattern } from '@/lib/access/path-pattern';
+import { permissionsOfRoles } from '@/lib/access/roles';
+import { visibilityOf } from '@/lib/access/visibility';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { consoleHost } from '@/lib/config/host';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
+import type { TreeWalkOptions } from '@/lib/data/subtree/walk';
+import { openAcl, type Acl } from '@/lib/protocol/data';
+import { digestId } from '@/lib/services/core/acls/digest';
+import { treeReader } from '@/lib/services/core/clusters/walk';
+import { notHidden } from '@/lib/services/core/redaction/gate';
+import { openTree } from '@/lib/services/core/trees/source';
+import { setRecorder } from '@/lib/services/history/recorder/recorder';
+import { Random } from '../sim/random';
+import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
+import { MixedEnsemble } from '../support/ensemble-members';
+import { until } from '../support/wait';
+
+/** The recorder's copy and the members give the same answers. */
+
+const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, scheme, id });
+const own = (perms: number) => entry(perms, 'digest', digestId('console', 'secret'));
+const other = (perms: number, user = 'other') => entry(perms, 'digest', digestId(user, 'password'));
+const [READ, WRITE, ADMIN, ALL] = [1, 2, 16, 31];
+const acls: readonly (readonly Acl[])[] = [
+  [own(ALL)],
+  [own(READ), other(ALL)],
+  [own(ADMIN), other(READ)],
+  [own(WRITE)],
+  [other(ALL)],
+  [other(ALL, 'console')],
+  [entry(READ, 'world', 'anyone'), other(ALL)],
+  [entry(ADMIN, 'world', 'anyone')],
+  [entry(READ, 'ip', '127.0.0.0/8'), other(ADMIN)],
+  [entry(ALL, 'ip', '10.0.0.1')],
+  [entry(ALL, 'sasl', 'alice')],
+];
+const names = ['a', 'b', 'c', 'config', '订单 é'];
+const never = () => false;
+
+async function plant(client: ZooKeeperClient, random: Random): Promise<string[]> {
+  const paths = ['/top'];
+  await client.create('/top', null, openAcl, 'persistent');
+  for (const parent of paths) {
+    const depth = parent.split('/').length;
+    for (const name of depth > 4 ? [] : names.filter(() => random.chance(1.4 - depth / 4))) {
+      const data = random.chance(0.2) ? null : Buffer.from(name.repeat(random.pick([0, 2, 3_000])));
+      const mode = random.pick(
+        depth === 4 ? (['ephemeral', 'persistent'] as const) : (['container', 'persistent'] as const),
+      );
+      paths.push(`${parent}/${name}`);
+      await client.create(paths.at(-1)!, data, openAcl, mode);
+    }
+  }
+  await client.create('/top/ttl', null, openAcl, 'persistentWithTtl', 3_600_000);
+  await client.create('/zookeeper/quota/top', null, openAcl, 'persistent');
+  for (const name of ['limits', 'stats'])
+    await client.create(
+      `/zookeeper/quota/top/zookeeper_${name}`,
+      Buffer.from('count=9999,bytes=-1'),
+      openAcl,
+      'persistent',
+    );
+  await client.create('/top/packed', gzipSync('a needle inside'), openAcl, 'persistent');
+  for (const path of paths.slice(1))
+    if (random.chance(0.35)) await client.setACL(path, random.pick(acls), -1);
+  return paths;
+}
+
+function optionsOf(random: Random, paths: readonly string[]): TreeWalkOptions {
+  const patterns = Array.from({ length: random.int(1, 4) }, () => {
+    const path = random.pick(paths).replace(/[^/]+/g, (name) => (random.chance(0.3) ? '*' : name));
+    return pathPattern(random.chance(0.5) && path !== '/' ? `${path}/**` : path);
+  });
+  const role = { name: 'r', who: ['*'], clusters: null, paths: patterns, can: new Set(['read' as const]) };
+  const [skipped, masked] = [random.pick(names), random.pick(names)];
+  return {
+    data: random.chance(0.6),
+    acl: random.chance(0.5),
+    withoutSystem: random.chance(0.3),
+    ...(random.chance(0.4) && { sight: visibilityOf(permissionsOfRoles([role])) }),
+    ...(random.chance(0.3) && { depth: random.int(0, 2) }),
+    ...(random.chance(0.3) && { skip: (path: string) => path.endsWith(skipped) }),
+    ...(random.chance(0.4) && {
+      isMasked: (path: string) => (path.endsWith(masked) ? Promise.resolve(true) : notHidden),
+    }),
+  };
+}
+
+async function walked(tree: TreeSource, roots: readonly string[], options: TreeWalkOptions) {
+  const found = new Map<string, object>();
+  for await (const nodes of tree.walk(roots, options))
+    for (const { path, place, stat, readable, acl, data } of nodes) {
+      expect(found.has(path)).toBe(false);
+      found.set(path, { parent: place.parent?.path, stat, readable, acl, data: data && data.toString() });
+    }
+  return Object.fromEntries(found);
+}
+
+/** A busy machine can make the recorder miss the deadline of an opening. */
+const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
+  until('the copy is up to date', async () => {
+    const tree = await openTree(of, never);
+    return tree.origin.source === 'recorder' ? tree : undefined;
+  });
+
+describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
+  let ensemble: MixedEnsemble;
+  let host: ServicesHost;
+  let client: ZooKeeperClient;
+  let paths: string[];
+  let clusters: { whole: ClusterSettings; inner: ClusterSettings };
+  const recorders: ChildProcess[] = [];
+
+  beforeAll(async () => {
+    const properties = [
+      '-Dzookeeper.extendedTypesEnabled=true',
+      `-Dzookeeper.DigestAuthenticationProvider.superDigest=${digestId('root', 'secret')}`,
+      '-Dznode.container.checkIntervalMs=3600000',
+    ];
+    ensemble = await MixedEnsemble.start({
+      kinds: [kind],
+      isSteady: true,
+      config: { standaloneEnabled: false, forceSync: 'no' },
+      properties,
+    });
+    client = ensemble.client();
+    const ports = ensemble.members.map(({ port }) => port);
+    clusters = {
+      whole: cluster(`${kind}-whole`, ports, { digest: 'console:secret' }),
+      inner: cluster(`${kind}-inner`, ports, {
+        digest: kind === 'apache' ? 'root:secret' : undefined,
+        chroot: '/top',
+      }),
+    };
+    host = startServices(Object.values(clusters));
+    const { startProgram } = consoleHost();
+    vi.spyOn(consoleHost(), 'startProgram').mockImplementation((name, ...rest) => {
+      const child = startProgram(name, ...rest);
+      if (name === 'recorder/main') recorders.push(child);
+      return child;
+    });
+    // One recorder gets the tree as transactions, the other as a snapshot.
+    await setRecorder(clusters.whole, { on: true });
+    (await copyOf(clusters.whole)).close();
+    paths = await plant(client, new Random(kind.length));
+    await setRecorder(clusters.inner, { on: true });
+  });
+  afterAll(async () => {
+    await host?.stop();
+    await ensemble?.stop();
+  });
+
+  test.each(['whole', 'inner'] as const)(
+    'both sources apply ACLs, roles and masks alike (%s)',
+    async (name) => {
+      const of = clusters[name];
+      const [copy, members] = [await copyOf(of), membersSource(treeReader(of, never))];
+      const known = ['/', '/absent', ...paths.map((path) => path.slice(of.chroot.length) || '/')];
+      const random = new Random(49);
+      for (let round = 0; round < 40; round += 1) {
+        const options = round === 0 ? { data: true, acl: true } : optionsOf(random, known);
+        const roots = [round % 2 === 0 ? '/' : random.pick(known.slice(0, 20))];
+        expect(await walked(copy, roots, options), `round ${round}`).toEqual(
+          await walked(members, roots, options),
+        );
+      }
+      const listed = (tree: TreeSource, path: string) =>
+        tree.children(path).then((found) => found?.toSorted(), String);
+      for (const path of known) expect(await listed(copy, path)).toEqual(await listed(members, path));
+      copy.close();
+    },
+  );
+
+  test('a reading has every acknowledged write, and none from after its opening', async () => {
+    for (let round = 0; round < 20; round += 1) {
+      await client.setData('/top', Buffer.from(`before ${round}`), -1);
+      const tree = await openTree(clusters.whole, never);
+      if (tree.origin.source === 'recorder') await client.setData('/top', Buffer.from('after'), -1);
+      expect(await walked(tree, ['/top'], { data: true, depth: 0 })).toMatchObject({
+        '/top': { data: `before ${round}` },
+      });
+      tree.close();
+    }
+  });
+
+  test('members are asked once for a kind of ACL, and closed subtrees of any size stay closed', async () => {
+    const add = (path: string, acl: readonly Acl[]) => ({
+      op: 'create' as const,
+      path,
+      data: null,
+      acl: [...acl],
+      flags: 0,
+    });
+    const many = (parent: string, count: number, aclOf: (index: number) => readonly Acl[]) =>
+      client.multi([
+        add(parent, openAcl),
+        ...Array.from({ length: count }, (_, index) => add(`${parent}/${index}`, aclOf(index))),
+      ]);
+    await many('/tenants', 500, (index) => [own(READ), other(ALL, `tenant${index}`)]);
+    await many('/tenants/closed', 13_000, () => openAcl);
+    await client.setACL('/tenants/closed', [other(ALL)], -1);
+    const { whole } = clusters;
+    const copy = await copyOf(whole);
+    const reader = await treeReader(whole, never).run(async (session) => session);
+    const asked = vi.spyOn(reader, 'getData');
+    expect(Object.keys(await walked(copy, ['/tenants'], { data: true }))).toHaveLength(502);
+    expect(asked.mock.calls.filter(([path]) => path.startsWith('/tenants'))).toHaveLength(2);
+    expect(await copy.count?.('/tenants')).toBe(13_502);
+    copy.close();
+  });
+
+  test('a search names the zxid that it reflects, and finds packed values', async () => {
+    const { id: of } = clusters.whole;
+    const { zxid } = await client.create('/top/plain', Buffer.from('a NEEDLE'), openAcl, 'persistent');
+    const body = { path: '/top', text: 'needle', places: ['value'] };
+    const view = await until('a search of the copy ends', async () => {
+      const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
+      const ended = await until('the search ends', async () => {
+        const reply = await callRoute(oneSearch.GET, 'GET', of, { params: { id } });
+        return reply.body.state === 'running' ? undefined : reply.body;
+      });
+      return ended.source === 'recorder' ? ended : undefined;
+    });
+    expect(view).toMatchObject({
+      state: 'done',
+      expected: paths.length + 3,
+      results: [{ path: '/top/plain' }, { path: '/top/packed' }],
+    });
+    expect(BigInt(view.zxid)).toBeGreaterThanOrEqual(zxid);
+  });
+
+  test.runIf(kind === 'zoodeck')(
+    'a frozen recorder is not used, and one that ends fails the reading',
+    async () => {
+      const copy = await copyOf(clusters.whole);
+      recorders[0]!.kill('SIGSTOP');
+      expect((await openTree(clusters.whole, never)).origin).toEqual({ source: 'members', zxid: null });
+      recorders[0]!.kill('SIGKILL');
+      await expect(walked(copy, ['/'], {})).rejects.toMatchObject({ code: 'SCAN_INTERRUPTED' });
+    },
+  );
+});

@@ -1,0 +1,58 @@
+import { readFileSync } from 'node:fs';
+import { deflateSync, gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
+import { readValue } from '@/lib/data/values/read';
+import { Random } from '../../../sim/random';
+
+/** A search skips the parser for most values. It must not miss a text that the parser would find. */
+
+const hex = (digits: string): Buffer => Buffer.from(digits, 'hex');
+
+const products = readFileSync(new URL('../values/products/samples.tsv', import.meta.url), 'utf8')
+  .trimEnd()
+  .split('\n')
+  .map((line) => line.split('\t'))
+  .map(([path, , , digits]) => ({ path: path!, bytes: hex(digits!.replace(/\s/g, '')) }));
+
+const others = [
+  ...['', 'host=db-1', '{"name":"订单 \ufffd"}', 'x'.repeat(100), 'LZ4Block is a word', 'ended\0\0'].map(
+    (text) => Buffer.from(text),
+  ),
+  Buffer.from('\ufeff系统维护', 'utf16le'),
+  Buffer.from('plain words', 'utf16le'),
+  Buffer.from('Größe der Straße', 'latin1'),
+  // GBK, numbers, MessagePack, protobuf, a Java string, a Snappy block and Thrift
+  ...['cfb5cdb3ceacbba4', '00000000000004d2', 'fffffffe', '81a4686f7374a464622d31', '0a0464622d31108a02'].map(
+    hex,
+  ),
+  ...['aced000574000464622d31', '10086162632903', '0d08616263190003', '0b00010000000464622d3100'].map(hex),
+].map((bytes) => ({ path: '/x', bytes }));
+
+test('a value that is decoded without a parser has the text that the parser gives', async () => {
+  const random = new Random(49);
+  const noise = (length: number) => Buffer.from(Array.from({ length }, () => random.int(0, 255)));
+  const base64 = (bytes: Buffer) => Buffer.from(bytes.toString('base64'));
+  const changes = [
+    base64,
+    base64,
+    (bytes: Buffer) => gzipSync(bytes),
+    (bytes: Buffer) => deflateSync(bytes),
+    (bytes: Buffer) => Buffer.from(bytes.toString('hex')),
+    (bytes: Buffer) => bytes.subarray(0, random.int(0, bytes.length)),
+    (bytes: Buffer) => Buffer.concat([bytes, noise(random.int(1, 3))]),
+    () => noise(random.pick([1, 2, 4, 8, 12, 30, 100])),
+  ];
+  const samples = [...products, ...others];
+  const counts = { text: 0, none: 0, parser: 0 };
+  for (let round = 0; round < 4_000; round += 1) {
+    const sample = samples[round % samples.length]!;
+    let { bytes } = sample;
+    for (let left = round < samples.length ? 0 : random.int(1, 3); left > 0; left -= 1)
+      bytes = random.pick(changes)(bytes);
+    const text = simpleTextOf(bytes);
+    counts[text === undefined ? 'parser' : text === null ? 'none' : 'text'] += 1;
+    if (text !== undefined) expect(text, bytes.toString('hex')).toBe((await readValue(bytes, sample)).text);
+  }
+  expect(Math.min(...Object.values(counts))).toBeGreaterThan(200);
+});
