@@ -69,7 +69,7 @@ function OutputView({ output, jobBrief: Job }: { readonly output: Output; readon
     );
   if ('text' in output)
     return (
-      <p className={mono}>
+      <p className={output.hasColumns ? 'font-mono whitespace-pre' : mono}>
         {output.text.map((span, index) =>
           typeof span === 'string' ? span : <OutputLink key={index} {...span} />,
         )}

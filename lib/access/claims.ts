@@ -25,12 +25,37 @@ export function textAt(claims: ProviderClaims, path: string): string | null {
   return typeof value === 'string' && value.trim() !== '' ? value : null;
 }
 
-/** Accepts a list or a single name. Returns null if the claim is missing or has another shape. */
+/** Zitadel sends `{ role: { organizationId: domain } }`. */
+const isRoleObject = (value: unknown): value is ProviderClaims =>
+  isObject(value) &&
+  Object.values(value).every(
+    (grant) => isObject(grant) && Object.values(grant).every((domain) => typeof domain === 'string'),
+  );
+
+/** Returns the names of a list in JSON text, or null for any other text. */
+export function namesInJson(text: string): readonly string[] | null {
+  if (!/^\s*\[\s*["\]]/.test(text)) return null;
+  try {
+    return (JSON.parse(text) as unknown[]).filter((name) => typeof name === 'string');
+  } catch {
+    return null;
+  }
+}
+
+function namesIn(item: unknown): readonly string[] {
+  if (typeof item === 'string') return [item];
+  return isRoleObject(item) ? Object.keys(item) : [];
+}
+
+/**
+ * Accepts a list, a single name or Zitadel's roles. A name is never split, because it may contain any separator.
+ * Returns null if the claim is missing or has another shape.
+ */
 export function namesAt(claims: ProviderClaims, path: string): readonly string[] | null {
   const value = claimAt(claims, path);
-  if (typeof value === 'string') return value === '' ? [] : [value];
-  if (!Array.isArray(value)) return null;
-  return value.filter((name): name is string => typeof name === 'string' && name !== '');
+  const items: readonly unknown[] = (typeof value === 'string' ? namesInJson(value) : null) ?? [value].flat();
+  if (items.length > 0 && !items.some((item) => typeof item === 'string' || isRoleObject(item))) return null;
+  return items.flatMap(namesIn).filter((name) => name !== '');
 }
 
 /** Whether the provider sent a link instead of the names, as Entra ID does for a user in more than 200 groups. */
@@ -49,7 +74,8 @@ export function claimNames(claims: ProviderClaims): readonly string[] {
   const add = (inner: ProviderClaims, prefix: string, depth: number): void => {
     for (const [name, value] of Object.entries(inner)) {
       if (names.length >= namesMax) return;
-      if (isObject(value) && depth < depthMax) add(value, `${prefix}${name}.`, depth + 1);
+      const isGroups = name.endsWith(':roles') && isRoleObject(value);
+      if (isObject(value) && !isGroups && depth < depthMax) add(value, `${prefix}${name}.`, depth + 1);
       else names.push(`${prefix}${name}`);
     }
   };

@@ -1,6 +1,6 @@
 import { patternMatchesPath, patternCoversSubtree } from './path-pattern';
 import type { RolePermission } from './permissions';
-import { appliesToCluster, roleSubjectsOf, type Claims, type Role } from './roles';
+import { appliesToCluster, matchingSubjects, roleSubjectsOf, type Claims, type Role } from './roles';
 
 export interface PermissionQuery {
   readonly cluster: string;
@@ -15,8 +15,7 @@ export type Verdict = 'grants' | 'who' | 'cluster' | 'right' | 'path';
 
 /** Returns the matching entries of `who`, which show the group that gave the user the role. */
 export function matchedBy(role: Role, claims: Claims): readonly string[] {
-  const names = roleSubjectsOf(claims);
-  return role.who.filter((who) => names.has(who));
+  return matchingSubjects(role, roleSubjectsOf(claims));
 }
 
 function coversPath({ paths }: Role, { path, isDeep }: PermissionQuery): boolean {

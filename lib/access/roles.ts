@@ -1,3 +1,4 @@
+import { dnKey, foldedName, shortNameOf } from './dn';
 import {
   childName,
   patternMatchesPath,
@@ -31,16 +32,48 @@ export interface Claims {
   readonly token: string | null;
 }
 
-/** Returns the `who` entries that match these claims. Names must be exactly equal: a look-alike is another user. */
+const subjectsCache = new WeakMap<Claims, ReadonlySet<string>>();
+
+/**
+ * Returns the keys by which `who` entries match these claims. Names must be exactly equal, because a look-alike is
+ * another user. Only a directory's groups compare as in the directory.
+ */
 export function roleSubjectsOf(claims: Claims): ReadonlySet<string> {
+  const cached = subjectsCache.get(claims);
+  if (cached !== undefined) return cached;
   const names = new Set(['*', ...claims.groups.map((group) => `group:${group}`)]);
+  for (const group of claims.groups) {
+    const key = dnKey(group);
+    if (key === null) continue;
+    names.add(`dn:${key}`);
+    // An LDAP login lists each group by its DN and by its short name.
+    const short = shortNameOf(group)!;
+    if (names.has(`group:${short}`)) names.add(`short:${foldedName(short)}`);
+  }
   if (claims.user !== null) names.add(`user:${claims.user}`);
   if (claims.token !== null) names.add(`token:${claims.token}`);
+  subjectsCache.set(claims, names);
   return names;
 }
 
+function directoryKeyOf(who: string): string {
+  if (!who.startsWith('group:')) return who;
+  const group = who.slice('group:'.length);
+  const key = dnKey(group);
+  return key === null ? `short:${foldedName(group)}` : `dn:${key}`;
+}
+
+const directoryKeys = new WeakMap<Role, readonly string[]>();
+
+/** Returns the entries of `who` that match, as the role spells them. */
+export function matchingSubjects(role: Role, names: ReadonlySet<string>): readonly string[] {
+  const keys = directoryKeys.get(role) ?? role.who.map(directoryKeyOf);
+  directoryKeys.set(role, keys);
+  return role.who.filter((who, index) => names.has(who) || names.has(keys[index]!));
+}
+
 export function isAssignedTo(role: Role, names: ReadonlySet<string>): boolean {
-  return role.who.some((who) => names.has(who));
+  return matchingSubjects(role, names).length > 0;
 }
 
 export function appliesToCluster({ clusters }: RuleScope, cluster: string): boolean {

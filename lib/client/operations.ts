@@ -344,7 +344,7 @@ export class OperationsClient extends SessionClient {
    */
   async removeWatchesOf(
     path: string,
-    kind: 'any' | 'children' | 'data',
+    kind: keyof typeof proto.watcherTypes,
     locally: boolean,
   ): Promise<WatchKind[]> {
     const wire = this.toWire(path);
@@ -371,8 +371,10 @@ function adaptMulti(operations: readonly MultiOp[], knows: Knows): readonly Mult
   );
 }
 
-const kindsOf: Readonly<Record<'any' | 'children' | 'data', readonly WatchKind[]>> = {
+const kindsOf: Readonly<Record<keyof typeof proto.watcherTypes, readonly WatchKind[]>> = {
   any: ['child', 'persistent', 'persistentRecursive', 'data', 'exist'],
   children: ['child'],
   data: ['data', 'exist'],
+  persistent: ['persistent'],
+  persistentRecursive: ['persistentRecursive'],
 };

@@ -1,4 +1,3 @@
-import { FilterParser } from 'ldapts';
 import { z } from 'zod';
 import { pathPattern, pathPatternError } from '@/lib/access/path-pattern';
 import { grantedPermissions, rolePermissions } from '@/lib/access/permissions';
@@ -6,6 +5,7 @@ import type { RuleScope, Role } from '@/lib/access/roles';
 import { clustersMax } from '@/lib/api/clusters';
 import { isLoopback } from '@/lib/base/loopback';
 import { filePath, secretReference } from './fields';
+import { filterError, type FilterKind } from './ldap-filter';
 
 /** `login`, `roles`, `masked` and `approval` of the configuration file. */
 
@@ -57,19 +57,14 @@ const oidc = z
   })
   .refine(hasOneSecret, oneSecret);
 
-function isFilter(text: string): boolean {
-  try {
-    FilterParser.parseString(text);
-    return true;
-  } catch {
-    return false;
-  }
-}
-
-const ldapFilter = z
-  .string()
-  .max(1000)
-  .refine(isFilter, { error: 'must be an LDAP filter such as (uid={user})', abort: true });
+const ldapFilter = (kind: FilterKind) =>
+  z
+    .string()
+    .max(1000)
+    .superRefine((text, context) => {
+      const message = filterError(text, kind);
+      if (message !== null) context.addIssue({ code: 'custom', message, input: text });
+    });
 
 export const ldap = z
   .strictObject({
@@ -85,12 +80,8 @@ export const ldap = z
       .regex(/^\s*[\w.-]+\s*=/, { error: 'must be a DN such as dc=example,dc=org' }),
     bindDn: z.string().min(1).max(1000).optional(),
     ...secretReference,
-    userFilter: ldapFilter
-      .refine((text) => /=\s*\{user\}\s*\)/.test(text), {
-        error: 'must compare an attribute with {user}, such as (uid={user})',
-      })
-      .default('(|(uid={user})(sAMAccountName={user}))'),
-    groupFilter: ldapFilter.default('(|(member={dn})(uniqueMember={dn})(memberUid={user}))'),
+    userFilter: ldapFilter('user').default('(|(uid={user})(sAMAccountName={user}))'),
+    groupFilter: ldapFilter('group').default('(|(member={dn})(uniqueMember={dn})(memberUid={user}))'),
     ca: filePath.optional(),
     startTls: z.boolean().default(false),
   })
@@ -107,7 +98,16 @@ export const ldap = z
 
 export const login = z
   .strictObject({
-    proxy: z.strictObject({ userHeader: headerName, groupsHeader: headerName.optional() }).optional(),
+    proxy: z
+      .strictObject({
+        userHeader: headerName,
+        groupsHeader: headerName.optional(),
+        groupsSeparator: z
+          .string()
+          .regex(/^[,;|: ]$/, { error: 'must be one of , ; | : or a space' })
+          .optional(),
+      })
+      .optional(),
     users: z.boolean().default(false),
     oidc: oidc.optional(),
     ldap: ldap.optional(),

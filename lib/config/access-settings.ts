@@ -8,6 +8,8 @@ export interface ProxyLogin {
   readonly userHeader: string;
   /** Null if the proxy sends no groups. */
   readonly groupsHeader: string | null;
+  /** One character. If omitted, the header's name decides. */
+  readonly groupsSeparator?: string | undefined;
 }
 
 export interface OidcLogin {

@@ -4,6 +4,7 @@ import type { LoginEntry } from './access-schema';
 import type { AccessSettings, LdapLogin, LoginSettings, OidcLogin } from './access-settings';
 import type { ConfigIssueCollector } from './collector';
 import type { ConfigFile } from './file-schema';
+import { normalizedFilter } from './ldap-filter';
 import { Secret } from './secret';
 import { secretOf, type SecretInputs } from './secrets';
 
@@ -63,8 +64,7 @@ export function accessOf(
 function loginOf(entry: LoginEntry, inputs: AccessInputs, collect: ConfigIssueCollector): LoginSettings {
   const { proxy, users, oidc, ldap } = entry;
   return {
-    proxy:
-      proxy === undefined ? null : { userHeader: proxy.userHeader, groupsHeader: proxy.groupsHeader ?? null },
+    proxy: proxy === undefined ? null : { ...proxy, groupsHeader: proxy.groupsHeader ?? null },
     users,
     oidc: oidc === undefined ? null : oidcOf(oidc, inputs, collect),
     ldap: ldap === undefined ? null : ldapOf(ldap, inputs, collect),
@@ -111,8 +111,8 @@ function ldapOf(
     url,
     base,
     bind: bindDn === undefined || password === null ? null : { dn: bindDn, password },
-    userFilter,
-    groupFilter,
+    userFilter: normalizedFilter(userFilter, 'user'),
+    groupFilter: normalizedFilter(groupFilter, 'group'),
     startTls,
     ca:
       ca === undefined

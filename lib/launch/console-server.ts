@@ -2,6 +2,7 @@ import { type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { encodingHeader, pageHeader, subPathHeader, type ConsoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
+import { apiRoutesIn, isApiUrl, resolveAddress } from './addresses';
 import { builtBasePath } from './built-base-path.mjs';
 import {
   applyForwardedHeaders,
@@ -15,7 +16,7 @@ import { hostAsSent, hostNames, isAllowedHost, isInnerHost, isProbe, type HostNa
 import { createHttpServer } from './http-server';
 import { startNext, type NextApp } from './next-app';
 import { refuse } from './refuse';
-import { encodingOf, rewriteResponse } from './rewrite';
+import { encodingOf, headerWithPrefix, rewriteResponse } from './rewrite';
 import type { Admitted, StartProgress } from './start-progress';
 import { StaticFiles } from './static-files';
 
@@ -100,6 +101,9 @@ export class ConsoleServer {
   /** Resolves the client's address and the base path, and rejects unknown host names. */
   private async admit(request: IncomingMessage, response: ServerResponse): Promise<void> {
     normalizeRequestTarget(request);
+    // Node keeps only the first one, and a proxy may have put its own before the client's.
+    if (request.headers.authorization !== undefined)
+      request.headers.authorization = [...new Set(request.headersDistinct.authorization)].join(', ');
     let forwarded: Forwarded;
     try {
       forwarded = applyForwardedHeaders(request, this.trusts, this.host.settings.basePath);
@@ -122,15 +126,19 @@ function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string)
   const handle = app.getRequestHandler();
   const built = dev ? basePath : builtBasePath;
   const files = dev ? null : new StaticFiles(root);
-  return async (request, response, { url, prefix }) => {
+  const apiRoutes = dev ? null : apiRoutesIn(root);
+  return async (request, response, admitted) => {
+    const { prefix } = admitted;
+    const url = resolveAddress(response, admitted, apiRoutes);
+    if (url === null) return;
     if ((await files?.serve(request, response, url, prefix)) === true) return;
-    if (!dev && !/^\/api(\/|\?|$)/.test(url)) {
+    if (!dev && !isApiUrl(url)) {
       rewriteResponse(response, prefix, encodingOf(request.headers['accept-encoding']));
       // Rewriting needs the whole, uncompressed response. It is compressed afterwards.
       delete request.headers['accept-encoding'];
       delete request.headers.range;
     }
-    keepEncoding(response);
+    adjustHeaders(response, prefix);
     request.headers[subPathHeader] = prefix;
     request.headers[pageHeader] = url;
     request.url = built + (/^\/(\?|$)/.test(url) && built !== '' ? url.slice(1) : url);
@@ -138,9 +146,14 @@ function nextHandler(app: NextApp, root: string, dev: boolean, basePath: string)
   };
 }
 
-function keepEncoding(response: ServerResponse): void {
+/** Keeps a route's own encoding, and corrects Next's redirects also for routes, whose bodies are not rewritten. */
+function adjustHeaders(response: ServerResponse, prefix: string): void {
   const setHeader = response.setHeader.bind(response);
-  response.setHeader = (name, value) => setHeader(name === encodingHeader ? 'content-encoding' : name, value);
+  response.setHeader = (name, value) =>
+    setHeader(
+      name === encodingHeader ? 'content-encoding' : name,
+      /^(location|refresh)$/i.test(name) ? headerWithPrefix(value, prefix) : value,
+    );
 }
 
 /** Returns the host name that is not allowed, or null. Also restores the Host header that the browser sent. */

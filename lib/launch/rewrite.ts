@@ -38,6 +38,19 @@ export function withPrefix(text: string, prefix: string): string {
   return linked.replaceAll(builtBasePath, prefix);
 }
 
+const builtRoot = new RegExp(`${builtBasePath}(?!/)`, 'g');
+
+/** In a header, the placeholder alone is a link to the root. */
+export function headerWithPrefix(
+  value: number | string | readonly string[],
+  prefix: string,
+): OutgoingHttpHeader {
+  const rewrite = (text: string): string =>
+    withPrefix(prefix === '' ? text.replace(builtRoot, '/') : text, prefix);
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' ? rewrite(value) : value.map(rewrite);
+}
+
 export async function compress(
   body: Buffer,
   encoding: Encoding,
@@ -61,11 +74,12 @@ export function rewriteResponse(response: ServerResponse, prefix: string, encodi
   /** Decides from the headers, at the first write or the end. A pass-through response sends its headers then. */
   const shouldBuffer = (): boolean => {
     if (isBuffering !== null) return isBuffering;
-    for (const name of ['location', 'link']) {
-      const value = response.getHeader(name);
-      if (typeof value === 'string') response.setHeader(name, withPrefix(value, prefix) || '/');
-    }
-    isBuffering = rewritten.test(String(response.getHeader('content-type') ?? '')) && mayHaveBody(response);
+    for (const [name, value] of Object.entries(response.getHeaders()))
+      if (String(value).includes(builtBasePath)) response.setHeader(name, headerWithPrefix(value!, prefix));
+    // Next repeats the target of a redirect in a body without a type.
+    const isText =
+      rewritten.test(String(response.getHeader('content-type') ?? '')) || response.hasHeader('location');
+    isBuffering = isText && mayHaveBody(response);
     if (!isBuffering) originals.writeHead(response.statusCode);
     return isBuffering;
   };

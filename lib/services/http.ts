@@ -86,7 +86,9 @@ type Parsed<Schema> = Schema extends z.ZodType ? z.output<Schema> : undefined;
 
 function errorResponse(code: ApiErrorCode, message: string, details: Readonly<Record<string, unknown>>) {
   const body: ApiErrorBody = { error: { code, message, details } };
-  return Response.json(body, { status: errorStatus[code], headers: { 'cache-control': 'no-store' } });
+  const status = errorStatus[code];
+  const challenge = status === 401 && { 'www-authenticate': 'Bearer realm="Zoodeck"' };
+  return Response.json(body, { status, headers: { 'cache-control': 'no-store', ...challenge } });
 }
 
 /** Converts any error to the standard error body. Errors other than `ApiError` are logged and hidden. */

@@ -14,8 +14,8 @@ interface Syntax {
 
 const grammar = {
   ls: { usage: '[-s] [-w] [-R] path', options: 'swR', operands: [1, 2] },
-  get: { usage: '[-s] [-w] path', options: 'sw', operands: [1, 2] },
-  set: { usage: '[-s] [-v version] path data', options: 'sv', operands: [2, 3] },
+  get: { usage: '[-s] [-w] [-b] [-x] path', options: 'swbx', operands: [1, 2] },
+  set: { usage: '[-s] [-v version] [-b] path data', options: 'svb', operands: [2, 3] },
   stat: { usage: '[-w] path', options: 'w', operands: [1, 2] },
   create: {
     usage: '[-s] [-e] [-c] [-t ttl] path [data] [acl]',
@@ -39,7 +39,7 @@ const grammar = {
     valued: ['m'],
     operands: [1, 1],
   },
-  removewatches: { usage: 'path [-c|-d|-a] [-l]', options: 'cdal', operands: [1, 1] },
+  removewatches: { usage: 'path [-c|-d|-p|-r|-a] [-l]', options: 'cdpral', operands: [1, 1] },
   addauth: { usage: 'scheme auth', operands: [1, 2] },
   config: { usage: '[-c] [-w] [-s]', options: 'cws', operands: [0, 0] },
   reconfig: {

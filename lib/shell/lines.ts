@@ -1,6 +1,6 @@
 import { shellLine } from '@/lib/base/shell-line';
 import type { Command, CommandName } from './grammar';
-import { splitLines, splitWords } from './words';
+import { readRunbook } from './runbook';
 
 /** Formats commands as lines for the console's terminal, or for a POSIX shell that runs Apache's zkCli.sh. */
 
@@ -8,7 +8,7 @@ export type CommandWords = readonly string[];
 
 /** Quotes a word for `splitWords`. */
 export function quoted(word: string): string {
-  if (/^[^"'\s]\S*$/.test(word)) return word;
+  if (word !== '#' && /^[^"'\s]\S*$/.test(word)) return word;
   if (!word.includes("'")) return `'${word}'`;
   return `"${word.includes('"') ? word.replace(/["\\]/g, '\\$&') : word}"`;
 }
@@ -17,7 +17,9 @@ export function quoted(word: string): string {
 export function terminalLines(all: readonly CommandWords[]): string | null {
   const text = all.map((words) => words.map(quoted).join(' ')).join('\n');
   try {
-    return JSON.stringify(splitLines(text).map(splitWords)) === JSON.stringify(all) ? text : null;
+    return JSON.stringify(readRunbook(text).lines.map(({ words }) => words)) === JSON.stringify(all)
+      ? text
+      : null;
   } catch {
     return null;
   }

@@ -126,8 +126,10 @@ export function watchModeOf(given: Arguments): 'persistent' | 'persistentRecursi
   return mode;
 }
 
-export function watchKindOf(given: Arguments): 'children' | 'data' | 'any' {
-  const wanted = ['c', 'd', 'a'].filter((letter) => given.flags.has(letter));
-  if (wanted.length > 1) throw new CommandError('-c, -d and -a are mutually exclusive');
-  return wanted[0] === 'c' ? 'children' : wanted[0] === 'd' ? 'data' : 'any';
+const watchKinds = { c: 'children', d: 'data', p: 'persistent', r: 'persistentRecursive', a: 'any' } as const;
+
+export function watchKindOf(given: Arguments): (typeof watchKinds)[keyof typeof watchKinds] {
+  const wanted = Object.entries(watchKinds).filter(([letter]) => given.flags.has(letter));
+  if (wanted.length > 1) throw new CommandError('-c, -d, -p, -r and -a are mutually exclusive');
+  return wanted[0]?.[1] ?? 'any';
 }

@@ -9,19 +9,8 @@ export function splitWords(line: string): string[] {
   return [...wordsIn(line)].map(({ word }) => word);
 }
 
-/** Splits a text into commands. A line break inside quotes belongs to its word. */
-export function splitLines(text: string): string[] {
-  const lines: { from: number; to: number }[] = [];
-  for (const { from, to } of wordsIn(text)) {
-    const last = lines.at(-1);
-    if (last === undefined || text.slice(last.to, from).includes('\n')) lines.push({ from, to });
-    else last.to = to;
-  }
-  return lines.map(({ from, to }) => text.slice(from, to));
-}
-
-export function* wordsIn(line: string): Generator<{ word: string; from: number; to: number }> {
-  let at = line.search(/\S|$/);
+export function* wordsIn(line: string, start = 0): Generator<{ word: string; from: number; to: number }> {
+  let at = start + line.slice(start).search(/\S|$/);
   while (at < line.length) {
     const from = at;
     let word: string | undefined;

@@ -205,14 +205,16 @@ export const descriptions: Descriptions = {
     users: 'Enables local users, which `zoodeck user` manages.',
     proxy: 'Accepts users that a proxy has authenticated; requires `trustedProxies`.',
     'proxy.userHeader': 'Header with the user name.',
-    'proxy.groupsHeader': 'Header with the groups, separated by commas.',
+    'proxy.groupsHeader': 'Header with the groups.',
+    'proxy.groupsSeparator':
+      'Character between the groups; if omitted, a vertical bar for `x-authentik-groups` and a comma otherwise.',
     oidc: 'Enables login with OpenID Connect.',
     ...below('oidc', {
       issuer: "The provider's issuer URL, which must use https unless it is a loopback address.",
       clientId: 'Client id registered at the provider.',
       ...secret('the client secret'),
       groupsClaim:
-        'Claim with a group or a list of groups; dots select nested claims, and names may contain dots.',
+        'Claim with a group, a list of groups or the role object of Zitadel; dots select nested claims, and names may contain dots.',
       userClaim: 'Claim with the user name; choose one that users cannot change themselves.',
       scopes: 'Scopes to request, which must include `openid`.',
       label: "Name on the login button; the provider's host if omitted.",
@@ -223,8 +225,9 @@ export const descriptions: Descriptions = {
       base: 'Base DN of searches.',
       bindDn: 'DN of the account that searches the directory; requires a password.',
       ...secret('the password of `bindDn`'),
-      userFilter: "Filter that finds a user's entry; the login fails if two entries match.",
-      groupFilter: "Filter that finds a user's groups, in addition to the `memberOf` attribute.",
+      userFilter: "Filter that finds a user's entry by `{user}`; the login fails if two entries match.",
+      groupFilter:
+        "Filter that finds a user's groups by `{dn}` or `{user}`, in addition to the `memberOf` attribute.",
       ca: 'PEM file with the certificate authorities to trust.',
       startTls: 'Upgrades an `ldap://` connection to TLS before it is used.',
     }),

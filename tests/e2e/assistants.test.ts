@@ -1,3 +1,5 @@
+import * as current from '@modelcontextprotocol/client';
+import * as currentStdio from '@modelcontextprotocol/client/stdio';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
 import path from 'node:path';
@@ -72,6 +74,61 @@ test('the official MCP client learns who holds a lock and since when', async () 
       { holders: [holder], waiters: [waiter] },
     ]);
   }
+});
+
+test('a client of only the current revision works over HTTP and through zoodeck mcp', async () => {
+  const transports = [
+    new current.StreamableHTTPClientTransport(new URL(`${running.url}/api/mcp/`), {
+      requestInit: { headers: { authorization: `Bearer ${token}` }, redirect: 'error' },
+    }),
+    new currentStdio.StdioClientTransport({
+      command: process.execPath,
+      args: [zoodeck, 'mcp', '--url', running.url],
+      env: { ZOODECK_TOKEN: token },
+    }),
+  ];
+  for (const transport of transports) {
+    const client = new current.Client(
+      { name: 'test', version: '1' },
+      { versionNegotiation: { mode: { pin: '2026-07-28' } } },
+    );
+    onTestFinished(() => client.close());
+    await client.connect(transport);
+    const { content } = await client.callTool({ name: 'tree', arguments: { limit: '10' } });
+    expect(content).toMatchObject([{ text: expect.stringContaining('billing') }]);
+  }
+});
+
+test('zoodeck mcp answers after its input has ended, and passes on which revisions the console supports', async () => {
+  const _meta = {
+    'io.modelcontextprotocol/protocolVersion': '2099-01-01',
+    'io.modelcontextprotocol/clientCapabilities': {},
+  };
+  const line = JSON.stringify({ jsonrpc: '2.0', id: 1, method: 'server/discover', params: { _meta } });
+  const script = 'echo "$1" | "$2" "$3" mcp --url "$4" 2>/dev/null';
+  const args = ['-c', script, 'sh', line, process.execPath, zoodeck, running.url];
+  const printed = await runToEnd('/bin/sh', args, { env: { ZOODECK_TOKEN: token } });
+  expect(JSON.parse(printed)).toMatchObject({ id: 1, error: { data: { supported: ['2026-07-28'] } } });
+});
+
+test('a client that looks for OAuth learns that it needs a token', async () => {
+  const authProvider: current.OAuthClientProvider = {
+    redirectUrl: 'http://127.0.0.1/back',
+    clientMetadata: { redirect_uris: ['http://127.0.0.1/back'] },
+    clientInformation: () => undefined,
+    saveClientInformation: () => undefined,
+    tokens: () => undefined,
+    saveTokens: () => undefined,
+    redirectToAuthorization: () => undefined,
+    saveCodeVerifier: () => undefined,
+    codeVerifier: () => '',
+  };
+  const transport = new current.StreamableHTTPClientTransport(new URL(`${running.url}/api/mcp`), {
+    authProvider,
+  });
+  await expect(new current.Client({ name: 'test', version: '1' }).connect(transport)).rejects.toThrow(
+    'zoodeck token add',
+  );
 });
 
 test('zoodeck mcp says what to do about a wrong token and a console that does not run', async () => {

@@ -1,6 +1,7 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
+import { addressAnswers, statusAndLocation } from '../support/addresses';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import type { RunningConsole } from '../support/console';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
@@ -43,6 +44,20 @@ const words = {
   },
 } as const;
 const locales = ['en-GB', 'zh-CN'] as const;
+
+test('redirects stay below the base path, also before a login', async () => {
+  const others = [
+    ['/zk/c/local/tree', '307 /zk/login?next=%2Fc%2Flocal%2Ftree'],
+    ['/zk/', '307 /zk/login'],
+    ['//zk/login', '308 /zk/login'],
+    ['/zk/logged-out/', '308 /zk/logged-out'],
+    ['/.well-known/oauth-authorization-server/zk', '404'],
+  ] as const;
+  for (const [path, answer] of [...addressAnswers('/zk'), ...others]) {
+    expect(await statusAndLocation(below.port, path), path).toBe(answer);
+    await statusAndLocation(below.port, path, { rsc: '1' });
+  }
+});
 
 async function press(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);

@@ -1,8 +1,11 @@
 import { createServer, type Server } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { ldap as ldapSchema } from '@/lib/config/access-schema';
 import type { LdapLogin } from '@/lib/config/access-settings';
 import { Secret } from '@/lib/config/secret';
+import { clock } from '@/lib/config/clock';
+import { verifyPassword } from '@/lib/services/entry/login/by-password';
+import type { PasswordCheck } from '@/lib/services/entry/login/password-checks';
 import { authenticateByLdap } from '@/lib/services/entry/login/ldap';
 import { cluster, startServices, type ServicesHost } from '../support/console-host';
 import { ldapAdmin, ldapBase, startLdapServer, type LdapServer } from '../support/ldap-server';
@@ -15,6 +18,13 @@ const person = (uid: string | string[], password: string, cn = 'x') => ({
   cn,
   sn: cn,
   userPassword: password,
+});
+const account = (sAMAccountName: string, userPrincipalName: string) => ({
+  objectClass: ['person', 'extensibleObject'],
+  sn: 'x',
+  userPassword: 'pass',
+  sAMAccountName,
+  userPrincipalName,
 });
 const group = (...members: string[]) => ({
   objectClass: 'groupOfNames',
@@ -44,6 +54,12 @@ beforeAll(async () => {
     'cn=first,ou=people': person('twin', 'pass-of-twin', 'first'),
     'cn=second,ou=people': person('twin', 'pass-of-twin', 'second'),
     'cn=nameless,ou=people': { objectClass: 'person', cn: 'nameless', sn: 'nameless', userPassword: 'pass' },
+    'cn=Bea Lee,ou=people': account('bea', 'bea.lee@mail.example'),
+    'cn=Cid,ou=people': { ...account('cid', 'cid@example.org'), 'msDS-PrincipalName': 'OLD\\cid' },
+    'dc=eu': { objectClass: ['dcObject', 'organization'], dc: 'eu', o: 'Europe' },
+    'cn=Another Eve,dc=eu': account('eve', 'eve@eu.example.org'),
+    'cn=Eve,ou=people': account('eve', 'eve@example.org'),
+    'cn=Dan,dc=eu': account('dan', 'dan@eu.example.org'),
     'cn=sre,ou=groups': group('uid=ann,ou=people'),
     'cn=on\\2Dcall \\C3\\A9quipe\\, west,ou=groups': group(
       'uid=ann,ou=people',
@@ -104,6 +120,59 @@ test.each([
   ['an empty name', ' ', 'pass-of-ann'],
 ])('%s is refused', async (_name, name, password) => {
   for (const [, bind] of ways) expect(await authenticateByLdap(login({ bind }), name, password)).toBeNull();
+});
+
+test.each([
+  ['EXAMPLE\\Bea', 'bea'],
+  ['bea@Example.org', 'bea'],
+  ['example.org\\bea', 'bea'],
+  ['bea.lee@mail.example', 'bea'],
+  ['old\\cid', 'cid'],
+  ['EU\\dan', 'dan'],
+  ['OTHER\\bea', null],
+  ['bea@other.example', null],
+  ['bea@example.org.evil.example', null],
+  ['bea@mail.example', null],
+  ['EXAMPLE\\cid', null],
+  ['EXAMPLE\\dan', null],
+  ['EXAMPLE\\*', null],
+  // Two domains have an eve, and roles could not distinguish them.
+  ['EU\\eve', null],
+  ['eve@eu.example.org', null],
+])('%s logs in as %s', async (typed, name) => {
+  expect((await authenticateByLdap(login(), typed, 'pass'))?.name ?? null).toBe(name);
+});
+
+test('every form of a name obeys userFilter, and gives the same user', async () => {
+  const names = async (userFilter: string) => {
+    const forms = ['bea', 'EXAMPLE\\bea', 'bea.lee@mail.example'];
+    const users = await Promise.all(
+      forms.map((typed) => authenticateByLdap(login({ userFilter }), typed, 'pass')),
+    );
+    return [...new Set(users.map((user) => user?.name))];
+  };
+  expect(await names('(&(sAMAccountName={user})(sn=other))')).toEqual([undefined]);
+  expect(await names('(userPrincipalName={user})')).toEqual(['bea.lee@mail.example']);
+  const userFilter = '(|(sAMAccountName={user})(userPrincipalName={user}))';
+  expect(await names(userFilter)).toEqual(['bea']);
+  expect(await authenticateByLdap(login({ userFilter }), 'eve@eu.example.org', 'pass')).toBeNull();
+});
+
+test('all forms of a name share the login throttle', async () => {
+  const now = vi.spyOn(clock, 'now').mockReturnValue(clock.now());
+  onTestFinished(() => now.mockRestore());
+  const check: PasswordCheck = {
+    way: 'ldap',
+    atOnceMax: 1,
+    verify: (...given) => authenticateByLdap(login(), ...given),
+  };
+  const attempt = (name: string, password: string) =>
+    verifyPassword(new Request('http://127.0.0.1/'), name, password, [check]);
+  const forms = ['bea', 'EXAMPLE\\bea', 'bea@example.org', 'bea.lee@mail.example'];
+  for (const name of forms) expect(await attempt(name, 'wrong')).toBeNull();
+  expect(await attempt('bea.lee@mail.example', 'pass')).toMatchObject({ name: 'bea' });
+  for (const name of [...forms, 'BEA']) expect(await attempt(name, 'wrong')).toBeNull();
+  for (const name of forms) await expect(attempt(name, 'pass')).rejects.toMatchObject({ code: 'TOO_MANY' });
 });
 
 test('names and passwords may have any character', async () => {

@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { addressAnswers, statusAndLocation } from '../support/addresses';
 import { startChild } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
 import { root } from '../support/member';
@@ -38,6 +39,18 @@ test('a client that offers to go on with HTTP/2 is answered over HTTP/1.1', asyn
     expect(await answerTo(`GET ${path} HTTP/1.1`, 'Host: localhost', ...offer), path).toMatch(
       /^HTTP\/1\.1 200 /,
     );
+  }
+});
+
+test('no redirect and no error page has the path of the build', async () => {
+  const others = [
+    ['/login', '307 /'],
+    ['/login?next=%2F%3Fa%3D1', '307 /?a=1'],
+    ['/none', '404'],
+  ] as const;
+  for (const [path, answer] of [...addressAnswers(''), ...others]) {
+    expect(await statusAndLocation(running.port, path), path).toBe(answer);
+    await statusAndLocation(running.port, path, { rsc: '1' });
   }
 });
 

@@ -27,8 +27,13 @@ export interface LdapServerOptions {
   readonly answersAll?: boolean;
 }
 
+/** Active Directory's names, for entries of the class `extensibleObject`. */
+const windowsAttribute = (name: string, index: number): string =>
+  `attributetype ( 1.1.2.1.${index} NAME '${name}' EQUALITY caseIgnoreMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 )`;
+
 const configuration = (dir: string, answersAll: boolean): string => `
 ${['core', 'cosine', 'nis', 'inetorgperson'].map((name) => `include /etc/ldap/schema/${name}.schema`).join('\n')}
+${['sAMAccountName', 'userPrincipalName', 'msDS-PrincipalName'].map(windowsAttribute).join('\n')}
 pidfile ${dir}/pid
 modulepath /usr/lib/ldap
 moduleload back_mdb

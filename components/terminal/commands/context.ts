@@ -17,7 +17,7 @@ export type Span = string | { readonly text: string; readonly href: string };
 
 export type Output =
   | TerminalNote
-  | { readonly text: readonly Span[] }
+  | { readonly text: readonly Span[]; readonly hasColumns?: boolean }
   | { readonly failure: unknown }
   | { readonly help: readonly string[] }
   | { readonly job: JobView };

@@ -1,7 +1,11 @@
+import { offeredWords, type FourLetterWord } from '@/lib/api/four-letter-words';
 import { commands } from '@/lib/shell/grammar';
 
 /** Unsupported commands: they would change the session that all users share. */
-export const sessionCommands: readonly string[] = ['addauth', 'connect', 'close', 'quit'];
+export const sessionCommands: readonly string[] = ['addauth', 'connect', 'close', 'quit', 'exit'];
+
+export const isOfferedWord = (name: string | undefined): name is FourLetterWord =>
+  offeredWords.some((word) => word === name);
 
 export const usages: ReadonlyMap<string, string> = new Map([
   ...[...commands]

@@ -21,8 +21,8 @@ export const joinSpans = (spans: readonly Span[], gap: string): Span[] =>
   spans.flatMap((span) => [gap, span]).slice(1);
 
 /** Prints a text and truncates it if it is too long. `href` links to the full text. */
-export function printLong({ print }: TerminalContext, text: string, href: string): void {
-  print({ text: [text.slice(0, charactersShownMax)] });
+export function printLong({ print }: TerminalContext, text: string, href: string, hasColumns = false): void {
+  print({ text: [text.slice(0, charactersShownMax)], hasColumns });
   if (text.length > charactersShownMax)
     print({ note: 'cut', values: { shown: charactersShownMax, total: text.length }, href });
 }

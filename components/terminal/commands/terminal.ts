@@ -1,9 +1,10 @@
 import type { ClusterView } from '@/lib/api/clusters';
-import { offeredWords } from '@/lib/api/four-letter-words';
 import type { LiveClient } from '@/lib/queries/live-client';
 import { readCommand, type CommandName } from '@/lib/shell/grammar';
-import { apacheWords, netcatLine, zkCliLines } from '@/lib/shell/lines';
-import { CommandError, splitLines, splitWords } from '@/lib/shell/words';
+import { apacheWords, netcatLine, terminalLines, zkCliLines } from '@/lib/shell/lines';
+import { NeedsShell } from '@/lib/shell/posix';
+import { readRunbook, type Runbook } from '@/lib/shell/runbook';
+import { CommandError } from '@/lib/shell/words';
 import {
   TerminalRefusal,
   type TerminalContext,
@@ -12,12 +13,13 @@ import {
   type Run,
   type Send,
 } from './context';
-import { sessionCommands, usages } from './help';
+import { isOfferedWord, sessionCommands, usages } from './help';
 import { historyMax } from './history';
 import { config, reconfig, sendWord } from './members';
 import { shownFailure } from './output';
 import { quotas } from './quotas';
 import { reads } from './reads';
+import { wordsForCluster } from './target';
 import { Watches } from './watches';
 import { writes } from './writes';
 
@@ -86,12 +88,16 @@ export class Terminal {
     this.running = new AbortController();
     this.reason = '';
     this.update({ isBusy: true });
-    const lines = linesOf(text);
+    const { lines, outputLines } = this.read(text);
+    const confirmed = new Set<string>();
     for (const [index, line] of lines.entries()) {
-      const id = this.addEntry(shownLine(line));
+      const id = this.addEntry(password.test(line.words[0] ?? '') ? hiddenLine : shownLine(line.text));
       try {
         this.running.signal.throwIfAborted();
-        await this.runLine(this.contextOf(cluster, id), id, line);
+        const context = this.contextOf(cluster, id);
+        const words = await wordsForCluster(context, line, confirmed);
+        if (words.length === 0) context.print({ note: 'connected', values: { cluster: cluster.label } });
+        else await this.runLine(context, id, line.isShell ? terminalLines([words]) : line.text, words);
       } catch (error) {
         this.print(id, error instanceof TerminalRefusal ? error.notice : { failure: shownFailure(error) });
         const count = lines.length - index - 1;
@@ -99,6 +105,7 @@ export class Terminal {
         break;
       }
     }
+    if (outputLines > 0) this.printEvent({ note: 'outputIgnored', values: { count: outputLines } });
     this.update({ isBusy: false });
     this.options.onIdle?.(this.state.history);
   }
@@ -116,23 +123,53 @@ export class Terminal {
     this.update({ entries: [] });
   }
 
-  private async runLine(context: TerminalContext, id: number, line: string): Promise<void> {
-    const { cluster } = context;
-    if (line.length > inputLengthMax)
-      throw new TerminalRefusal({ note: 'tooLong', values: { limit: inputLengthMax, length: line.length } });
-    if (password.test(line)) throw new TerminalRefusal({ note: 'shared' });
-    if (!/^["']?redo\b/.test(line) && line !== this.state.history.at(-1))
+  /** A text that cannot be read fails as a whole. */
+  private read(text: string): Runbook {
+    let output: Output;
+    try {
+      if (text.length <= inputLengthMax) return readRunbook(text);
+      output = { note: 'tooLong', values: { limit: inputLengthMax, length: text.length } };
+    } catch (failure) {
+      output =
+        failure instanceof NeedsShell
+          ? { note: 'needsShell', values: { syntax: failure.syntax } }
+          : { failure };
+    }
+    // The text and the error may both contain the password.
+    const isSecret = /\baddauth\b/i.test(text);
+    if (!isSecret && text.length <= inputLengthMax) this.remember(text.trim());
+    this.print(
+      this.addEntry(isSecret ? hiddenLine : shownLine(text.trim())),
+      isSecret ? { note: 'shared' } : output,
+    );
+    return { lines: [], outputLines: 0 };
+  }
+
+  private remember(line: string): void {
+    if (line !== this.state.history.at(-1))
       this.update({ history: [...this.state.history, line].slice(-historyMax) });
-    const words = splitWords(line);
+  }
+
+  /** `line` is the command for the history, or null if it cannot be typed. */
+  private async runLine(
+    context: TerminalContext,
+    id: number,
+    line: string | null,
+    words: readonly string[],
+  ): Promise<void> {
+    const { cluster } = context;
+    if (password.test(words[0] ?? '')) throw new TerminalRefusal({ note: 'shared' });
+    if (line !== null && words[0] !== 'redo') this.remember(line);
     const [name = '', operand] = words;
     if (name === 'redo') {
       const earlier = this.state.history[Number(operand || NaN)];
       if (earlier === undefined) throw new CommandError('Command index out of range');
       context.print({ text: [shownLine(earlier)] });
-      return this.runLine(context, id, earlier);
+      // The history also has texts that could not be read. These fail again.
+      return this.runLine(context, id, earlier, readRunbook(earlier).lines[0]?.words ?? []);
     }
     if (this.runBuiltIn(context, name, operand)) return;
-    const word = offeredWords.find((one) => one === name);
+    const word = isOfferedWord(name) ? name : undefined;
     if (word !== undefined && (word !== 'stat' || cluster.members.includes(operand ?? ''))) {
       if (words.length > 2) throw new CommandError(`${word} [host:port]`);
       const member = operand ?? cluster.members[0] ?? '';
@@ -218,19 +255,11 @@ export class Terminal {
   }
 }
 
-const password = /^["']?addauth\b/i;
+const password = /^addauth\b/i;
+const hiddenLine = 'addauth …';
 const shownLengthMax = 2_000;
 
 function shownLine(line: string): string {
-  if (password.test(line)) return 'addauth …';
+  if (password.test(line)) return hiddenLine;
   return line.length > shownLengthMax ? `${line.slice(0, shownLengthMax)}…` : line;
-}
-
-/** A text that cannot be split is treated as one line, which then fails as a whole. */
-function linesOf(text: string): readonly string[] {
-  try {
-    return text.length > inputLengthMax ? [text] : splitLines(text);
-  } catch {
-    return [text.trim()];
-  }
 }

@@ -7,6 +7,7 @@ import { aclView } from '@/lib/protocol/acl';
 import { pagePaths } from '@/lib/queries/paths';
 import { creationOf, pathOf, versionOf } from '@/lib/shell/operands';
 import { parseAcl } from '@/lib/shell/text';
+import { valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
 import { encodeText, toBase64 } from '@/lib/data/values/bytes';
 import { confirm, consent, runPlan } from './consent';
@@ -55,7 +56,7 @@ const create: Run = async (context, args) => {
 const set: Run = async (context, args) => {
   const [path, wanted] = [pathOf(args), versionOf(args, 2)];
   const version = wanted === -1 ? (await nodeAt(context, path)).stat.version : wanted;
-  const body = { path, data: toBase64(encodeText(args.operands[1]!)), version };
+  const body = { path, data: toBase64(valueToSet(args)), version };
   const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
   for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
   const reason = await consent(context, warnings.length > 0);

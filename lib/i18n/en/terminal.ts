@@ -30,8 +30,8 @@ export const terminal = {
   },
   does: {
     ls: 'Lists children; -R lists all below, -s adds the Stat, -w watches once',
-    get: 'Shows a value',
-    set: 'Replaces a value; with -v only at that version',
+    get: 'Shows a value; -b in base64, -x as a hex dump',
+    set: 'Replaces a value; with -v only at that version, with -b from base64',
     stat: 'Shows versions, times and the owner',
     create: 'Creates a znode: -s sequential, -e ephemeral, -c container, -t with a TTL in ms',
     delete: 'Deletes a znode without children, after a plan',
@@ -64,6 +64,12 @@ export const terminal = {
     askLockout:
       'With this ACL the console can no longer read or administer these znodes. Type {word} to continue.',
     askReason: 'Type the reason for this change of {cluster}.',
+    askOtherCluster: 'This line was copied from a session with {server}. Type {word} to run it on {cluster}.',
+    otherCluster:
+      'This line is for {server}, but {cluster} is at {own}. The line was not run. Open that cluster, or remove the address to run it here.',
+    connected: 'The terminal is already connected to {cluster}.',
+    needsShell: 'The terminal is not a shell and cannot evaluate {syntax} in this text. Nothing was run.',
+    outputIgnored: 'Ignored {count, plural, one {# line} other {# lines}} without a prompt as pasted output.',
     changed: 'Done. The change is in the history.',
     declined: 'Nothing was changed.',
     stopped: 'Stopped.',
@@ -77,7 +83,8 @@ export const terminal = {
     onlyBelow: 'Your roles grant only znodes below this path. ls shows them.',
     masked: 'This value is masked. Reveal it in the tree, if you have the permission.',
     tooLarge: 'This value has {bytes, number} bytes. Load it in the tree.',
-    binary: 'These {bytes, number} bytes are not UTF-8 text. The tree can decode them.',
+    binary:
+      'These {bytes, number} bytes are not UTF-8 text. Show them with get -b or get -x, or decode them in the tree.',
     cut: 'Showing {shown, number} of {total, number} characters.',
     some: 'Showing {shown, number} of {total, number} children.',
     first: 'The list stops at {shown, number} znodes.',

@@ -1,6 +1,11 @@
-import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
-import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
-import { ErrorCode, isJSONRPCRequest } from '@modelcontextprotocol/sdk/types.js';
+import {
+  isJSONRPCRequest,
+  ProtocolError,
+  ProtocolErrorCode,
+  StreamableHTTPClientTransport,
+  type JSONRPCMessage,
+} from '@modelcontextprotocol/client';
+import { StdioServerTransport } from '@modelcontextprotocol/server/stdio';
 import type { ApiErrorBody } from '@/lib/api/errors';
 
 /** Relays MCP messages between stdio and a console. The console implements the tools and all checks. */
@@ -8,14 +13,22 @@ import type { ApiErrorBody } from '@/lib/api/errors';
 /** Longer than any tool's timeout, and shorter than the clients'. */
 const timeoutMs = 50_000;
 
-async function refusalOf(response: Response): Promise<string> {
-  const body = (await response.json().catch(() => null)) as Partial<ApiErrorBody> | null;
+interface RpcErrorBody {
+  readonly error: { readonly code: number; readonly message: string; readonly data?: unknown };
+}
+
+async function refusalOf(response: Response): Promise<Error> {
+  const body = (await response.json().catch(() => null)) as Partial<ApiErrorBody | RpcErrorBody> | null;
+  const error = body?.error;
+  // Clients choose another protocol revision by the error's code and data.
+  if (typeof error?.code === 'number')
+    return new ProtocolError(error.code, error.message, 'data' in error ? error.data : undefined);
   const message =
-    body?.error?.message ??
+    error?.message ??
     `${response.url} answered with status ${response.status}. Check --url, and that a proxy lets tokens pass.`;
-  return response.status === 401
-    ? `${message} Set ZOODECK_TOKEN to a token from "zoodeck token add".`
-    : message;
+  return new Error(
+    response.status === 401 ? `${message} Set ZOODECK_TOKEN to a token from "zoodeck token add".` : message,
+  );
 }
 
 /** Does not follow redirects, so that the token is only sent to this URL. */
@@ -29,8 +42,11 @@ async function fetchFromConsole(url: string | URL, init?: RequestInit): Promise<
     throw new Error(`The console at ${String(url)} does not answer (${why}). Start it, or correct --url.`);
   });
   if (response.ok || init?.method !== 'POST') return response;
-  throw new Error(await refusalOf(response));
+  throw await refusalOf(response);
 }
+
+/** The SDK's transport stops writing when the input ends, which would lose the last responses. */
+const write = (message: JSONRPCMessage): void => void process.stdout.write(`${JSON.stringify(message)}\n`);
 
 /** The process exits when its input has ended and all responses are written. */
 export async function relay(endpoint: URL, token: string): Promise<void> {
@@ -43,14 +59,18 @@ export async function relay(endpoint: URL, token: string): Promise<void> {
   remote.onmessage = (message) => {
     const version = 'result' in message ? message.result['protocolVersion'] : undefined;
     if (typeof version === 'string') remote.setProtocolVersion(version);
-    void local.send(message);
+    write(message);
   };
   local.onerror = () => void process.stderr.write('A line of the input is not a valid JSON-RPC message.\n');
   local.onmessage = (sent) => {
-    remote.send(sent).catch(({ message }: Error) => {
+    remote.send(sent).catch((failure: Error) => {
+      const { message } = failure;
+      const { code, data } =
+        failure instanceof ProtocolError
+          ? failure
+          : { code: ProtocolErrorCode.InternalError, data: undefined };
       process.stderr.write(`${message}\n`);
-      if (isJSONRPCRequest(sent))
-        void local.send({ jsonrpc: '2.0', id: sent.id, error: { code: ErrorCode.InternalError, message } });
+      if (isJSONRPCRequest(sent)) write({ jsonrpc: '2.0', id: sent.id, error: { code, message, data } });
     });
   };
   // The assistant has exited.

@@ -3,6 +3,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { creationOf, integerOf, pathOf, versionOf } from '@/lib/shell/operands';
 import { aclText, parseAcl, statText } from '@/lib/shell/text';
+import { encodedValue, valueToSet } from '@/lib/shell/values';
 import type { Arguments } from '@/lib/shell/words';
 import { aclValue, dataValue, nothing, statValue, type CliResult } from './answer';
 import { outstandingMax, statOf, subtree } from './command';
@@ -41,7 +42,7 @@ async function get(client: ZooKeeperClient, given: Arguments): Promise<CliResult
   const path = pathOf(given);
   const { watch, notice } = oldWatch(given, 'get path [watch]', 'get [-s] [-w] path');
   const { data, stat } = (await client.getData(path, watch)).value;
-  const text = data === null ? 'null' : data.toString('utf8');
+  const text = encodedValue(given, data) ?? data?.toString('utf8') ?? 'null';
   const hasStat = given.flags.has('s');
   return {
     text: hasStat ? `${text}\n${statText(stat)}` : text,
@@ -51,9 +52,8 @@ async function get(client: ZooKeeperClient, given: Arguments): Promise<CliResult
 }
 
 async function set(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
-  const [, data] = given.operands;
   const version = versionOf(given, 2);
-  const { value } = await client.setData(pathOf(given), Buffer.from(data!), version);
+  const { value } = await client.setData(pathOf(given), Buffer.from(valueToSet(given)), version);
   return { text: given.flags.has('s') ? statText(value) : null, value: statValue(value) };
 }
 

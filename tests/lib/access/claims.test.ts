@@ -55,3 +55,15 @@ test('the names of claims can be used as they are listed', () => {
   const many = Object.fromEntries(Array.from({ length: 5_000 }, (_, index) => [`c${index}`, index]));
   expect(claimNames(many)).toHaveLength(200);
 });
+
+test.each([
+  ['Zitadel’s object', { dev: { 1: 'corp.example' }, sre: { 1: 'corp.example' } }, ['dev', 'sre']],
+  ['a list of such objects', [{ dev: { 1: 'corp.example' } }, { sre: { 2: 'x' } }], ['dev', 'sre']],
+  ['a list as JSON text', '["dev","a,b"]', ['dev', 'a,b']],
+  ['one name with separators', 'dev|sre, ops', ['dev|sre, ops']],
+  ['Keycloak’s clients', { zoodeck: { roles: ['sre'] } }, null],
+  ['flags', { sre: false }, null],
+  ['a list of unknown objects', [{ name: 'sre' }], null],
+])('%s in a claim', (_, roles, expected) => {
+  expect(namesAt({ roles }, 'roles')).toEqual(expected);
+});

@@ -11,6 +11,7 @@ import { runCommand } from '@/server/tools/cli/commands';
 import { cluster } from '../../support/console-host';
 import { createChildren } from '../../support/other-client';
 import { asUser, rulesWith } from '../../support/people';
+import { askRoute, routes } from '../../support/routes';
 import { serviceScene } from '../../support/service-scene';
 import { sendTo, typeInto, type Answer } from '../../support/terminal';
 
@@ -64,6 +65,8 @@ test('reads print what zkCli prints', async () => {
     'ls -s',
     'ls -R',
     'get -s',
+    'get -b',
+    'get -x -s',
     'stat',
     'getAcl -s',
     'sync',
@@ -89,11 +92,42 @@ test.each([
   ['reconfig -remove 1', '(standalone)'],
   ['get /wide/n1', '(binary)'],
   ['get /app/key', '(masked)'],
+  ['get -b /app/key', '(masked)'],
+  ['get -b /wide/n1', '/w=='],
+  ['set -b /wide/n2 /wAB\nget -b /wide/n2', '(changed)\n/wAB'],
+  ['set -b /wide/n2 !', '-b needs a value in base64'],
+  ['# only a comment', ''],
+  ['[zk: localhost:2181(CONNECTED) 0] get /app\r\nold\r\n', 'old\n(outputIgnored)'],
+  ['[zk: other:2181(CONNECTED) 0] create /never', '(askOtherCluster)\n(declined)'],
+  ['zkCli.sh -server other:2181 create /never', '(otherCluster)'],
+  ['zkCli.sh -server other:2181\ncreate /never', '(otherCluster)\n(skipped)'],
+  ['echo ruok | nc other 2181', '(otherCluster)'],
+  ['create /never\nzkCli.sh -server $ZK ls /', '(needsShell)'],
+  ['zkCli.sh addauth digest a:b', '(shared)'],
   ['redo 0', 'Command index out of range'],
   ['get /app\nredo 0\nhistory', 'old\nget /app\nold\n0 - get /app\n1 - history'],
   ['setAcl /app world:anyone:r', '(askLockout)\n(declined)'],
 ])('%j prints %j', async (line, printed) => {
   expect(await ann(line)).toBe(printed);
+});
+
+test('the terminal runs its own copied lines, and asks once about the prompt of another cluster', async () => {
+  const { clusters } = JSON.parse(
+    (
+      await askRoute(
+        routes.find(({ id }) => id === 'GET clusters')!,
+        { headers: asUser('ann') },
+      )
+    ).text,
+  );
+  const [host, port] = clusters[0].members[0].split(':');
+  expect(await ann(`zkCli.sh -server ${host}:${port} get /app\nhistory`)).toBe(
+    'old\n0 - get /app\n1 - history',
+  );
+  expect(await ann(`zkCli.sh -server ${host}:${port}/app get /key`)).toBe('(otherCluster)');
+  expect(await ann(`echo ruok | nc ${host} ${port}`)).toBe(`${host}:${port}\nimok`);
+  const line = '[zk: other:2181(CONNECTED) 0] get /app\n';
+  expect(await ann(line + line, 'yes')).toBe('(askOtherCluster)\nyes\nold\nold');
 });
 
 test('long lists are cut and say so', async () => {

@@ -1,11 +1,13 @@
 import 'server-only';
 import { LRUCache } from 'lru-cache';
+import { tokenPrefix } from '@/lib/access/accounts/hashes';
 import type { TokenRecord } from '@/lib/access/accounts/tokens';
 import { ApiError } from '@/lib/api/errors';
 import { cookieValue } from '@/lib/base/cookie';
 import { clock } from '@/lib/config/clock';
 import { consoleHost, remoteAddressHeader, trustedProxyHeader } from '@/lib/config/host';
 import { accounts } from './accounts';
+import { groupsOfHeader } from './header-groups';
 import { textOfHeader } from './header-text';
 import { oneLine } from './one-line';
 import type { Person } from './person';
@@ -42,10 +44,25 @@ export function cookieOf(request: RequestWithHeaders, name: string): string | nu
   return cookieValue(request.headers.get('cookie'), name) ?? null;
 }
 
+const ownToken = new RegExp(`(?:^|[\\s,"'<=:])${tokenPrefix}`);
+const ownBearer = new RegExp(`(?:^|,) *Bearer +(${tokenPrefix}[^\\s,]*) *(?:,|$)`, 'i');
+
+/** Proxies forward the token of their own login. It proves nothing here, so the other methods identify the user. */
+function isProxyToken(request: RequestWithHeaders, text: string): boolean {
+  if (request.headers.get(trustedProxyHeader) === null) return false;
+  return byProxy(request) !== null || (/^eyJ[\w-]*\./.test(text) && byLogin(request) !== null);
+}
+
+/** Never ignores one of the console's tokens, because the caller relies on its limits. */
 function byToken(request: RequestWithHeaders): Person | null {
-  const [, text] = /^Bearer +(\S+)$/i.exec(request.headers.get('authorization') ?? '') ?? [];
+  const header = request.headers.get('authorization') ?? '';
+  const [, text] = ownBearer.exec(header) ?? /^Bearer +(\S+)$/i.exec(header) ?? [];
+  const isOwn = ownToken.test(header);
+  if (text === undefined && isOwn)
+    throw new ApiError('LOGIN_REQUIRED', 'Send the token in this form: Authorization: Bearer …');
   if (text === undefined) return null;
   const token = accounts().tokens.find(text, request.headers.get(remoteAddressHeader));
+  if (token === null && !isOwn && isProxyToken(request, text)) return null;
   if (token === null)
     throw new ApiError(
       'LOGIN_REQUIRED',
@@ -78,7 +95,10 @@ function byProxy(request: RequestWithHeaders): Person | null {
   if (proxy === null || request.headers.get(trustedProxyHeader) === null) return null;
   const { userHeader, groupsHeader } = proxy;
   const sent = [userHeader, groupsHeader].map((name) => (name === null ? null : request.headers.get(name)));
-  const person = knownPerson(JSON.stringify([userHeader, sent]), () => personFromHeaders(userHeader, sent));
+  const separator = proxy.groupsSeparator ?? (groupsHeader?.startsWith('x-authentik-') ? '|' : ',');
+  const person = knownPerson(JSON.stringify([userHeader, separator, sent]), () =>
+    personFromHeaders(userHeader, separator, sent),
+  );
   const { user, groups } = person.claims;
   if (user === null) return null;
   accounts().tokens.syncGroups(user, 'proxy', groups);
@@ -86,14 +106,13 @@ function byProxy(request: RequestWithHeaders): Person | null {
 }
 
 /** Builds a person from the proxy's headers. `claims.user` is null if they name no user. */
-function personFromHeaders(userHeader: string, sent: readonly (string | null)[]): Person {
-  const [user = '', all = ''] = sent.map((text) => oneLine(textOfHeader(text ?? '')));
-  const groups = all
-    .split(',')
-    .map((group) => group.trim())
-    .filter((group) => group !== '')
-    .slice(0, groupsMax);
-  const name = user.slice(0, nameLengthMax);
+function personFromHeaders(
+  userHeader: string,
+  separator: string,
+  [user, all]: readonly (string | null)[],
+): Person {
+  const groups = groupsOfHeader(all ?? '', separator).slice(0, groupsMax);
+  const name = oneLine(textOfHeader(user ?? '')).slice(0, nameLengthMax);
   return {
     claims: { user: name === '' ? null : name, groups, token: null },
     limits: null,

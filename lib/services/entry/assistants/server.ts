@@ -1,7 +1,11 @@
 import 'server-only';
-import { McpServer } from '@modelcontextprotocol/sdk/server/mcp.js';
-import { WebStandardStreamableHTTPServerTransport } from '@modelcontextprotocol/sdk/server/webStandardStreamableHttp.js';
-import type { CallToolResult } from '@modelcontextprotocol/sdk/types.js';
+import {
+  createMcpHandler,
+  isLegacyRequest,
+  McpServer,
+  WebStandardStreamableHTTPServerTransport,
+  type CallToolResult,
+} from '@modelcontextprotocol/server';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { lengthsFirst } from '@/lib/api/lengths-first';
 import { consoleHost, processSingleton } from '@/lib/config/host';
@@ -11,6 +15,7 @@ import { noteRefusal } from '@/lib/services/core/audit/requests';
 import { answerText, dataNotice, failureAnswer } from './answer';
 import { clientTools } from './client-tools';
 import { clusterTools } from './cluster-tools';
+import { isRecord, lenient } from './lenient';
 import { proposeChange } from './propose';
 import type { Call, Tool } from './tool';
 import { treeTools } from './tree-tools';
@@ -57,14 +62,11 @@ function consoleUrl({ headers, url }: Request): string {
   return access.publicUrl ?? `${protocol}//${headers.get('host') ?? host}${basePath}`;
 }
 
-export async function answerAssistant(request: Request, message: unknown): Promise<Response> {
-  const { settings, version } = consoleHost();
-  if (!settings.mcp)
-    throw new ApiError(
-      'TURNED_OFF',
-      'This console does not answer assistants. Add "mcp: true" to its configuration and restart it.',
-    );
-  const server = new McpServer({ name: 'zoodeck', version }, { instructions, maxToolInputElements: 200 });
+function serverFor(request: Request): McpServer {
+  const server = new McpServer(
+    { name: 'zoodeck', version: consoleHost().version },
+    { instructions, maxToolInputElements: 200, capabilities: { tools: { listChanged: false } } },
+  );
   const call = { url: consoleUrl(request), signal: request.signal };
   for (const [name, tool] of Object.entries(tools)) {
     const annotations = {
@@ -78,11 +80,49 @@ export async function answerAssistant(request: Request, message: unknown): Promi
       (input) => resultOf(tool, input, call),
     );
   }
+  return server;
+}
+
+const withoutNulls = (fields: object): Record<string, unknown> =>
+  Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== null));
+
+function lenientMessage({ params, ...message }: Readonly<Record<string, unknown>>): unknown {
+  if (!isRecord(params)) return params === null || params === undefined ? message : { ...message, params };
+  const given = withoutNulls(params);
+  const name = String(given['name']);
+  if (message['method'] === 'tools/call' && Object.hasOwn(tools, name))
+    given['arguments'] = lenient(tools[name]!.input, given['arguments'] ?? {});
+  return { ...message, params: given };
+}
+
+/** The SDK insists that clients also accept an event stream, although the console always answers in JSON. */
+function acceptingBoth({ url, method, headers, signal }: Request): Request {
+  const changed = new Headers(headers);
+  if (/^$|application\/(json|\*)|\*\/\*/i.test(headers.get('accept') ?? ''))
+    changed.set('accept', 'application/json, text/event-stream');
+  return new Request(url, { method, headers: changed, signal });
+}
+
+/** The revisions before 2026-07-28, which begin with `initialize`. The SDK's own fallback would answer with a stream. */
+async function answerLegacy(request: Request, parsedBody: unknown): Promise<Response> {
+  const server = serverFor(request);
   const transport = new WebStandardStreamableHTTPServerTransport({ enableJsonResponse: true });
   await server.connect(transport);
-  try {
-    return await transport.handleRequest(request, { parsedBody: message });
-  } finally {
-    await server.close();
-  }
+  return transport.handleRequest(request, { parsedBody }).finally(() => server.close());
+}
+
+export async function answerAssistant(
+  sent: Request,
+  message: Readonly<Record<string, unknown>>,
+): Promise<Response> {
+  if (!consoleHost().settings.mcp)
+    throw new ApiError(
+      'TURNED_OFF',
+      'This console does not answer assistants. Add "mcp: true" to its configuration and restart it.',
+    );
+  const [request, parsedBody] = [acceptingBoth(sent), lenientMessage(message)];
+  if (await isLegacyRequest(request, parsedBody)) return answerLegacy(request, parsedBody);
+  const handler = createMcpHandler(() => serverFor(request), { legacy: 'reject' });
+  // Closing also ends a subscription, which would outlive the token and never report anything.
+  return handler.fetch(request, { parsedBody }).finally(() => handler.close());
 }

@@ -5,6 +5,8 @@ import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { beginLogin, refuseLogin, type AuthenticatedUser } from './begin';
+import type { OnFound } from './ldap';
+import { qualifiedName } from './ldap-names';
 import { LoginThrottle, type LoginAttempter } from './login-throttle';
 import { passwordChecks, type PasswordCheck } from './password-checks';
 import { ConcurrencyLimiter } from './concurrency-limiter';
@@ -29,6 +31,13 @@ function tooMany(waitMs: number, message: string): ApiError {
   return new ApiError('TOO_MANY', message, { waitMs });
 }
 
+/** Throws if the caller must wait. */
+function count(attempter: LoginAttempter, counted?: LoginAttempter): void {
+  const waitMs = throttle().take(attempter, clock.now(), counted);
+  if (waitMs > 0)
+    throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
+}
+
 type Result = { readonly known: AuthenticatedUser | null };
 
 /** Returns null if too many logins are waiting. */
@@ -36,9 +45,12 @@ async function authenticate(
   checks: readonly PasswordCheck[],
   name: string,
   password: string,
+  onFound: OnFound,
 ): Promise<Result | null> {
   for (const check of checks) {
-    const result = await limiterOf(check).run(async () => ({ known: await check.verify(name, password) }));
+    const result = await limiterOf(check).run(async () => ({
+      known: await check.verify(name, password, onFound),
+    }));
     if (result === null || result.known !== null) return result;
   }
   return { known: null };
@@ -51,20 +63,35 @@ export async function verifyPassword(
   password: string,
   checks: readonly PasswordCheck[],
 ): Promise<AuthenticatedUser | null> {
-  const attempter = attempterOf(request, name);
-  const waitMs = throttle().take(attempter, clock.now());
-  if (waitMs > 0)
-    throw tooMany(waitMs, `Too many logins failed. Try again in ${Math.ceil(waitMs / 1_000)} s.`);
-  const result = await authenticate(checks, name, password).catch((error: unknown) => {
+  const typed = attempterOf(request, name);
+  // `CORP\ann` and `ann@corp.example` share the counters of `ann`, whether or not she exists.
+  const isInDirectory = checks.some(({ way }) => way === 'ldap') && accounts().users.find(name) === null;
+  const account = isInDirectory && typed.browser === null ? qualifiedName(name)?.account : undefined;
+  const attempter = account === undefined ? typed : attempterOf(request, account);
+  /** The same attempt under the name of the directory's entry, which may be unlike the typed one. */
+  let alias: LoginAttempter | null = null;
+  const refund = (): void => {
+    throttle().refund(attempter, clock.now());
+    if (alias !== null) throttle().refund(alias, clock.now(), attempter);
+  };
+  const onFound: OnFound = (found) => {
+    const named = attempterOf(request, found);
+    count(named, attempter);
+    alias = named;
+  };
+  count(attempter);
+  const result = await authenticate(checks, name, password, onFound).catch((error: unknown) => {
     // A directory outage is not a wrong guess, unless another method has already rejected the password.
-    if (checks.length === 1) throttle().refund(attempter, clock.now());
+    if (checks.length === 1) refund();
     throw error;
   });
   if (result === null) {
-    throttle().refund(attempter, clock.now());
+    refund();
     throw tooMany(2_000, 'Too many logins are in progress. Try again in a few seconds.');
   }
-  if (result.known !== null) throttle().refund(attempter, clock.now());
+  if (result.known === null) return null;
+  refund();
+  throttle().forgive(alias ?? attempter);
   return result.known;
 }
 

@@ -1,8 +1,5 @@
-import type { Entry } from 'ldapts';
-
-export function textsOf(value: Entry[string] | undefined): readonly string[] {
-  return [value ?? []].flat().map(String);
-}
+import { Filter, type Entry } from 'ldapts';
+import { dnKey, domainOf, shortNameOf } from '@/lib/access/dn';
 
 /** An attribute with a user name, and the text around the name, as in `(mail={user}@example.org)`. */
 interface NameSource {
@@ -31,10 +28,10 @@ export const nameAttributes = (userFilter: string): readonly string[] => [
 ];
 
 /** Attribute names are case-insensitive, and the server replies with its own spelling. */
-function valuesOf(entry: Entry, attribute: string): readonly string[] {
+export function valuesOf(entry: Entry, attribute: string): readonly string[] {
   return Object.entries(entry)
     .filter(([name]) => name.toLowerCase() === attribute.toLowerCase())
-    .flatMap(([, value]) => textsOf(value));
+    .flatMap(([, value]) => [value].flat().map(String));
 }
 
 /** Returns the user name as the entry spells it, regardless of what was typed, or null if the entry has none. */
@@ -47,26 +44,49 @@ export function nameIn(entry: Entry, userFilter: string): string | null {
   return null;
 }
 
-/** `example.org` for `ou=people,dc=example,dc=org`. */
-export function domainOf(base: string): string | null {
-  const parts = [...base.matchAll(/(?:^|,)\s*dc\s*=\s*([^,]+?)\s*(?=,|$)/gi)].map(([, part]) => part!);
-  return parts.length === 0 ? null : parts.join('.');
+/** Matches the entries that could have this user name. */
+export function namedFilter(userFilter: string, name: string): string {
+  const parts = nameSources(userFilter).map(
+    ({ attribute, before, after }) => `(${attribute}=${before}${Filter.escape(name)}${after})`,
+  );
+  return `(|${parts.join('')})`;
 }
 
-/** The first name in a DN: `sre` for `cn=sre,ou=groups,dc=example,dc=org`. */
-function shortName(dn: string): string | null {
-  const [, text] = /^[^=,]+=((?:\\.|[^,+\\])*)/.exec(dn) ?? [];
-  if (text === undefined) return null;
-  // UTF-8 bytes are escaped one by one, so adjacent escapes are decoded together.
-  return text
-    .replace(/(?:\\[\da-f]{2})+/gi, (bytes) =>
-      Buffer.from(bytes.replaceAll('\\', ''), 'hex').toString('utf8'),
-    )
-    .replace(/\\(.)/g, '$1')
-    .trim();
+export interface QualifiedName {
+  readonly account: string;
+  /** In lower case. */
+  readonly domain: string;
+  /** `ann@corp.example`, as opposed to `CORP\ann`. */
+  readonly isPrincipal: boolean;
+}
+
+/** Splits a name as Windows accepts it. Returns null if it has no domain. */
+export function qualifiedName(typed: string): QualifiedName | null {
+  const { domain, account } =
+    (
+      /^(?<domain>[^\\@]+)\\(?<account>[^\\@]+)$/.exec(typed) ??
+      /^(?<account>[^\\@]+)@(?<domain>[^\\@]+)$/.exec(typed)
+    )?.groups ?? {};
+  if (domain === undefined || account === undefined) return null;
+  return { account, domain: domain.toLowerCase(), isPrincipal: typed.includes('@') };
+}
+
+/** Active Directory computes this attribute as `CORP\ann`. */
+export const netbiosAttribute = 'msDS-PrincipalName';
+
+/** A domain has its DNS name and a short name, which is the first label unless the directory reports another. */
+export function isInDomain(entry: Entry, domain: string): boolean {
+  const own = domainOf(entry.dn);
+  const reported = qualifiedName(valuesOf(entry, netbiosAttribute)[0] ?? '')?.domain;
+  return domain === own || domain === (reported ?? own?.split('.')[0]);
 }
 
 /** Roles may name a group by its short name, or by its full DN if the short name is ambiguous. */
 export function groupNames(dns: readonly string[]): readonly string[] {
-  return [...new Set(dns.flatMap((dn) => [shortName(dn) ?? dn, dn]))];
+  const namesOf = (dn: string): string[] => {
+    const short = shortNameOf(dn);
+    // A group must not pass for another one by having that group's DN as its name.
+    return short === null || dnKey(short) !== null ? [dn] : [short, dn];
+  };
+  return [...new Set(dns.flatMap(namesOf))];
 }

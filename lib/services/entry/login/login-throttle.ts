@@ -37,16 +37,25 @@ export interface LoginAttempter {
   readonly browser: string | null;
 }
 
+const throttledName = (name: string): string =>
+  name.normalize('NFKC').toLowerCase().replace(/\s+/g, ' ').trim().slice(0, 300);
+
 /** Normalizes the name as a directory does. An IPv6 address counts by its /64 network, which has a single owner. */
 function keysOf({ name, address, browser }: LoginAttempter): readonly (readonly [Kind, string])[] {
   if (browser !== null) return [['browser', browser]];
-  const folded = name.normalize('NFKC').toLowerCase().slice(0, 300);
+  const folded = throttledName(name);
   const network = networkOf(address);
   return [
     ['here', `${network} ${folded}`],
     ['address', network],
     ['name', folded],
   ];
+}
+
+/** `counted` is the same attempt under another name, whose counters must not count it twice. */
+function ownKeys(attempter: LoginAttempter, counted?: LoginAttempter): ReturnType<typeof keysOf> {
+  const shared = counted === undefined ? [] : keysOf(counted).map(String);
+  return keysOf(attempter).filter((key) => !shared.includes(String(key)));
 }
 
 function networkOf(address: string): string {
@@ -73,22 +82,26 @@ export class LoginThrottle {
   }
 
   /** Counts an attempt and returns 0, or returns how many milliseconds the caller must wait. */
-  take(attempter: LoginAttempter, now: number): number {
-    const keys = keysOf(attempter);
-    const waitMs = Math.max(...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
+  take(attempter: LoginAttempter, now: number, counted?: LoginAttempter): number {
+    const keys = ownKeys(attempter, counted);
+    const waitMs = Math.max(0, ...keys.map(([kind, key]) => waitOf(kind, this.counter(kind, key, now), now)));
     if (waitMs > 0) return waitMs;
     for (const [kind, key] of keys)
       this.counters.set(`${kind} ${key}`, { tries: this.counter(kind, key, now).tries + 1, at: now });
     return 0;
   }
 
-  /** Stops counting an attempt that was not a wrong guess. Other attempts from the same address still count. */
-  refund(attempter: LoginAttempter, now: number): void {
-    for (const [kind, key] of keysOf(attempter)) {
+  /** Stops counting an attempt that was not a wrong guess. Other attempts still count. */
+  refund(attempter: LoginAttempter, now: number, counted?: LoginAttempter): void {
+    for (const [kind, key] of ownKeys(attempter, counted)) {
       const { tries, at } = this.counter(kind, key, now);
-      const isOwn = kind === 'browser' || kind === 'here';
-      if (isOwn) this.counters.delete(`${kind} ${key}`);
-      else this.counters.set(`${kind} ${key}`, { tries: Math.max(0, tries - 1), at });
+      this.counters.set(`${kind} ${key}`, { tries: Math.max(0, tries - 1), at });
     }
+  }
+
+  /** Forgets a user's own mistakes after a login. Attempts on other names from the same address still count. */
+  forgive(attempter: LoginAttempter): void {
+    for (const [kind, key] of keysOf(attempter))
+      if (kind === 'browser' || kind === 'here') this.counters.delete(`${kind} ${key}`);
   }
 }

@@ -3,13 +3,13 @@ import type { LdapLogin } from '@/lib/config/access-settings';
 import { consoleHost } from '@/lib/config/host';
 import { accounts } from '@/lib/services/core/access/accounts';
 import type { AuthenticatedUser } from './begin';
-import { authenticateByLdap } from './ldap';
+import { authenticateByLdap, type OnFound } from './ldap';
 
 export interface PasswordCheck {
   readonly way: 'password' | 'ldap';
   readonly atOnceMax: number;
   /** Returns the user, or null if the name or password is wrong. Throws if it cannot check, as when a server is down. */
-  readonly verify: (name: string, password: string) => Promise<AuthenticatedUser | null>;
+  readonly verify: (name: string, password: string, onFound: OnFound) => Promise<AuthenticatedUser | null>;
 }
 
 export const localUserCheck: PasswordCheck = {
@@ -25,7 +25,7 @@ export const localUserCheck: PasswordCheck = {
 const ldapCheck = (login: LdapLogin): PasswordCheck => ({
   way: 'ldap',
   atOnceMax: 20,
-  verify: (name, password) => authenticateByLdap(login, name, password),
+  verify: (name, password, onFound) => authenticateByLdap(login, name, password, onFound),
 });
 
 /** Returns the methods in the order in which they are tried. */

@@ -1,7 +1,9 @@
+import * as current from '@modelcontextprotocol/client';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { z } from 'zod';
 import * as audit from '@/app/api/audit/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import { POST } from '@/app/api/mcp/route';
@@ -9,6 +11,7 @@ import { consoleHost, dropSingleton, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { answerLengthMax, answerText, dataNotice } from '@/lib/services/entry/assistants/answer';
+import { lenient } from '@/lib/services/entry/assistants/lenient';
 import { proposalsMax } from '@/lib/services/entry/assistants/propose';
 import { assistantOn, type Assistant } from '../../../support/assistant';
 import { callRoute, cluster } from '../../../support/console-host';
@@ -99,6 +102,63 @@ test('assistants get nothing until mcp is on, without a token, or after its remo
   const short = await connect('short');
   accounts().tokens.remove('short');
   await expect(short.call('clusters')).rejects.toThrow('LOGIN_REQUIRED');
+});
+
+test('the current protocol revision has the same tools, permissions and masks', async () => {
+  const token = accounts().tokens.add({ name: 'own', owner: 'ann', groups: [], limits: null, ends: null });
+  const client = new current.Client(
+    { name: 'test', version: '1' },
+    { versionNegotiation: { mode: { pin: '2026-07-28' } } },
+  );
+  await client.connect(
+    new current.StreamableHTTPClientTransport(new URL('http://127.0.0.1:3000/api/mcp'), {
+      requestInit: { headers: { authorization: `Bearer ${token}` } },
+      fetch: (url, init) => POST(new Request(url, init), context),
+    }),
+  );
+  expect(client.getInstructions()).toContain(dataNotice);
+  expect((await client.listTools()).tools).toHaveLength(12);
+  const input = { cluster: 'main', path: '/app/key', offset: null, length: '100' };
+  const { content } = await client.callTool({ name: 'read', arguments: input });
+  expect(content).toEqual([{ type: 'text', text: (await main('read', input)).text }]);
+  expect(JSON.stringify(content)).not.toContain('hunter2');
+  await client.close();
+});
+
+test('null leaves an argument out, and numbers and lists may be text', async () => {
+  expect((await main('tree', { path: '/app', limit: '1', filter: null })).data.children).toHaveLength(1);
+  expect((await main('search', { text: 'quincunx', places: '["name"]', path: '/app' })).data.results).toEqual(
+    [],
+  );
+  for (const limit of ['', 'ten', '1.5', '201', 'true'])
+    expect((await main('tree', { limit })).isError, limit).toBe(true);
+  expect((await main('read', { path: null })).isError).toBe(true);
+  expect((await propose({ action: 'set', path: '/copy', value: null })).data.message).toContain(
+    'needs "value"',
+  );
+  expect(lenient(z.object({ on: z.boolean(), text: z.string() }), { on: 'False', text: '1' })).toEqual({
+    on: false,
+    text: '1',
+  });
+});
+
+test('a client needs to accept only JSON, and a 401 names the scheme', async () => {
+  const post = (headers: Record<string, string>) => {
+    const body = JSON.stringify({
+      jsonrpc: '2.0',
+      id: 1,
+      method: 'tools/call',
+      params: { name: 'clusters', arguments: null },
+    });
+    const init = { method: 'POST', body, headers: { 'content-type': 'application/json', ...headers } };
+    return POST(new Request('http://127.0.0.1:3000/api/mcp', init), context);
+  };
+  for (const accept of ['application/json', '*/*', 'application/*;q=0.9', null]) {
+    const response = await post({ ...asUser('ann'), ...(accept !== null && { accept }) });
+    expect((await response.json()).result.content[0].text, String(accept)).toContain('frozen');
+  }
+  const refused = await post({});
+  expect([refused.status, refused.headers.get('www-authenticate')]).toEqual([401, 'Bearer realm="Zoodeck"']);
 });
 
 test('all tools but the proposal are marked as read-only', async () => {

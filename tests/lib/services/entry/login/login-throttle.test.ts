@@ -55,6 +55,6 @@ test('one address that tries many names is slowed too, and a right password does
 test('a right password forgets the wrong ones before it', () => {
   const guesses = new LoginThrottle();
   for (let count = 0; count < 5; count += 1) guesses.take(attacker, 0);
-  guesses.refund(attacker, 0);
+  guesses.forgive(attacker);
   expect(guesses.take(attacker, 0)).toBe(0);
 });
