@@ -40,7 +40,8 @@ export function FileTable({ cluster, schedule, onRestore }: FileTableProps) {
         right: `tree:${cluster}:${root}`,
       }),
     onDelete: setDeleted,
-    onRestore: onRestore && ((file) => onRestore({ schedule: id, name: file.name, at: file.at })),
+    onRestore:
+      onRestore && ((file) => onRestore({ schedule: id, name: file.name, at: file.at, zxid: file.zxid })),
   });
   if (files.length === 0) return null;
   const shown = showsAll ? files : files.slice(0, initialRows);
@@ -87,7 +88,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
       key: 'at',
       head: t('at'),
       className: 'whitespace-nowrap',
-      cell: ({ at, complete, before }) => (
+      cell: ({ at, complete, before, zxid }) => (
         <span className="flex items-center gap-x-1.5 max-sm:flex-wrap">
           <Time at={at} ageClassName="text-ink-3" />
           {!complete && (
@@ -95,6 +96,7 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
               {t('incomplete')}
             </Badge>
           )}
+          {zxid !== null && <Badge title={t('consistentHint', { zxid })}>{t('consistent', { zxid })}</Badge>}
           {before && <Badge title={t('beforeHint')}>{t('before')}</Badge>}
         </span>
       ),

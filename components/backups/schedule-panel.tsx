@@ -41,6 +41,9 @@ export function SchedulePanel({ cluster, schedule, onEdit, onRestore }: Schedule
       }
       actions={
         <>
+          {(running !== null || asked) && (
+            <Button onClick={() => step.mutate({ step: 'stop', id })}>{t('stop')}</Button>
+          )}
           <Button
             icon={Play}
             busy={running !== null || asked || step.isPending}

@@ -119,7 +119,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           cluster={cluster}
           choice={choice}
           isAsked={isAsked && start.error === null}
-          canApply={view !== undefined && (view.counts !== null || view.isComparing)}
+          canApply={view !== undefined && (view.counts !== null || view.partial !== null || view.isComparing)}
           onCompare={compare}
           onRules={apply}
         />

@@ -92,7 +92,7 @@ export function DifferenceList(props: DifferenceListProps) {
               cluster={cluster}
               view={view}
               path={row.path}
-              isListed={view.counts !== null && !query.isPlaceholderData}
+              isListed={(view.counts !== null || view.partial !== null) && !query.isPlaceholderData}
               valueChange={valueChange}
               onRule={onRule}
             />

@@ -9,6 +9,7 @@ import { useDisplay } from '@/components/ui/display';
 import { Panel } from '@/components/ui/panel';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { Segmented } from '@/components/ui/segmented';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { Certainty } from '@/lib/api/certainty';
@@ -41,7 +42,12 @@ export function Result({ cluster, view, onStop, ...props }: ResultProps) {
   return (
     <div className="mt-3">
       {counts === null ? (
-        <Progress view={view} onStop={onStop} />
+        <>
+          <Progress view={view} onStop={onStop} />
+          {view.partial !== null && (
+            <PartialResult cluster={cluster} view={view} counts={view.partial.counts} {...props} />
+          )}
+        </>
       ) : (
         <Lists cluster={cluster} view={view} counts={counts} {...props} />
       )}
@@ -52,17 +58,19 @@ export function Result({ cluster, view, onStop, ...props }: ResultProps) {
 function Progress({ view, onStop }: { readonly view: ComparisonView; readonly onStop: () => void }) {
   const t = useTranslations('compare');
   const { locale } = useDisplay();
-  const { left, right, state, isComparing, error } = view;
+  const { left, right, state, isComparing, partial, error } = view;
   const counts = { left: formatNumber(left.read, locale), right: formatNumber(right.read, locale) };
   if (state !== 'running')
     return (
       <Panel>
         <p role="alert" className="text-danger-text">
-          {error?.message ?? t('stopped')}
+          {error?.message ?? t(partial === null ? 'stopped' : 'incomplete')}
         </p>
       </Panel>
     );
   const expected = left.expected === null || right.expected === null ? null : left.expected + right.expected;
+  const read = left.read + right.read;
+  const [value, max] = isComparing ? [partial?.compared ?? 0, read] : [read, expected];
   return (
     <Panel>
       <div className="flex flex-col gap-2">
@@ -74,12 +82,8 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
             {t('stop')}
           </Button>
         </div>
-        {expected !== null && !isComparing && (
-          <ProgressBar
-            label={t('progress')}
-            value={Math.min(expected, left.read + right.read)}
-            max={Math.max(1, expected)}
-          />
+        {max !== null && (
+          <ProgressBar label={t('progress')} value={Math.min(max, value)} max={Math.max(1, max)} />
         )}
       </div>
     </Panel>
@@ -89,6 +93,32 @@ function Progress({ view, onStop }: { readonly view: ComparisonView; readonly on
 type Counts = NonNullable<ComparisonView['counts']>;
 
 const noMarks: ReadonlySet<string> = new Set();
+
+/** The differences that were found so far. Only a complete result can be synced. */
+function PartialResult({
+  counts,
+  onList,
+  ...props
+}: Omit<ResultProps, 'onStop'> & { readonly counts: Counts }) {
+  const t = useTranslations('compare');
+  const { list } = props;
+  const total = lists.reduce((sum, one) => sum + counts[one], 0);
+  if (total === 0) return null;
+  return (
+    <div className="mt-3">
+      <Panel flush>
+        <p className="tnum px-3 py-2.5 text-md font-medium">{t('soFar', { count: total - counts.unread })}</p>
+        <DifferenceList
+          {...props}
+          total={list === null ? total : counts[list]}
+          filter={<ListFilter counts={counts} total={total} list={list} onList={onList} />}
+          marked={noMarks}
+          onMark={null}
+        />
+      </Panel>
+    </div>
+  );
+}
 
 function Lists({ counts, ...props }: Omit<ResultProps, 'onStop'> & { readonly counts: Counts }) {
   const { cluster, view, list, onSync, onList, onNode } = props;
@@ -194,9 +224,27 @@ function Summary({ view, counts }: { readonly view: ComparisonView; readonly cou
           <li key={index}>{t('notes.noAcls', { name: file?.name ?? '' })}</li>
         ))}
         <li>{t('notes.kinds')}</li>
+        <Origins view={view} />
       </ul>
     </div>
   );
+}
+
+/** Says where the current trees were read: once, if that is the same for both. */
+function Origins({ view }: { readonly view: ComparisonView }) {
+  const t = useTranslations('compare');
+  const origins = (['left', 'right'] as const).flatMap((name) => {
+    const { side, source, zxid } = view[name];
+    return source === null || (side.kind === 'tree' && side.at !== undefined) ? [] : [{ name, source, zxid }];
+  });
+  const [one, other] = origins;
+  const isShared = other !== undefined && one?.source === other.source && one.zxid === other.zxid;
+  return origins.slice(0, isShared ? 1 : 2).map((origin) => (
+    <li key={origin.name} className="flex gap-1">
+      {!isShared && <span className="shrink-0">{t('sideIs', { side: origin.name })}</span>}
+      <TreeOriginNote origin={origin} />
+    </li>
+  ));
 }
 
 interface SyncActionsProps {

@@ -6,6 +6,7 @@ import { useTranslations } from 'use-intl';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ExportView } from '@/lib/api/transfer';
 import {
@@ -71,6 +72,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
           {t.rich(`titles.${state}`, { path: () => <VisibleText text={path} /> })}
         </p>
         {view !== undefined && <Amount view={view} />}
+        {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}
         {state === 'done' && (view?.unread ?? 0) > 0 && (
           <p className="text-xs text-warn-text">{t('unread', { count: view?.unread ?? 0 })}</p>
         )}

@@ -7,6 +7,7 @@ import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { JobRequest } from '@/lib/api/jobs';
 import { pathError } from '@/lib/protocol/path';
 import { useBackupUpload, type RestoredFile } from '@/lib/queries/backups';
@@ -80,6 +81,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
     >
       <form id="restore-backup" onSubmit={submit} className="flex flex-col gap-4">
         {error !== null && <ErrorNote error={error} onRetry={read} />}
+        {file.zxid !== null && <TreeOriginNote origin={{ source: 'recorder', zxid: file.zxid }} />}
         <PathFields
           root={root}
           paths={paths}

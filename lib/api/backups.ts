@@ -1,11 +1,12 @@
 import { z } from 'zod';
-import { epochMs, znodePath } from './common';
+import { epochMs, hexId, znodePath } from './common';
 import { backupKeepMax, backupNameMax, backupPathsMax } from './limits';
 
 /**
  * Scheduled backups. GET /backups lists the schedules and their files, and POST creates a schedule. On /backups/:id,
- * PUT updates it, DELETE removes it but keeps its files, and POST backs up now. On /backups/:id/files/:name, GET
- * downloads the file, DELETE removes it, and POST turns it into an upload for an import. No route changes the cluster.
+ * PUT updates it, DELETE removes it but keeps its files, and POST backs up now. DELETE /backups/:id/run stops that.
+ * On /backups/:id/files/:name, GET downloads the file, DELETE removes it, and POST turns it into an upload for an import.
+ * No route changes the cluster.
  */
 
 export const backupKeep = z.int().min(1).max(backupKeepMax);
@@ -37,6 +38,8 @@ export const backupFile = z.object({
   root: z.string(),
   /** Null if this console did not write the file. */
   nodes: z.int().nullable(),
+  /** Set if the file was read from the recorder's copy, so that all znodes are as they were after this transaction. */
+  zxid: hexId.nullable(),
   /** False if some znodes could not be read. */
   complete: z.boolean(),
   /** The file predates the discovery of another cluster, or older data, at this address. Schedules never delete it. */

@@ -3,16 +3,13 @@ import { certainty } from './certainty';
 import { nodeImage } from './changes';
 import { epochMs, partError, znodePath } from './common';
 import { comparisonRulesMax } from './limits';
+import { treeOrigin } from './tree-origin';
 
 /**
  * Compares two trees of any kind. POST /comparisons reads both sides in the background. On /comparisons/:id, GET
  * returns progress and counts, DELETE stops it, and PUT applies new rules to the data already read. GET …/differences
  * lists the differences by page, and GET …/difference returns one in full. Paths are relative to the root of each side.
  */
-
-/** Limits per side. */
-export const comparedNodesMax = 2_000_000;
-export const comparedBytesMax = 4 * 1024 ** 3;
 
 const cluster = z.string().min(1).max(100);
 /** Relative to the root of the file. */
@@ -73,7 +70,7 @@ const sideView = z.object({
   side: comparedSide,
   /** Znodes read so far. */
   read: z.int(),
-  /** The total, or null if the members cannot count znodes. */
+  /** The total, or null if it is not known in advance. */
   expected: z.int().nullable(),
   /** Znodes that changed while the side was being read. */
   changed: z.int(),
@@ -82,6 +79,9 @@ const sideView = z.object({
   hasAcls: z.boolean(),
   /** Set for a side that is a file: its name and root znode. */
   file: z.object({ name: z.string(), root: z.string().nullable() }).nullable(),
+  /** Null for a file. For a point in time, both describe the current tree from which the changes were reverted. */
+  source: treeOrigin.shape.source.nullable(),
+  zxid: treeOrigin.shape.zxid,
 });
 
 export const comparisonView = z.object({
@@ -97,7 +97,12 @@ export const comparisonView = z.object({
   rules: comparisonRules,
   /** Null until all znodes were compared. */
   counts: comparisonCounts.nullable(),
+  /** The result so far, while znodes are being compared or after that was stopped. `compared` counts the znodes of both sides. */
+  partial: z.object({ counts: comparisonCounts, compared: z.int() }).nullable(),
   error: partError.nullable(),
+  /** `members` if any side was read from members. Otherwise that of the first side that is not a file, or null. */
+  source: treeOrigin.shape.source.nullable(),
+  zxid: treeOrigin.shape.zxid,
 });
 export type ComparisonView = z.infer<typeof comparisonView>;
 
@@ -131,6 +136,8 @@ export const differencesQuery = z.object({
   after: z.coerce.number().int().nonnegative().default(0),
   limit: z.coerce.number().int().min(1).max(1_000).default(100),
   preview: z.enum(['0', '1']).optional(),
+  /** With 1, lists the differences found so far if the comparison is not complete. */
+  partial: z.enum(['0', '1']).optional(),
 });
 export type DifferencesQuery = z.output<typeof differencesQuery>;
 export const differencesResponse = z.object({ differences: z.array(differenceRow), more: z.boolean() });

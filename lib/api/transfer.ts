@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { epochMs, znodePath } from './common';
 import { jobRootsMax } from './limits';
+import { treeOrigin } from './tree-origin';
 
 const exportPaths = z.array(znodePath).max(jobRootsMax);
 
@@ -39,6 +40,7 @@ export const exportView = z.object({
   /** The size of the values. */
   bytes: z.int(),
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
+  ...treeOrigin.shape,
 });
 export type ExportView = z.infer<typeof exportView>;
 

@@ -17,6 +17,7 @@ export interface RestoredFile {
   readonly schedule: string;
   readonly name: string;
   readonly at: number;
+  readonly zxid: string | null;
 }
 
 export function useBackups(cluster: string) {
@@ -33,7 +34,7 @@ export function useBackups(cluster: string) {
 export type BackupStep =
   | { readonly step: 'add'; readonly settings: BackupSettings }
   | { readonly step: 'change'; readonly id: string; readonly settings: BackupSettings }
-  | { readonly step: 'run' | 'remove'; readonly id: string }
+  | { readonly step: 'run' | 'stop' | 'remove'; readonly id: string }
   | { readonly step: 'deleteFile'; readonly id: string; readonly file: string };
 
 const fileResource = (id: string, file: string): string => `backups/${id}/files/${encodeURIComponent(file)}`;
@@ -58,6 +59,8 @@ function send(cluster: string, step: BackupStep): Promise<BackupsResponse> {
       return request(url, { method: 'PUT', body: step.settings });
     case 'run':
       return request(url, { method: 'POST', body: {} });
+    case 'stop':
+      return request(`${url}/run`, { method: 'DELETE' });
     case 'remove':
       return request(url, { method: 'DELETE' });
     case 'deleteFile':

@@ -74,14 +74,25 @@ export function useDifferences(
   view: ComparisonView,
   { is, text, after }: DifferencesPageRequest,
 ) {
-  const query = { is, text: text === '' ? undefined : text, after, limit: differencesPerPage, preview: 1 };
+  const isPartial = view.partial !== null;
+  const query = {
+    is,
+    text: text === '' ? undefined : text,
+    after,
+    limit: differencesPerPage,
+    preview: 1,
+    partial: isPartial ? 1 : undefined,
+  };
   return useQuery({
-    queryKey: ['differences', cluster, view.id, view.rules, query],
+    queryKey: ['differences', cluster, view.id, view.rules, query, isPartial && view.state],
     queryFn: ({ signal }) =>
       request<DifferencesResponse>(apiPaths.of(cluster, `comparisons/${view.id}/differences`, query), {
         signal,
       }),
-    enabled: view.counts !== null,
+    enabled: view.counts !== null || isPartial,
+    // A full page does not change when more differences are found.
+    refetchInterval: ({ state }) =>
+      isPartial && view.state === 'running' && state.data?.more !== true && pollMaxMs,
     placeholderData: keepPreviousData,
   });
 }

@@ -60,6 +60,7 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'PUT clusters/[cluster]/backups/[id]': backup,
   'POST clusters/[cluster]/backups/[id]': {},
   'DELETE clusters/[cluster]/backups/[id]': null,
+  'DELETE clusters/[cluster]/backups/[id]/run': null,
   'POST clusters/[cluster]/backups/[id]/files/[name]': {},
   'DELETE clusters/[cluster]/backups/[id]/files/[name]': null,
   'POST clusters/[cluster]/protobuf': { files: [{ name: 'a.proto', data: 'bWVzc2FnZSBBIHt9' }] },

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { aclEntry, base64 } from '@/lib/api/common';
+import { aclEntry, base64, hexId } from '@/lib/api/common';
 
 /**
  * The backup format: gzipped JSON lines. docs/backups.md describes it for other programs.
@@ -9,6 +9,8 @@ import { aclEntry, base64 } from '@/lib/api/common';
  *   {"path":"/b","unread":true}                        a subtree that could not be read
  *   {"end":true,"nodes":1,"unread":1,"sha256":"…"}     the hash of all lines above, each with one newline
  *   {"end":false,"nodes":1,"unread":1,"why":"…"}       the last line of a backup that failed
+ *
+ * A backup from the recorder's copy also has `zxid` in its first line.
  *
  * Version 1 was not compressed and had no checksum. Its last line listed the unreadable paths.
  */
@@ -23,6 +25,8 @@ export const backupHead = z.object({
   /** The nearest common ancestor of the saved znodes. Paths are relative to it. */
   root: z.string().default('/'),
   at: z.string().default(''),
+  /** Set if all znodes are as they were after this transaction. */
+  zxid: hexId.optional().catch(undefined),
 });
 export type BackupHead = z.infer<typeof backupHead>;
 

@@ -3,6 +3,7 @@ import { createReadStream, createWriteStream } from 'node:fs';
 import { rename, stat, unlink } from 'node:fs/promises';
 import path from 'node:path';
 import { pipeline } from 'node:stream/promises';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { BackupError } from './error';
 import {
   backupFileName,
@@ -46,7 +47,9 @@ export interface CheckedBackup {
 export async function checkBackup(file: string): Promise<CheckedBackup> {
   const { head, batches } = await openBackup(createReadStream(file));
   let [nodes, unread] = [0, 0];
+  const slice = new TimeSlice();
   for await (const batch of batches) {
+    await slice.yieldIfDue();
     nodes += batch.nodes.length;
     unread += batch.unread.length;
   }

@@ -9,6 +9,7 @@ import {
   type BackupHead,
   type BackupNode,
 } from './format';
+import { CommonNodes } from './common-nodes';
 import { requireLinePath } from './line-path';
 import { linesOf, type Chunks } from './text-lines';
 
@@ -63,6 +64,9 @@ function headOf(json: { format?: unknown; version?: unknown }, line: number): Ba
 
 class BackupParser {
   private readonly hash = createHash('sha256');
+  /** Lines are hashed together, because each call has a fixed cost. */
+  private unhashed: string[] = [];
+  private readonly common = new CommonNodes();
   private nodes = 0;
   private unread = 0;
   private line = 0;
@@ -75,24 +79,30 @@ class BackupParser {
     const unread: string[] = [];
     for (const text of lines) {
       this.line += 1;
-      if (text.trim() === '') continue;
+      if (!text.startsWith('{') && text.trim() === '') continue;
       if (this.hasEnded) throw new BackupError('there is unexpected text after the end', this.line);
       const json = jsonOf(text, this.line);
       if (this.head !== null && 'end' in json) {
         unread.push(...this.end(json));
         continue;
       }
-      this.hash.update(text).update('\n');
+      this.unhashed.push(text);
       if (this.head === null) this.head = headOf(json, this.line);
-      else if (backupUnread.safeParse(json).success) {
-        unread.push(requireLinePath((json as { path: string }).path, this.line));
+      else if ('unread' in json && backupUnread.safeParse(json).success) {
+        unread.push(requireLinePath((json as { path?: string }).path!, this.line));
         this.unread += 1;
       } else {
-        nodes.push({ node: nodeOf(json, this.line), line: this.line });
+        nodes.push({ node: this.common.nodeOf(json) ?? nodeOf(json, this.line), line: this.line });
         this.nodes += 1;
       }
     }
+    this.updateHash();
     return { nodes, unread };
+  }
+
+  private updateHash(): void {
+    if (this.unhashed.length > 0) this.hash.update(this.unhashed.join('\n')).update('\n');
+    this.unhashed = [];
   }
 
   /** Validates the last line. Returns the unreadable paths that a version 1 file lists there. */
@@ -100,6 +110,7 @@ class BackupParser {
     const end = backupEnd.safeParse(json);
     if (!end.success) throw new BackupError('its last line is damaged', this.line);
     this.hasEnded = true;
+    this.updateHash();
     const { data } = end;
     if (!data.end) throw new BackupError(`it was cut off after ${data.nodes} znodes: ${data.why}`);
     if (data.nodes !== this.nodes || data.unread !== this.unread) {

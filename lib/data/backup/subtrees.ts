@@ -1,6 +1,7 @@
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { topmost } from '@/lib/data/subtree/roots';
-import { walkTree, type TreeReader, type WalkedZnode } from '@/lib/data/subtree/walk';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { BackupError } from './error';
 
 /** Counts znodes whose ACL has digests that members hide from these credentials. They cannot be restored exactly. */
@@ -13,13 +14,13 @@ export interface MaskedCount {
  * an empty backup would look like a good one.
  */
 export async function* walkForBackup(
-  reader: TreeReader,
+  tree: TreeSource,
   paths: readonly string[],
   counts: MaskedCount,
 ): AsyncGenerator<readonly WalkedZnode[]> {
   const roots = topmost(paths);
   const missing = new Set(roots);
-  for await (const nodes of walkTree(reader, roots, { acl: true, data: true, withoutSystem: true })) {
+  for await (const nodes of tree.walk(roots, { acl: true, data: true, withoutSystem: true })) {
     if (missing.size > 0) for (const { path } of nodes) missing.delete(path);
     for (const { acl } of nodes) if (acl !== null && hiddenDigest(acl) !== null) counts.masked += 1;
     yield nodes;

@@ -1,3 +1,4 @@
+import { isAscii } from 'node:buffer';
 import { createGunzip } from 'node:zlib';
 import { BackupError } from './error';
 
@@ -7,6 +8,9 @@ import { BackupError } from './error';
 const probedBytes = 1_024;
 /** A line holds one value in base64. The largest values that members are known to accept have about 100 MB. */
 const lineCharsMax = 256 * 1_048_576;
+
+/** Each chunk costs a trip to a worker thread, and becomes one batch of lines. */
+const unpackedBytes = 98_304;
 
 export type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
@@ -43,7 +47,7 @@ async function* withHead(chunks: Chunks): AsyncGenerator<Uint8Array> {
 }
 
 async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const gunzip = createGunzip();
+  const gunzip = createGunzip({ chunkSize: unpackedBytes });
   const drained = () =>
     new Promise<void>((resolve) => {
       const done = () => {
@@ -61,7 +65,8 @@ async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
   };
   feed().catch((error: unknown) => gunzip.destroy(error as Error));
   try {
-    for await (const chunk of gunzip) yield chunk as Uint8Array;
+    for await (const chunk of gunzip as AsyncIterable<Buffer>)
+      for (let at = 0; at < chunk.length; at += unpackedBytes) yield chunk.subarray(at, at + unpackedBytes);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'Z_BUF_ERROR') throw new BackupError('it was cut off');
@@ -74,10 +79,17 @@ async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint
 
 async function* texts(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
   let decoder: TextDecoder | null = null;
+  /** The text is UTF-8, and the decoder is not inside a character. ASCII can then bypass it, which is much faster. */
+  let isAfterAscii = false;
   try {
     for await (const chunk of bytes) {
+      if (isAfterAscii && isAscii(chunk)) {
+        yield Buffer.from(chunk.buffer, chunk.byteOffset, chunk.length).toString('latin1');
+        continue;
+      }
       decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
       yield decoder.decode(chunk, { stream: true });
+      isAfterAscii = decoder.encoding === 'utf-8' && (chunk.at(-1) ?? 0x80) < 0x80;
     }
     yield decoder?.decode() ?? '';
   } catch (error) {
@@ -110,7 +122,7 @@ export async function* linesOf(file: Chunks): AsyncGenerator<string[]> {
     // A CRLF can be split across two chunks.
     if (endsInCr && text.startsWith('\n')) text = text.slice(1);
     endsInCr = text.endsWith('\r');
-    const parts = text.split(/\r\n|\r|\n/);
+    const parts = text.includes('\r') ? text.split(/\r\n|\r|\n/) : text.split('\n');
     const rest = parts.pop()!;
     if (parts.length > 0) {
       parts[0] = open.join('') + parts[0]!;

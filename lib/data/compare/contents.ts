@@ -1,6 +1,7 @@
 import type { Acl } from '@/lib/protocol/data';
 import { isSameApartFromIgnored, selectedIn } from './keep-ignored';
-import type { CompareRules, ValueRules } from './rules';
+import { isPlainlyDifferent, isPlainlyDifferentText } from './plainly-different';
+import { hasRules, type CompareRules, type ValueRules } from './rules';
 import { substituted } from './substitute';
 import { valueText } from './value-text';
 
@@ -34,17 +35,23 @@ export interface ContentDifference {
   readonly in: readonly DifferencePart[];
 }
 
-export const hasValues = (left: Content, right: Content): boolean =>
-  [left, right].every(({ isUnknown, isImplied }) => isUnknown !== true && isImplied !== true);
+/** What a comparison reads of a znode. */
+type Compared = Omit<Content, 'isUnknown' | 'isImplied'> &
+  Partial<Record<'isUnknown' | 'isImplied', boolean>>;
+
+export const hasValues = (left: Compared, right: Compared): boolean =>
+  !left.isUnknown && !left.isImplied && !right.isUnknown && !right.isImplied;
 
 /** When in doubt, values differ. Null data differs from empty data, because Java clients get `null`. */
 export function isSameValue(left: Buffer | null, right: Buffer | null, rules: ValueRules): boolean {
   if (left === null || right === null) return left === right;
   if (left.equals(right)) return true;
+  if (!hasRules(rules) && isPlainlyDifferent(left, right)) return false;
   const [one, other] = [valueText(left), valueText(right)];
   if (one === null || other === null || one.mark !== other.mark) return false;
   const expected = substituted(one.text, rules)?.text;
   if (expected === undefined || expected === other.text) return expected !== undefined;
+  if (rules.ignored.length === 0 && isPlainlyDifferentText(expected, other.text)) return false;
   const first = selectedIn(expected, rules.ignored);
   const second = first && selectedIn(other.text, rules.ignored);
   return first !== null && second !== null && isSameApartFromIgnored(first, second);
@@ -72,7 +79,7 @@ const isHidden = (acl: readonly Acl[]): boolean =>
 export const isSameAcl = (left: Content['acl'], right: Content['acl']): boolean =>
   left === null || right === null || isHidden(left) || isHidden(right) || aclText(left) === aclText(right);
 
-export function differingParts(left: Content, right: Content, hasSameValue: boolean): DifferencePart[] {
+function differingParts(left: Compared, right: Compared, hasSameValue: boolean): DifferencePart[] {
   const parts: DifferencePart[] = hasSameValue ? [] : ['value'];
   if (!isSameAcl(left.acl, right.acl)) parts.push('acl');
   if (!isSameKind(left, right)) parts.push('kind');
@@ -80,7 +87,7 @@ export function differingParts(left: Content, right: Content, hasSameValue: bool
 }
 
 /** Returns null if nothing differs. */
-export function differenceOf(left: Content, right: Content, rules: CompareRules): ContentDifference | null {
+export function differenceOf(left: Compared, right: Compared, rules: CompareRules): ContentDifference | null {
   const parts = differingParts(
     left,
     right,

@@ -10,6 +10,7 @@ import { aclOf } from '@/lib/protocol/acl';
 import { parentPath } from '@/lib/protocol/path';
 import { isBelow } from '@/lib/data/subtree/roots';
 import type { Content, ContentKind } from './contents';
+import { ChunkBuilder, type SortedChunk } from './store/records';
 
 /** Reads a backup, or another program's file, as one side of a comparison. Throws a BackupError if it is not valid. */
 
@@ -29,27 +30,33 @@ export interface FileSide {
 
 const headBytes = 65_536;
 const nodesPerPart = 500;
+const silenceMaxMs = 1_000;
 
-function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Pick<Content, 'kind' | 'ttlMs'> {
-  if (ephemeral === true) return { kind: 'ephemeral' };
-  if (container === true) return { kind: 'container' };
+function kindOfBackup({ ephemeral, container, ttlMs }: BackupNode): Content['kind'] {
+  if (ephemeral === true) return 'ephemeral';
+  if (container === true) return 'container';
   // Members report containers and TTL znodes as plain ones, so a backup does not know the kind either.
-  return ttlMs === undefined ? { kind: null } : { kind: 'ttl', ttlMs };
+  return ttlMs === undefined ? null : 'ttl';
 }
 
 async function* partsOfBackup(file: string): AsyncGenerator<FilePart> {
   const { batches } = await openBackup(createReadStream(file));
-  for await (const { nodes, unread } of batches)
-    yield {
+  // Neighbours with the same ACL share one array.
+  let last: Pick<BackupNode, 'acl'> & { readonly converted: Content['acl'] } = { acl: null, converted: null };
+  const backupContentOf = ({ node }: { readonly node: BackupNode }): Content => {
+    if (node.acl !== last.acl) last = { acl: node.acl, converted: node.acl && aclOf(node.acl) };
+    const kind = kindOfBackup(node);
+    return {
       // In a backup, the root has an empty path.
-      contents: nodes.map(({ node }) => ({
-        path: node.path || '/',
-        data: node.data === null ? null : Buffer.from(node.data, 'base64'),
-        acl: node.acl && aclOf(node.acl),
-        ...kindOfBackup(node),
-      })),
-      unread: unread.map((path) => path || '/'),
+      path: node.path || '/',
+      data: node.data === null ? null : Buffer.from(node.data, 'base64'),
+      acl: last.converted,
+      kind,
+      ttlMs: kind === 'ttl' ? node.ttlMs : undefined,
     };
+  };
+  for await (const { nodes, unread } of batches)
+    yield { contents: nodes.map(backupContentOf), unread: unread.map((path) => path || '/') };
 }
 
 function contentOf({ path, data, acl, kind, isNot, isFolder }: ImportNode): Content {
@@ -117,12 +124,35 @@ export function pathWithin(path: string, root: string): string | null {
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {
   for await (const { contents, unread } of parts)
     yield {
-      contents: contents.flatMap((one) => {
-        const path = pathWithin(one.path, root);
-        return path === null ? [] : [{ ...one, path }];
-      }),
+      contents:
+        root === '/'
+          ? contents
+          : contents.flatMap((one) => {
+              const path = pathWithin(one.path, root);
+              return path === null ? [] : [{ ...one, path }];
+            }),
       unread: unread.flatMap(
         (path) => pathWithin(path, root) ?? (pathWithin(root, path) === null ? [] : '/'),
       ),
     };
+}
+
+/** Also yields null now and then, because the parser process must answer while it skips the znodes outside a subtree. */
+export async function* sortedChunksOf(parts: AsyncIterable<FilePart>): AsyncGenerator<SortedChunk | null> {
+  const builder = new ChunkBuilder();
+  let answeredAt = performance.now();
+  for await (const { contents, unread } of parts) {
+    for (const content of contents) {
+      builder.add(content);
+      if (builder.isFull) yield builder.take();
+    }
+    for (const path of unread) {
+      builder.add({ path, data: null, acl: null, kind: null, isUnknown: true, isClosed: true });
+      if (builder.isFull) yield builder.take();
+    }
+    if (performance.now() - answeredAt < silenceMaxMs) continue;
+    yield null;
+    answeredAt = performance.now();
+  }
+  yield builder.take();
 }

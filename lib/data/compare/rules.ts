@@ -21,6 +21,9 @@ export interface ValueRules {
   readonly everywhere: readonly Replacement[];
 }
 
+export const hasRules = ({ ignored, inFields, everywhere }: ValueRules): boolean =>
+  ignored.length + inFields.length + everywhere.length > 0;
+
 export interface CompareRules {
   readonly ignores: (path: string) => boolean;
   readonly forValue: (path: string) => ValueRules;

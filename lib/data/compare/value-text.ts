@@ -1,10 +1,8 @@
+import { isUtf8 } from 'node:buffer';
+
 /** Null if the bytes are not UTF-8. */
 export function textOf(data: Uint8Array): string | null {
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(data);
-  } catch {
-    return null;
-  }
+  return isUtf8(data) ? Buffer.from(data.buffer, data.byteOffset, data.byteLength).toString() : null;
 }
 
 export interface ValueText {

@@ -128,10 +128,10 @@ export const streams = {
   },
 
   async *comparedParts({ file, name, path }: Readonly<Record<'file' | 'name' | 'path', string>>) {
-    const { openFileSide, partsWithin } = await import('@/lib/data/compare/file-contents');
+    const { openFileSide, partsWithin, sortedChunksOf } = await import('@/lib/data/compare/file-contents');
     const { parts, ...head } = await openFileSide(file, name);
-    yield { head, contents: [], unread: [] };
-    for await (const part of partsWithin(parts, path)) yield { head, ...part };
+    yield { head, chunk: null };
+    for await (const chunk of sortedChunksOf(partsWithin(parts, path))) yield { head, chunk };
   },
 
   async *planLines(file: ImportFile) {

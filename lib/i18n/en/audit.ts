@@ -118,6 +118,7 @@ export const audit = {
     'PUT backups/[id]': 'Changed backup schedule',
     'POST backups/[id]': 'Started backup',
     'DELETE backups/[id]': 'Removed backup schedule',
+    'DELETE backups/[id]/run': 'Stopped backup',
     'DELETE backups/[id]/files/[id]': 'Deleted backup',
     'POST protobuf': 'Added protobuf files',
     'PUT protobuf': 'Set protobuf type',

@@ -9,6 +9,7 @@ export const backups = {
   origin: 'From zoodeck.yaml',
   originHint: 'Edit it in the configuration file, in the backups section of this cluster.',
   now: 'Back up now',
+  stop: 'Stop backup',
   edit: 'Edit schedule',
   remove: 'Remove schedule',
   removed: 'Removed schedule “{name}”',
@@ -56,6 +57,9 @@ export const backups = {
     incomplete: 'Incomplete',
     incompleteHint:
       'Some znodes, or digests in their ACLs, could not be read with the console’s credentials.',
+    consistent: 'Consistent at {zxid}',
+    consistentHint:
+      'Read from the recorder’s copy. All znodes are as they were after the transaction {zxid}.',
     before: 'Earlier cluster',
     beforeHint:
       'Made before another cluster, or older data, was found at this address. Schedules never remove it.',

@@ -40,6 +40,9 @@ export const compare = {
   comparing: 'Comparing {left} and {right} znodes',
   progress: 'Progress',
   stopped: 'Stopped before both sides were read',
+  soFar: '{count, plural, one {# znode differs} other {# znodes differ}} so far.',
+  incomplete: 'The comparison is incomplete. Refresh to compare all znodes.',
+  sideIs: '{side, select, left {Left:} other {Right:}}',
   same: 'Both sides are equal: {equal, plural, one {# znode} other {# znodes}}.',
   differ:
     '{count, plural, one {# znode differs} other {# znodes differ}}. {equal, plural, one {# is equal} other {# are equal}}.',

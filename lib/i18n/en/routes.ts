@@ -69,6 +69,7 @@ export const routes = {
     'PUT clusters/[cluster]/backups/[id]': 'Changes a backup schedule',
     'POST clusters/[cluster]/backups/[id]': 'Runs a backup now',
     'DELETE clusters/[cluster]/backups/[id]': 'Removes a backup schedule',
+    'DELETE clusters/[cluster]/backups/[id]/run': 'Stops a running backup',
     'GET clusters/[cluster]/backups/[id]/files/[name]': 'Downloads a backup',
     'POST clusters/[cluster]/backups/[id]/files/[name]': 'Uses a backup as the source of a restore',
     'DELETE clusters/[cluster]/backups/[id]/files/[name]': 'Deletes a backup',

@@ -116,6 +116,7 @@ export const audit = {
     'PUT backups/[id]': '修改定时备份',
     'POST backups/[id]': '立即备份',
     'DELETE backups/[id]': '删除定时备份',
+    'DELETE backups/[id]/run': '停止备份',
     'DELETE backups/[id]/files/[id]': '删除备份',
     'POST protobuf': '添加 protobuf 文件',
     'PUT protobuf': '设置 protobuf 类型',

@@ -43,6 +43,9 @@ export const compare: Translation<typeof source> = {
   comparing: '正在比较 {left} 个与 {right} 个 znode',
   progress: '进度',
   stopped: '在读完两侧之前已停止',
+  soFar: '目前已发现 {count, plural, other {#}} 个 znode 不同。',
+  incomplete: '比较尚未完成。刷新即可比较全部 znode。',
+  sideIs: '{side, select, left {左侧：} other {右侧：}}',
   same: '两侧相同：{equal, plural, other {#}} 个 znode。',
   differ: '{count, plural, other {#}} 个 znode 不同，{equal, plural, other {#}} 个相同。',
   notes: {

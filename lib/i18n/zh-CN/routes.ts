@@ -67,6 +67,7 @@ export const routes: Translation<typeof source> = {
     'PUT clusters/[cluster]/backups/[id]': '修改定时备份',
     'POST clusters/[cluster]/backups/[id]': '立即备份',
     'DELETE clusters/[cluster]/backups/[id]': '删除定时备份',
+    'DELETE clusters/[cluster]/backups/[id]/run': '停止正在运行的备份',
     'GET clusters/[cluster]/backups/[id]/files/[name]': '下载备份',
     'POST clusters/[cluster]/backups/[id]/files/[name]': '将备份用作恢复的来源',
     'DELETE clusters/[cluster]/backups/[id]/files/[name]': '删除备份',

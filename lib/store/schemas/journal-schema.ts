@@ -158,4 +158,6 @@ export const journalMigrations: readonly string[] = [
    ALTER TABLE lineages ADD COLUMN members TEXT;
    ALTER TABLE lineages ADD COLUMN config TEXT;
    ALTER TABLE lineages ADD COLUMN lostIn TEXT;`,
+  // The zxid at which a backup from the recorder's copy is consistent.
+  'ALTER TABLE backupRuns ADD COLUMN zxid TEXT;',
 ];

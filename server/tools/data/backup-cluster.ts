@@ -11,6 +11,7 @@ import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { backupText, type BackupSource } from '@/lib/data/backup/write';
 import { pathError } from '@/lib/protocol/path';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { membersSource } from '@/lib/data/subtree/source';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { StorageError } from '@/server/storage/errors';
 import { openClusterClient, type ClusterClientOptions } from './cluster-client';
@@ -76,10 +77,11 @@ export async function runBackup(
     if (fault !== null) throw new StorageError(`${one} cannot be backed up: ${fault}.`);
   }
   const cluster = openClusterClient(options, true);
+  const tree = membersSource({ run: cluster.run, reads: cluster.pace });
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
   const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
-    for await (const batch of walkForBackup({ run: cluster.run, reads: cluster.pace }, paths, totals)) {
+    for await (const batch of walkForBackup(tree, paths, totals)) {
       yield batch;
       progress.show(`${counted(totals.nodes, 'znode')} read`);
     }
@@ -125,8 +127,9 @@ export async function runCheckBackup(
       try {
         const { head, nodes, unread } = await checkBackup(file);
         const missing = unread === 0 ? '' : `, ${counted(unread, 'znode')} could not be read`;
+        const consistent = head.zxid === undefined ? '' : `, consistent at ${head.zxid}`;
         out.line(
-          `good ${file}: ${counted(nodes, 'znode')} of ${head.cluster}:${head.root}, made ${head.at}${missing}`,
+          `good ${file}: ${counted(nodes, 'znode')} of ${head.cluster}:${head.root}, made ${head.at}${consistent}${missing}`,
         );
         newest = Math.max(newest, Date.parse(head.at) || 0);
       } catch (error) {

@@ -1,5 +1,9 @@
+import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { BackupError } from '@/lib/data/backup/error';
+import { ScratchFile } from '@/lib/data/backup/scratch-file';
 import { pathBelow } from '@/lib/data/backup/write';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
@@ -7,6 +11,7 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import {
   differenceOf,
   isRuntimeState,
+  isSameKind,
   looksSequential,
   type Content,
   type ContentDifference,
@@ -14,6 +19,8 @@ import {
 import { openFileSide, partsWithin } from '@/lib/data/compare/file-contents';
 import type { CompareRules } from '@/lib/data/compare/rules';
 import type { Versions } from '@/lib/data/compare/plan';
+import type { StoredNode } from '@/lib/data/compare/store/records';
+import { pairsOf, SortedSide, type Pair } from '@/lib/data/compare/store/sorted-side';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { isBelow } from '@/lib/data/subtree/roots';
@@ -27,6 +34,9 @@ import { dataLocationOf } from './data-location';
 import { isUnread } from './run-compare';
 
 /** `zkData compare` for subtrees: compares contents, but not who wrote them or when. */
+
+/** Larger sides are sorted in a temporary file. */
+const memoryBytes = 64 * 1_048_576;
 
 export interface ContentsOptions {
   readonly isJson: boolean;
@@ -53,7 +63,7 @@ export interface SideContent extends Content {
 }
 
 interface Side {
-  readonly contents: AsyncIterable<SideContent> | Iterable<SideContent>;
+  readonly batches: AsyncIterable<Iterable<SideContent>> | Iterable<Iterable<SideContent>>;
   readonly close: () => void;
 }
 
@@ -108,14 +118,14 @@ async function folderSide(
       if (path !== null) yield contentOf(record, path, true);
     }
   }
-  return { contents: contents(), close: () => undefined };
+  return { batches: [contents()], close: () => undefined };
 }
 
 async function* fileContents(
   { name, path: root }: LocalSource,
   { complain }: ContentsOptions,
   refused: (path: string) => void,
-): AsyncGenerator<Content> {
+): AsyncGenerator<readonly Content[]> {
   let count = 0;
   try {
     const { hasAcls, parts } = await openFileSide(name);
@@ -124,7 +134,7 @@ async function* fileContents(
       unread.forEach(refused);
       for (const one of contents) if (one.isUnknown === true) refused(one.path);
       count += contents.length;
-      yield* contents;
+      yield contents;
     }
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
@@ -145,14 +155,14 @@ function liveSide(given: string, options: ContentsOptions, refused: (path: strin
     readOnly: true,
   });
   client.connect();
-  async function* contents(): AsyncGenerator<SideContent> {
+  async function* contents(): AsyncGenerator<readonly SideContent[]> {
     for await (const record of liveRecords(client, refused)) {
       const { czxid, dataVersion, aclVersion } = record;
       const versions = { czxid: formatZxid(czxid), version: dataVersion, aversion: aclVersion };
-      yield { ...contentOf(record, record.path, false), versions };
+      yield [{ ...contentOf(record, record.path, false), versions }];
     }
   }
-  return { contents: contents(), close: () => client.close() };
+  return { batches: contents(), close: () => client.close() };
 }
 
 function sideOf(
@@ -162,7 +172,7 @@ function sideOf(
 ): Side | Promise<Side> {
   const source = localSourceOf(given);
   if (source?.isFolder) return folderSide(source, options);
-  if (source !== null) return { contents: fileContents(source, options, refused), close: () => undefined };
+  if (source !== null) return { batches: fileContents(source, options, refused), close: () => undefined };
   return liveSide(given, options, refused);
 }
 
@@ -178,6 +188,47 @@ export interface ContentsResult {
   readonly isPartial: boolean;
 }
 
+/** Reads both sides, and visits their znodes in the order of the paths. */
+async function forEachPair(
+  names: readonly [string, string],
+  options: ContentsOptions,
+  refused: (path: string) => void,
+  visit: (pair: Pair) => void,
+): Promise<void> {
+  const file = new ScratchFile(join(tmpdir(), `zkData-compare-${randomUUID()}`), {
+    memoryBytes,
+    isUnlinked: true,
+  });
+  const sorted = [new SortedSide(file), new SortedSide(file)] as const;
+  const sides: Side[] = [];
+  try {
+    for (const name of names) sides.push(await sideOf(name, options, refused));
+    for (const [index, into] of sorted.entries()) {
+      for await (const batch of sides[index]!.batches) await into.add(batch);
+      await into.finish();
+    }
+    for (const batch of pairsOf(...sorted)) batch.forEach(visit);
+  } catch (error) {
+    const { code = '', syscall } = error as NodeJS.ErrnoException;
+    if (!['ENOSPC', 'EDQUOT', 'EROFS'].includes(code) && syscall !== 'mkdir') throw error;
+    throw new StorageError(
+      `Large sides are sorted in ${tmpdir()}, which is full or read-only. Set TMPDIR to another folder.`,
+    );
+  } finally {
+    for (const side of sides) side.close();
+    file.close();
+  }
+}
+
+const sideContentOf = (node: StoredNode | null): SideContent | null =>
+  node && { ...node.content(), versions: node.versions ?? undefined };
+
+function differenceIn({ path, left, right }: Pair, rules: CompareRules): ContentDifference | null {
+  if (left === null || right === null) return { path, is: left === null ? 'right' : 'left', in: [] };
+  if (left.hasSameData(right) && left.hasIdenticalAcl(right) && isSameKind(left, right)) return null;
+  return differenceOf(left, right, rules);
+}
+
 export async function compareContents(
   names: readonly [string, string],
   options: ContentsOptions,
@@ -186,54 +237,31 @@ export async function compareContents(
   const { rules, hasAll, isJson, complain, onDifference } = options;
   const unread = new Set<string>();
   const counts = { left: 0, right: 0, different: 0, equal: 0 };
-  const reportDifference = (
-    difference: ContentDifference,
-    left: SideContent | null,
-    right: SideContent | null,
-  ): void => {
-    // A file may list only the znodes below its root, so a missing root is not a difference.
-    if (isUnread(difference.path, unread) || (difference.is !== 'different' && difference.path === '/'))
+  let sequential = 0;
+  const counted = (path: string, node: StoredNode | null): StoredNode | null =>
+    node === null || (!hasAll && isRuntimeState({ path, kind: node.kind })) ? null : node;
+  const visit = ({ path, left, right }: Pair): void => {
+    if (right !== null) options.onRight?.(path);
+    const pair = { path, left: counted(path, left), right: counted(path, right) };
+    if ((pair.left === null && pair.right === null) || rules.ignores(path)) return;
+    if (!hasAll && looksSequential(path)) {
+      sequential += 1;
       return;
+    }
+    const difference = differenceIn(pair, rules);
+    if (difference === null) counts.equal += 1;
+    // A file may list only the znodes below its root, so a missing root is not a difference.
+    if (difference === null || (difference.is !== 'different' && path === '/')) return;
+    if (unread.size > 0 && isUnread(path, unread)) return;
     counts[difference.is] += 1;
     out.line(isJson ? JSON.stringify(difference) : lineOf(difference));
-    onDifference?.(difference, left, right);
+    onDifference?.(difference, sideContentOf(pair.left), sideContentOf(pair.right));
   };
-  const sequential = new Set<string>();
-  const isCompared = (content: Content): boolean => {
-    if (rules.ignores(content.path) || (!hasAll && isRuntimeState(content))) return false;
-    if (hasAll || !looksSequential(content.path)) return true;
-    sequential.add(content.path);
-    return false;
-  };
-  const sides: Side[] = [];
-  try {
-    for (const name of names) sides.push(await sideOf(name, options, (path) => void unread.add(path)));
-    const left = new Map<string, SideContent>();
-    for await (const content of sides[0]!.contents) if (isCompared(content)) left.set(content.path, content);
-    for await (const content of sides[1]!.contents) {
-      options.onRight?.(content.path);
-      if (!isCompared(content)) continue;
-      const other = left.get(content.path);
-      left.delete(content.path);
-      if (other === undefined) {
-        reportDifference({ path: content.path, is: 'right', in: [] }, null, content);
-        continue;
-      }
-      const difference = differenceOf(other, content, rules);
-      if (difference === null) counts.equal += 1;
-      else reportDifference(difference, other, content);
-    }
-    for (const [path, content] of left) reportDifference({ path, is: 'left', in: [] }, content, null);
-  } finally {
-    for (const side of sides) side.close();
-  }
+  await forEachPair(names, options, (path) => void unread.add(path), visit);
   for (const path of unread) complain(`${path} and its descendants could not be read on one side.`);
-  if (sequential.size > 0)
-    complain(
-      `Znodes with sequential names were not compared: ${sequential.size}. Add --all to include them.`,
-    );
-  if (isJson)
-    out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential: sequential.size }));
+  if (sequential > 0)
+    complain(`Znodes with sequential names were not compared: ${sequential}. Add --all to include them.`);
+  if (isJson) out.line(JSON.stringify({ end: true, ...counts, unread: unread.size, sequential }));
   else
     out.line(
       `only left ${counts.left}, only right ${counts.right}, different ${counts.different}, equal ${counts.equal}`,

@@ -39,6 +39,7 @@ const harmless = [
   'PUT clusters/[cluster]/backups/[id]',
   'POST clusters/[cluster]/backups/[id]',
   'DELETE clusters/[cluster]/backups/[id]',
+  'DELETE clusters/[cluster]/backups/[id]/run',
   'DELETE clusters/[cluster]/backups/[id]/files/[name]',
   'PUT clusters/[cluster]/recorder',
   'POST clusters/[cluster]/readers',

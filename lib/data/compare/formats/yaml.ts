@@ -117,6 +117,8 @@ class YamlReader {
 
 /** Null unless a document is a map or a list: a plain word is also YAML, and would lose its white space. */
 export function readYaml(source: string): Documents | null {
+  // Parsing is slow, and a map or a list needs one of these.
+  if (!/[:[{?]|-(\s|$)/.test(source)) return null;
   // The library's own search for duplicate keys takes quadratic time.
   const parsed = parseAllDocuments(source, {
     schema: 'failsafe',

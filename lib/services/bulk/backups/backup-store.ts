@@ -28,6 +28,7 @@ const storedSettings = z.looseObject({
 });
 
 interface FileContent {
+  readonly zxid: string | null;
   readonly nodes: number;
   readonly paths: readonly string[] | null;
 }
@@ -82,13 +83,25 @@ export class BackupStore {
   }
 
   addRun(cluster: string, name: string, run: StoredBackupRun): void {
-    const { at, endedAt, file, nodes, unread, bytes, fault, paths } = run;
+    const { at, endedAt, file, nodes, unread, bytes, fault, paths, zxid = null } = run;
     this.db
       .prepare(
-        `INSERT INTO backupRuns (cluster, name, at, ended, file, nodes, unread, bytes, fault, paths)
-         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+        `INSERT INTO backupRuns (cluster, name, at, ended, file, nodes, unread, bytes, fault, paths, zxid)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
       )
-      .run(cluster, name, at, endedAt, file, nodes, unread, bytes, fault, paths && JSON.stringify(paths));
+      .run(
+        cluster,
+        name,
+        at,
+        endedAt,
+        file,
+        nodes,
+        unread,
+        bytes,
+        fault,
+        paths && JSON.stringify(paths),
+        zxid,
+      );
     this.db
       .prepare(
         `DELETE FROM backupRuns WHERE cluster = ? AND name = ? AND id <= (
@@ -121,10 +134,12 @@ export class BackupStore {
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
       .prepare(
-        'SELECT file, nodes, paths FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
+        'SELECT file, nodes, paths, zxid FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
       )
-      .all(cluster, name) as { file: string; nodes: number; paths: string | null }[];
-    return new Map(rows.map(({ file, nodes, paths }) => [file, { nodes, paths: pathsOf(paths) }]));
+      .all(cluster, name) as { file: string; nodes: number; paths: string | null; zxid: string | null }[];
+    return new Map(
+      rows.map(({ file, nodes, paths, zxid }) => [file, { nodes, zxid, paths: pathsOf(paths) }]),
+    );
   }
 
   /** Returns the mark that identifies a schedule's files, and when it was first seen. Both outlive the schedule. */

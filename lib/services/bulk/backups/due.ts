@@ -13,6 +13,8 @@ export type StoredBackupRun = BackupRun & {
   readonly file: string | null;
   /** The subtrees in the backup, or null if they were not recorded. */
   readonly paths: readonly string[] | null;
+  /** Set for a new run whose file is consistent at this zxid. */
+  readonly zxid?: string | null;
 };
 
 export interface BackupRunHistory {

@@ -14,15 +14,19 @@ import { walkForBackup } from '@/lib/data/backup/subtrees';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import type { TreeOrigin } from '@/lib/data/subtree/source';
 import { asApiError } from '@/lib/services/core/clusters/failures';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { treeReader } from '@/lib/services/core/clusters/walk';
+import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
+import { withTree } from '@/lib/services/core/trees/source';
 import type { StoredBackupRun } from './due';
 import { defaultBackupFolder, type Schedule } from './schedules';
 
 /** Makes one backup of a schedule, then deletes the files beyond its retention count. */
+
+const stopped = 'it was stopped in the console';
 
 export interface BackupWork {
   /** Updated while the backup runs. */
@@ -49,6 +53,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
       bytes: made.bytes,
       fault: null,
       paths,
+      zxid: made.zxid,
     };
   } catch (error) {
     const fault = errorText(schedule, error);
@@ -65,29 +70,40 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
   }
 }
 
-async function make({ id, cluster, settings }: Schedule, work: BackupWork): Promise<MadeBackup> {
+async function make(
+  { id, cluster, settings }: Schedule,
+  work: BackupWork,
+): Promise<MadeBackup & Pick<TreeOrigin, 'zxid'>> {
   const { folder, paths } = settings;
   // Only create the default folder. If a configured one is missing, its disk is not mounted.
   if (folder === defaultBackupFolder()) await mkdir(folder, { recursive: true });
-  const reader = treeReader(cluster, work.cancelled);
   const lineage = lineageOf(cluster.id);
   const release = clusterSession(cluster).hold();
-  const nodes = async function* () {
+  try {
     // Opening a session reveals whether the cluster was replaced.
-    await reader.run((client) => client.exists('/'));
+    await withReconnectRetry(cluster, work.cancelled, (client) => client.exists('/'));
     await lineage.wasReplacedSince(0);
     const at = clock.now();
-    for await (const batch of walkForBackup(reader, paths, work.progress)) {
-      if (work.cancelled()) throw new BackupError('the console stopped');
-      yield batch;
-    }
-    // A backup that mixes two clusters is useless.
-    if (await lineage.wasReplacedSince(at))
-      throw new BackupError('another cluster, or older data, was found at the address while it was read');
-  };
-  try {
-    const source = { cluster: cluster.id, root: commonAncestorOf(paths), nodes: nodes() };
-    return await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.progress);
+    return await withTree(cluster, work.cancelled, async (tree) => {
+      const nodes = async function* () {
+        for await (const batch of walkForBackup(tree, paths, work.progress)) {
+          if (work.cancelled()) break;
+          yield batch;
+        }
+        // Verifying the file does not need the tree.
+        tree.close();
+        if (work.cancelled()) throw new BackupError(stopped);
+        // A backup that mixes two clusters is useless.
+        if (await lineage.wasReplacedSince(at))
+          throw new BackupError('another cluster, or older data, was found at the address while it was read');
+      };
+      const { zxid } = tree.origin;
+      const source = { cluster: cluster.id, root: commonAncestorOf(paths), zxid, nodes: nodes() };
+      const made = await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, work.progress);
+      return { ...made, zxid };
+    });
+  } catch (error) {
+    throw work.cancelled() ? new BackupError(stopped) : error;
   } finally {
     release();
   }

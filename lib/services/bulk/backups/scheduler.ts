@@ -27,6 +27,7 @@ class Scheduler {
   readonly startedAt = clock.now();
   private readonly runningByCluster = new Map<string, RunningBackup>();
   private readonly requested = new Set<string>();
+  private readonly stopping = new Set<string>();
   /** The last run of each schedule, if it could not be stored because the console's disk was full. */
   private readonly unsavedRuns = new Map<string, StoredBackupRun>();
   private readonly working = new Set<Promise<void>>();
@@ -82,7 +83,7 @@ class Scheduler {
     this.requested.delete(id);
     const progress = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
     this.runningByCluster.set(cluster.id, { schedule: id, at: clock.now(), progress });
-    const work = runBackup(schedule, { progress, cancelled: () => this.isStopped })
+    const work = runBackup(schedule, { progress, cancelled: () => this.isStopped || this.stopping.has(id) })
       .then((run) => {
         // A backup that was interrupted by a shutdown runs again after the restart.
         if (this.isStopped && run.fault !== null) return;
@@ -94,6 +95,7 @@ class Scheduler {
       })
       .finally(() => {
         this.runningByCluster.delete(cluster.id);
+        this.stopping.delete(id);
         void readFolder(schedule);
         this.working.delete(work);
         this.startDueOn(cluster);
@@ -126,6 +128,12 @@ class Scheduler {
     this.requested.add(id);
     // Other due backups may follow, and none may run with the requester's permissions.
     asActor(backgroundActor, () => this.startDueOn(cluster));
+  }
+
+  /** A stopped backup counts as failed, because its schedule lacks the file. */
+  cancel(schedule: Schedule): void {
+    this.requested.delete(schedule.id);
+    if (this.runningOf(schedule) !== null) this.stopping.add(schedule.id);
   }
 
   runningOf({ id, cluster }: Schedule): RunningBackup | null {

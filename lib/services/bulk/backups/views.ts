@@ -59,6 +59,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       ...file,
       root: commonAncestorOf(contents.get(file.name)?.paths ?? settings.paths),
       nodes: contents.get(file.name)?.nodes ?? null,
+      zxid: contents.get(file.name)?.zxid ?? null,
       before: file.at < before,
     })),
     // The folder need not exist before the first backup.

@@ -1,16 +1,28 @@
 import 'server-only';
 import type { ComparisonCounts, ComparisonList, ComparisonRules } from '@/lib/api/comparisons';
 import {
-  differingParts,
+  hasValues,
   isRuntimeState,
+  isSameAcl,
   isSameKind,
   looksSequential,
   type DifferencePart,
 } from '@/lib/data/compare/contents';
-import { compareRules } from '@/lib/data/compare/rules';
+import { isPlainlyDifferent } from '@/lib/data/compare/plainly-different';
+import { compareRules, hasRules, type CompareRules } from '@/lib/data/compare/rules';
+import type { StoredNode } from '@/lib/data/compare/store/records';
+import type { Pair } from '@/lib/data/compare/store/sorted-side';
 import { isBelow } from '@/lib/data/subtree/roots';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
-import type { Pair, ComparisonStore, SideName, StagedNode } from './pairs';
+import type { FoundList, Positions } from './found-list';
+import type { ComparisonStore, SideName } from './pairs';
+
+/** Values for the parser are collected up to these limits. The rows behind them wait too, so that all stay in order. */
+const waitingRowsMax = 2_000;
+const waitingBytesMax = 2 * 1_048_576;
+/** Scanning a larger value would block the event loop. */
+const scannedBytesMax = 1_048_576;
 
 export interface ClassifyOptions {
   readonly rules: ComparisonRules;
@@ -28,83 +40,145 @@ class ClosedSubtrees {
     return this.root !== null && isBelow(path, this.root);
   }
 
-  enter(path: string, node: StagedNode | null): void {
+  enter(path: string, node: StoredNode | null): void {
     if (node?.isClosed === true && !this.has(path)) this.root = path;
   }
 }
 
 interface Verdict {
   readonly is: ComparisonList | 'equal';
-  readonly in?: readonly DifferencePart[];
+  readonly in: readonly DifferencePart[];
+  /** Set if the bytes differ, and only a parser can decide whether the values do. */
+  readonly values?: { readonly path: string; readonly left: Buffer; readonly right: Buffer };
 }
 
-interface Both {
-  readonly left: StagedNode;
-  readonly right: StagedNode;
-}
+const noParts: readonly DifferencePart[] = [];
+const equal: Verdict = { is: 'equal', in: noParts };
+const unread: Verdict = { is: 'unread', in: noParts };
 
-const hasOtherBytes = ({ left, right }: Both): boolean =>
-  left.dataId !== right.dataId && ![left, right].some(({ isUnknown, isImplied }) => isUnknown || isImplied);
+const withOtherValue = (verdict: Verdict): Verdict => ({ is: 'different', in: ['value', ...verdict.in] });
 
-function classify({ left, right }: Both, hasSameValue: boolean): Verdict {
-  const isRestSame =
-    (left.aclId === right.aclId || left.aclId === null || right.aclId === null) && isSameKind(left, right);
-  const parts: DifferencePart[] = isRestSame ? [] : differingParts(left.content(), right.content(), true);
-  if (!hasSameValue) parts.unshift('value');
+/** Compares everything but the values. */
+function verdictOfRest(left: StoredNode, right: StoredNode): Verdict {
+  const parts: DifferencePart[] = [];
+  if (!left.hasIdenticalAcl(right) && !isSameAcl(left.acl, right.acl)) parts.push('acl');
   // Members do not report the kind of a persistent znode, but they do report that it is not ephemeral.
   const isOneEphemeral = (left.kind === 'ephemeral') !== (right.kind === 'ephemeral');
-  if (isOneEphemeral && left.stamp && right.stamp && !parts.includes('kind')) parts.push('kind');
+  if (!isSameKind(left, right) || (isOneEphemeral && left.versions && right.versions)) parts.push('kind');
   if (parts.length > 0) return { is: 'different', in: parts };
-  const isOpen = !left.isUnknown && !right.isUnknown && !left.isClosed && !right.isClosed;
-  return { is: isOpen ? 'equal' : 'unread' };
+  return left.isUnknown || right.isUnknown || left.isClosed || right.isClosed ? unread : equal;
 }
 
+function verdictOfBoth(path: string, left: StoredNode, right: StoredNode, rules: CompareRules): Verdict {
+  const rest = verdictOfRest(left, right);
+  if (!hasValues(left, right) || left.hasSameData(right)) return rest;
+  const one = left.data;
+  const other = right.data;
+  if (one === null || other === null) return withOtherValue(rest);
+  const isScanned = one.length + other.length <= scannedBytesMax && !hasRules(rules.forValue(path));
+  if (isScanned && isPlainlyDifferent(one, other)) return withOtherValue(rest);
+  return { is: rest.is, in: rest.in, values: { path, left: Buffer.from(one), right: Buffer.from(other) } };
+}
+
+/** How far a comparison has come. */
+export class Tally {
+  readonly counts: Required<ComparisonCounts> = {
+    ...{ left: 0, right: 0, different: 0, unread: 0, equal: 0, sequential: 0 },
+  };
+  /** The znodes of both sides that were looked at. */
+  compared = 0;
+}
+
+/** Counts verdicts and lists the differences, after a parser has compared the values that need one. */
+class Verdicts {
+  private waiting: { readonly path: string; readonly verdict: Verdict; readonly positions: Positions }[] = [];
+  private bytes = 0;
+
+  constructor(
+    private readonly found: FoundList,
+    private readonly counts: ComparisonCounts,
+    private readonly rules: ComparisonRules,
+  ) {}
+
+  get isFull(): boolean {
+    return this.waiting.length >= waitingRowsMax || this.bytes >= waitingBytesMax;
+  }
+
+  get needsParser(): boolean {
+    return this.bytes > 0;
+  }
+
+  add({ path, left, right }: Pair, verdict: Verdict): void {
+    if (verdict === equal) this.counts.equal += 1;
+    else this.waiting.push({ path, verdict, positions: [left?.position ?? null, right?.position ?? null] });
+    if (verdict.values !== undefined) this.bytes += verdict.values.left.length + verdict.values.right.length;
+  }
+
+  async flush(cancelled: () => boolean): Promise<void> {
+    const { waiting } = this;
+    this.waiting = [];
+    this.bytes = 0;
+    const same = new Set<Verdict>();
+    const undecided = waiting.filter(({ verdict }) => verdict.values !== undefined);
+    const parsed = parseEach('isSameValue', this.rules, undecided, ({ verdict }) => verdict.values!);
+    for await (const [{ verdict }, outcome] of parsed) {
+      if (cancelled()) return;
+      // Values that exceed a limit of the parser differ, because their bytes do.
+      if (outcome !== null && 'value' in outcome && outcome.value) same.add(verdict);
+    }
+    for (const { path, verdict, positions } of waiting) {
+      const { is, in: parts } =
+        verdict.values === undefined || same.has(verdict) ? verdict : withOtherValue(verdict);
+      this.counts[is] += 1;
+      if (is !== 'equal') this.found.add(is, path, parts, positions);
+    }
+    await this.found.flush();
+  }
+}
+
+/** Replaces the differences in the store, and updates `tally` meanwhile. */
 export async function classifyPairs(
-  pairs: ComparisonStore,
+  store: ComparisonStore,
+  tally: Tally,
   { rules, cancelled, sees }: ClassifyOptions,
-): Promise<ComparisonCounts> {
+): Promise<void> {
   const hasAll = rules.all;
-  const { ignores } = compareRules(rules.ignore, rules.substitute);
-  const counts = { left: 0, right: 0, different: 0, unread: 0, equal: 0, sequential: 0 };
+  const compiled = compareRules(rules.ignore, rules.substitute);
   const closed = { left: new ClosedSubtrees(), right: new ClosedSubtrees() };
-  const counted = (node: StagedNode | null): StagedNode | null =>
-    node === null || (!hasAll && (node.isSystem || isRuntimeState(node))) ? null : node;
-  const verdictOf = (pair: Pair): Verdict | Both | null => {
+  const counted = (path: string, node: StoredNode | null): StoredNode | null =>
+    node === null || (!hasAll && (node.isSystem || isRuntimeState({ path, kind: node.kind }))) ? null : node;
+  const verdictOf = (pair: Pair): Verdict | null => {
     const { path } = pair;
     closed.left.enter(path, pair.left);
     closed.right.enter(path, pair.right);
-    if (ignores(path)) return null;
-    const [left, right] = [counted(pair.left), counted(pair.right)];
+    if (compiled.ignores(path)) return null;
+    const left = counted(path, pair.left);
+    const right = counted(path, pair.right);
     if (left === null && right === null) return null;
     if (!hasAll && looksSequential(path)) {
-      counts.sequential += 1;
+      tally.counts.sequential += 1;
       return null;
     }
-    if (left !== null && right !== null) return { left, right };
+    if (left !== null && right !== null) return verdictOfBoth(path, left, right, compiled);
     const has = left !== null ? 'left' : 'right';
     const otherSide = left !== null ? 'right' : 'left';
     // A file may list only the znodes below its root.
     if (path === '/') return null;
     const isOpen = closed[otherSide].has(path) || !sees[otherSide](path) || (left ?? right)!.isUncertain;
-    return { is: isOpen ? 'unread' : has };
+    return isOpen ? unread : { is: has, in: noParts };
   };
-  pairs.clearFound();
-  function* found() {
-    for (const pair of pairs.pairs()) yield { path: pair.path, verdict: verdictOf(pair) };
+  store.clearFound();
+  const verdicts = new Verdicts(store.found, tally.counts, rules);
+  const slice = new TimeSlice();
+  for (const batch of store.pairs()) {
+    for (const pair of batch) {
+      tally.compared += pair.left !== null && pair.right !== null ? 2 : 1;
+      const verdict = verdictOf(pair);
+      if (verdict !== null) verdicts.add(pair, verdict);
+    }
+    if (verdicts.isFull || !verdicts.needsParser) await verdicts.flush(cancelled);
+    await slice.yieldIfDue();
+    if (cancelled()) return;
   }
-  const parsed = parseEach('isSameValue', rules, found(), ({ path, verdict }) =>
-    verdict === null || 'is' in verdict || !hasOtherBytes(verdict)
-      ? null
-      : { path, left: verdict.left.content().data, right: verdict.right.content().data },
-  );
-  for await (const [{ path, verdict: known }, outcome] of parsed) {
-    if (cancelled()) break;
-    if (known === null) continue;
-    // Values that exceed a limit of the parser differ, because their bytes do.
-    const verdict =
-      'is' in known ? known : classify(known, outcome === null || ('value' in outcome && outcome.value));
-    counts[verdict.is] += 1;
-    if (verdict.is !== 'equal') pairs.addFound(verdict.is, path, verdict.in ?? []);
-  }
-  return counts;
+  await verdicts.flush(cancelled);
 }

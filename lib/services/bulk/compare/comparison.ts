@@ -1,19 +1,35 @@
 import 'server-only';
 import type { ComparisonCounts, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
+import { openTree } from '@/lib/services/core/trees/source';
 import { diskFull, isDiskFull } from '../transfer/uploads';
-import { classifyPairs } from './classify';
+import { classifyPairs, Tally } from './classify';
 import type { ComparisonStore, SideName } from './pairs';
-import { isOneTreeAtTwoTimes, SideWriter, type Side } from './side';
+import { isOneTreeAtTwoTimes, SideWriter, type Side, type SideState } from './side';
+
+const readableErrorOf = (error: unknown): unknown => (isDiskFull(error) ? diskFull(error) : error);
+
+/** The result reflects a zxid only if no side was read from members. */
+function originOf(sides: readonly SideState[]): Pick<ComparisonView, 'source' | 'zxid'> {
+  const side =
+    sides.find(({ source }) => source === 'members') ?? sides.find(({ source }) => source !== null);
+  return { source: side?.source ?? null, zxid: side?.zxid ?? null };
+}
 
 /** A comparison reads both sides to disk and compares them. It compares them again whenever its rules change. */
 export class Comparison extends Run {
   protected readonly failed = { event: 'comparisonFailed', message: 'a comparison failed' };
   private rules: ComparisonRules;
   private counts: ComparisonCounts | null = null;
+  /** Null unless the current rules are being applied, or were stopped on the way. */
+  private tally: Tally | null = null;
   private isRead = false;
+  /** By cluster, so that two sides of one cluster reflect the same zxid. */
+  private readonly trees = new Map<string, TreeSource>();
   private readonly sides: Readonly<Record<SideName, Side>>;
 
   constructor(
@@ -29,7 +45,7 @@ export class Comparison extends Run {
   }
 
   get view(): ComparisonView {
-    const { id, cluster, startedAt, state, isRead, sides, rules, counts, error } = this;
+    const { id, cluster, startedAt, state, isRead, sides, rules, counts, tally, error } = this;
     return {
       id,
       cluster: cluster.id,
@@ -37,7 +53,9 @@ export class Comparison extends Run {
       state,
       rules,
       counts,
+      partial: tally && { counts: { ...tally.counts }, compared: tally.compared },
       error,
+      ...originOf([sides.left.state, sides.right.state]),
       isComparing: isRead && state === 'running',
       left: { ...sides.left.state },
       right: { ...sides.right.state },
@@ -52,9 +70,36 @@ export class Comparison extends Run {
     return this.counts !== null;
   }
 
+  get hasPartialResult(): boolean {
+    return this.tally !== null;
+  }
+
   /** Whether both sides were read, so that the rules can be changed. */
   get wasRead(): boolean {
     return this.isRead;
+  }
+
+  /** Decides where the live sides are read. `compare` must follow. */
+  async openTrees(): Promise<this> {
+    try {
+      for (const { cluster, state } of Object.values(this.sides)) {
+        if (cluster === null) continue;
+        const open = () => openTree(cluster, () => this.stopAsked);
+        const tree = this.trees.get(cluster.id) ?? (await withApiErrors(clusterSession(cluster), '/', open));
+        this.trees.set(cluster.id, tree);
+        state.source = tree.origin.source;
+        state.zxid = tree.origin.zxid;
+      }
+    } catch (error) {
+      this.closeTrees();
+      throw error;
+    }
+    return this;
+  }
+
+  private closeTrees(): void {
+    for (const tree of this.trees.values()) tree.close();
+    this.trees.clear();
   }
 
   async compare(): Promise<void> {
@@ -62,25 +107,34 @@ export class Comparison extends Run {
     const others = [left.cluster, right.cluster].filter((one) => one !== null && one !== this.cluster);
     const releases = others.map((one) => clusterSession(one!).hold());
     try {
-      if (isOneTreeAtTwoTimes(left.state.side, right.state.side)) await this.readPointsInTime();
-      else await Promise.all([this.read('left'), this.read('right')]);
-      this.isRead = true;
-      await this.classify();
+      await this.readSides();
+      this.isRead = !this.stopAsked;
     } catch (error) {
-      throw isDiskFull(error) ? diskFull(error) : error;
+      throw readableErrorOf(error);
     } finally {
       for (const release of releases) release();
-      if (this.isRead) this.pairs.shrinkCache();
+      this.closeTrees();
+      if (!this.isRead) this.pairs.close();
     }
+    await this.classify();
   }
 
   private writerFor(name: SideName): SideWriter {
-    return new SideWriter(this.pairs, name, this.sides[name].state, () => this.stopAsked);
+    const { cluster, state } = this.sides[name];
+    const tree = cluster && this.trees.get(cluster.id)!;
+    return new SideWriter(this.pairs[name], state, tree, () => this.stopAsked);
   }
 
-  private async readPointsInTime(): Promise<void> {
+  private async readSides(): Promise<void> {
     const { left, right } = this.sides;
-    await left.readWith!(right, this.writerFor('left'), this.writerFor('right'));
+    if (isOneTreeAtTwoTimes(left.state.side, right.state.side))
+      await left.readWith!(right, this.writerFor('left'), this.writerFor('right'));
+    else
+      for (const result of await Promise.allSettled([this.read('left'), this.read('right')]))
+        if (result.status === 'rejected') throw result.reason;
+    if (this.stopAsked) return;
+    await this.pairs.left.finish();
+    await this.pairs.right.finish();
   }
 
   private async read(name: SideName): Promise<void> {
@@ -88,7 +142,7 @@ export class Comparison extends Run {
       await this.sides[name].read(this.writerFor(name));
     } catch (error) {
       // Keep the first failure, and stop reading the other side.
-      this.failureOf(error);
+      this.failureOf(readableErrorOf(error));
       this.stopAsked = true;
       throw error;
     }
@@ -96,18 +150,13 @@ export class Comparison extends Run {
 
   async reclassify(rules: ComparisonRules): Promise<void> {
     this.rules = rules;
-    this.pairs.growCache();
-    try {
-      await this.classify();
-    } finally {
-      this.pairs.shrinkCache();
-    }
+    await this.classify();
   }
 
   /** Changes the rules of a running comparison. They take effect as soon as both sides are read. */
   setRules(rules: ComparisonRules): void {
     this.rules = rules;
-    this.counts = null;
+    this.counts = this.tally = null;
   }
 
   private async classify(): Promise<void> {
@@ -116,16 +165,20 @@ export class Comparison extends Run {
       const own: ComparisonRules = this.rules;
       used = own;
       this.counts = null;
-      const counts = await classifyPairs(this.pairs, {
-        rules: own,
-        cancelled: () => this.stopAsked || this.rules !== own,
-        sees: { left: left.sees, right: right.sees },
+      const tally = (this.tally = new Tally());
+      const cancelled = (): boolean => this.stopAsked || this.rules !== own;
+      const sees = { left: left.sees, right: right.sees };
+      await classifyPairs(this.pairs, tally, { rules: own, cancelled, sees }).catch((error: unknown) => {
+        throw readableErrorOf(error);
       });
-      if (this.rules === own && !this.stopAsked) this.counts = counts;
+      if (cancelled()) continue;
+      this.counts = tally.counts;
+      this.tally = null;
     }
   }
 
   override dropped(): void {
+    this.closeTrees();
     this.pairs.close();
   }
 }

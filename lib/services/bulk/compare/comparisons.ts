@@ -35,8 +35,15 @@ export function comparisonFolder(): string {
   });
 }
 
-export const newPairs = (): ComparisonStore =>
-  new ComparisonStore(path.join(comparisonFolder(), `${randomUUID()}.db`));
+/** Validates and opens both sides. The caller must run `compare`. */
+export async function openComparison(
+  cluster: ClusterSettings,
+  { left, right, ...rules }: ComparisonRequest,
+): Promise<Comparison> {
+  const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
+  const store = new ComparisonStore(path.join(comparisonFolder(), randomUUID()));
+  return new Comparison(cluster, one, other, rules, store).openTrees();
+}
 
 const timers = () => processSingleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());
 
@@ -62,13 +69,12 @@ export function checkRules({ ignore, substitute }: ComparisonRules): void {
 
 export async function startComparison(
   cluster: ClusterSettings,
-  { left, right, ...rules }: ComparisonRequest,
+  request: ComparisonRequest,
 ): Promise<ComparisonView> {
-  checkRules(rules);
+  checkRules(request);
   if (comparisons.running().length >= runningMax)
     throw new ApiError('TOO_MANY', `${runningMax} comparisons are running; wait for one, or stop it.`);
-  const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
-  const run = new Comparison(cluster, one, other, rules, newPairs());
+  const run = await openComparison(cluster, request);
   return keepAlive(comparisons.start(run, () => run.compare())).view;
 }
 
@@ -94,9 +100,9 @@ export function changeRules(cluster: ClusterSettings, id: string, rules: Compari
   return run.view;
 }
 
-export function readyComparison(cluster: ClusterSettings, id: string): Comparison {
+export function readyComparison(cluster: ClusterSettings, id: string, mayBePartial = false): Comparison {
   const run = find(cluster, id);
-  if (run.isReady) return run;
+  if (run.isReady || (mayBePartial && run.hasPartialResult)) return run;
   throw new ApiError('BAD_REQUEST', 'The comparison has no result yet.');
 }
 

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import type {
+  ComparisonRules,
   DifferenceResponse,
   DifferenceRow,
   DifferencesQuery,
@@ -10,12 +11,12 @@ import { ApiError } from '@/lib/api/errors';
 import { valueBytesEager } from '@/lib/api/znodes';
 import { hasValues } from '@/lib/data/compare/contents';
 import { previewOfFields, previewOfValues } from '@/lib/data/compare/preview';
+import type { StoredNode } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { imageOf } from '@/lib/services/core/journal/image';
 import { parseEach, parseOne } from '@/lib/services/core/parser-pool/parse';
-import type { Comparison } from './comparison';
 import { readyComparison } from './comparisons';
-import type { StagedNode } from './pairs';
+import type { FoundList } from './found-list';
 
 /** The differences of a comparison: as a list, and one in full with the rules that would make its values equal. */
 
@@ -23,11 +24,11 @@ import type { StagedNode } from './pairs';
 const previewedBytesMax = 16_384;
 
 /** Returns the values that a row's preview shows, or null if it has none. */
-function previewedValues({ pairs }: Comparison, row: DifferenceRow) {
+function previewedValues(found: FoundList, row: DifferenceRow) {
   if (row.is === 'unread' || (row.is === 'different' && !row.in.includes('value'))) return null;
-  const { left, right } = pairs.pair(row.path);
-  const isWithheld = (node: StagedNode | null): boolean =>
-    node !== null && (node.isUnknown || pairs.dataLength(node.dataId) > previewedBytesMax);
+  const { left, right } = found.pair(row);
+  const isWithheld = (node: StoredNode | null): boolean =>
+    node !== null && (node.isUnknown || node.dataLength > previewedBytesMax);
   if (isWithheld(left) || isWithheld(right)) return null;
   return {
     left: row.is === 'right' ? undefined : left?.content().data,
@@ -35,9 +36,13 @@ function previewedValues({ pairs }: Comparison, row: DifferenceRow) {
   };
 }
 
-async function withPreviews(run: Comparison, rows: readonly DifferenceRow[]): Promise<DifferenceRow[]> {
-  const loaded = rows.map((row) => ({ row, values: previewedValues(run, row) }));
-  const parsed = parseEach('fieldDifferences', run.view.rules, loaded, ({ row: { path }, values }) =>
+async function withPreviews(
+  found: FoundList,
+  rules: ComparisonRules,
+  rows: readonly DifferenceRow[],
+): Promise<DifferenceRow[]> {
+  const loaded = rows.map((row) => ({ row, values: previewedValues(found, row) }));
+  const parsed = parseEach('fieldDifferences', rules, loaded, ({ row: { path }, values }) =>
     values?.left && values.right ? { path, left: values.left, right: values.right } : null,
   );
   const result: DifferenceRow[] = [];
@@ -54,16 +59,17 @@ export async function listDifferences(
   id: string,
   query: DifferencesQuery,
 ): Promise<DifferencesResponse> {
-  const run = readyComparison(cluster, id);
-  const found = run.pairs.found({ ...query, limit: query.limit + 1 });
-  const rows = found.slice(0, query.limit);
+  const { pairs, view } = readyComparison(cluster, id, query.partial === '1');
+  const { found } = pairs;
+  const page = await found.page({ ...query, limit: query.limit + 1 });
+  const rows = page.slice(0, query.limit);
   return {
-    differences: query.preview === '1' ? await withPreviews(run, rows) : rows,
-    more: found.length > query.limit,
+    differences: query.preview === '1' ? await withPreviews(found, view.rules, rows) : rows,
+    more: page.length > query.limit,
   };
 }
 
-function imageFor(node: StagedNode | null): NodeImage | null {
+function imageFor(node: StoredNode | null): NodeImage | null {
   if (node === null) return null;
   const { data, acl } = node.content();
   const image = imageOf({ stat: null, data: node.isUnknown ? 'noAuth' : data, acl });
@@ -76,11 +82,11 @@ export async function readDifference(
   id: string,
   path: string,
 ): Promise<DifferenceResponse> {
-  const run = readyComparison(cluster, id);
-  const difference = run.pairs.foundAt(path);
+  const run = readyComparison(cluster, id, true);
+  const difference = run.pairs.found.find(path);
   if (difference === null)
     throw new ApiError('NO_NODE', `${path} is not in the lists of this comparison.`, { path });
-  const { left, right } = run.pairs.pair(path);
+  const { left, right } = run.pairs.found.pair(difference);
   const [one, other] = [left?.content(), right?.content()];
   const images = { left: imageFor(left), right: imageFor(right) };
   const fields =

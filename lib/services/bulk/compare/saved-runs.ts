@@ -12,10 +12,8 @@ import {
   savedComparisons,
   type StoredComparison,
 } from '@/lib/services/core/databases/comparison-store';
-import { Comparison } from './comparison';
-import { comparisonFolder, newPairs } from './comparisons';
+import { comparisonFolder, openComparison } from './comparisons';
 import { actorOf, dueAt, findSaved, listSaved } from './saved';
-import { openSide } from './sides';
 
 /** Runs saved comparisons when they are due or requested, one at a time. */
 
@@ -34,8 +32,7 @@ async function runOf({ cluster, saved }: QueuedComparison, cancelled: () => bool
     if (!isAccountValid(actor))
       throw new Error(`The account of ${actor.name ?? 'the author'} was removed, or has expired.`);
     const run = await asActor(actor, async () => {
-      const [one, other] = [await openSide(cluster, left), await openSide(cluster, right)];
-      const comparison = new Comparison(cluster, one, other, { ignore, substitute, all }, newPairs());
+      const comparison = await openComparison(cluster, { left, right, ignore, substitute, all });
       const timer = setInterval(() => cancelled() && comparison.stop(), 500).unref();
       await comparison
         .execute(() => comparison.compare())

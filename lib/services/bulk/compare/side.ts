@@ -1,13 +1,9 @@
 import 'server-only';
-import { ApiError } from '@/lib/api/errors';
-import {
-  comparedBytesMax,
-  comparedNodesMax,
-  type ComparedSide,
-  type ComparisonView,
-} from '@/lib/api/comparisons';
+import type { ComparedSide, ComparisonView } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { ComparisonStore, SideName, SideNode } from './pairs';
+import type { SideNode, SortedChunk } from '@/lib/data/compare/store/records';
+import type { SortedSide } from '@/lib/data/compare/store/sorted-side';
+import type { TreeSource } from '@/lib/data/subtree/source';
 
 /** One side of a comparison, which is validated before anything is read. */
 
@@ -24,32 +20,30 @@ export interface Side {
   readonly readWith?: (other: Side, into: SideWriter, otherInto: SideWriter) => Promise<void>;
 }
 
-/** Receives the znodes of one side, and enforces the size limits. */
+/** Receives the znodes of one side, and counts them. */
 export class SideWriter {
   constructor(
-    private readonly pairs: ComparisonStore,
-    readonly name: SideName,
+    private readonly side: SortedSide,
     private readonly state: SideState,
+    /** The tree to read, or null for a file. */
+    readonly tree: TreeSource | null,
     readonly cancelled: () => boolean,
   ) {}
 
-  add(nodes: readonly SideNode[]): void {
-    const { pairs, name, state } = this;
-    pairs.add(name, nodes);
-    state.read += nodes.length;
-    if (state.read > comparedNodesMax) throw tooLarge(name, `${comparedNodesMax} znodes`);
-    if (pairs.bytesOf(name) > comparedBytesMax) throw tooLarge(name, `${comparedBytesMax} bytes of values`);
+  add(nodes: readonly SideNode[]): Promise<void> {
+    this.state.read += nodes.length;
+    return this.side.add(nodes);
+  }
+
+  addChunk(chunk: SortedChunk): Promise<void> {
+    this.state.read += chunk.count;
+    return this.side.addChunk(chunk);
   }
 
   /** Replaces a znode that was read, or removes it. */
-  replace(path: string, node: SideNode | null): void {
-    if (node === null) this.pairs.remove(this.name, path);
-    else this.pairs.add(this.name, [node]);
+  replace(path: string, node: SideNode | null): Promise<void> {
+    return node === null ? this.side.remove(path) : this.side.add([node]);
   }
-}
-
-export function tooLarge(name: SideName, limit: string): ApiError {
-  return new ApiError('TOO_MANY', `The ${name} side has more than ${limit}. Compare a smaller part of it.`);
 }
 
 export const newSideState = (side: ComparedSide): SideState => ({
@@ -59,6 +53,8 @@ export const newSideState = (side: ComparedSide): SideState => ({
   changed: 0,
   hasAcls: true,
   file: null,
+  source: null,
+  zxid: null,
 });
 
 /** Converts a path relative to the root of a side to the cluster's path. */

@@ -2,9 +2,10 @@ import 'server-only';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
+import { hideValue, pathsIn } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { requirePermission } from '@/lib/services/core/access/decide';
-import type { ValueGate } from '@/lib/services/core/redaction/gate';
+import { notHidden, type ValueGate } from '@/lib/services/core/redaction/gate';
 import { findFile, accessibleFiles, readFolder } from '../backups/files';
 import { findSchedule } from '../backups/schedules';
 import { backupGate } from '../backups/secrets';
@@ -14,7 +15,21 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { uploadedFile } from '../transfer/uploads';
 import { newSideState, absolutePathOf, type SideWriter, type Side, type SideState } from './side';
-import { openTree } from './tree-side';
+import { openTreeSide } from './tree-side';
+
+const checkedAtOnce = 1_000;
+
+/** `root` is the cluster's path of the chunk's root. */
+async function hideMasked(chunk: Buffer, root: string, gate: ValueGate): Promise<void> {
+  const slice = new TimeSlice();
+  let count = 0;
+  for (const { path, at } of pathsIn(chunk)) {
+    const hides = gate.hides(absolutePathOf(root, path));
+    if (hides !== notHidden && (await hides)) hideValue(chunk, at);
+    count += 1;
+    if (count % checkedAtOnce === 0) await slice.yieldIfDue();
+  }
+}
 
 /** Reads a backup or an upload. `gate` is null for an upload, whose values the caller already has. */
 async function readFileSide(
@@ -23,30 +38,14 @@ async function readFileSide(
   into: SideWriter,
   gate: ValueGate | null,
 ): Promise<void> {
-  const slice = new TimeSlice();
   try {
-    for await (const { head, contents, unread } of parseFile('comparedParts', { file, name, path })) {
+    for await (const { head, chunk } of parseFile('comparedParts', { file, name, path })) {
       state.hasAcls = head.hasAcls;
       state.file = { name, root: head.root };
-      const top = absolutePathOf(head.root ?? '/', path);
-      await slice.yieldIfDue();
       if (into.cancelled()) return;
-      const shown = [];
-      for (const one of contents) {
-        const isHidden = gate !== null && (await gate.hides(absolutePathOf(top, one.path)));
-        shown.push(isHidden ? { ...one, data: null, isUnknown: true as const } : one);
-      }
-      into.add(shown);
-      into.add(
-        unread.map((at) => ({
-          path: at,
-          data: null,
-          acl: null,
-          kind: null,
-          isUnknown: true as const,
-          isClosed: true,
-        })),
-      );
+      if (chunk === null) continue;
+      if (gate !== null) await hideMasked(chunk.bytes, absolutePathOf(head.root ?? '/', path), gate);
+      await into.addChunk(chunk);
     }
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
@@ -99,6 +98,6 @@ function openUpload(cluster: ClusterSettings, side: ComparedSide & { kind: 'uplo
 
 /** `cluster` is the one in which the comparison was requested, and which holds its uploads. */
 export async function openSide(cluster: ClusterSettings, side: ComparedSide): Promise<Side> {
-  if (side.kind === 'tree') return openTree(side);
+  if (side.kind === 'tree') return openTreeSide(side);
   return side.kind === 'backup' ? openBackup(side) : openUpload(cluster, side);
 }

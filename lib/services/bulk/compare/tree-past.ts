@@ -1,10 +1,11 @@
 import 'server-only';
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
-import { comparedNodesMax } from '@/lib/api/comparisons';
+import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
+import type { SideNode } from '@/lib/data/compare/store/records';
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -16,10 +17,12 @@ import { imageOf } from '@/lib/services/core/journal/image';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
 import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/time-range';
-import type { SideNode } from './pairs';
-import { absolutePathOf, relativePathOf, tooLarge, type SideWriter, type SideState } from './side';
+import { absolutePathOf, relativePathOf, type SideWriter, type SideState } from './side';
 
 /** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
+
+/** The changed znodes are tracked in memory. */
+const changedNodesMax = 4_000_000;
 
 export interface PastSide {
   readonly into: SideWriter;
@@ -34,6 +37,10 @@ export interface PastTree {
   readonly sees: (path: string) => boolean;
   /** The zxid of a transaction from before the tree was read. */
   readonly settledZxid: bigint;
+  /** The tree is exactly as it was at `settledZxid`. */
+  readonly isCopy: boolean;
+  /** Reads one znode of that tree, with its value. */
+  readonly read: (path: string) => Promise<SideNode | null>;
 }
 
 const unknownNode = (path: string): SideNode => ({
@@ -72,7 +79,7 @@ async function nodeOf(
     kind: stat.ephemeralOwner === 0n ? null : nodeKindOf(stat.ephemeralOwner).kind,
     ...(isHidden && { isUnknown: true as const }),
     ...(client.isSystem(path) && { isSystem: true }),
-    stamp: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
+    versions: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
   };
 }
 
@@ -111,7 +118,11 @@ async function readRewinds(tree: PastTree, sides: readonly PastSide[], coverage:
     for (const rewind of past) {
       rewind.isDamaged ||= batch.isDamaged;
       for (const change of seen) rewind.takeAway(change);
-      if (rewind.size > 2 * comparedNodesMax) throw tooLarge(into.name, `${comparedNodesMax} znodes`);
+      if (rewind.size > changedNodesMax)
+        throw new ApiError(
+          'TOO_MANY',
+          `More than ${changedNodesMax} znodes below ${path} changed since that time. Compare a smaller subtree, or a later time.`,
+        );
     }
   }
   return rewinds;
@@ -125,7 +136,8 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
   const { cluster, path: root } = tree;
   const since = Math.min(...sides.map(({ at }) => at ?? Infinity));
   await requireRecorderInSync(cluster, since, { below: root });
-  const coverage = Coverage.of(recordedHistoryOf(cluster));
+  const history = recordedHistoryOf(cluster);
+  const coverage = Coverage.of(history);
   const rewinds = await readRewinds(tree, sides, coverage);
   for (const { at } of sides) if (at !== null) await requirePointInTime(cluster, at);
   const gate = new ValueGate(cluster);
@@ -145,10 +157,18 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
       const other = rewinds[1 - index]?.at(full);
       for (const reason of past?.reasons ?? []) doubts.add(reason);
       if (past?.level === 'unknown' || (past !== undefined && !isValueKnown(past)))
-        into.replace(place, unknownNode(place));
-      else if (past?.state) into.replace(place, await nodeFromTrail(tree, path, past.state, 'before', gate));
-      else if (other?.level !== 'unknown' && other?.state)
-        into.replace(place, await nodeFromTrail(tree, path, other.state, 'after', gate));
+        await into.replace(place, unknownNode(place));
+      else if (past?.state)
+        await into.replace(place, await nodeFromTrail(tree, path, past.state, 'before', gate));
+      else if (other?.level !== 'unknown' && other?.state) {
+        // The present of a copy excludes the changes that were recorded after it.
+        const isLater =
+          at === null && tree.isCopy && (history.get(other.state.newest)?.zxid ?? 0n) > tree.settledZxid;
+        await into.replace(
+          place,
+          await (isLater ? tree.read(path) : nodeFromTrail(tree, path, other.state, 'after', gate)),
+        );
+      }
     }
     if (at !== null) state.certainty = certaintyOf(doubts);
   }

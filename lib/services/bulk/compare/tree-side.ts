@@ -1,10 +1,11 @@
 import 'server-only';
-import { comparedNodesMax, type ComparedSide } from '@/lib/api/comparisons';
+import type { ComparedSide } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { formatZxid } from '@/lib/protocol/zxid';
+import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { visibleRoots } from '@/lib/access/visibility';
-import { walkTree, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
+import type { SideNode } from '@/lib/data/compare/store/records';
+import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { requireVisible } from '@/lib/services/core/access/visibility';
 import { requirePast, syncFor } from '@/lib/services/history/recorder/time-range';
@@ -12,16 +13,14 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { treeReader } from '@/lib/services/core/clusters/walk';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { countOf } from '@/lib/services/tree/edit/count';
-import type { SideNode } from './pairs';
 import {
   newSideState,
   absolutePathOf,
   relativePathOf,
-  tooLarge,
   type SideWriter,
   type Side,
   type SideState,
@@ -47,13 +46,14 @@ function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: 
     acl,
     kind: kindOf(node),
     // Null data is a known value, unless the znode could not be read.
-    ...(!readable && data === null && { isUnknown: true as const }),
+    isUnknown: !readable && data === null ? true : undefined,
     // A masked value does not hide the children.
-    ...(!readable && !isMasked && { isClosed: (stat?.numChildren ?? 1) > 0 }),
-    ...(isSystem && { isSystem }),
-    ...(stat !== null && {
-      stamp: { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
-    }),
+    isClosed: !readable && !isMasked && (stat?.numChildren ?? 1) > 0,
+    isSystem,
+    versions:
+      stat === null
+        ? undefined
+        : { czxid: formatZxid(stat.czxid), version: stat.version, aversion: stat.aversion },
   };
 }
 
@@ -64,48 +64,60 @@ async function rootsAt(cluster: ClusterSettings, path: string): Promise<VisibleS
   return { paths: [path], roots: visibleRoots(sight, path), sight };
 }
 
-async function walkSide(
+/** Yields the znodes of a side, and how many of them changed since the walk began. */
+async function* walkSide(
   { cluster, path, seen }: TreeRoot,
   into: SideWriter,
-  wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
-  visit: (nodes: readonly SideNode[], changed: number) => void,
-): Promise<void> {
+  wants: Pick<TreeWalkOptions, 'acl' | 'data' | 'depth'>,
+  roots = seen.roots,
+): AsyncGenerator<{ readonly nodes: readonly SideNode[]; readonly changed: number }> {
+  const tree = into.tree!;
   const client = clusterSession(cluster).use();
-  const began = client.lastZxid;
+  const began = tree.origin.source === 'members' ? client.lastZxid : null;
   const slice = new TimeSlice();
   const gate = new ValueGate(cluster);
-  let read = 0;
-  const expect = (_: string, children: number): void => {
-    if (read + children > comparedNodesMax) throw tooLarge(into.name, `${comparedNodesMax} znodes`);
-  };
-  for await (const nodes of walkTree(treeReader(cluster, into.cancelled), seen.roots, {
-    ...wants,
-    expect,
-    sight: seen.sight,
-    isMasked: gate.hides,
-  })) {
+  for await (const batch of tree.walk(roots, { ...wants, sight: seen.sight, isMasked: gate.hides })) {
     await slice.yieldIfDue();
     if (into.cancelled()) return;
-    read += nodes.length;
-    const later = nodes.filter(
-      ({ stat }) => stat !== null && stat.mzxid > began && stat.ephemeralOwner === 0n,
-    );
-    const shown: SideNode[] = [];
-    for (const node of nodes) {
+    const nodes: SideNode[] = [];
+    let changed = 0;
+    for (const node of batch) {
+      const { stat } = node;
+      if (began !== null && stat !== null && stat.mzxid > began && stat.ephemeralOwner === 0n) changed += 1;
       const isMasked = !node.readable && (await gate.hides(node.path));
-      shown.push(sideNode(node, path, client.isSystem(node.path), isMasked));
+      nodes.push(sideNode(node, path, client.isSystem(node.path), isMasked));
     }
-    visit(shown, later.length);
+    yield { nodes, changed };
   }
 }
 
-async function pastTree(
-  { cluster, path, seen }: TreeRoot,
-  times: readonly (number | null)[],
-): Promise<PastTree> {
-  for (const at of times) if (at !== null) await syncFor(cluster, at);
-  const settledZxid = clusterSession(cluster).use().lastZxid;
-  return { cluster, path, sees: (one) => seen.sight.sees(one), settledZxid };
+function pastTree(root: TreeRoot, into: SideWriter): PastTree {
+  const { cluster, path, seen } = root;
+  const { zxid } = into.tree!.origin;
+  const copyZxid = zxid === null ? null : parseZxid(zxid);
+  return {
+    cluster,
+    path,
+    sees: (one) => seen.sight.sees(one),
+    settledZxid: copyZxid ?? clusterSession(cluster).use().lastZxid,
+    isCopy: copyZxid !== null,
+    async read(one) {
+      for await (const { nodes } of walkSide(root, into, { acl: true, data: true, depth: 0 }, [one]))
+        return nodes[0] ?? null;
+      return null;
+    },
+  };
+}
+
+/** Returns the size of a side, for the progress bar. */
+async function expectedOf({ cluster, seen }: TreeRoot, into: SideWriter): Promise<number | null> {
+  const tree = into.tree!;
+  if (tree.count === undefined) return countOf(cluster, seen.roots);
+  // The count would include hidden znodes.
+  if (!seen.roots.every((root) => seen.sight.seesBelow(root))) return null;
+  let count = 0;
+  for (const root of seen.roots) count += await tree.count(root);
+  return count;
 }
 
 async function readTree(
@@ -114,23 +126,27 @@ async function readTree(
   at: number | null,
   into: SideWriter,
 ): Promise<void> {
-  state.expected = await countOf(root.cluster, root.seen.roots);
-  const tree = await pastTree(root, [at]);
+  state.expected = await expectedOf(root, into);
+  const tree = pastTree(root, into);
   const known = recordedOnly(tree, at);
-  await walkSide(root, into, { acl: true, data: true }, (nodes, changed) => {
-    into.add(known(nodes));
+  for await (const { nodes, changed } of walkSide(root, into, { acl: true, data: true })) {
+    await into.add(known(nodes));
     state.changed += at === null ? changed : 0;
-  });
+  }
   if (at === null || into.cancelled()) return;
   await rewindSides(tree, [{ into, state, at }]);
 }
 
-export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<Side> {
+export async function openTreeSide(side: ComparedSide & { kind: 'tree' }): Promise<Side> {
   const cluster = findCluster(side.cluster);
   const { path } = side;
   const at = side.at ?? null;
   const seen = at === null ? await visibleSubtrees(cluster, [path]) : await rootsAt(cluster, path);
-  if (at !== null) await requirePast(cluster, path, at);
+  if (at !== null) {
+    await requirePast(cluster, path, at);
+    // The tree is opened afterwards, so it has all changes before that time.
+    await withApiErrors(clusterSession(cluster), path, () => syncFor(cluster, at));
+  }
   const state = newSideState(side);
   const root = { cluster, path, seen };
   const sees = (one: string): boolean => seen.sight.sees(one);
@@ -141,15 +157,15 @@ export async function openTree(side: ComparedSide & { kind: 'tree' }): Promise<S
     read: (into) => asPurpose(cluster.id, 'search', () => readTree(root, state, at, into)),
     readWith: (other, into, otherInto) =>
       asPurpose(cluster.id, 'search', async () => {
-        state.expected = other.state.expected = await countOf(cluster, seen.roots);
+        state.expected = other.state.expected = await expectedOf(root, into);
         const { side: asked } = other.state;
         const otherAt = asked.kind === 'tree' ? (asked.at ?? null) : null;
-        const tree = await pastTree(root, [at, otherAt]);
+        const tree = pastTree(root, into);
         const [known, otherKnown] = [recordedOnly(tree, at), recordedOnly(tree, otherAt)];
-        await walkSide(root, into, {}, (nodes) => {
-          into.add(known(nodes));
-          otherInto.add(otherKnown(nodes));
-        });
+        for await (const { nodes } of walkSide(root, into, {})) {
+          await into.add(known(nodes));
+          await otherInto.add(otherKnown(nodes));
+        }
         if (into.cancelled()) return;
         await rewindSides(tree, [
           { into, state, at },

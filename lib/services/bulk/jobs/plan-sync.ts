@@ -9,6 +9,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
+import type { FoundList } from '../compare/found-list';
 import { absolutePathOf } from '../compare/side';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
@@ -77,9 +78,9 @@ export function requireTarget(cluster: ClusterSettings, { comparison, path }: Sy
   );
 }
 
-function sidesAt(run: Comparison, row: DifferenceRow) {
-  const { left, right } = run.pairs.pair(row.path);
-  const versions = right?.stamp;
+function sidesAt(found: FoundList, row: DifferenceRow) {
+  const { left, right } = found.pair(row);
+  const versions = right?.versions;
   const current = right === null || !versions ? null : { ...right.content(), versions };
   return { left: row.is === 'right' ? null : (left?.content() ?? null), right: current, parts: row.in };
 }
@@ -87,12 +88,12 @@ function sidesAt(run: Comparison, row: DifferenceRow) {
 const noRules = compareRules([], []);
 
 /** Plans the sync of each row. Values are only parsed if there are rules. */
-async function* planRows(run: Comparison, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
+async function* planRows(found: FoundList, rules: ComparisonRules, rows: readonly DifferenceRow[]) {
   const hasRules = rules.ignore.length + rules.substitute.length > 0;
   for await (const [row, outcome] of parseEach('sync', rules, rows, (one) =>
-    hasRules ? sidesAt(run, one) : null,
+    hasRules ? sidesAt(found, one) : null,
   )) {
-    const sides = outcome === null ? sidesAt(run, row) : null;
+    const sides = outcome === null ? sidesAt(found, row) : null;
     if (sides !== null) yield { row, brought: planZnodeSync(sides.left, sides.right, sides.parts, noRules) };
     else yield { row, brought: outcome !== null && 'value' in outcome ? outcome.value : null };
   }
@@ -109,10 +110,10 @@ function withNotes(item: NewItem, { substitutions = [], copiesIgnored = false }:
 }
 
 /** Yields the rows of a list page by page. Deletions are in reverse order, so that children come first. */
-function* rowsOf(run: Comparison, is: ComparisonList): Generator<DifferenceRow[]> {
+async function* rowsOf(found: FoundList, is: ComparisonList): AsyncGenerator<DifferenceRow[]> {
   const isBackwards = is === 'right';
   for (let after = isBackwards ? Number.MAX_SAFE_INTEGER : 0; ;) {
-    const rows = run.pairs.found({ is, after, limit: pageItems }, isBackwards);
+    const rows = await found.page({ is, after, limit: pageItems }, isBackwards);
     yield rows;
     if (rows.length < pageItems) return;
     after = rows.at(-1)!.seq;
@@ -129,15 +130,16 @@ export async function planSync(
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
   const wanted = new SelectedDifferences(request);
   const { rules } = run.view;
+  const { found } = run.pairs;
   const target = await targetOf(cluster, plan);
   const slice = new TimeSlice();
   for (const is of ['left', 'different', 'right'] as const)
-    for (const rows of rowsOf(run, is)) {
+    for await (const rows of rowsOf(found, is)) {
       await slice.yieldIfDue();
       if (plan.cancelled()) return;
       let page = { items: [] as NewItem[], substitutions: 0, bytes: 0 };
       for await (const { row, brought } of planRows(
-        run,
+        found,
         rules,
         rows.filter((one) => wanted.has(one)),
       )) {

@@ -1,10 +1,9 @@
 import 'server-only';
 import { csvLine, csvMark } from '@/lib/base/csv';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { cellsOf } from '@/lib/data/imports/csv-values';
-import type { ExportRun } from './exports';
+import type { ExportContent } from './exports';
 
 /**
  * Exports subtrees as CSV, which `formats/csv.ts` reads back. The `note` column has `part 1`, `part 2`, … for a value
@@ -38,9 +37,12 @@ export function csvRows({ path, stat, data, readable }: Row): string {
 }
 
 /** Emits the file in parts, with backpressure. */
-export async function exportCsv(run: ExportRun, emit: (text: string) => Promise<void>): Promise<void> {
-  await emit(csvHead(commonAncestorOf(run.roots)));
-  for await (const found of run.nodes({ data: true })) {
+export async function exportCsv(
+  content: ExportContent,
+  emit: (text: string) => Promise<void>,
+): Promise<void> {
+  await emit(csvHead(content.root));
+  for await (const found of content.nodes({ data: true })) {
     if (found.length > 0) await emit(found.map(csvRows).join(''));
   }
   await emit(csvEnd);

@@ -4,9 +4,9 @@ import { ApiError } from '@/lib/api/errors';
 import { ownValueName } from '@/lib/base/file-trees';
 import { pathBelow } from '@/lib/data/backup/write';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
-import type { ExportRun } from './exports';
+import type { ExportContent } from './exports';
 
 /**
  * Exports subtrees as a zip, such as a Solr configuration set. A znode with children becomes a folder, with its own
@@ -35,8 +35,11 @@ function addTo(zip: Zip, name: string, { stat, data }: WalkedZnode): number {
   return isFolder ? 2 : 1;
 }
 
-export async function exportFiles(run: ExportRun, emit: (part: Uint8Array) => Promise<void>): Promise<void> {
-  const root = commonAncestorOf(run.roots);
+export async function exportFiles(
+  content: ExportContent,
+  emit: (part: Uint8Array) => Promise<void>,
+): Promise<void> {
+  const { root } = content;
   let parts: Uint8Array[] = [];
   let bytes = 0;
   const send = async (): Promise<void> => {
@@ -54,13 +57,15 @@ export async function exportFiles(run: ExportRun, emit: (part: Uint8Array) => Pr
     parts.push(part);
   });
   let files = 0;
-  for await (const found of run.nodes({ data: true })) {
+  const slice = new TimeSlice();
+  for await (const found of content.nodes({ data: true })) {
     for (const node of found) {
       if (!node.readable || isEphemeral(node.stat?.ephemeralOwner ?? 0n)) continue;
       files += addTo(zip, pathBelow(node.path, root).slice(1), node);
       if (files > filesMax)
         throw new ApiError('TOO_MANY', `A zip holds at most ${filesMax} files. Export a backup instead.`);
       await send();
+      await slice.yieldIfDue();
     }
   }
   zip.end();

@@ -2,20 +2,42 @@ import 'server-only';
 import type { PartError } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { ExportView } from '@/lib/api/transfer';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
-import { walkTree, type WalkedZnode, type TreeWalkOptions } from '@/lib/data/subtree/walk';
+import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import type { WalkedZnode, TreeWalkOptions } from '@/lib/data/subtree/walk';
 import type { VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
-import { treeReader } from '@/lib/services/core/clusters/walk';
+import { withApiErrors } from '@/lib/services/core/clusters/failures';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
+import { openTree } from '@/lib/services/core/trees/source';
+import { withSpool, type Emit } from './spool';
 
 /** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
 
 const stopped: PartError = { code: 'STOPPED', message: 'It was stopped in the console.' };
 const disconnected: PartError = { code: 'LEFT', message: 'The browser ended the download.' };
+
+/** How long an announced export keeps its tree. A later download gets a newer one. */
+const announcedMs = 60_000;
+/** The formats convert a batch in one step, which must not block the event loop. */
+const batchNodes = 1_000;
+
+/** The content of one download. */
+export interface ExportContent {
+  readonly cluster: string;
+  /** The common ancestor of the exported subtrees. */
+  readonly root: string;
+  readonly zxid: string | null;
+  /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
+  readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
+  readonly describeFailure: (error: unknown) => string;
+}
 
 export class ExportRun extends Run {
   protected readonly failed = { event: 'exportFailed', message: 'an export failed' };
@@ -23,6 +45,9 @@ export class ExportRun extends Run {
   private isFetched = false;
   private progress = { nodes: 0, unread: 0, bytes: 0 };
   private isAborted = (): boolean => false;
+  private origin: TreeOrigin = { source: 'members', zxid: null };
+  /** The tree that waits for the download. */
+  private announced: { readonly tree: TreeSource; readonly cancelExpiry: () => void } | null = null;
 
   constructor(
     cluster: ClusterSettings,
@@ -36,9 +61,9 @@ export class ExportRun extends Run {
   }
 
   get view(): ExportView {
-    const { id, path, startedAt: at, progress, error } = this;
+    const { id, path, startedAt: at, progress, error, origin } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
-    return { id, path, at, state, ...progress, error };
+    return { id, path, at, state, ...progress, error, source: origin.source, zxid: origin.zxid };
   }
 
   override get isRunning(): boolean {
@@ -48,38 +73,94 @@ export class ExportRun extends Run {
   /** The state changes at once, although the file only ends after the current batch. */
   override stop(): void {
     if (this.state === 'running') this.end('stopped', stopped);
+    this.dropped();
+  }
+
+  override dropped(): void {
+    this.takeAnnounced()?.close();
+  }
+
+  /** Opens the tree, so that the first view has its source. */
+  async announce(): Promise<this> {
+    const tree = await withApiErrors(clusterSession(this.cluster), this.path, () => this.open());
+    this.announced = { tree, cancelExpiry: clock.after(announcedMs, () => this.dropped()) };
+    return this;
   }
 
   /** Tracks the writing of the file. A browser may download it again, unless it was stopped in the console. */
-  async write(isAborted: () => boolean, work: () => Promise<void>): Promise<void> {
+  async write(
+    emit: Emit,
+    isAborted: () => boolean,
+    format: (content: ExportContent, emit: Emit) => Promise<void>,
+  ): Promise<void> {
     if (this.error === stopped) throw new ApiError('BAD_REQUEST', stopped.message);
     this.isFetched = true;
     this.isAborted = isAborted;
     this.progress = { nodes: 0, unread: 0, bytes: 0 };
-    await this.execute(work);
+    await this.execute(async () => {
+      const tree = this.takeAnnounced() ?? (await this.open());
+      const content: ExportContent = {
+        cluster: this.cluster.id,
+        root: this.path,
+        zxid: tree.origin.zxid,
+        nodes: (wants) => this.nodes(tree, wants),
+        describeFailure: (error) => this.failureOf(error).message,
+      };
+      try {
+        if (tree.origin.source === 'members') await format(content, emit);
+        else await withSpool(emit, this.requireWanted, (spooled) => format(content, spooled));
+      } finally {
+        tree.close();
+      }
+    });
   }
 
-  /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
-  async *nodes(wants: Pick<TreeWalkOptions, 'acl' | 'data'>): AsyncGenerator<readonly WalkedZnode[]> {
-    const isUnwanted = (): boolean => !this.isRunning || this.isAborted();
+  private readonly isUnwanted = (): boolean => this.state !== 'running' || this.isAborted();
+
+  private readonly requireWanted = (): void => {
+    if (this.isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? disconnected).message);
+  };
+
+  private async open(): Promise<TreeSource> {
+    const tree = await openTree(this.cluster, this.isUnwanted);
+    this.origin = tree.origin;
+    return tree;
+  }
+
+  private takeAnnounced(): TreeSource | undefined {
+    const { announced } = this;
+    this.announced = null;
+    announced?.cancelExpiry();
+    return announced?.tree;
+  }
+
+  private async *nodes(
+    tree: TreeSource,
+    wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
+  ): AsyncGenerator<readonly WalkedZnode[]> {
+    const { progress } = this;
     const revealed = new Revealed();
     // A system's tree is useless without its credentials.
     const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
+    const options = { ...wants, withoutSystem: true, sight: this.seen.sight, isMasked: gate.hides };
+    const slice = new TimeSlice();
     try {
-      for await (const nodes of walkTree(treeReader(this.cluster, isUnwanted), this.roots, {
-        ...wants,
-        withoutSystem: true,
-        sight: this.seen.sight,
-        isMasked: gate.hides,
-      })) {
-        if (isUnwanted()) throw new ApiError('BAD_REQUEST', (this.error ?? disconnected).message);
-        for (const { readable, data } of nodes) {
-          this.progress[readable ? 'nodes' : 'unread'] += 1;
-          this.progress.bytes += data?.byteLength ?? 0;
+      for await (const batch of tree.walk(this.roots, options))
+        for (let at = 0; at < batch.length; at += batchNodes) {
+          await slice.yieldIfDue();
+          this.requireWanted();
+          const nodes = batch.slice(at, at + batchNodes);
+          for (const { readable, data } of nodes) {
+            if (readable) progress.nodes += 1;
+            else progress.unread += 1;
+            progress.bytes += data?.byteLength ?? 0;
+          }
+          yield nodes;
         }
-        yield nodes;
-      }
+      // A walk that was cancelled may end without an error.
+      this.requireWanted();
     } finally {
+      tree.close();
       revealed.note();
     }
   }
@@ -94,18 +175,18 @@ export class ExportRun extends Run {
 const runs = new Runner<ExportRun>('exports', 200, 'This export no longer exists.');
 
 /** Registers an export that waits for its download to start. */
-export function announceExport(cluster: ClusterSettings, seen: VisibleSubtrees): ExportRun {
-  return runs.keep(new ExportRun(cluster, seen));
+export async function announceExport(cluster: ClusterSettings, seen: VisibleSubtrees): Promise<ExportRun> {
+  return runs.keep(await new ExportRun(cluster, seen).announce());
 }
 
 export const findExport = (cluster: ClusterSettings, id: string): ExportRun => runs.find(cluster, id);
 
 /** Returns the export that was announced for this file, or a new one: a browser may request the URL much later. */
-export function exportFor(
+export async function exportFor(
   cluster: ClusterSettings,
   seen: VisibleSubtrees,
   id: string | undefined,
-): ExportRun {
+): Promise<ExportRun> {
   const announced = id === undefined ? undefined : runs.get(cluster, id);
   const isSame = announced?.roots.join('\n') === seen.roots.join('\n');
   return announced !== undefined && isSame ? announced : announceExport(cluster, seen);

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { BackupNode } from '@/lib/data/backup/format';
+import { backupNode, type BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
 import { backupText, type BackupSource } from '@/lib/data/backup/write';
 import { openAcl } from '@/lib/protocol/data';
@@ -113,6 +113,74 @@ describe('a backup', () => {
       isUnreadKnown: true,
     });
     expect((await read(file({ end: true, nodes: 1, unreadable: 5 }))).isUnreadKnown).toBe(false);
+  });
+
+  test('names its zxid only if it is consistent, and keeps its version', async () => {
+    expect((await read(await written([node('/kafka')], { zxid: '0x1a' }))).head).toMatchObject({
+      version: 2,
+      zxid: '0x1a',
+    });
+    expect(await written([node('/kafka')], { zxid: null })).not.toContain('zxid');
+  });
+
+  test('has exactly the znodes that its schema accepts', async () => {
+    const entry = { scheme: 'world', id: 'anyone', permissions: ['READ'] };
+    const ordinary = { path: '/a', data: 'aGk=', acl: [entry], version: 1, cversion: 2, mtime: 3 };
+    const entries = [
+      null,
+      1,
+      {},
+      { scheme: '' },
+      { id: 1 },
+      { id: 'x'.repeat(10_001) },
+      { permissions: ['X'] },
+      { more: 1 },
+    ];
+    const odd = [
+      undefined,
+      null,
+      true,
+      false,
+      0,
+      1.5,
+      2 ** 53,
+      '',
+      '/b',
+      'aGk',
+      'a=Gk',
+      'a===',
+      'aG-_',
+      [],
+      {},
+    ];
+    const acls = entries.map((other) => [
+      entry,
+      other && typeof other === 'object' ? { ...entry, ...other } : other,
+    ]);
+    for (const key of [...Object.keys(backupNode.shape), 'unknown'].filter((one) => one !== 'path'))
+      for (const value of key === 'acl' ? [...odd, ...acls] : odd) {
+        const lines = [
+          { format: 'zoodeck', version: 2 },
+          ordinary,
+          { ...ordinary, [key]: value },
+          { end: true, nodes: 2 },
+        ];
+        const text = lines.map((line) => JSON.stringify(line));
+        const found = await read(text.join('\n')).then(
+          ({ nodes }) => nodes[1],
+          () => undefined,
+        );
+        expect(found, text[2]).toEqual(backupNode.safeParse(JSON.parse(text[2]!)).data);
+      }
+  });
+
+  test('is decoded alike where ASCII and other characters alternate between its chunks', async () => {
+    const paths = Array.from({ length: 60 }, (_, index) => (index % 7 === 0 ? `/树${index}` : `/n${index}`));
+    const file = Buffer.from(await written(paths.map((path) => node(`/kafka${path}`))));
+    const { batches } = await openBackup(Array.from(file, (_, at) => file.subarray(at, at + 1)));
+    const found: string[] = [];
+    for await (const { nodes } of batches) found.push(...nodes.map((one) => one.node.path));
+    expect(found).toEqual(paths);
   });
 
   test('of a later version is refused with its number', async () => {

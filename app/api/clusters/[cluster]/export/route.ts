@@ -42,7 +42,7 @@ export const GET = rawClusterRoute(options, async (cluster, request) => {
   const run =
     id !== undefined && path.length === 0
       ? await registeredExport(cluster, id)
-      : exportFor(cluster, await visibleSubtrees(cluster, topmost(path)), id);
+      : await exportFor(cluster, await visibleSubtrees(cluster, topmost(path)), id);
   const { roots } = run;
   setAuditPaths(roots);
   const name =

@@ -11,6 +11,6 @@ export const POST = clusterRoute(
   { right: 'read', where: 'somewhere', act: 'read', body: exportRequest, reply: exportView },
   async (cluster, { body }) => {
     const visible = await visibleSubtrees(cluster, topmost(body.paths));
-    return announceExport(cluster, visible).view;
+    return (await announceExport(cluster, visible)).view;
   },
 );

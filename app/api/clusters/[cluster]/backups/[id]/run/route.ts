@@ -1,0 +1,17 @@
+import { clusterRoute } from '@/lib/services/http';
+import { backupsResponse } from '@/lib/api/backups';
+import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
+import { findSchedule } from '@/lib/services/bulk/backups/schedules';
+import { backupsOf } from '@/lib/services/bulk/backups/views';
+
+export const runtime = 'nodejs';
+export const dynamic = 'force-dynamic';
+
+/** Stops the schedule's running or queued backup, if it has one. */
+export const DELETE = clusterRoute(
+  { right: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  (cluster, { params }) => {
+    backupScheduler().cancel(findSchedule(cluster, params.id ?? ''));
+    return backupsOf(cluster);
+  },
+);

@@ -1,0 +1,46 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { isSameApartFromIgnored, selectedIn } from '@/lib/data/compare/keep-ignored';
+import { isPlainlyDifferentText } from '@/lib/data/compare/plainly-different';
+import { exampleOf } from './generated/check-sync';
+
+function isSameForParsers(left: string, right: string): boolean {
+  const [one, other] = [selectedIn(left, []), selectedIn(right, [])];
+  return one !== null && other !== null && isSameApartFromIgnored(one, other);
+}
+
+test.each([
+  ['a: 1 # one', 'a: 1'],
+  ['! one\na=1', 'a=1'],
+  ['{"a":1 // one\n}', '{"a":1 // two\n}'],
+  ['{"a":1 /* one */}', '{"a":1 /* two */}'],
+  ['{"a":"\\u0062","n":1e3}', '{"n":1e3,"a":"b"}'],
+  ['a: &x b\nc: *x', 'a: b\nc: b'],
+  ['a: |2\n  b\n', 'a: |\n  b\n'],
+  ['a: >2\n  b\n', 'a: >\n  b\n'],
+  ['a: b\n  c', 'a: "b c"'],
+  ['%FOO bar\n---\na: b', 'a: b'],
+  ['<a/>', '<a></a>'],
+])('%j and %j have other words, but are equal', (left, right) => {
+  expect([isSameForParsers(left, right), isPlainlyDifferentText(left, right)]).toEqual([true, false]);
+});
+
+test('values that differ without a parser differ with one too', () => {
+  let decided = 0;
+  for (let seed = 1; seed <= 400; seed += 1) {
+    const { left, right } = exampleOf(seed);
+    if (!isPlainlyDifferentText(left, right)) continue;
+    decided += 1;
+    expect(isSameForParsers(left, right), `seed ${seed}`).toBe(false);
+  }
+  expect(decided).toBeGreaterThan(10);
+  const noise = fc.string({ unit: fc.constantFrom(...'x1 \n\t"\'-.,:=?~/[]{}@`$+'), maxLength: 3 });
+  const texts = fc.constantFrom('a: b\nc: [d, "e"]\n', '{"a":["b",1]}', 'a=b\nc = d\n', '- a\n- b: c\n');
+  fc.assert(
+    fc.property(texts, fc.nat(20), noise, (text, at, added) => {
+      const other = text.slice(0, at) + added + text.slice(at);
+      return !isPlainlyDifferentText(text, other) || !isSameForParsers(text, other);
+    }),
+    { seed: 49, numRuns: 1_000 },
+  );
+});
