@@ -56,6 +56,7 @@ export function JobDialog({ cluster, request, backupAt, onClose, onDone, valueCh
 /** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */
 function pathsToWarnAbout(request: JobRequest, cluster: string): readonly string[] {
   if (request.kind === 'deleteTree') return request.paths.slice(0, warnedMax);
+  if (request.kind === 'deleteChildren') return [request.path];
   const isMoved = request.kind === 'moveTree' && request.from.cluster === cluster;
   return isMoved ? request.from.paths.slice(0, warnedMax) : [];
 }

@@ -17,9 +17,11 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
+import { isDeletion } from './job-subject';
 import { jobOpNames } from './op-names';
 import { PathList, type Line } from './path-list';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the progress of planning: the znodes read so far, and the total if it is known. */
@@ -47,6 +49,9 @@ export function JobFacts({ view }: { readonly view: JobView }) {
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
+      {view.source === 'recorder' && tenseOf(view) === 'ahead' && (
+        <TreeOriginNote origin={{ source: view.source, zxid: view.zxid ?? null }} />
+      )}
       <CertaintyNote certainty={view.certainty} className="rounded-base" />
       <Warning
         icon={Zap}
@@ -192,18 +197,20 @@ function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut
 
 /** Returns what the job does with ephemerals. An import can delete them too; copies and moves leave them alone. */
 function ephemeralEffect({ kind }: Pick<JobView, 'kind'>): 'delete' | 'stay' {
-  return kind === 'deleteTree' || kind === 'import' ? 'delete' : 'stay';
+  return isDeletion({ kind }) || kind === 'import' ? 'delete' : 'stay';
 }
 
 function Summary({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
+  if (view.items === 0 && view.kind === 'deleteChildren')
+    return <p className="font-medium">{t('cleanup.nothing')}</p>;
   if (view.items === 0) return <p className="font-medium">{t('nothing', { count: view.unchanged })}</p>;
   const bytes = formatBytes(view.bytes, locale);
   return (
     <p>
       <strong className="tnum font-semibold">
-        {view.kind === 'deleteTree'
+        {isDeletion(view)
           ? t('summaryDelete', { state: tenseOf(view), count: view.items, bytes })
           : t('summary', {
               counts: jobOpNames

@@ -2,7 +2,7 @@ import type { JobKind, JobRequest, JobView } from '@/lib/api/jobs';
 
 /** What a job is about. A request already has enough of it for a title. */
 export type JobSubject = Pick<JobView, 'kind' | 'path' | 'roots' | 'undoes' | 'restoredTo'> &
-  Partial<Pick<JobView, 'copy' | 'ops' | 'items' | 'state'>>;
+  Partial<Pick<JobView, 'copy' | 'cleanup' | 'ops' | 'items' | 'state'>>;
 
 /** A job as users think of it. The API has one kind for an import and a restore, and one for all single changes. */
 export type JobPurpose =
@@ -37,6 +37,7 @@ export function subjectOfRequest(request: JobRequest, backupAt?: number): JobSub
       return { kind, ...subtrees(request.from.paths) };
     case 'import':
       return { kind, path: request.path, roots: 1, restoredTo: backupAt };
+    case 'deleteChildren':
     case 'bringOver':
       return { kind, path: request.path, roots: 1 };
     case 'change':
@@ -51,6 +52,10 @@ export function subjectOfRequest(request: JobRequest, backupAt?: number): JobSub
       return undefined;
   }
 }
+
+/** Whether the job does nothing but delete subtrees. */
+export const isDeletion = ({ kind }: Pick<JobSubject, 'kind'>): boolean =>
+  kind === 'deleteTree' || kind === 'deleteChildren';
 
 /** Whether the job has not begun and still may. */
 export function isAhead({ state }: Pick<JobSubject, 'state'>): boolean {

@@ -40,7 +40,7 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
       warnings={
         (view?.state === 'planned' || view?.state === 'waiting') &&
         view.roots === 1 &&
-        ['deleteTree', 'change'].includes(view.kind) && (
+        ['deleteTree', 'deleteChildren', 'change'].includes(view.kind) && (
           <SystemWarnings cluster={cluster.id} path={view.path} />
         )
       }

@@ -5,14 +5,16 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { useChangeAction } from '@/components/ui/change-kinds';
 import { Time } from '@/components/ui/time';
+import { Num } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import { purposeOf, type JobSubject } from './job-subject';
 
-/** Shows what an undo or a restore covers, because the dialog hides the filter or the backup that selected it. */
+/** Shows what an undo, a restore or a cleanup covers, because the dialog hides the filter or the backup that selected it. */
 export function UndoScope({ cluster, subject }: { readonly cluster: string; readonly subject: JobSubject }) {
   const t = useTranslations('jobs.scope');
+  const cleanupText = useTranslations('jobs.cleanup');
   const action = useChangeAction();
-  const { kind, path, restoredTo, undoes = {} } = subject;
+  const { kind, path, restoredTo, cleanup, undoes = {} } = subject;
   const { session, client, address, zxid, from, to, kinds, entry } = undoes;
   const code = (text: string | undefined) =>
     text && (
@@ -24,6 +26,8 @@ export function UndoScope({ cluster, subject }: { readonly cluster: string; read
   const hasAuthor = (session ?? client) !== undefined;
   const facts: readonly (readonly [string, ReactNode])[] = [
     [t(kind === 'import' ? 'backup' : 'pointInTime'), time(restoredTo)],
+    [cleanupText(`before.${cleanup?.ageOf ?? 'subtree'}`), time(cleanup?.before)],
+    [cleanupText('recent'), cleanup?.recent ? <Num key="recent" value={cleanup.recent} /> : null],
     [t('made'), time(entry?.at)],
     [
       t('client'),

@@ -41,6 +41,7 @@ const marks: Readonly<Record<ActionKind, readonly [LucideIcon, Tone]>> = {
   aclTree: [KeyRound, 'warn'],
   delete: [CircleMinus, 'danger'],
   deleteTree: [CircleMinus, 'danger'],
+  deleteChildren: [CircleMinus, 'danger'],
   children: [ListTree, 'neutral'],
   quota: [Gauge, 'neutral'],
   reconfig: [Server, 'neutral'],

@@ -34,6 +34,7 @@ export const undoOf = {
   restart: 'noWay',
   createPath: 'wholeJob',
   deleteTree: 'wholeJob',
+  deleteChildren: 'wholeJob',
   aclTree: 'wholeJob',
   copyTree: 'wholeJob',
   moveTree: 'wholeJob',

@@ -5,11 +5,12 @@ import { readingHead } from './reading';
 import { changeKinds, changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { comparisonLists, substitution } from './comparisons';
-import { syncPathsMax, jobRootsMax } from './limits';
+import { cleanupDaysMax, syncPathsMax, jobRootsMax } from './limits';
+import { treeOrigin } from './tree-origin';
 
 /**
- * Bulk changes. POST /jobs creates a plan and changes nothing. The plan is built in the background (`planning`), with
- * limits on the number of znodes and the read rate. On /jobs/:id, GET returns the status, POST runs the job or resumes
+ * Bulk changes. POST /jobs creates a plan and changes nothing. The plan is built in the background (`planning`), from
+ * the recorder's copy or with paced reads of the members. On /jobs/:id, GET returns the status, POST runs the job or resumes
  * a stopped or interrupted one, and DELETE stops it (without rollback) or abandons an interrupted one. All return a
  * `jobView`. GET /jobs omits discarded plans. GET /jobs/:id/items lists the operations, and …/items/:seq returns one in
  * full.
@@ -30,6 +31,7 @@ export const jobKinds = [
   'undoChanges',
   'bringOver',
   'change',
+  'deleteChildren',
 ] as const;
 export type JobKind = (typeof jobKinds)[number];
 export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
@@ -63,9 +65,21 @@ const plannedChange = z.discriminatedUnion('op', [
 ]);
 export type PlannedChange = z.output<typeof plannedChange>;
 
+/** A child's age is that of the last change in its subtree, or that of its own creation. */
+const childAge = z.enum(['subtree', 'creation']);
+
 export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('change'), change: plannedChange }),
   z.object({ kind: z.literal('deleteTree'), paths }),
+  /** Deletes children with their subtrees, and keeps the znode. A mistyped key must not select all children. */
+  z.strictObject({
+    kind: z.literal('deleteChildren'),
+    path: znodePath,
+    /** Only older children, and none that is or has an ephemeral. */
+    olderThanDays: z.number().positive().max(cleanupDaysMax).optional(),
+    /** The default is `subtree`. */
+    ageOf: childAge.optional(),
+  }),
   z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
   z.object({ kind: z.literal('copyTree'), ...copyFields }),
   z.object({ kind: z.literal('moveTree'), ...copyFields }),
@@ -175,6 +189,10 @@ export const planSkipReason = z.enum([
   'uncertain',
   /** Watches do not report when its ACL was changed, so the ACL stays. */
   'aclUncertain',
+  /** Members cannot return its list of children. The recorder's copy can. */
+  'tooWide',
+  /** A znode in its subtree was deleted, and that may have been recently. */
+  'childDeleted',
 ]);
 export type PlanSkipReason = z.infer<typeof planSkipReason>;
 
@@ -219,6 +237,10 @@ export const jobView = z.object({
   undoes: undoScope.optional(),
   /** For an import, the time of the backup that it restores. For `undoChanges`, the point in time. */
   restoredTo: epochMs.optional(),
+  /** For `deleteChildren` with an age: the children that are older than `before`. `recent` counts the others. */
+  cleanup: z.object({ before: epochMs, ageOf: childAge, recent: z.int() }).optional(),
+  /** Where the plan read the tree. Absent until it has begun to read. */
+  ...treeOrigin.partial().shape,
   /** A later job undid this one. */
   isUndone: z.boolean().default(false),
   state: jobState,
@@ -236,7 +258,7 @@ export const jobView = z.object({
   expected: z.int().nullable().default(null),
   ops: z.object({ create: z.int(), set: z.int(), acl: z.int(), delete: z.int() }),
   items: z.int(),
-  /** The minimum remaining run time, given the console's rate limit. */
+  /** The minimum remaining run time, at the console's highest rate. */
   leastSeconds: z.int(),
   unchanged: z.int(),
   bytes: z.int(),

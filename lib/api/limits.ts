@@ -35,3 +35,5 @@ export const returnSecondsMax = 7_200;
 
 /** Only this much of the end of a member's log is read. */
 export const logTailChars = 1_048_576;
+/** The greatest age that a cleanup can ask for, in days. */
+export const cleanupDaysMax = 36_500;

@@ -110,12 +110,13 @@ export class BatchReader {
   /** Returns how many of the leading znodes fit in one batch, given their Stats. It is at least one. */
   countFitting(
     reads: readonly ZnodeRead[],
-    wants: { readonly values: boolean; readonly lists: boolean },
+    wantsValues: boolean,
+    wantsList: (at: number) => boolean,
   ): number {
     let [bytes, names] = [0, 0];
-    const over = reads.findIndex(({ stat }) => {
-      if (wants.values) bytes += stat?.dataLength ?? 0;
-      if (wants.lists) names += stat?.numChildren ?? 0;
+    const over = reads.findIndex(({ stat }, at) => {
+      if (wantsValues) bytes += stat?.dataLength ?? 0;
+      if (wantsList(at)) names += stat?.numChildren ?? 0;
       return bytes > this.valueBytesMax || names > namesMax;
     });
     return over < 0 ? reads.length : Math.max(1, over);

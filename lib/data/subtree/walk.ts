@@ -57,8 +57,6 @@ export interface TreeWalkOptions {
   readonly data?: boolean;
   /** How many levels below the roots to read. With 0, it reads only the roots. */
   readonly depth?: number;
-  /** Reads only the roots, which may be nested. `readable` then says nothing about their children. */
-  readonly shallow?: boolean;
   /** Skips a znode and its whole subtree. It may be called before the caller has seen the parent. */
   readonly skip?: (path: string) => boolean;
   /** Skips the members' system znodes, unless they are roots of the walk. */
@@ -96,10 +94,21 @@ async function passThrough(
   return { place, node: null, children: typeof listed === 'string' ? [] : listed.children };
 }
 
+function isAtDepth(place: WalkPosition, { depth }: TreeWalkOptions): boolean {
+  if (depth === undefined) return false;
+  let level = 0;
+  for (let at = place.parent; at !== null; at = at.parent) level += 1;
+  return level >= depth;
+}
+
+/** The Stat of a partly visible znode counts its visible children, so these are listed at any depth. */
+const needsList = (place: WalkPosition, options: TreeWalkOptions): boolean =>
+  !isAtDepth(place, options) || options.sight?.seesBelow(place.path) === false;
+
 function foundOf(place: WalkPosition, read: ZnodeRead, options: TreeWalkOptions): Found {
   const { path, stat, acl, data } = read;
   const part = options.sight?.seesBelow(path) === false ? options.sight : null;
-  const isListed = options.shallow === true || (stat !== null && typeof read.children !== 'string');
+  const isListed = !needsList(place, options) || (stat !== null && typeof read.children !== 'string');
   const names = typeof read.children === 'string' ? [] : read.children;
   const children = part?.visibleChildren(path, names) ?? names;
   const node: WalkedZnode = {
@@ -177,23 +186,25 @@ class MembersWalk {
     load?.noteBatch({ count: places.length, bytes: batches.bytes - bytes, roundTripMs: batches.roundTripMs });
     this.fitting = postponed.length > 0 ? (places.length - postponed.length) * 2 : this.fitting * 2;
     waiting.putBack(postponed);
-    if (options.shallow !== true)
-      for (const { place, children } of found.toReversed()) waiting.add(place, children);
+    for (const { place, children } of found.toReversed())
+      if (!isAtDepth(place, options)) waiting.add(place, children);
     return found.flatMap(({ node }) => node ?? []);
   }
 
   private async read(client: ZooKeeperClient, all: readonly WalkPosition[]) {
     const { batches, options } = this;
-    const { sight, isMasked, acl = false, data = false, shallow = false } = options;
+    const { sight, isMasked, acl = false, data = false } = options;
     const isSystem = ({ path, parent }: WalkPosition) => parent !== null && client.isSystem(path);
     const wanted = options.withoutSystem === true ? all.filter((place) => !isSystem(place)) : all;
     const isPassed = ({ path }: WalkPosition) => sight?.seesBelow(path) === false && !sight.sees(path);
     const places = wanted.filter((place) => !isPassed(place));
     const candidates = places.map(({ path }) => unreadZnode(path));
     // The caller chose these znodes, so their values are no surprise, and one request each is enough.
-    const isDirect = shallow && data && !acl && isMasked === undefined;
+    const isDirect = options.depth === 0 && data && !acl && isMasked === undefined;
     await batches.readStats(client, candidates, isDirect ? 'getData' : acl ? 'getACL' : 'exists');
-    const count = batches.countFitting(candidates, { values: data && !isDirect, lists: !shallow });
+    const count = batches.countFitting(candidates, data && !isDirect, (at) =>
+      needsList(places[at]!, options),
+    );
     const reads = candidates.slice(0, count);
     if (data && !isDirect) {
       const known = reads.filter(({ stat }) => stat !== null);
@@ -204,12 +215,16 @@ class MembersWalk {
       );
     }
     const isPart = ({ path }: ZnodeRead) => sight?.seesBelow(path) === false;
-    if (!shallow && options.expect !== undefined)
+    if (options.expect !== undefined)
       for (const read of reads)
         if (read.stat !== null && !isPart(read)) options.expect(read.path, read.stat.numChildren);
-    // The Stat of a partly visible znode counts its visible children.
-    await batches.readLists(client, shallow ? reads.filter(isPart) : reads);
-    const passed = shallow ? [] : wanted.filter(isPassed).map((place) => passThrough(client, place, sight!));
+    await batches.readLists(
+      client,
+      reads.filter((_, at) => needsList(places[at]!, options)),
+    );
+    const passed = wanted
+      .filter((place) => isPassed(place) && !isAtDepth(place, options))
+      .map((place) => passThrough(client, place, sight!));
     const found = reads.flatMap((read, at) => (read.isMissing ? [] : foundOf(places[at]!, read, options)));
     return { found: found.concat(await Promise.all(passed)), postponed: places.slice(count) };
   }

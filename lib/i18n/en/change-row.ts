@@ -12,6 +12,7 @@ export const changeRow = {
     aclTree: 'Changed ACLs',
     delete: 'Deleted',
     deleteTree: 'Deleted subtree',
+    deleteChildren: 'Deleted children',
     children: 'Changed children',
     quota: 'Changed quota',
     reconfig: 'Changed members',

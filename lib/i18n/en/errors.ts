@@ -177,7 +177,7 @@ export const errors = {
   },
   TOO_LARGE: {
     title: 'Too large for one request',
-    next: 'Members limit the size of requests and answers by jute.maxbuffer.',
+    next: 'Members limit the size of requests and answers by jute.maxbuffer. If a list of children is too long, start the recorder on the Changes page.',
   },
   TOO_MANY: {
     title: 'Too many requests',

@@ -12,7 +12,7 @@ export const tree = {
   empty: 'No children',
   noMatch: 'None of the {total} names match the filter',
   faultRetry: 'Try again',
-  tooLargeNote: 'The list of children is larger than jute.maxbuffer',
+  tooLargeNote: 'The list of children is larger than jute.maxbuffer. Start the recorder to list it.',
   unknownPastNote: 'Unknown at this point in time',
   noAuthNote: 'No permission to read the children',
   noNodeNote: 'The znode no longer exists',

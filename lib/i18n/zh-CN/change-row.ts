@@ -15,6 +15,7 @@ export const changeRow: Translation<typeof source> = {
     aclTree: '修改子树 ACL',
     delete: '删除',
     deleteTree: '删除子树',
+    deleteChildren: '删除子 znode',
     children: '子 znode 变化',
     quota: '修改配额',
     reconfig: '变更成员',

@@ -158,7 +158,7 @@ export const errors: Translation<typeof source> = {
   },
   TOO_LARGE: {
     title: '超出单次请求的大小上限',
-    next: '成员以 jute.maxbuffer 限制请求和应答的大小。',
+    next: '成员以 jute.maxbuffer 限制请求和应答的大小。如果子 znode 列表过长，请在“变更”页面启动记录器。',
   },
   TOO_MANY: {
     title: '一次请求过多',

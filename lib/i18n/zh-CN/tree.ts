@@ -15,7 +15,7 @@ export const tree: Translation<typeof source> = {
   empty: '没有子 znode',
   noMatch: '{total} 个名称均不匹配',
   faultRetry: '重试',
-  tooLargeNote: '子 znode 列表超出 jute.maxbuffer 的限制',
+  tooLargeNote: '子 znode 列表超出 jute.maxbuffer 的限制。启动记录器后即可列出。',
   unknownPastNote: '该时间点的状态未知',
   noAuthNote: '无权读取子 znode',
   noNodeNote: '该 znode 已不存在',

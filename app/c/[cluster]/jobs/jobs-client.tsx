@@ -1,7 +1,7 @@
 'use client';
 
 import dynamic from 'next/dynamic';
-import { parseAsString, useQueryState } from 'nuqs';
+import { parseAsFloat, parseAsString, useQueryState, useQueryStates } from 'nuqs';
 import { useState } from 'react';
 import { JobsPage } from '@/components/jobs/jobs-page';
 import type { JobRequest } from '@/lib/api/jobs';
@@ -11,6 +11,10 @@ import { ValueChange } from '../value-change';
 const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
   ssr: false,
 });
+const CleanupDialog = dynamic(
+  () => import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
+  { ssr: false },
+);
 const OpenedJob = dynamic(() => import('@/components/jobs/opened-job').then((module) => module.OpenedJob), {
   ssr: false,
 });
@@ -18,12 +22,13 @@ const OpenedJob = dynamic(() => import('@/components/jobs/opened-job').then((mod
 export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
   const view = useCluster(cluster);
   const [opened, setOpened] = useQueryState('opened', parseAsString.withOptions({ history: 'push' }));
-  const [undo, setUndo] = useState<JobRequest | null>(null);
+  const [{ cleanup, days }, setCleanup] = useQueryStates({ cleanup: parseAsString, days: parseAsFloat });
+  const [request, setRequest] = useState<JobRequest | null>(null);
   const planUndo = (job: string): void => {
     void setOpened(null);
-    setUndo({ kind: 'restore', job });
+    setRequest({ kind: 'restore', job });
   };
-  const closeUndo = (): void => setUndo(null);
+  const closeRequest = (): void => setRequest(null);
   return (
     <>
       <JobsPage cluster={cluster} onOpen={(id) => void setOpened(id)} />
@@ -37,13 +42,24 @@ export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
           onUndo={view.refusesChanges === null ? planUndo : null}
         />
       )}
-      {undo !== null && view !== undefined && (
+      {cleanup !== null && (
+        <CleanupDialog
+          path={cleanup}
+          days={days ?? undefined}
+          onClose={() => void setCleanup(null)}
+          onPlan={(planned) => {
+            void setCleanup(null);
+            setRequest(planned);
+          }}
+        />
+      )}
+      {request !== null && view !== undefined && (
         <JobDialog
           cluster={view}
-          request={undo}
+          request={request}
           valueChange={ValueChange}
-          onClose={closeUndo}
-          onDone={closeUndo}
+          onClose={closeRequest}
+          onDone={closeRequest}
         />
       )}
     </>

@@ -38,6 +38,10 @@ const CopyDialog = dynamic(
 const AclDialog = dynamic(() => import('@/components/jobs/acl-dialog').then((module) => module.AclDialog), {
   ssr: false,
 });
+const CleanupDialog = dynamic(
+  () => import('@/components/jobs/cleanup-dialog').then((module) => module.CleanupDialog),
+  { ssr: false },
+);
 const JobDialog = dynamic(() => import('@/components/jobs/job-dialog').then((module) => module.JobDialog), {
   ssr: false,
 });
@@ -57,6 +61,7 @@ export type SubtreeDialog =
   | { readonly kind: 'job'; readonly cluster: string; readonly request: JobRequest }
   | { readonly kind: 'copy'; readonly paths: readonly string[] }
   | { readonly kind: 'acl'; readonly paths: readonly string[] }
+  | { readonly kind: 'cleanup'; readonly path: string }
   | { readonly kind: 'quota'; readonly path: string }
   | { readonly kind: 'import'; readonly path: string };
 
@@ -98,6 +103,15 @@ export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsPr
       <AclDialog
         paths={dialog.paths}
         source={acl === null ? null : { path, acl }}
+        onClose={close}
+        onPlan={(request) => onDialog({ kind: 'job', cluster: cluster.id, request })}
+      />
+    );
+  }
+  if (dialog.kind === 'cleanup') {
+    return (
+      <CleanupDialog
+        path={dialog.path}
         onClose={close}
         onPlan={(request) => onDialog({ kind: 'job', cluster: cluster.id, request })}
       />
@@ -222,6 +236,14 @@ export function useJobActions(
         run: () =>
           acl !== null &&
           onDialog({ kind: 'job', cluster: cluster.id, request: { kind: 'aclTree', paths: [path], acl } }),
+      },
+      {
+        id: 'cleanup',
+        icon: Trash2,
+        label: `${t('cleanup')}…`,
+        ...disabledBy(refusal('delete', 'below', path)),
+        ...((path === '/' || isSystem(path) || node?.stat?.numChildren === 0) && { disabled: true }),
+        run: () => onDialog({ kind: 'cleanup', path }),
       },
       {
         id: 'quota',

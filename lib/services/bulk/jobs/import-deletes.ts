@@ -4,7 +4,6 @@ import { isEphemeral } from '@/lib/protocol/owners';
 import { pathBelow } from '@/lib/data/backup/write';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { walk } from '@/lib/services/core/clusters/walk';
 import type { Staging } from '../transfer/staging';
 import { aclLoss } from './losses';
 import type { PlanBuilder } from './plan';
@@ -33,31 +32,25 @@ export async function pruneTrees(
   const deletes = new TreeDeletes(cluster, acls, plan);
   const client = clusterSession(cluster).use();
   const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
-  await walk(cluster, roots, {
-    wants: { acl: true },
-    cancelled: plan.cancelled,
-    skip: (path) => client.isSystem(path),
-    async visit(nodes) {
-      for (const node of nodes) {
-        const { path, place, stat, acl, readable } = node;
-        const at = pathBelow(path, target);
-        const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
-        const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
-        // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
-        const isLive = !isExplicit && stat !== null && isEphemeral(stat.ephemeralOwner);
-        if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
-          if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
-          await deletes.add(node);
-          continue;
-        }
-        deletes.keep(place);
-        acls.note(path, acl);
-        if (isKept) continue;
-        if (isLive) plan.skip(path, 'ephemeral');
-        else if (!isUnread(at)) plan.skip(path, loss === 'aclHidden' ? loss : 'unreadable');
-        // Paths that the file lists as unread were already reported.
-        else if (!staging.isNamedUnread(at)) plan.skip(path, 'unread');
-      }
-    },
+  await plan.visit(cluster, roots, { acl: true, skip: (path) => client.isSystem(path) }, async (node) => {
+    const { path, place, stat, acl, readable } = node;
+    const at = pathBelow(path, target);
+    const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
+    const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
+    // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
+    const isLive = !isExplicit && stat !== null && isEphemeral(stat.ephemeralOwner);
+    if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
+      if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
+      return deletes.add(node);
+    }
+    deletes.keep(place);
+    acls.note(path, acl);
+    // Its children are missing from the plan, even though it is kept.
+    if (isKept && node.isTooWide !== true) return;
+    if (isLive) plan.skip(path, 'ephemeral');
+    else if (node.isTooWide === true) plan.skip(path, 'tooWide');
+    else if (!isUnread(at)) plan.skip(path, loss === 'aclHidden' ? loss : 'unreadable');
+    // Paths that the file lists as unread were already reported.
+    else if (!staging.isNamedUnread(at)) plan.skip(path, 'unread');
   });
 }

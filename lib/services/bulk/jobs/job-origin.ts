@@ -5,11 +5,13 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { journal } from '@/lib/services/core/journal/journal';
 import { clientOf } from '@/lib/services/history/recorder/session-clients';
+import { clock } from '@/lib/config/clock';
 import { backupTimeOf } from '../transfer/uploads';
 import { isPointInTimeRestore, type UndoRequest } from './chosen-changes';
 import type { JobFacts, JobRecord } from './job-store';
+import { cleanupOf } from './plan-cleanup';
 
-/** Records what a job undoes or restores, because its request is not stored. */
+/** Records what a job undoes, restores or cleans up, because its request is not stored. */
 
 export const undoesEntry = ({ id, kind, at }: ChangeRow): UndoScope => ({ entry: { id, kind, at } });
 
@@ -25,7 +27,7 @@ function scopeOf(
 export function originOf(
   cluster: ClusterSettings,
   request: JobRequest,
-): Pick<JobFacts, 'undoes' | 'restoredTo'> {
+): Pick<JobFacts, 'undoes' | 'restoredTo' | 'cleanup'> {
   switch (request.kind) {
     case 'undoChanges':
       return isPointInTimeRestore(request)
@@ -39,6 +41,8 @@ export function originOf(
       const restoredTo = request.upload === undefined ? null : backupTimeOf(cluster, request.upload);
       return restoredTo === null ? {} : { restoredTo };
     }
+    case 'deleteChildren':
+      return { cleanup: cleanupOf(request, clock.now()) };
     default:
       return {};
   }

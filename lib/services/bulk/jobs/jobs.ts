@@ -105,6 +105,7 @@ export async function planJob(
   // The facts are shown while they are collected.
   planning().set(id, plan);
   const planned = planOf(cluster, request, plan)
+    .finally(() => plan.close())
     .then(async () => {
       plan.flush();
       plan.facts.quotas = await plan.quotas.excesses(plan.cancelled);

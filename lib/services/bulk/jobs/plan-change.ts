@@ -36,7 +36,7 @@ async function planCreate(
   { path, data, acl }: PlannedChange & { op: 'create' },
   plan: PlanBuilder,
 ): Promise<void> {
-  await plan.quotas.loadQuotas(cluster);
+  await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
   const given = acl ?? aclView(openAcl);
   const { missing } = await readMissingParents(cluster, path);
   for (const parent of missing)
@@ -90,7 +90,7 @@ export async function planChange(
   }
   const data = change.data === null ? null : Buffer.from(change.data, 'base64');
   plan.facts.bytes = data?.byteLength ?? 0;
-  await plan.quotas.loadQuotas(cluster);
+  await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
   const item = { cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data } as const;
   plan.add(item, plan.facts.bytes - stat.dataLength);
 }

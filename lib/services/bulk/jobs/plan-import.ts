@@ -6,16 +6,14 @@ import { openAcl } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { isBelow } from '@/lib/data/subtree/roots';
-import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
-import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
-import { aclHash, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { ImportAncestors, destinationOf, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { aclLoss, valueLoss } from './losses';
@@ -49,7 +47,7 @@ export async function planImport(
     for (const one of staging.unread()) plan.skip(destinationOf(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
     plan.facts.expected = staging.count;
-    const acls = await PlannedAcls.of(cluster, plan.cancelled);
+    const acls = await PlannedAcls.of(cluster, await plan.treeOf(cluster));
     await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
     const roots = deletes.map((one) => destinationOf(path, one));
     // If the file was not read to the end, it is not known which znodes it lacks.
@@ -65,7 +63,6 @@ class ImportComparison {
   private readonly ancestors: ImportAncestors;
   private readonly kinds: NewKinds;
   private readonly gate: ValueGate;
-  private readonly window = new ReadWindow();
 
   constructor(
     private readonly cluster: ClusterSettings,
@@ -113,15 +110,13 @@ class ImportComparison {
 
   /** Reads the current znodes. Skips paths below a znode that does not exist. */
   private async read(wanted: readonly TargetNode[]): Promise<ReadonlyMap<string, ImageParts | null>> {
-    const { cluster, plan, window } = this;
+    const { cluster, plan } = this;
     const missing = this.ancestors.missing;
     const toRead = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
     if (toRead.length === 0) return new Map();
-    await pacesOf(cluster).reads.wait(toRead.length * 2);
-    const found = await withReconnectRetry(cluster, plan.cancelled, (client) =>
-      window.map(toRead, async ({ path }) => [path, await readParts(client, path)] as const),
-    );
-    return new Map(found);
+    const paths = toRead.map(({ path }) => path);
+    const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true, data: true });
+    return new Map(found.flatMap((node) => (node === null ? [] : [[node.path, partsOf(node)]])));
   }
 
   /** Plans one znode, and returns whether it can have children afterwards. */

@@ -99,8 +99,9 @@ interface Target {
 }
 
 export async function targetOf(cluster: ClusterSettings, plan: PlanBuilder): Promise<Target> {
-  await plan.quotas.loadQuotas(cluster);
-  const forecast = await RestoreForecast.of(cluster, plan.cancelled);
+  const tree = await plan.treeOf(cluster);
+  await plan.quotas.loadQuotas(cluster, tree);
+  const forecast = await RestoreForecast.of(cluster, tree, plan.cancelled);
   return { forecast, kinds: new NewKinds(cluster, plan) };
 }
 

@@ -10,7 +10,6 @@ import { permissionsLostUnder, aclMayGrant } from '@/lib/services/core/acls/lock
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { walk } from '@/lib/services/core/clusters/walk';
 import { aclHash } from '@/lib/services/core/journal/image';
 import { aclLoss } from './losses';
 import { NewKinds } from './new-kinds';
@@ -24,25 +23,10 @@ export async function planDelete(
   roots: readonly string[],
   plan: PlanBuilder,
 ): Promise<void> {
-  const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, plan.cancelled), plan);
-  await walk(cluster, roots, {
-    wants: { acl: true },
-    cancelled: plan.cancelled,
-    async visit(nodes) {
-      for (const node of nodes) {
-        const { path, stat, readable } = node;
-        plan.facts.read += 1;
-        // Its children cannot be listed, so it cannot be deleted.
-        if (stat === null || !readable) {
-          plan.skip(path, 'unreadable');
-          deletes.keep(node.place);
-          continue;
-        }
-        plan.facts.bytes += stat.dataLength;
-        if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
-        await deletes.add(node);
-      }
-    },
+  const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, await plan.treeOf(cluster)), plan);
+  await plan.visit(cluster, roots, { acl: true }, (node) => {
+    plan.facts.read += 1;
+    return deletes.addOrKeep(node);
   });
 }
 
@@ -56,28 +40,23 @@ export async function planAcl(
   const identities = await identitiesOf(cluster, client);
   const wanted = aclHash(acl);
   plan.facts.lockout = permissionsLostUnder(aclOf(acl), identities);
-  await walk(cluster, roots, {
-    wants: { acl: true },
-    cancelled: plan.cancelled,
-    skip(path) {
-      const isSystem = client.isSystem(path);
-      if (isSystem) plan.skip(path, 'system');
-      return isSystem;
-    },
-    visit(nodes) {
-      for (const { path, stat, acl: now } of nodes) {
-        plan.facts.read += 1;
-        if (stat === null || now === null) plan.skip(path, 'unreadable');
-        else if (aclHash(aclView(now)) === wanted) plan.facts.unchanged += 1;
-        else {
-          if (!aclMayGrant(now, 'ADMIN', identities)) plan.noteDenied(path);
-          const args = { version: stat.aversion, acl, ...zxidsOf(stat) };
-          plan.add({ cluster: cluster.id, op: 'acl', path, args });
-          const loss = aclLoss(now);
-          if (loss !== null) plan.noteLoss(path, loss);
-        }
-      }
-    },
+  const skip = (path: string): boolean => {
+    const isSystem = client.isSystem(path);
+    if (isSystem) plan.skip(path, 'system');
+    return isSystem;
+  };
+  await plan.visit(cluster, roots, { acl: true, skip }, ({ path, stat, acl: now, isTooWide }) => {
+    plan.facts.read += 1;
+    if (isTooWide === true) plan.skip(path, 'tooWide');
+    else if (stat === null || now === null) plan.skip(path, 'unreadable');
+    else if (aclHash(aclView(now)) === wanted) plan.facts.unchanged += 1;
+    else {
+      if (!aclMayGrant(now, 'ADMIN', identities)) plan.noteDenied(path);
+      const args = { version: stat.aversion, acl, ...zxidsOf(stat) };
+      plan.add({ cluster: cluster.id, op: 'acl', path, args });
+      const loss = aclLoss(now);
+      if (loss !== null) plan.noteLoss(path, loss);
+    }
   });
 }
 
@@ -101,18 +80,27 @@ interface Copy {
 
 export async function planCopy({ source, target, copies, move }: CopyPlan, plan: PlanBuilder): Promise<void> {
   const roots = new Map(copies.map(({ from, to }) => [from, to]));
-  await plan.quotas.loadQuotas(target);
-  const acls = await PlannedAcls.of(target, plan.cancelled);
-  const sourceAcls = await PlannedAcls.of(source, plan.cancelled);
+  const targetTree = await plan.treeOf(target);
+  await plan.quotas.loadQuotas(target, targetTree);
+  const acls = await PlannedAcls.of(target, targetTree);
+  const sourceAcls = await PlannedAcls.of(source, await plan.treeOf(source));
   const kinds = new NewKinds(target, plan);
   const deletes = move ? new TreeDeletes(source, sourceAcls, plan) : null;
   const gate = new ValueGate(source);
   const copied = new WeakMap<WalkPosition, Copy>();
 
   /** If a znode is skipped, records that in the plan and returns null. */
-  const copyOf = async ({ path, place, stat, readable, acl }: WalkedZnode): Promise<Copy | null> => {
+  const copyOf = async ({
+    path,
+    place,
+    stat,
+    readable,
+    acl,
+    isTooWide,
+  }: WalkedZnode): Promise<Copy | null> => {
     const parent = place.parent === null ? null : (copied.get(place.parent) ?? null);
-    if (stat === null || acl === null || !readable) plan.skip(path, 'unreadable');
+    if (isTooWide === true) plan.skip(path, 'tooWide');
+    else if (stat === null || acl === null || !readable) plan.skip(path, 'unreadable');
     else if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
     else if (place.parent !== null && parent === null) plan.skip(path, 'noParent');
     else if (hiddenDigest(acl) !== null) plan.skip(path, 'aclHidden');
@@ -135,17 +123,11 @@ export async function planCopy({ source, target, copies, move }: CopyPlan, plan:
     return null;
   };
 
-  await walk(source, [...roots.keys()], {
-    wants: { acl: true },
-    cancelled: plan.cancelled,
-    async visit(nodes) {
-      for (const node of nodes) {
-        plan.facts.read += 1;
-        const copy = await copyOf(node);
-        if (copy !== null) copied.set(node.place, copy);
-        if (copy === null) deletes?.keep(node.place);
-        else await deletes?.add(node);
-      }
-    },
+  await plan.visit(source, [...roots.keys()], { acl: true }, async (node) => {
+    plan.facts.read += 1;
+    const copy = await copyOf(node);
+    if (copy !== null) copied.set(node.place, copy);
+    if (copy === null) deletes?.keep(node.place);
+    else await deletes?.add(node);
   });
 }

@@ -7,6 +7,11 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { Stat } from '@/lib/protocol/data';
 import { hiddenDigest } from '@/lib/protocol/acl';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import type { TreeWalkOptions, WalkedZnode } from '@/lib/data/subtree/walk';
+import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { JournalForecast } from './journal-forecast';
 import { stages, stageSize, type ItemArgs, type JobItem, type NewItem } from './job-items';
 import type { JobFacts } from './job-store';
@@ -69,6 +74,7 @@ export class PlanBuilder {
     approval: null,
   };
   readonly quotas = new QuotaForecast();
+  private readonly trees = new OpenTrees(() => this.cancelled());
   private readonly history = new JournalForecast();
   private batch: JobItem[] = [];
   private batchedBytes = 0;
@@ -84,6 +90,35 @@ export class PlanBuilder {
     /** Whether a change at this path needs approval. */
     private readonly needsApprovalAt: (cluster: string, path: string) => boolean = () => false,
   ) {}
+
+  /** Returns the tree from which the whole plan reads a cluster. The plan names the origin of the first one. */
+  async treeOf(cluster: ClusterSettings): Promise<TreeSource> {
+    const tree = await this.trees.of(cluster);
+    if (this.facts.source === undefined) Object.assign(this.facts, tree.origin);
+    return tree;
+  }
+
+  /** Visits the roots and their descendants, parents first, until the plan is cancelled. */
+  async visit(
+    cluster: ClusterSettings,
+    roots: readonly string[],
+    options: TreeWalkOptions,
+    visit: (node: WalkedZnode) => void | Promise<void>,
+  ): Promise<void> {
+    const slice = new TimeSlice();
+    for await (const nodes of (await this.treeOf(cluster)).walk(roots, options)) {
+      for (const node of nodes) {
+        await visit(node);
+        await slice.yieldIfDue();
+      }
+      if (this.cancelled()) return;
+    }
+  }
+
+  /** Call this when planning has ended. An open copy would keep the earlier state of all that the job changes. */
+  close(): void {
+    this.trees.close();
+  }
 
   /**
    * Adds an item that runs after all earlier ones. `bytes` is how much it grows the znode's data. Returns null if the

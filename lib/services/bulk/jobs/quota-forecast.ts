@@ -10,6 +10,7 @@ import { quotasBelow } from '@/lib/services/tree/quota/tree';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import type { NewItem } from './job-items';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
+import type { TreeSource } from '@/lib/data/subtree/source';
 
 /**
  * Predicts which hard quota limits a plan would exceed, from the current usage and the plan's peak growth. The peak
@@ -43,10 +44,10 @@ export class QuotaForecast {
   private readonly clusters = new Map<string, Map<string, Map<number, Sums>>>();
 
   /** Loads the quota paths of a cluster. Items that were added earlier are not counted. */
-  async loadQuotas(cluster: ClusterSettings): Promise<void> {
+  async loadQuotas(cluster: ClusterSettings, tree: TreeSource): Promise<void> {
     // A connection with a chroot cannot reach the quotas.
     if (cluster.chroot !== '' || this.clusters.has(cluster.id)) return;
-    const quotas = await quotasBelow(cluster, '/', Infinity);
+    const quotas = await quotasBelow(tree, '/', Infinity);
     this.clusters.set(cluster.id, new Map(quotas.map((path) => [path, new Map()])));
   }
 
@@ -100,6 +101,7 @@ function peakOf(stages: ReadonlyMap<number, Sums>): Peak {
   return { count: total.count.peak, bytes: total.bytes.peak };
 }
 
+/** Asks a member, because members enforce a quota by their own count, which can drift from the real one. */
 async function excessesOf(
   cluster: ClusterSettings,
   path: string,

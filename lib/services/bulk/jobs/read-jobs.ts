@@ -81,7 +81,7 @@ export function plannedOf(
   return {
     clusters: items.clustersOf(job.id),
     changed: items.pending(job.id),
-    ephemerals: job.kind === 'deleteTree' ? job.facts.ephemerals : [],
+    ephemerals: job.kind === 'deleteTree' || job.kind === 'deleteChildren' ? job.facts.ephemerals : [],
   };
 }
 

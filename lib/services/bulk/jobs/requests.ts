@@ -19,6 +19,7 @@ import { uploadedFile } from '../transfer/uploads';
 import { countOf } from '@/lib/services/tree/edit/count';
 import { isPointInTimeRestore } from './chosen-changes';
 import { planSync, requireTarget } from './plan-sync';
+import { planCleanup } from './plan-cleanup';
 import { planChange } from './plan-change';
 import { isPlanFile, planSaved } from './plan-file';
 import { planImport } from './plan-import';
@@ -42,6 +43,7 @@ export function rootsOf(request: JobRequest): string[] {
       return topmost(request.from.paths);
     case 'restore':
       return [jobToUndo(request.job).path];
+    case 'deleteChildren':
     case 'import':
     case 'undoChanges':
     case 'bringOver':
@@ -139,6 +141,18 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
         for (const path of roots) requireNotSystem(cluster, path);
       return requireExists(cluster, roots[0] as string);
     }
+    case 'deleteChildren':
+      requirePath(request.path);
+      if (request.ageOf !== undefined && request.olderThanDays === undefined)
+        throw new ApiError('BAD_REQUEST', 'ageOf needs olderThanDays. Omit both to delete all children.');
+      if (request.path === '/')
+        throw new ApiError(
+          'BAD_PATH',
+          'The children of / cannot be deleted together. Select them in the tree.',
+          { path: '/' },
+        );
+      requireNotSystem(cluster, request.path);
+      return requireExists(cluster, request.path);
     case 'change': {
       requirePath(request.change.path);
       if (request.change.op === 'create') return requireAbsent(cluster, request.change.path);
@@ -207,6 +221,19 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
   for (const copy of copies) await requireAbsent(cluster, copy.to);
 }
 
+/** Counts the znodes that the plan will read, for its progress bar. */
+async function expectedOf(
+  cluster: ClusterSettings,
+  roots: readonly string[],
+  plan: PlanBuilder,
+): Promise<number | null> {
+  const tree = await plan.treeOf(cluster);
+  if (tree.count === undefined) return countOf(cluster, roots);
+  let sum = 0;
+  for (const root of roots) sum += await tree.count(root);
+  return sum;
+}
+
 export async function planOf(
   cluster: ClusterSettings,
   request: JobRequest,
@@ -216,17 +243,20 @@ export async function planOf(
     case 'deleteTree':
     case 'aclTree': {
       const roots = rootsOf(request);
-      plan.facts.expected = await countOf(cluster, roots);
+      plan.facts.expected = await expectedOf(cluster, roots, plan);
       if (request.kind === 'deleteTree') return planDelete(cluster, roots, plan);
       return planAcl(cluster, roots, request.acl, plan);
     }
     case 'copyTree':
     case 'moveTree': {
       const source = findCluster(request.from.cluster);
-      plan.facts.expected = await countOf(source, topmost(request.from.paths));
+      plan.facts.expected = await expectedOf(source, topmost(request.from.paths), plan);
       const copies = copiesOf(request);
       return planCopy({ source, target: cluster, copies, move: request.kind === 'moveTree' }, plan);
     }
+    case 'deleteChildren':
+      plan.facts.expected = await expectedOf(cluster, [request.path], plan);
+      return planCleanup(cluster, request.path, plan);
     case 'restore':
       return planJobUndo(request.job, plan);
     case 'undoChanges':
@@ -238,7 +268,7 @@ export async function planOf(
     case 'import': {
       const file = fileOf(cluster, request);
       if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
-      await plan.quotas.loadQuotas(cluster);
+      await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
       return planImport(cluster, { ...request, file }, plan);
     }
   }

@@ -5,21 +5,20 @@ import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
 import { aclOf } from '@/lib/protocol/acl';
-import { readParts } from '@/lib/services/core/journal/image';
+import { partsOf } from '@/lib/services/core/journal/image';
 import { changedFailure, checkItem, type ItemFailure, type Verdict } from './apply';
 import type { NewItem } from './job-items';
 import { aclLoss, valueLoss } from './losses';
-import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
-import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
+import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
 
 /**
  * Predicts the outcome of items before they run. Each is checked against the current znode, as it will be again when it
  * runs, and against the effects of the items before it.
  */
 
-const concurrency = 16;
+const batchItems = 200;
 
 /** `go`: will be applied. `refused`: planned, but an ACL will reject it. `stands`: already applied. Others: skipped. */
 type Outlook = 'go' | 'refused' | 'stands' | PlanSkipReason;
@@ -50,23 +49,33 @@ export class RestoreForecast {
   private readonly parents = new Map<string, boolean>();
 
   private constructor(
-    private readonly cluster: ClusterSettings,
+    private readonly tree: TreeSource,
     private readonly acls: PlannedAcls,
     private readonly cancelled: () => boolean,
   ) {}
 
-  static async of(cluster: ClusterSettings, cancelled: () => boolean): Promise<RestoreForecast> {
-    return new RestoreForecast(cluster, await PlannedAcls.of(cluster, cancelled), cancelled);
+  static async of(
+    cluster: ClusterSettings,
+    tree: TreeSource,
+    cancelled: () => boolean,
+  ): Promise<RestoreForecast> {
+    return new RestoreForecast(tree, await PlannedAcls.of(cluster, tree), cancelled);
   }
 
   /** The items must be in execution order. */
   async forecast(items: readonly NewItem[]): Promise<ItemForecast[]> {
     const forecasts: ItemForecast[] = [];
-    for (let at = 0; at < items.length && !this.cancelled(); at += concurrency) {
-      const batch = items.slice(at, at + concurrency);
-      const stats = await Promise.all(batch.map(({ path }) => this.stat(path)));
+    for (let at = 0; at < items.length && !this.cancelled(); at += batchItems) {
+      const batch = items.slice(at, at + batchItems);
+      const found = await readZnodes(
+        this.tree,
+        batch.map(({ path }) => path),
+        { acl: true },
+      );
       for (const [index, item] of batch.entries()) {
-        const stat = stats[index] ?? null;
+        const node = found[index] ?? null;
+        const stat = node && (node.stat ?? 'hidden');
+        if (node !== null) this.acls.noteExisting(node.path, node.acl);
         // Do this first, because `outlook` records the ACL that the znode will have.
         const loss = stat === null ? null : await this.lossOf(item, stat);
         forecasts.push({
@@ -77,11 +86,6 @@ export class RestoreForecast {
       }
     }
     return forecasts;
-  }
-
-  private async stat(path: string): Promise<Found> {
-    await pacesOf(this.cluster).reads.wait(1);
-    return withReconnectRetry(this.cluster, this.cancelled, (client) => shownStat(client, path));
   }
 
   private async outlook(item: NewItem, stat: Found): Promise<Outlook> {
@@ -111,9 +115,8 @@ export class RestoreForecast {
     const verdict = checkItem({ item, now: { stat, data: 'noAuth', acl: null }, data });
     if (verdict === 'send' || op === 'delete') return verdict;
     // A different version is not a conflict if the value or ACL is already the intended one, so read them.
-    await pacesOf(this.cluster).reads.wait(2);
-    const now = await withReconnectRetry(this.cluster, this.cancelled, (client) => readParts(client, path));
-    return checkItem({ item, now, data });
+    const [node = null] = await readZnodes(this.tree, [path], { acl: true, data: true });
+    return checkItem({ item, now: node && partsOf(node), data });
   }
 
   private async lossOf({ op, path }: NewItem, stat: Stat | 'hidden'): Promise<IrreversibleReason | null> {
@@ -131,7 +134,7 @@ export class RestoreForecast {
     if (planned !== undefined) return planned;
     let exists = this.parents.get(parent);
     if (exists === undefined) {
-      const stat = await this.stat(parent);
+      const [stat = null] = await readZnodeStats(this.tree, [parent]);
       exists = stat !== null && !isEphemeral(statOf(stat)?.ephemeralOwner ?? 0n);
       this.parents.set(parent, exists);
     }

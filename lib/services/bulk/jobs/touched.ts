@@ -33,7 +33,7 @@ const isSingle = (kind: JobKind): boolean => kind === 'change';
 
 /** The permission that a kind of job needs for its changes. `delete` and `acl` also cover whole subtrees. */
 const permissionOfKind = (kind: JobKind): RolePermission =>
-  kind === 'deleteTree' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
+  kind === 'deleteTree' || kind === 'deleteChildren' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
 
 const copied = (paths: readonly string[], to: string, into: boolean): string[] =>
   topmost(paths).map((path) => (into ? joinPath(to, nodeName(path)) : to));
@@ -50,6 +50,8 @@ function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
   switch (request.kind) {
     case 'deleteTree':
       return [{ cluster: id, paths: topmost(request.paths), rights: ['delete'] }];
+    case 'deleteChildren':
+      return [{ cluster: id, paths: [request.path], rights: ['delete'] }];
     case 'aclTree':
       return [{ cluster: id, paths: topmost(request.paths), rights: ['acl'] }];
     case 'copyTree':

@@ -29,6 +29,19 @@ export class TreeDeletes {
     private readonly plan: PlanBuilder,
   ) {}
 
+  /** Plans to delete a znode unless its children are unknown, and counts its value and its owner. */
+  async addOrKeep(node: WalkedZnode): Promise<void> {
+    const { plan } = this;
+    const { path, place, stat, readable, isTooWide } = node;
+    if (stat === null || !readable) {
+      plan.skip(path, isTooWide === true ? 'tooWide' : 'unreadable');
+      return this.keep(place);
+    }
+    plan.facts.bytes += stat.dataLength;
+    if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
+    await this.add(node);
+  }
+
   /** Plans to delete a znode. The walk must have read its ACL. */
   async add({ path, place, stat, acl }: WalkedZnode): Promise<void> {
     const { cluster, acls, plan } = this;

@@ -2,12 +2,11 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Acl, PermissionName } from '@/lib/protocol/data';
-import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
+import { readZnodes } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
 import { clusterSession } from '../clusters/sessions';
 import type { Identity } from './lockout';
-import { pacesOf } from '../clusters/paces';
-import { withReconnectRetry } from '../clusters/walk';
 import { identitiesOf } from './identities';
 import { aclMayGrant } from './lockout';
 
@@ -22,19 +21,23 @@ export class PlannedAcls {
   private readonly cache = new LRUCache<string, { readonly acl: readonly Acl[] | null }>({ max: cacheMax });
 
   private constructor(
-    private readonly cluster: ClusterSettings,
+    private readonly tree: TreeSource,
     private readonly identities: readonly Identity[],
-    private readonly cancelled: () => boolean,
   ) {}
 
-  static async of(cluster: ClusterSettings, cancelled: () => boolean): Promise<PlannedAcls> {
+  static async of(cluster: ClusterSettings, tree: TreeSource): Promise<PlannedAcls> {
     const identities = await identitiesOf(cluster, clusterSession(cluster).use());
-    return new PlannedAcls(cluster, identities, cancelled);
+    return new PlannedAcls(tree, identities);
   }
 
   /** Records the ACL that a znode has or will have. Null means that it is unreadable. */
   note(path: string, acl: readonly Acl[] | null): void {
     this.cache.set(path, { acl });
+  }
+
+  /** Records a znode's current ACL, unless the plan has already set another. */
+  noteExisting(path: string, acl: readonly Acl[] | null): void {
+    if (!this.cache.has(path)) this.note(path, acl);
   }
 
   /** False only if the ACL is known and does not grant the console this permission. */
@@ -46,14 +49,8 @@ export class PlannedAcls {
   async mayRead(path: string, acl: readonly Acl[] | null): Promise<boolean> {
     if (acl === null) return false;
     if (this.grants(acl, 'READ')) return true;
-    await pacesOf(this.cluster).reads.wait(1);
-    try {
-      await withReconnectRetry(this.cluster, this.cancelled, (client) => client.getData(path));
-    } catch (error) {
-      if (isKeeperError(error, 'NOAUTH')) return false;
-      if (!isKeeperError(error, 'NONODE')) throw error;
-    }
-    return true;
+    const [node] = await readZnodes(this.tree, [path], { data: true });
+    return node?.readable ?? true;
   }
 
   /** False only if the parent's ACL is known and does not grant the console this permission. */
@@ -74,13 +71,7 @@ export class PlannedAcls {
   }
 
   private async read(path: string): Promise<readonly Acl[] | null> {
-    await pacesOf(this.cluster).reads.wait(1);
-    try {
-      return (await withReconnectRetry(this.cluster, this.cancelled, (client) => client.getACL(path))).value
-        .acl;
-    } catch (error) {
-      if (isKeeperError(error, 'NOAUTH') || isKeeperError(error, 'NONODE')) return null;
-      throw error;
-    }
+    const [node] = await readZnodes(this.tree, [path], { acl: true });
+    return node?.acl ?? null;
   }
 }

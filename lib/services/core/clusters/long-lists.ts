@@ -11,7 +11,7 @@ import { ConnectionFault, isConnectionFault } from '@/lib/client/faults';
 /** A longer list is not requested, because the reply would exceed the console's limit (64 MiB). */
 const childrenMax = 2_000_000;
 /** If the connection drops while a list of at least this length is read, the list is assumed to be the cause. */
-const suspectChildren = 20_000;
+export const suspectChildren = 20_000;
 /** How long such a list is not requested again, unless it has shrunk by a tenth. */
 const refusedMs = 60_000;
 const shorterShare = 0.9;
@@ -19,13 +19,16 @@ const shorterShare = 0.9;
 const lengthsMax = 5_000;
 const refusedMax = 1_000;
 
+export const wideParentAdvice =
+  'Start the recorder on the Changes page: the console can then list and delete them through its copy of the tree';
+
 class TooLongList extends ConnectionFault {
   constructor(
     readonly path: string,
     readonly numChildren: number,
     reason: string,
   ) {
-    const message = `The list of the ${numChildren} children of ${path} ${reason}. ZooKeeper cannot return a list in pages, so it is not requested again`;
+    const message = `The list of the ${numChildren} children of ${path} ${reason}. ZooKeeper cannot return a list in pages, so it is not requested again. ${wideParentAdvice}`;
     super('tooLarge', message, null, childrenMax);
   }
 }

@@ -6,6 +6,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { aclView } from '@/lib/protocol/acl';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { dataView, statView } from '../clusters/views';
 import type { CreateContext, IntendedResult } from './outcome-of';
 
@@ -39,6 +40,11 @@ export interface ImageParts {
   readonly stat: Stat | null;
   readonly data: Uint8Array | null | 'noAuth';
   readonly acl: readonly Acl[] | null;
+}
+
+/** The znode must have been read with its value and its ACL, and without its children. */
+export function partsOf({ stat, data, acl, readable }: WalkedZnode): ImageParts {
+  return { stat, data: readable ? data : 'noAuth', acl };
 }
 
 export function imageOf({ stat, data, acl }: ImageParts): NodeImage {

@@ -7,22 +7,23 @@ import type { LocalizedText } from '@/lib/base/localized-text';
 import { type CheckedTree, type CheckedValue, UnreadableError } from '@/lib/data/checks/tree';
 import { valueMismatch } from '@/lib/data/checks/value';
 import { localize } from '@/lib/i18n/localize';
-import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
 import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
-import { isKeeperError } from '@/lib/protocol/errors';
+import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { readStat } from '@/lib/services/core/clusters/shown-stat';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseOne } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
+import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { OpenTrees } from '@/lib/services/core/trees/open-trees';
+import { isApiError } from '@/lib/api/errors';
 
 /** Reads a cluster for one run of a check. The Stat is read first, so the size of each list and value is known. */
 
@@ -47,12 +48,20 @@ const valueCache = () =>
 
 /** The resources that one run has used, in both of its clusters. */
 export interface CheckUsage {
-  /** Requests that were sent. */
+  /** Reads of the tree. */
   reads: number;
   /** These include cached values, so that the limits have the same effect in each round. */
   steps: number;
   bytes: number;
 }
+
+/** Returns the trees for some runs. Checks do not wait for a lost connection. */
+export const treesForChecks = (): OpenTrees =>
+  new OpenTrees((cluster) => clusterSession(cluster).view().state !== 'connected');
+
+/** Whether a run ended because its tree could not be reached, which says nothing about the check. */
+export const isTreeLost = (error: unknown): boolean =>
+  isConnectionFault(error) || isApiError(error, 'SCAN_INTERRUPTED');
 
 export class ClusterTree implements CheckedTree {
   private readonly slice = new TimeSlice();
@@ -65,6 +74,7 @@ export class ClusterTree implements CheckedTree {
     private readonly cluster: ClusterSettings,
     private readonly usage: CheckUsage,
     private readonly isOther: boolean,
+    private readonly trees: OpenTrees,
   ) {
     // All users who see the check share its result.
     this.gate = new ValueGate(cluster, { reach: fullAccess });
@@ -72,7 +82,11 @@ export class ClusterTree implements CheckedTree {
 
   async stat(path: string): Promise<Stat | null> {
     this.spend(path, 0);
-    return this.request(path, async (client) => (await readStat(client, path)).value);
+    return this.request(path, async (tree) => {
+      const [stat = null] = await readZnodeStats(tree, [path]);
+      if (stat === 'hidden') throw new KeeperError('NOAUTH', { path });
+      return stat;
+    });
   }
 
   async children(path: string, { numChildren: count }: Stat): Promise<readonly string[]> {
@@ -80,10 +94,7 @@ export class ClusterTree implements CheckedTree {
     if (count > listMax)
       throw this.unreadable(path, localize('checks.why.childLimit', { count, max: listMax }));
     this.spend(path, 0);
-    return (
-      (await this.request(path, async (client) => (await client.getChildren(path)).value.children.sort())) ??
-      []
-    );
+    return ((await this.request(path, (tree) => tree.children(path))) ?? []).toSorted();
   }
 
   async value(path: string, stat: Stat): Promise<CheckedValue | null> {
@@ -97,7 +108,11 @@ export class ClusterTree implements CheckedTree {
     await this.slice.yieldIfDue();
     const known = valueCache().get(keyOf(stat));
     if (known !== undefined) return known;
-    const answer = await this.request(path, async (client) => (await client.getData(path)).value);
+    const answer = await this.request(path, async (tree) => {
+      const [node = null] = await readZnodes(tree, [path], { data: true });
+      if (node?.readable === false) throw new KeeperError('NOAUTH', { path });
+      return node;
+    });
     if (answer === null) return null;
     const data = answer.data ?? Buffer.alloc(0);
     const decoded = await parseOne('decode', set, { data, path, message, bytesMax: unpackedBytesMax });
@@ -105,7 +120,7 @@ export class ClusterTree implements CheckedTree {
     const hash = answer.data === null ? '' : createHash('sha256').update(data).digest('base64');
     const value: CheckedValue =
       'value' in decoded ? { text: decoded.value.text, hash } : { text: null, hash, exceedsLimit: true };
-    valueCache().set(keyOf(answer.stat), value);
+    valueCache().set(keyOf(answer.stat!), value);
     return value;
   }
 
@@ -131,19 +146,16 @@ export class ClusterTree implements CheckedTree {
     usage.bytes += bytes;
   }
 
-  /** Returns null if the znode does not exist. */
-  private async request<T>(path: string, read: (client: ZooKeeperClient) => Promise<T>): Promise<T | null> {
+  private async request<T>(path: string, read: (tree: TreeSource) => Promise<T>): Promise<T> {
     const lost = (): UnreadableError => this.unreadable(path, localize('checks.why.disconnected'));
     if (this.isLost) throw lost();
     this.usage.reads += 1;
     await paceOf(this.cluster).wait(1);
-    await pacesOf(this.cluster).reads.wait(1);
     try {
-      return await read(clusterSession(this.cluster).use());
+      return await read(await this.trees.of(this.cluster));
     } catch (error) {
-      if (isKeeperError(error, 'NONODE')) return null;
       if (isKeeperError(error, 'NOAUTH')) throw this.unreadable(path, localize('checks.why.acl'));
-      if (!isConnectionFault(error)) throw this.unreadable(path, (error as Error).message);
+      if (!isTreeLost(error)) throw this.unreadable(path, (error as Error).message);
       if (!this.isOther) throw error;
       this.isLost = true;
       throw lost();

@@ -3,7 +3,6 @@ import type { Check } from '@/lib/api/checks';
 import { evaluateCheck, type CheckVerdict } from '@/lib/data/checks/evaluate';
 import { UnreadableError } from '@/lib/data/checks/tree';
 import { localize } from '@/lib/i18n/localize';
-import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
@@ -12,13 +11,16 @@ import { isSameSetting } from '@/lib/config/same-setting';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { every } from '@/lib/services/core/periodic/every';
+import type { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { storedChecks } from './check-store';
-import { ClusterTree } from './cluster-tree';
+import { ClusterTree, isTreeLost, treesForChecks } from './cluster-tree';
 
 /** Runs the checks of a cluster every 10 s. The more a round reads, the later the next one begins. */
 
 const baseEveryMs = 10_000;
 const readsPerSecond = 200;
+/** The recorder's copy shows the tree as it was when it was opened, so a long round opens it again. */
+const sharedTreeMs = 1_000;
 
 export interface CheckRun extends CheckVerdict {
   readonly at: number;
@@ -34,19 +36,28 @@ export interface KnownCheck {
   since: number | null;
 }
 
-/** Rejects if the cluster cannot be reached. */
-export async function runCheck(cluster: ClusterSettings, check: Check): Promise<CheckRun> {
+/** Rejects if the cluster cannot be reached. The checks of a round share their trees. */
+export async function runCheck(
+  cluster: ClusterSettings,
+  check: Check,
+  shared?: OpenTrees,
+): Promise<CheckRun> {
+  const trees = shared ?? treesForChecks();
   const usage = { reads: 0, steps: 0, bytes: 0 };
   let other: ClusterTree | undefined;
   const treeOf = (id: string): ClusterTree => {
     const found = consoleHost().settings.clusters.find((one) => one.id === id);
     if (found === undefined) throw new UnreadableError(id, localize('checks.why.unknownCluster'));
-    return (other ??= new ClusterTree(found, usage, true));
+    return (other ??= new ClusterTree(found, usage, true, trees));
   };
   const now = clock.now();
-  const tree = new ClusterTree(cluster, usage, false);
-  const verdict = await asPurpose(cluster.id, 'probe', () => evaluateCheck(check, { tree, treeOf, now }));
-  return { ...verdict, at: now, reads: usage.reads };
+  const tree = new ClusterTree(cluster, usage, false, trees);
+  try {
+    const verdict = await asPurpose(cluster.id, 'probe', () => evaluateCheck(check, { tree, treeOf, now }));
+    return { ...verdict, at: now, reads: usage.reads };
+  } finally {
+    if (shared === undefined) trees.close();
+  }
 }
 
 class ClusterChecks {
@@ -88,25 +99,32 @@ class ClusterChecks {
   private async round(): Promise<void> {
     const began = performance.now();
     let reads = 0;
+    const trees = treesForChecks();
+    let openedAt = began;
     for (const known of this.checks) {
-      if (this.isStopped) return;
-      await this.run(known);
+      if (this.isStopped) break;
+      if (performance.now() - openedAt > sharedTreeMs) {
+        trees.close();
+        openedAt = performance.now();
+      }
+      await this.run(known, trees);
       reads += known.last?.reads ?? 0;
       if (this.isStale) break;
     }
+    trees.close();
     this.everyMs = Math.max(baseEveryMs, (1000 * reads) / readsPerSecond);
     this.pauseMs = Math.max(1_000, this.everyMs - (performance.now() - began));
   }
 
   /** Never rejects. */
-  async run(known: KnownCheck): Promise<void> {
+  async run(known: KnownCheck, trees?: OpenTrees): Promise<void> {
     try {
-      const ran = await runCheck(this.cluster, known.check);
+      const ran = await runCheck(this.cluster, known.check, trees);
       known.last = ran;
       known.since = ran.findings.length === 0 ? null : (known.since ?? ran.at);
       this.isStale = false;
     } catch (error) {
-      this.isStale = isConnectionFault(error);
+      this.isStale = isTreeLost(error);
       if (this.isStale || this.isStopped) return;
       const fields = { event: 'checkFailed', cluster: this.cluster.id, check: known.check.name, err: error };
       consoleHost().log.error(fields, 'a check could not run');

@@ -184,6 +184,7 @@ export class ClusterLenses {
     let isRead = false;
     try {
       await this.forgetChanged(began);
+      this.znodes.beginRound();
       const reader = this.readerFor(Infinity, true);
       // Without a connection this fails, and the systems keep their last findings.
       await reader.stats(['/']);
@@ -198,6 +199,7 @@ export class ClusterLenses {
         consoleHost().log.warn(fields, 'the systems of a cluster could not be read');
       this.lastError = String(error);
     }
+    this.znodes.endRound();
     this.isScanning = false;
     // Without any system, the session may close when the last viewer leaves.
     if (this.roots.all.length === 0) {

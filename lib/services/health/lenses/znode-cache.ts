@@ -2,44 +2,60 @@ import 'server-only';
 import { ZxidTimes } from '@/lib/lenses/zxid-times';
 import { HiddenZnodeError } from '@/lib/lenses/hidden';
 import { listMax, type Znode } from '@/lib/lenses/lens';
-import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
-import { pacesOf } from '@/lib/services/core/clusters/paces';
-import { shownStat } from '@/lib/services/core/clusters/shown-stat';
-import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
+import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 
 /**
  * The znode cache that all lenses share. Between rounds it keeps the entries that are known to be current: all
  * unchanged ones if a recorder follows the leader, otherwise those below a watch.
  */
 
-/** Half of the limit for background reads, so that a plan or a search can run at the same time. */
+/** Leaves time for plans and searches, and for the console's other work. */
 const readsPerSecond = 4_000;
 const batchSize = 200;
 const cachedMax = 300_000;
 
 type PathCache<T> = Map<string, Promise<T>>;
+/** Returns one result for each path. An error concerns only that path. */
+type ReadAll<T> = (tree: TreeSource, paths: readonly string[]) => Promise<(T | HiddenZnodeError)[]>;
 const isBelow = (path: string, top: string): boolean =>
   path === top || path.startsWith(`${top === '/' ? '' : top}/`);
 
 export class LensZnodeCache {
-  /** Requests since the console started. */
+  /** Reads since the console started. */
   requests = 0;
   zxidTimes = new ZxidTimes();
   private readonly values: PathCache<Znode | null> = new Map();
   private readonly statCache: PathCache<Stat | null> = new Map();
   private readonly lists: PathCache<readonly string[]> = new Map();
   private readonly pace = new Pacer(readsPerSecond);
+  private readonly trees = new OpenTrees(() => this.isStopped());
+  /** Entries from the recorder's copy can be older than a watch event that has already arrived. */
+  private hasCopied = false;
+  private isInRound = false;
 
   constructor(
     private readonly cluster: ClusterSettings,
     private readonly isStopped: () => boolean,
   ) {}
+
+  /** Call this before the first read of a round. */
+  beginRound(): void {
+    this.isInRound = true;
+  }
+
+  /** Closes the round's tree, so that the next one reads a newer tree. */
+  endRound(): void {
+    this.isInRound = false;
+    this.trees.close();
+  }
 
   changed(path: string): void {
     this.values.delete(path);
@@ -55,7 +71,8 @@ export class LensZnodeCache {
 
   /** Evicts everything outside these subtrees. */
   keepOnly(tops: readonly string[]): void {
-    if (tops.length === 0 || this.values.size + this.statCache.size > cachedMax) {
+    if (tops.length === 0 || this.hasCopied || this.values.size + this.statCache.size > cachedMax) {
+      this.hasCopied = false;
       this.zxidTimes = new ZxidTimes();
       for (const cache of [this.values, this.statCache, this.lists]) cache.clear();
       return;
@@ -65,26 +82,28 @@ export class LensZnodeCache {
   }
 
   znodes(paths: readonly string[]): Promise<(Znode | null)[]> {
-    return this.read(paths, this.values, async (client, path) => {
-      if (isMaskedByUser(this.cluster.id, path)) throw new HiddenZnodeError(path);
-      try {
-        const { data, stat } = (await client.getData(path)).value;
+    const masked = paths.find((path) => isMaskedByUser(this.cluster.id, path));
+    if (masked !== undefined) return Promise.reject(new HiddenZnodeError(masked));
+    return this.read(paths, this.values, async (tree, part) =>
+      (await readZnodes(tree, part, { data: true })).map((node) => {
+        if (node === null) return null;
+        const { path, data, stat, readable } = node;
+        if (!readable || stat === null) return new HiddenZnodeError(path);
         this.zxidTimes.record(stat);
-        return { path, data: data ?? new Uint8Array(0), stat };
-      } catch (error) {
-        if (isKeeperError(error, 'NONODE')) return null;
-        throw isKeeperError(error, 'NOAUTH') ? new HiddenZnodeError(path) : error;
-      }
-    });
+        // The value is a view of a whole batch, which the cache must not keep alive.
+        return { path, data: new Uint8Array(data ?? []), stat };
+      }),
+    );
   }
 
   stats(paths: readonly string[]): Promise<(Stat | null)[]> {
-    return this.read(paths, this.statCache, async (client, path) => {
-      const stat = await shownStat(client, path);
-      if (stat === 'hidden') throw new HiddenZnodeError(path);
-      if (stat !== null) this.zxidTimes.record(stat);
-      return stat;
-    });
+    return this.read(paths, this.statCache, async (tree, part) =>
+      (await readZnodeStats(tree, part)).map((stat, at) => {
+        if (stat === 'hidden') return new HiddenZnodeError(part[at]!);
+        if (stat !== null) this.zxidTimes.record(stat);
+        return stat;
+      }),
+    );
   }
 
   /** Returns null if the list is too long to read. */
@@ -92,50 +111,46 @@ export class LensZnodeCache {
     const [stat = null] = await this.stats([path]);
     if (stat === null || stat.numChildren === 0) return [];
     if (stat.numChildren > listMax) return null;
-    const [names = []] = await this.read([path], this.lists, async (client, at) => {
+    const [names = []] = await this.read([path], this.lists, async (tree) => {
       try {
-        return (await client.getChildren(at)).value.children.sort();
+        return [((await tree.children(path)) ?? []).toSorted()];
       } catch (error) {
-        if (isKeeperError(error, 'NONODE')) return [];
-        throw isKeeperError(error, 'NOAUTH') ? new HiddenZnodeError(at) : error;
+        throw isKeeperError(error, 'NOAUTH') ? new HiddenZnodeError(path) : error;
       }
     });
     return names;
   }
 
   /** Reads each path once for all callers. Failures are not cached. */
-  private async read<T>(
-    paths: readonly string[],
-    cache: PathCache<T>,
-    one: (client: ZooKeeperClient, path: string) => Promise<T>,
-  ): Promise<T[]> {
-    const missing = paths.filter((path) => !cache.has(path));
-    for (let from = 0; from < missing.length; from += batchSize) {
-      const part = missing.slice(from, from + batchSize).filter((path) => !cache.has(path));
-      this.requests += part.length;
-      await this.pace.wait(part.length);
-      await pacesOf(this.cluster).reads.wait(part.length);
-      const answers = part.map((path) => {
-        const answer = withReconnectRetry(this.cluster, this.isStopped, (client) => one(client, path));
+  private async read<T>(paths: readonly string[], cache: PathCache<T>, readAll: ReadAll<T>): Promise<T[]> {
+    const answers: Promise<T>[] = [];
+    for (let from = 0; from < paths.length; from += batchSize) {
+      const part = paths.slice(from, from + batchSize);
+      const missing = [...new Set(part.filter((path) => !cache.has(path)))];
+      const batch = this.readBatch(missing, readAll);
+      missing.forEach((path, at) => {
+        const answer = batch.then((results) => {
+          const result = results[at] as T | HiddenZnodeError;
+          if (result instanceof HiddenZnodeError) throw result;
+          return result;
+        });
         cache.set(path, answer);
         answer.catch(() => cache.delete(path));
-        return answer;
       });
-      await Promise.allSettled(answers);
+      for (const path of part) answers.push(cache.get(path)!);
+      await batch;
     }
-    return Promise.all(paths.map((path) => cache.get(path) ?? this.reread(path, cache, one)));
+    return Promise.all(answers);
   }
 
-  /** Reads a path whose read has just failed, or whose entry was evicted in the meantime. */
-  private reread<T>(
-    path: string,
-    cache: PathCache<T>,
-    one: (client: ZooKeeperClient, path: string) => Promise<T>,
-  ): Promise<T> {
-    this.requests += 1;
-    const answer = withReconnectRetry(this.cluster, this.isStopped, (client) => one(client, path));
-    cache.set(path, answer);
-    answer.catch(() => cache.delete(path));
-    return answer;
+  private async readBatch<T>(paths: readonly string[], readAll: ReadAll<T>): ReturnType<ReadAll<T>> {
+    if (paths.length === 0) return [];
+    this.requests += paths.length;
+    await this.pace.wait(paths.length);
+    // A lens that has failed may leave reads behind, which must not open a tree that nobody closes.
+    if (!this.isInRound) throw new Error('The round has ended.');
+    const tree = await this.trees.of(this.cluster);
+    this.hasCopied ||= tree.origin.source === 'recorder';
+    return readAll(tree, paths);
   }
 }

@@ -5,72 +5,67 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
  * before broker 10, and sequence suffixes stay in creation order, even beyond ten digits.
  */
 
-interface Key {
-  readonly name: string;
-  readonly prefix: string;
-  readonly number: number;
-}
-
 /** A double cannot hold more digits exactly, so further ones are compared as text. */
 const digitsMax = 15;
 
-function keyOf(name: string): Key {
+/** Returns where the trailing number begins, or the name's length if it has none. */
+function numberStart(name: string): number {
   let start = name.length;
   while (start > 0 && name.length - start < digitsMax) {
     const code = name.charCodeAt(start - 1);
     if (code < 48 || code > 57) break;
     start -= 1;
   }
-  return start === name.length
-    ? { name, prefix: name, number: -1 }
-    : { name, prefix: name.slice(0, start), number: Number(name.slice(start)) };
+  return start;
 }
 
 function compareText(left: string, right: string): number {
   return left < right ? -1 : left > right ? 1 : 0;
 }
 
-function compareKeys(left: Key, right: Key): number {
-  return (
-    compareText(left.prefix, right.prefix) || left.number - right.number || compareText(left.name, right.name)
-  );
-}
-
 /** The number of names sorted or merged before yielding to the event loop. It takes a few milliseconds. */
 const partNames = 5_000;
 
-/** Sorting a million names takes seconds, so this merge sort yields to the event loop between parts. */
+/**
+ * Sorting a million names takes seconds, so this merge sort yields to the event loop between parts. It sorts indexes,
+ * because an object for each name would need several times the memory of the names.
+ */
 export async function sortChildren(names: readonly string[]): Promise<string[]> {
   const slice = new TimeSlice();
-  let parts: Key[][] = [];
-  for (let at = 0; at < names.length; at += partNames) {
+  const { length } = names;
+  const prefixes: string[] = [];
+  const numbers = new Float64Array(length);
+  const compare = (left: number, right: number): number =>
+    compareText(prefixes[left]!, prefixes[right]!) ||
+    numbers[left]! - numbers[right]! ||
+    compareText(names[left]!, names[right]!);
+  let order = new Uint32Array(length);
+  for (let from = 0; from < length; from += partNames) {
     await slice.yieldIfDue();
-    parts.push(
-      names
-        .slice(at, at + partNames)
-        .map(keyOf)
-        .sort(compareKeys),
-    );
+    const part: number[] = [];
+    for (let at = from; at < Math.min(length, from + partNames); at += 1) {
+      const name = names[at]!;
+      const start = numberStart(name);
+      const [prefix, last] = [name.slice(0, start), prefixes.at(-1)];
+      prefixes.push(prefix === last ? last : prefix);
+      numbers[at] = start === name.length ? -1 : Number(name.slice(start));
+      part.push(at);
+    }
+    order.set(part.sort(compare), from);
   }
-  while (parts.length > 1) {
-    const merged: Key[][] = [];
-    for (let at = 0; at < parts.length; at += 2)
-      merged.push(await mergeParts(parts[at]!, parts[at + 1] ?? [], slice));
-    parts = merged;
+  let merged = new Uint32Array(length);
+  for (let width = partNames; width < length; width *= 2) {
+    for (let from = 0; from < length; from += 2 * width) {
+      const [middle, end] = [Math.min(length, from + width), Math.min(length, from + 2 * width)];
+      for (let at = from, left = from, right = middle; at < end; at += 1) {
+        const isLeft = right === end || (left < middle && compare(order[left]!, order[right]!) <= 0);
+        merged[at] = order[isLeft ? left++ : right++]!;
+        if (at % partNames === 0) await slice.yieldIfDue();
+      }
+    }
+    [order, merged] = [merged, order];
   }
-  return (parts[0] ?? []).map((key) => key.name);
-}
-
-async function mergeParts(left: readonly Key[], right: readonly Key[], slice: TimeSlice): Promise<Key[]> {
-  const merged: Key[] = [];
-  let [fromLeft, fromRight] = [0, 0];
-  while (fromLeft < left.length || fromRight < right.length) {
-    const [one, other] = [left[fromLeft], right[fromRight]];
-    const isLeft = other === undefined || (one !== undefined && compareKeys(one, other) <= 0);
-    merged.push((isLeft ? one : other)!);
-    if (isLeft) fromLeft += 1;
-    else fromRight += 1;
-    if (merged.length % partNames === 0) await slice.yieldIfDue();
-  }
-  return merged;
+  const sorted: string[] = [];
+  for (const at of order) if (sorted.push(names[at]!) % partNames === 0) await slice.yieldIfDue();
+  return sorted;
 }

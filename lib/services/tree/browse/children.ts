@@ -3,7 +3,7 @@ import { LRUCache } from 'lru-cache';
 import type { Visibility } from '@/lib/access/visibility';
 import type { ChildrenResponse } from '@/lib/api/znodes';
 import { nameHas } from '@/lib/base/readable-names';
-import type { ZooKeeperClient } from '@/lib/client/client';
+import { isConnectionFault } from '@/lib/client/faults';
 import type { Answered } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
 import { processSingleton } from '@/lib/config/host';
@@ -21,6 +21,9 @@ import { clusterSession, type ClusterSession } from '@/lib/services/core/cluster
 import { sortChildren } from './child-order';
 import { provenanceOf, requirePath, statView } from '@/lib/services/core/clusters/views';
 import { clusterCacheKey } from '@/lib/services/core/clusters/cache-key';
+import { readZnodeStats } from '@/lib/data/subtree/read-znodes';
+import { suspectChildren } from '@/lib/services/core/clusters/long-lists';
+import { withTree } from '@/lib/services/core/trees/source';
 
 /**
  * Pages a znode's children. ZooKeeper returns only whole lists, so a list is fetched once, sorted, and cached while the
@@ -57,7 +60,8 @@ function listCache(): ListCache {
   return processSingleton('children', () => ({
     lists: new LRUCache<string, CachedList>({
       maxSize: cachedNamesMax,
-      sizeCalculation: (cached) => cached.names.length + 1,
+      // A longer list replaces all others, because each of its pages would otherwise read and sort it again.
+      sizeCalculation: (cached) => Math.min(cachedNamesMax, cached.names.length + 1),
     }),
     fetching: new Map<string, Promise<Answered<CachedList>>>(),
   }));
@@ -73,9 +77,52 @@ function listKey(cluster: string, path: string): string {
   return `${clusterCacheKey(cluster)} ${lineageOf(cluster).setBack?.at ?? 0} ${path}`;
 }
 
-async function fetchList(client: ZooKeeperClient, key: string, path: string): Promise<Answered<CachedList>> {
+type ChildList = { readonly children: readonly string[]; readonly stat: Stat };
+
+/** Reads a list from the recorder's copy, which has no limit on its length. Returns null without a current copy. */
+function copiedList(cluster: ClusterSettings, path: string): Promise<ChildList | null> {
+  return withTree(
+    cluster,
+    () => false,
+    async (tree) => {
+      if (tree.origin.source !== 'recorder') return null;
+      const [children, [stat = null]] = await Promise.all([
+        tree.children(path),
+        readZnodeStats(tree, [path]),
+      ]);
+      if (children === null || stat === null) throw new KeeperError('NONODE', { path });
+      return stat === 'hidden' ? null : { children, stat };
+    },
+  );
+}
+
+/** Members are the second choice for a long list. A list with few but long names can be too large as well. */
+async function readList(
+  session: ClusterSession,
+  path: string,
+  found: Answered<Stat>,
+): Promise<Answered<ChildList>> {
+  const isLong = found.value.numChildren >= suspectChildren;
+  const copied = isLong ? await copiedList(session.settings, path) : null;
+  if (copied !== null) return { ...found, value: copied };
+  try {
+    return await session.use().getChildren(path);
+  } catch (error) {
+    const isTooLarge = isConnectionFault(error, 'tooLarge') || isConnectionFault(error, 'lost');
+    const value = !isLong && isTooLarge ? await copiedList(session.settings, path) : null;
+    if (value === null) throw error;
+    return { ...found, value };
+  }
+}
+
+async function fetchList(
+  session: ClusterSession,
+  key: string,
+  path: string,
+  found: Answered<Stat>,
+): Promise<Answered<CachedList>> {
   const askedAt = clock.now();
-  const read = await client.getChildren(path);
+  const read = await readList(session, path, found);
   const names = await sortChildren(read.value.children);
   const againAt = clock.now() + Math.min(pauseMaxMs, pauseFactor * (clock.now() - askedAt));
   const cached = { names, stat: read.value.stat, askedAt, againAt };
@@ -105,7 +152,9 @@ async function currentList(
   const pending = fetching.get(key);
   const pauseMs = (cached?.againAt ?? 0) - clock.now();
   if (pending === undefined && pauseMs <= 0) {
-    const fetch = fetchList(client, key, path).finally(() => fetching.delete(key));
+    const fetch = fetchList(session, key, path, { ...found, value: found.value }).finally(() =>
+      fetching.delete(key),
+    );
     fetching.set(key, fetch);
     return fetch;
   }

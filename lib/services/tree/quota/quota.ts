@@ -19,6 +19,7 @@ import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 import type { SentChange } from '@/lib/services/core/journal/outcome-of';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
+import { withTree } from '@/lib/services/core/trees/source';
 import {
   limitsOf,
   limitsView,
@@ -57,7 +58,7 @@ export function readQuota(cluster: ClusterSettings, path: string): Promise<Quota
       textAt(client, limitsPath(path)),
       textAt(client, statsPath(path)),
       quotaAbove(client, path),
-      quotasBelow(cluster, path),
+      nestedQuotas(cluster, path),
       settingInForce(cluster, 'enforceQuota'),
     ]);
     const used = stats === null || limits === null ? null : parseLimits(stats.text);
@@ -81,7 +82,7 @@ async function requireNotNested(
   client: ZooKeeperClient,
   path: string,
 ): Promise<void> {
-  const [above, below] = await Promise.all([quotaAbove(client, path), quotasBelow(cluster, path)]);
+  const [above, below] = await Promise.all([quotaAbove(client, path), nestedQuotas(cluster, path)]);
   if (above === null && below.length === 0) return;
   const where = above === null ? `${below[0]} below it has` : `${above} above it has`;
   throw new ApiError('NESTED_QUOTA', `${path} cannot have a quota, because ${where} one.`, {
@@ -201,4 +202,12 @@ export function writeQuota(
 
 function writtenParts(stat: Stat | null, limits: QuotaLimits): ImageParts {
   return { stat, data: Buffer.from(limitsText(limitsOf(limits))), acl: openAcl };
+}
+
+function nestedQuotas(cluster: ClusterSettings, path: string): Promise<string[]> {
+  return withTree(
+    cluster,
+    () => false,
+    (tree) => quotasBelow(tree, path),
+  );
 }

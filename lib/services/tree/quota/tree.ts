@@ -9,10 +9,7 @@ import { isSystem, parentPath } from '@/lib/protocol/path';
 import { limitsName, limitsPath, quotaRoot, type Limits } from '@/lib/protocol/quota';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { walk } from '@/lib/services/core/clusters/walk';
-
-/** The number of znodes below /zookeeper/quota that are searched for nested quotas. */
-const walkedMax = 2_000;
+import type { TreeSource } from '@/lib/data/subtree/source';
 
 export function requireQuotaPath(cluster: ClusterSettings, path: string): void {
   requirePath(path);
@@ -36,24 +33,15 @@ export async function quotaAbove(client: ZooKeeperClient, path: string): Promise
   return above[found.findIndex((stat) => stat !== null)] ?? null;
 }
 
-/** Returns up to `max` quotas below a path. With `Infinity`, the walk is unlimited too. */
-export async function quotasBelow(
-  cluster: ClusterSettings,
-  path: string,
-  max = quotasBelowMax,
-): Promise<string[]> {
+/** Returns up to `max` quotas below a path. */
+export async function quotasBelow(tree: TreeSource, path: string, max = quotasBelowMax): Promise<string[]> {
   const below: string[] = [];
   const own = limitsPath(path);
-  await walk(cluster, [path === '/' ? quotaRoot : `${quotaRoot}${path}`], {
-    nodesMax: max === Infinity ? Infinity : walkedMax,
-    wants: {},
-    cancelled: () => below.length >= max,
-    visit(nodes) {
-      for (const { path: at } of nodes) {
-        if (at !== own && at.endsWith(limitsName)) below.push(at.slice(quotaRoot.length, -limitsName.length));
-      }
-    },
-  });
+  for await (const nodes of tree.walk([path === '/' ? quotaRoot : `${quotaRoot}${path}`], {})) {
+    for (const { path: at } of nodes)
+      if (at !== own && at.endsWith(limitsName)) below.push(at.slice(quotaRoot.length, -limitsName.length));
+    if (below.length >= max) break;
+  }
   return below.slice(0, max);
 }
 

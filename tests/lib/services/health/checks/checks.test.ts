@@ -11,7 +11,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { conditionsOf } from '@/lib/services/health/alerts/conditions';
 import { AlertRounds } from '@/lib/services/health/alerts/rounds';
 import { storedChecks } from '@/lib/services/health/checks/check-store';
-import { ClusterTree } from '@/lib/services/health/checks/cluster-tree';
+import { ClusterTree, treesForChecks } from '@/lib/services/health/checks/cluster-tree';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { problemsOf } from '@/lib/services/health/diagnosis/diagnosis';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -142,7 +142,12 @@ test('a value is read again only after it changed', async () => {
 
 test('the age counts from the last change of the value', async () => {
   const { value: stat } = await scene.client.setData('/conf', null, -1);
-  const tree = new ClusterTree(findCluster('main'), { reads: 0, steps: 0, bytes: 0 }, false);
+  const tree = new ClusterTree(
+    findCluster('main'),
+    { reads: 0, steps: 0, bytes: 0 },
+    false,
+    treesForChecks(),
+  );
   const fresh = check.parse({ name: 'x', path: '/conf', expect: { ageBelow: '5m' } });
   const wrong = async (ms: number) =>
     (await evaluateCheck(fresh, { tree, treeOf: () => tree, now: Number(stat.mtime) + ms })).wrong;

@@ -1,0 +1,27 @@
+import 'server-only';
+import type { ClusterSettings } from '@/lib/config/settings';
+import type { TreeSource } from '@/lib/data/subtree/source';
+import { openTree } from './source';
+
+/** The trees of one piece of work, such as a plan. Each is opened on first use, so work that reads nothing costs nothing. */
+export class OpenTrees {
+  private readonly trees = new Map<string, Promise<TreeSource>>();
+
+  constructor(private readonly cancelled: (cluster: ClusterSettings) => boolean) {}
+
+  of(cluster: ClusterSettings): Promise<TreeSource> {
+    const tree = this.trees.get(cluster.id) ?? openTree(cluster, () => this.cancelled(cluster));
+    this.trees.set(cluster.id, tree);
+    return tree;
+  }
+
+  /** The next call of `of` opens a newer tree. */
+  close(): void {
+    for (const opening of this.trees.values())
+      opening.then(
+        (tree) => tree.close(),
+        () => undefined,
+      );
+    this.trees.clear();
+  }
+}
