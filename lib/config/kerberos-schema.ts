@@ -1,10 +1,11 @@
 import { homedir } from 'node:os';
 import { z } from 'zod';
+import { cacheFileOf, splitCacheName } from '@/lib/sasl/kerberos/cache-names';
 import { KerberosError } from '@/lib/sasl/kerberos/error';
 import { keytabSecret, type KerberosLogin } from '@/lib/sasl/kerberos/login';
 import { formatPrincipal } from '@/lib/sasl/kerberos/principal';
 import type { ServiceNaming } from '@/lib/sasl/kerberos/service-names';
-import { defaultCache, loadKrb5Conf, loadTicketCache } from '@/lib/sasl/kerberos/sources';
+import { loadKrb5Conf, loadTicketCache } from '@/lib/sasl/kerberos/sources';
 import { JaasSyntaxError, parseJaas } from '@/lib/sasl/jaas-file';
 import { isKerberosModule, JaasValueError, kerberosLoginOf, optionsOf } from '@/lib/sasl/jaas-modules';
 import { filePath } from './fields';
@@ -57,7 +58,8 @@ function loginOf(entry: KerberosEntry, { absolutePath, readText }: Paths): Kerbe
   if (entry.keytab !== undefined)
     return { principal: named, secret: { kind: 'keytab', path: absolutePath(entry.keytab) }, krb5Conf };
   if (entry.jaas === undefined) {
-    const path = entry.ticketCache === true ? null : absolutePath(entry.ticketCache!);
+    const name = entry.ticketCache === true ? null : entry.ticketCache!;
+    const path = name === null || splitCacheName(name)[0] !== null ? name : absolutePath(name);
     return { principal: named, secret: { kind: 'cache', path }, krb5Conf };
   }
   const { jaas, section } = entry;
@@ -77,7 +79,9 @@ function principalOf({ principal: named, secret, krb5Conf }: KerberosLogin): str
     return formatPrincipal(keytabSecret(secret.path, named, defaultRealm).principal);
   }
   try {
-    return formatPrincipal(loadTicketCache(secret.path ?? defaultCache()).principal);
+    return formatPrincipal(
+      loadTicketCache(cacheFileOf({ name: secret.path, principal: named, krb5Conf })).principal,
+    );
   } catch (error) {
     if (error instanceof KerberosError) return named ?? 'the ticket cache';
     throw error;

@@ -94,7 +94,7 @@ test('a lost connection ends its channels, and the next channel opens a new one'
 });
 
 test('a command on a member’s host returns its output and exit code, and one that never ends is given up', async () => {
-  const hop = lastHop(bastion.ssh, { ...target, user: 'root' });
+  const hop = await lastHop(bastion.ssh, { ...target, user: 'root' });
   const host = { hop, way: through({}).tunnels.transport, passphrase: undefined };
   const ending = new AbortController();
   let output = '';

@@ -1,6 +1,7 @@
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { Dialling } from '@/lib/client/ways';
+import { cacheFileOf } from '@/lib/sasl/kerberos/cache-names';
 import { typeName } from '@/lib/sasl/kerberos/encryption';
 import { KerberosError, formatKerberosSpan, formatKerberosTime } from '@/lib/sasl/kerberos/error';
 import { describeKeys, newestKeys, principalsOf } from '@/lib/sasl/kerberos/keytab';
@@ -8,7 +9,7 @@ import { keytabSecret, type KerberosLogin, type Tickets } from '@/lib/sasl/kerbe
 import { readTicket } from '@/lib/sasl/kerberos/messages';
 import { formatPrincipal, type Principal } from '@/lib/sasl/kerberos/principal';
 import { namesOfHost, serviceNames, type ServiceNaming } from '@/lib/sasl/kerberos/service-names';
-import { defaultCache, loadKeytab, loadTicketCache } from '@/lib/sasl/kerberos/sources';
+import { loadKeytab, loadTicketCache } from '@/lib/sasl/kerberos/sources';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
 
 /**
@@ -83,13 +84,13 @@ function settingsText(tickets: Tickets): Finding {
   const dns = looksUpKdcs ? '; others are looked up in DNS' : '';
   if (types.length === 0)
     return { fault: `${files[0]} permits no AES encryption type, and other types are not supported` };
-  return `${files.join(', ')}: default realm ${defaultRealm ?? 'none'}; KDCs of ${known.join('; ') || 'no realm'}${dns}`;
+  return `${files.join(', ') || 'No krb5.conf'}: default realm ${defaultRealm ?? 'none'}; KDCs of ${known.join('; ') || 'no realm'}${dns}`;
 }
 
 function keyText(tickets: Tickets): Finding {
   const { secret, principal: named } = tickets.login;
   if (secret.kind === 'cache') {
-    const path = secret.path ?? defaultCache();
+    const path = cacheFileOf({ ...tickets.login, name: secret.path });
     const { principal, credentials } = loadTicketCache(path);
     const end = Math.max(...credentials.map(({ endTime }) => endTime));
     return `${path} has ${credentials.length} tickets of ${formatPrincipal(principal)}, the last until ${formatKerberosTime(end)}`;

@@ -2,9 +2,9 @@ import type { Duplex } from 'node:stream';
 import { type Member, memberName } from '@/lib/base/connection-string';
 import { abortable } from './abortable';
 import { ChannelStream } from './channel-stream';
+import type { Hop } from './hop';
 import { hopError, targetError } from './hop-error';
 import type { SshLogin } from './login';
-import type { Hop } from './route';
 
 /** Reasons of RFC 4254, section 5.1. */
 const [prohibited, connectFailed] = [1, 2];

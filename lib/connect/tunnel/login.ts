@@ -1,45 +1,33 @@
+import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
-import type { AnyAuthMethod, Client, ServerHostKeyAlgorithm, utils } from 'ssh2';
+import type { AnyAuthMethod, Client } from 'ssh2';
 import { abortable } from './abortable';
+import { algorithmsOf } from './algorithms';
+import type { Hop } from './hop';
 import { hopError, type HopError, toHopError } from './hop-error';
-import { hostKeyError, type KnownKey, knownKeys, pastedKeys } from './known-hosts';
-import type { Hop } from './route';
-import { readIfExists } from './ssh-files';
+import { certifiedKey } from './host-certificate';
+import { type Offers, offersOf } from './identities';
+import { keyringOf, sendWholeSignatures } from './key-login';
+import {
+  hostKeyError,
+  type HostTrust,
+  keysListedAs,
+  keysOfHost,
+  type KnownKey,
+  knownName,
+  pastedKeys,
+} from './known-hosts';
 
 /** Logs in at one host. Keys and `known_hosts` are read each time, so a corrected file needs no restart. */
 
 /** Keeps firewalls from dropping an idle connection, and ends one that hangs after 20 s. */
 const keepAlive = { keepaliveInterval: 5_000, keepaliveCountMax: 3 };
 
-const algorithms: readonly ServerHostKeyAlgorithm[] = [
-  'ssh-ed25519',
-  'ecdsa-sha2-nistp256',
-  'ecdsa-sha2-nistp384',
-  'ecdsa-sha2-nistp521',
-  'rsa-sha2-512',
-  'rsa-sha2-256',
-];
-
-/** A host has several keys and presents one. Preferring the known types makes it present a known key. */
-function knownFirst(known: readonly KnownKey[]): ServerHostKeyAlgorithm[] {
-  const isKnown = (algorithm: string): boolean =>
-    known.some(({ type, isRevoked }) => !isRevoked && type === algorithm.replace(/^rsa-.*/, 'ssh-rsa'));
-  return [...algorithms].sort((left, right) => Number(isKnown(right)) - Number(isKnown(left)));
-}
-
-interface Offers {
-  readonly methods: AnyAuthMethod[];
-  readonly names: string[];
-  /** Why the other keys cannot be used. */
-  readonly faults: string[];
-}
-
-function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof utils.parseKey): Offers {
-  const { user: username, keyFiles, agent, pasted } = hop;
-  const offers: Offers = { methods: [], names: [], faults: [] };
+async function methodsOf({ user: username, pasted }: Hop, { identities }: Offers): Promise<AnyAuthMethod[]> {
+  const methods: AnyAuthMethod[] = [{ type: 'none', username }];
   const password = pasted?.password?.reveal();
   if (password !== undefined) {
-    offers.methods.push(
+    methods.push(
       { type: 'password', username, password },
       // With PAM, many hosts ask for the password in this way only.
       {
@@ -49,40 +37,43 @@ function offersOf(hop: Hop, passphrase: string | undefined, parseKey: typeof uti
       },
     );
   }
-  for (const file of pasted === undefined ? keyFiles : ['ssh.key']) {
-    try {
-      const text = pasted === undefined ? readIfExists(file) : (pasted.key?.reveal() ?? null);
-      if (text === null) continue;
-      const key = parseKey(text.replace(/[ \t]+$/gm, '').trim(), passphrase);
-      if (key instanceof Error) throw new Error(`${file}: ${key.message}`);
-      if (!key.isPrivateKey()) throw new Error(`${file} is a public key`);
-      offers.methods.push({ type: 'publickey', username, key });
-      offers.names.push(file);
-    } catch (error) {
-      offers.faults.push((error as Error).message);
-    }
-  }
-  if (agent !== null) {
-    offers.methods.push({ type: 'agent', username, agent });
-    offers.names.push(`agent ${agent}`);
-  }
-  return offers;
+  return [...methods, { type: 'agent', username, agent: await keyringOf(identities) }];
 }
 
 function authError(hop: Hop, { names, faults }: Offers): HopError {
   if (hop.pasted !== undefined) return hopError(hop, 'loginRefused', { user: hop.user });
-  if (names.length > 0)
-    return hopError(hop, 'keyRefused', { user: hop.user, offered: [names.join(', '), ...faults].join('; ') });
-  return hopError(hop, 'noKey', { why: faults.join('; ') || `missing: ${hop.keyFiles.join(', ')}` });
+  const others = hop.otherLogins.length === 0 ? [] : [`not supported: ${hop.otherLogins.join(', ')}`];
+  if (names.length > 0) {
+    const offered = [names.join(', '), ...faults, ...others].join('; ');
+    return hopError(hop, 'keyRefused', { user: hop.user, offered });
+  }
+  const reasons = faults.length > 0 ? faults : [`missing: ${hop.keyFiles.join(', ') || 'IdentityFile'}`];
+  return hopError(hop, 'noKey', { why: [...reasons, ...others].join('; ') });
 }
 
-function keysKnownOf(hop: Hop): KnownKey[] {
-  if (hop.pasted !== undefined) return pastedKeys(hop.pasted.hostKey);
+function readKeys(hop: Hop, read: () => KnownKey[]): KnownKey[] {
   try {
-    return hop.knownHosts.flatMap((file) => knownKeys(file, readIfExists(file) ?? '', hop.knownAs));
+    return read();
   } catch (error) {
     throw hopError(hop, 'configuration', { why: (error as Error).message });
   }
+}
+
+async function trustOf(hop: Hop, open: () => Promise<Duplex>, signal: AbortSignal): Promise<HostTrust> {
+  const known = readKeys(hop, () => (hop.pasted ? pastedKeys(hop.pasted.hostKey) : keysOfHost(hop)));
+  const trust = { known, ofAddress: [], certificateFault: null };
+  if (!known.some(({ kind }) => kind === 'authority')) return trust;
+  const stream = await open();
+  const found = await abortable(certifiedKey(hop, known, stream), signal).finally(() => stream.destroy());
+  return typeof found === 'string'
+    ? { ...trust, certificateFault: found }
+    : { ...trust, known: [found, ...known] };
+}
+
+function keysOfAddress(hop: Hop, stream: Duplex): KnownKey[] {
+  // Through a proxy or a jump host, the host's address is unknown.
+  if (!hop.checksAddress || !(stream instanceof Socket) || stream.remotePort !== hop.port) return [];
+  return readKeys(hop, () => keysListedAs(hop, knownName(stream.remoteAddress ?? '', hop.port)));
 }
 
 export interface SshLogin {
@@ -100,9 +91,11 @@ export async function sshLogIn(
 ): Promise<SshLogin> {
   // Loaded lazily, because most consoles use no jump host.
   const { default: ssh2 } = await import('ssh2');
-  const known = keysKnownOf(hop);
-  const offers = offersOf(hop, passphrase, ssh2.utils.parseKey);
-  const stream = await open().catch((error: unknown) => Promise.reject(toHopError(hop, error)));
+  const fail = (error: unknown) => Promise.reject(toHopError(hop, error));
+  const trust = await trustOf(hop, open, signal).catch(fail);
+  const offers = await offersOf(hop, passphrase, signal);
+  const authHandler = await methodsOf(hop, offers);
+  const stream = await open().catch(fail);
   const client = new ssh2.Client();
   const ready = new Promise<void>((resolve, reject) => {
     client.once('ready', resolve);
@@ -112,22 +105,26 @@ export async function sshLogIn(
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
       // The message may quote the peer, and the form must not be a way to read other services.
       const why = hop.pasted === undefined ? message.slice(0, 200) : 'the SSH handshake failed';
-      reject(isRefused ? authError(hop, offers) : hopError(hop, 'closed', { why }));
+      if (/no matching/.test(message) && hop.algorithmDirectives.length > 0)
+        reject(hopError(hop, 'configuration', { why: `${why}; see ${hop.algorithmDirectives.join(', ')}` }));
+      else reject(isRefused ? authError(hop, offers) : hopError(hop, 'closed', { why }));
       stream.destroy();
     });
+    const ofAddress = keysOfAddress(hop, stream);
     client.connect({
       ...keepAlive,
       sock: stream,
       username: hop.user,
       readyTimeout: 0,
-      algorithms: { serverHostKey: knownFirst(known) },
-      authHandler: [{ type: 'none', username: hop.user }, ...offers.methods],
+      algorithms: algorithmsOf(hop, trust.known),
+      authHandler,
       hostVerifier: (key: Buffer) => {
-        const fault = hostKeyError(hop, known, key);
+        const fault = hostKeyError(hop, { ...trust, ofAddress }, key);
         if (fault !== null) reject(fault);
         return fault === null;
       },
     });
+    sendWholeSignatures(client);
   });
   try {
     await abortable(ready, signal);

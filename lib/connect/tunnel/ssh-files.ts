@@ -1,52 +1,74 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { readTextFile } from '@/lib/store/files/text-file';
-import { matchesWildcard } from './wildcard';
 
-const includeDepthMax = 16;
+export function localUser(): string {
+  try {
+    return os.userInfo().username;
+  } catch {
+    // A container may run under an id without a name.
+    return process.env.USER ?? '';
+  }
+}
 
-export const expandHome = (file: string): string => file.replace(/^~(?=$|[/\\])/, () => os.homedir());
+/** Expands `~` and `~user`. */
+export const expandHome = (file: string): string =>
+  file.replace(/^~([^/\\]*)/, (_, user: string) => {
+    if (user === '') return os.homedir();
+    const accounts = (readIfExists('/etc/passwd') ?? '').split('\n').map((line) => line.split(':'));
+    const home = accounts.find(([name]) => name === user)?.[5];
+    if (home !== undefined) return home;
+    if (user === localUser()) return os.homedir();
+    throw new Error(`the home folder of ${user} is unknown`);
+  });
 
-/** Returns null if the file does not exist. */
+const isMissing = (error: unknown): boolean =>
+  ['ENOENT', 'ENOTDIR', 'EISDIR'].includes((error as NodeJS.ErrnoException).code ?? '');
+
+const unreadable = (file: string, error: unknown): Error =>
+  new Error(`${file} cannot be read: ${(error as NodeJS.ErrnoException).code}`, { cause: error });
+
+/** Returns null if there is no such file. */
 export function readIfExists(file: string): string | null {
   try {
     return readTextFile(file).replace(/\r\n?/g, '\n');
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ENOTDIR') return null;
-    throw new Error(`${file} cannot be read: ${code}`, { cause: error });
+    if (isMissing(error)) return null;
+    throw unreadable(file, error);
   }
 }
 
-function globFiles(pattern: string): string[] {
-  const [folder, name] = [path.dirname(pattern), path.basename(pattern)];
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder, { withFileTypes: true })
-    .filter((entry) => !entry.isDirectory() && matchesWildcard(name, entry.name))
-    .map((entry) => `${folder}${path.sep}${entry.name}`)
-    .sort();
+function namesIn(folder: string): string[] {
+  try {
+    return readdirSync(folder);
+  } catch (error) {
+    // glob(3) also skips folders that the user may not list.
+    if (isMissing(error) || (error as NodeJS.ErrnoException).code === 'EACCES') return [];
+    throw unreadable(folder, error);
+  }
 }
 
-/**
- * Returns the lines of a configuration, with each `Include` expanded. `applies` checks whether a `Host` or `Match` line
- * matches the host: includes in other sections are skipped.
- */
-export function configLines(file: string, applies: (section: string) => boolean, depth = 0): string[] {
-  if (depth > includeDepthMax)
-    throw new Error(`${file} is included more than ${includeDepthMax} levels deep`);
-  let section = 'Host *';
-  return (readIfExists(file) ?? '').split('\n').flatMap((raw) => {
-    const line = raw.trim();
-    if (/^(host|match)[\s=]/i.test(line)) section = line;
-    // The parser would run nslookup for this keyword, which blocks the console.
-    if (/^canonicalizehostname\b/i.test(line)) return [];
-    const [, names] = /^include[\s=]+(.*)/i.exec(line) ?? [];
-    if (names === undefined) return [line];
-    if (!applies(section)) return [];
-    return [...names.matchAll(/"([^"]*)"|(\S+)/g)]
-      .map(([, quoted, bare]) => expandHome(quoted ?? bare ?? ''))
-      .flatMap((name) => globFiles(path.isAbsolute(name) ? name : expandHome(`~/.ssh/${name}`)))
-      .flatMap((included) => [...configLines(included, applies, depth + 1), section]);
+function globExpression(segment: string): RegExp {
+  const source = segment.replace(/\[(!?)(.[^\]]*)\]|\\?./g, (piece, not?: string, set?: string) => {
+    if (set !== undefined) return `[${not ? '^' : ''}${set.replace(/[\\\]^]/g, '\\$&')}]`;
+    if (piece === '*') return '.*';
+    return piece === '?' ? '.' : piece.slice(-1).replace(/[^\w]/, '\\$&');
   });
+  return new RegExp(`^${segment.startsWith('.') ? '' : '(?!\\.)'}${source}$`);
+}
+
+/** Expands `*`, `?` and `[a-z]` in every segment of an absolute path, as glob(3) does. The paths need not exist. */
+export function globFiles(pattern: string): string[] {
+  const { root } = path.parse(pattern);
+  let found = [root.slice(0, -1)];
+  for (const segment of pattern.slice(root.length).split(path.sep === '/' ? '/' : /[/\\]/)) {
+    const expression = /[*?[]/.test(segment) ? globExpression(segment) : null;
+    found = found.flatMap((folder) => {
+      const names =
+        expression === null ? [segment] : namesIn(folder + path.sep).filter((name) => expression.test(name));
+      return names.map((name) => `${folder}${path.sep}${name}`);
+    });
+  }
+  return found.sort();
 }

@@ -1,10 +1,10 @@
 import type { Way } from '@/lib/client/dialer';
 import { runAfter } from '@/lib/client/run-after';
 import { abortable } from './abortable';
+import type { Hop } from './hop';
 import { hopError, type HopError, toHopError } from './hop-error';
 import { JumpConnection } from './jump';
 import { sshLogIn } from './login';
-import type { Hop } from './route';
 
 /** One SSH connection through a chain of jump hosts. It opens on first use, and again after it was lost. */
 

@@ -1,9 +1,14 @@
+import net from 'node:net';
 import { LRUCache } from 'lru-cache';
 import { memberName } from '@/lib/base/connection-string';
+import type { SshTarget } from '@/lib/base/ssh-target';
 import type { Way } from '@/lib/client/dialer';
-import { directly } from '@/lib/client/ways';
+import { directly, through } from '@/lib/client/ways';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { type Hop, jumpsTo } from './route';
+import { defaultSshSettings, type SshSettings } from '@/lib/config/tunnel-schema';
+import { abortable } from './abortable';
+import type { Hop } from './hop';
+import { lastHop, type Route, routeTo } from './route';
 import { throughSocks } from './socks';
 import { SshTunnel } from './ssh-tunnel';
 
@@ -14,7 +19,7 @@ const routeTtlMs = 10_000;
 
 export class Tunnels {
   private readonly first: Way;
-  private readonly routes = new LRUCache<string, readonly Hop[]>({ max: 1_000, ttl: routeTtlMs });
+  private readonly routes = new LRUCache<string, Route>({ max: 1_000, ttl: routeTtlMs });
   private readonly open = new Map<string, SshTunnel>();
 
   constructor(
@@ -24,26 +29,46 @@ export class Tunnels {
     this.first = cluster.socks5 === null ? direct : throughSocks(cluster.socks5);
   }
 
-  readonly transport: Way = async (target, how) => this.transportTo(target.host)(target, how);
+  /** Connects to a member, at its `HostName`. */
+  readonly transport: Way = async (target, how) => {
+    const { ssh } = this.cluster;
+    if (ssh === null) return this.first(target, how);
+    const routing = this.routeOf(ssh, { user: null, host: target.host, port: null });
+    const { jumps, host } = await abortable(routing, how.signal);
+    return this.over(jumps)(host === target.host.toLowerCase() ? target : { ...target, host }, how);
+  };
 
-  transportTo(host: string): Way {
-    const hops = this.routeTo(host);
-    if (hops.length === 0) return this.first;
+  /** Returns how to log in at a member's host. Without `ssh` settings, the user's SSH configuration still applies. */
+  async shellOf(target: SshTarget): Promise<{ readonly hop: Hop; readonly way: Way }> {
+    const ssh = this.cluster.ssh ?? defaultSshSettings;
+    const [{ jumps }, hop] = await Promise.all([this.routeOf(ssh, target), lastHop(ssh, target)]);
+    return { hop, way: jumps.length === 0 ? this.firstTo(hop) : this.over(jumps) };
+  }
+
+  private firstTo({ socket }: Hop): Way {
+    if (socket === null || this.cluster.socks5 !== null) return this.first;
+    return through(({ host, port }) => net.connect({ host, port, ...socket }));
+  }
+
+  private over(hops: readonly Hop[]): Way {
+    if (hops[0] === undefined) return this.first;
     const key = JSON.stringify(hops);
     const tunnel =
-      this.open.get(key) ?? new SshTunnel(hops, this.cluster.ssh?.passphrase?.reveal(), this.first);
+      this.open.get(key) ??
+      new SshTunnel(hops, this.cluster.ssh?.passphrase?.reveal(), this.firstTo(hops[0]));
     this.open.set(key, tunnel);
     return tunnel.transport;
   }
 
-  private routeTo(host: string): readonly Hop[] {
-    const { ssh, members } = this.cluster;
-    if (ssh === null) return [];
-    const hops = this.routes.get(host) ?? jumpsTo(ssh, host);
-    this.routes.set(host, hops, { noUpdateTTL: true });
+  private async routeOf(ssh: SshSettings, target: SshTarget): Promise<Route> {
+    const { members } = this.cluster;
+    const key = JSON.stringify(target);
+    const route = this.routes.get(key) ?? (await routeTo(ssh, target));
+    this.routes.set(key, route, { noUpdateTTL: true });
+    if (route.jumps.length > 0 || members.some(({ host }) => host === target.host)) return route;
     // Members may call each other by names that the SSH configuration does not list.
-    const isListed = hops.length > 0 || members.some((member) => member.host === host);
-    return isListed ? hops : this.routeTo(members[0]!.host);
+    const { jumps } = await this.routeOf(ssh, { ...target, host: members[0]!.host });
+    return { ...route, jumps };
   }
 
   /** The proxy and the jump hosts in use, and how many channels are open. */

@@ -33,6 +33,8 @@ export interface ClientSecret {
   /** Returns null if there is no key of this type. The hint's salt and parameters only matter for passwords. */
   readonly keyOf: (hint: records.KeyHint) => Key | null;
   readonly types: readonly number[];
+  /** Their keys have an earlier version and may be outdated, so they are requested last. */
+  readonly olderTypes?: readonly number[];
   /** For error messages: `the keytab FILE, which has version 2`. */
   readonly text: string;
 }
@@ -111,7 +113,10 @@ export class KdcClient {
     service = ticketGranter(client.realm),
   ): Promise<Credential> {
     const { realm } = client;
-    const types = requested.types.filter((type) => secret.types.includes(type));
+    const age = (type: number): number => Number(secret.olderTypes?.includes(type) ?? false);
+    const types = requested.types
+      .filter((type) => secret.types.includes(type))
+      .sort((one, other) => age(one) - age(other));
     if (types.length === 0) {
       const own = secret.types.map(typeName).join(', ') || 'none';
       const wanted = requested.types.map(typeName).join(', ') || 'none';
@@ -171,26 +176,67 @@ export class KdcClient {
     });
   }
 
-  /** Gets a service ticket with the ticket-granting ticket `first`, across realms if necessary. */
+  /**
+   * Gets a service ticket with the ticket-granting ticket `first`. It follows referrals to other realms (RFC 6806).
+   * `between` returns the realms on the trust path between two others.
+   */
   async ticketFor(
     service: Principal,
     first: Credential,
     requested: TicketRequestOptions,
+    between: (from: string, to: string) => readonly string[] = () => [],
   ): Promise<Credential> {
     let tgt = first;
-    for (let hop = 0; hop < hopsMax; hop += 1) {
-      const realm = tgt.service.names[1]!;
-      const isTargetRealm = realm === service.realm;
-      const wanted = isTargetRealm ? { ...service, realm } : ticketGranter(service.realm, realm);
-      const next = await this.grant(wanted, tgt, requested, 0);
+    const path = [...between(realmOf(first), service.realm), service.realm];
+    for (let hop = 0; realmOf(tgt) !== service.realm; hop += 1) {
+      if (hop === hopsMax) throw noTrustPath(first, service);
+      tgt = await this.towards(path.slice(path.indexOf(realmOf(tgt)) + 1), tgt, requested);
+    }
+    const visited: string[] = [];
+    while (!visited.includes(realmOf(tgt)) && visited.length < hopsMax) {
+      visited.push(realmOf(tgt));
+      const next = await this.referralOrTicket({ ...service, realm: realmOf(tgt) }, tgt, requested);
       if (!isTicketGranter(next.service) || isTicketGranter(service)) return next;
-      if (isSamePrincipal(next.service, tgt.service)) break;
       tgt = next;
     }
+    const realms = [...visited, realmOf(tgt)].join(', ');
     throw new KerberosError(
-      `no trust path leads from ${first.client.realm} to the realm ${service.realm}`,
+      `the referrals for ${formatPrincipal(service)} do not end (${realms})`,
       'unknownService',
     );
+  }
+
+  /** Gets a ticket-granting ticket for the last realm of `path` that the current realm trusts. */
+  private async towards(
+    path: readonly string[],
+    tgt: Credential,
+    requested: TicketRequestOptions,
+  ): Promise<Credential> {
+    let unknown: unknown;
+    for (const realm of [...path].reverse())
+      try {
+        const next = await this.grant(ticketGranter(realm, realmOf(tgt)), tgt, requested, 0);
+        if (isTicketGranter(next.service)) return next;
+        throw malformed('the answer of the KDC');
+      } catch (error) {
+        if (!(error instanceof KerberosError) || error.reason !== 'unknownService') throw error;
+        unknown ??= error;
+      }
+    throw unknown;
+  }
+
+  private async referralOrTicket(
+    service: Principal,
+    tgt: Credential,
+    requested: TicketRequestOptions,
+  ): Promise<Credential> {
+    try {
+      return await this.grant(service, tgt, requested, records.ticketFlags.canonicalize);
+    } catch (error) {
+      // Old KDCs reject the option.
+      if (!(error instanceof KerberosError) || error.reason !== 'refused') throw error;
+      return this.grant(service, tgt, requested, 0);
+    }
   }
 
   renew(ticket: Credential, requested: TicketRequestOptions): Promise<Credential> {
@@ -205,14 +251,14 @@ export class KdcClient {
     options: number,
   ): Promise<Credential> {
     const { client, key } = tgt;
-    const realm = tgt.service.names[1]!;
+    const realm = realmOf(tgt);
     const now = nowSeconds();
     const nonce = randomInt(2 ** 31);
     const ask = records.kdcRequestBodyRecord({
       options: options | (tgt.flags & records.ticketFlags.forwardable),
       client: null,
       service,
-      till: options === 0 ? tgt.endTime : now + requested.seconds,
+      till: (options & records.ticketFlags.renew) === 0 ? tgt.endTime : now + requested.seconds,
       renewTill: null,
       nonce,
       types: requested.types,
@@ -241,6 +287,12 @@ export class KdcClient {
     });
   }
 }
+
+/** Returns the realm whose KDC accepts this ticket-granting ticket. */
+const realmOf = ({ service }: Credential): string => service.names[1]!;
+
+const noTrustPath = ({ client }: Credential, { realm }: Principal): KerberosError =>
+  new KerberosError(`no trust path leads from ${client.realm} to the realm ${realm}`, 'unknownService');
 
 const plainHint = (type: number): records.KeyHint => ({ type, salt: null, parameters: null });
 

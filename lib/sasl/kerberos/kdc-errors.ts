@@ -14,6 +14,7 @@ import { formatPrincipal, type Principal } from './principal';
 export const kdcCodes = {
   preauthenticationFailed: 24,
   preauthenticationRequired: 25,
+  unavailable: 29,
   tooLongForUdp: 52,
 } as const;
 

@@ -2,7 +2,9 @@ import dgram from 'node:dgram';
 import { resolveSrv } from 'node:dns/promises';
 import net from 'node:net';
 import { KerberosError } from './error';
+import { kdcCodes } from './kdc-errors';
 import type { KdcAddress, Krb5Config } from './krb5-conf';
+import { readError } from './messages';
 
 /** Sends requests to the KDCs of a realm: over UDP first, and over TCP if they are large or UDP gets no response. */
 
@@ -98,25 +100,39 @@ export async function kdcsOf(realm: string, config: Krb5Config): Promise<readonl
   return known.length > 0 || !config.looksUpKdcs ? known : lookupKdcs(realm);
 }
 
+function saysUnavailable(reply: Buffer): boolean {
+  try {
+    return readError(reply)?.code === kdcCodes.unavailable;
+  } catch {
+    // The caller reports a damaged reply.
+    return false;
+  }
+}
+
 /** Calls `config` for each request, because the file may change. */
 export function kdcLink(config: () => Krb5Config): KdcTransport {
   return async (realm, request, needsTcp = false) => {
     const settings = config();
     const kdcs = await kdcsOf(realm, settings);
-    if (kdcs.length === 0) {
+    const failed = (settings.unsupportedKdcs.get(realm) ?? []).map(
+      (text) => `kdc = ${text} is not supported, only host:port is`,
+    );
+    if (kdcs.length === 0 && failed.length === 0) {
       const dns = settings.looksUpKdcs ? ', and DNS has none' : '';
       const message = `${settings.files[0] ?? 'krb5.conf'} names no KDC for the realm ${realm}${dns}`;
       throw new KerberosError(message, 'unreachable');
     }
     const usesUdp = !needsTcp && request.length <= settings.udpBytesMax;
-    const failed: string[] = [];
+    const unavailable = new Set<KdcAddress>();
     for (const isUdp of usesUdp ? [true, false] : [false])
       for (const kdc of kdcs) {
-        if (isUdp && kdc.isTcpOnly) continue;
+        if ((isUdp && kdc.isTcpOnly) || unavailable.has(kdc)) continue;
         const protocol = isUdp ? 'UDP' : 'TCP';
         try {
           const bytes = await (isUdp ? overUdp : overTcp)(kdc, request);
-          return { bytes, from: `${nameOf(kdc)} over ${protocol}` };
+          if (!saysUnavailable(bytes)) return { bytes, from: `${nameOf(kdc)} over ${protocol}` };
+          unavailable.add(kdc);
+          failed.push(`${nameOf(kdc)} over ${protocol}: error 29, service unavailable`);
         } catch (error) {
           failed.push(`${nameOf(kdc)} over ${protocol}: ${reasonOf(error)}`);
         }

@@ -80,13 +80,13 @@ export function keytabBytes(entries: readonly KeytabEntry[]): Buffer {
   ]);
 }
 
-/** Returns the principal's newest keys of supported types. */
+/** Returns the principal's newest key of each supported type, the highest version first. */
 export function newestKeys(entries: readonly KeytabEntry[], principal: Principal): KeytabEntry[] {
   const own = entries.filter(
     (entry) => isSamePrincipal(entry.principal, principal) && findType(entry.key.type) !== undefined,
   );
-  const newest = Math.max(...own.map((entry) => entry.keyVersion));
-  return own.filter((entry) => entry.keyVersion === newest);
+  own.sort((one, other) => other.keyVersion - one.keyVersion);
+  return own.filter((entry) => entry === own.find(({ key }) => key.type === entry.key.type));
 }
 
 export function principalsOf(entries: readonly KeytabEntry[]): string[] {

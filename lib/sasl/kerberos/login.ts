@@ -1,11 +1,12 @@
+import { cacheFileOf } from './cache-names';
 import { KerberosError, formatKerberosSpan, formatKerberosTime } from './error';
 import { KdcClient, type ClientSecret, type TicketRequestOptions } from './kdc-client';
 import { kdcLink } from './kdc-link';
 import { describeKeys, newestKeys, principalsOf } from './keytab';
-import type { Krb5Config } from './krb5-conf';
+import { realmsBetween, type Krb5Config } from './krb5-conf';
 import * as records from './messages';
 import { formatPrincipal, isSamePrincipal, parsePrincipal, ticketGranter, type Principal } from './principal';
-import { defaultCache, loadKeytab, loadKrb5Conf, loadTicketCache } from './sources';
+import { loadKeytab, loadKrb5Conf, loadTicketCache } from './sources';
 import type { Credential } from './ticket-cache';
 
 /** A client's Kerberos credentials. Its tickets are renewed before they expire, so that a reconnect needs no KDC. */
@@ -15,7 +16,7 @@ export interface KerberosLogin {
   readonly principal: string | null;
   readonly secret:
     | { readonly kind: 'keytab'; readonly path: string }
-    /** Null selects the current user's cache. */
+    /** A file, or a name such as `DIR:/run/caches`. Null selects the current user's cache. */
     | { readonly kind: 'cache'; readonly path: string | null };
   /** Null selects the system's krb5.conf. */
   readonly krb5Conf: string | null;
@@ -58,6 +59,7 @@ export function keytabSecret(
   }
   const secret: ClientSecret = {
     types: keys.map(({ key }) => key.type),
+    olderTypes: keys.filter(({ keyVersion }) => keyVersion < keys[0]!.keyVersion).map(({ key }) => key.type),
     text: `the keytab ${path}, which has ${describeKeys(keys)}`,
     keyOf: ({ type }) => keys.find(({ key }) => key.type === type)?.key ?? null,
   };
@@ -67,7 +69,11 @@ export function keytabSecret(
 export class Tickets {
   private readonly kdc = new KdcClient(kdcLink(() => this.config()));
   private tgt: Credential | null = null;
-  private readonly byService = new Map<string, Credential>();
+  /** By the requested name: after a referral, the ticket has another realm. */
+  private readonly byService = new Map<
+    string,
+    { readonly service: Principal; readonly ticket: Credential }
+  >();
   private timer: NodeJS.Timeout | null = null;
   private isClosed = false;
   private work: Promise<unknown> = Promise.resolve();
@@ -123,7 +129,7 @@ export class Tickets {
 
   /** Returns the ticket from `kinit`, and renews it if that is possible and due. */
   private async fromCache(named: string | null): Promise<Credential> {
-    const path = named ?? defaultCache();
+    const path = cacheFileOf({ ...this.login, name: named });
     const { principal, credentials } = loadTicketCache(path);
     const granter = ticketGranter(principal.realm);
     const found = credentials.findLast(({ service }) => isSamePrincipal(service, granter));
@@ -161,8 +167,7 @@ export class Tickets {
       const before = this.tgt;
       const granting = await this.begin();
       if (before === granting) return;
-      for (const [name, { service }] of this.byService)
-        this.byService.set(name, await this.kdc.ticketFor(service, granting, this.options()));
+      for (const { service } of this.byService.values()) await this.fetch(service, granting);
     } catch (error) {
       if (!(error instanceof KerberosError)) throw error;
       if (this.isClosed) return;
@@ -178,22 +183,31 @@ export class Tickets {
   }
 
   private async find(service: Principal): Promise<Credential> {
-    const name = formatPrincipal(service);
-    const known = this.byService.get(name);
+    const known = this.byService.get(formatPrincipal(service))?.ticket;
     if (known !== undefined && isFresh(known)) return known;
     try {
-      const got = await this.kdc.ticketFor(service, await this.granting(), this.options());
-      this.byService.set(name, got);
-      return got;
+      return await this.fetch(service, await this.granting());
     } catch (error) {
       if (known !== undefined && isUsable(known) && error instanceof KerberosError) return known;
       throw error;
     }
   }
 
+  private async fetch(service: Principal, granting: Credential): Promise<Credential> {
+    const config = this.config();
+    const options = { ...this.options(), types: config.serviceTypes };
+    const ticket = await this.kdc.ticketFor(service, granting, options, (from, to) =>
+      realmsBetween(config, from, to),
+    );
+    this.byService.set(formatPrincipal(service), { service, ticket });
+    return ticket;
+  }
+
   /** Evicts a ticket that the service rejected, because its key may have changed. */
   forget(service: Principal): void {
-    this.byService.delete(formatPrincipal(service));
+    for (const [name, known] of this.byService)
+      if ([known.service, known.ticket.service].some((one) => isSamePrincipal(one, service)))
+        this.byService.delete(name);
   }
 
   close(): void {

@@ -68,8 +68,11 @@ export function serviceNames(
   const hosts = naming.canonicalize === true ? [canonical ?? host] : [host];
   const triesBoth = naming.canonicalize === null && config.canonicalizes && config.usesReverseNames;
   if (triesBoth && canonical !== null) hosts.push(canonical);
-  return [...new Set(hosts.map((name) => name.toLowerCase().replace(/\.$/, '')))].map((name) => ({
-    names: [naming.service, name],
-    realm: naming.realm ?? realmOfHost(config, name) ?? clientRealm,
-  }));
+  return [...new Set(hosts.map((name) => name.toLowerCase().replace(/\.$/, '')))].flatMap((name) => {
+    const mapped = naming.realm ?? realmOfHost(config, name);
+    // If the client's KDC has no referral either, MIT's library tries the realm that is named like the host's domain.
+    const guessed = [name.replace(/^[^.]*\.?/, '').toUpperCase()].filter((realm) => config.kdcs.has(realm));
+    const realms = mapped === null ? new Set([clientRealm, ...guessed]) : [mapped];
+    return [...realms].map((realm) => ({ names: [naming.service, name], realm }));
+  });
 }

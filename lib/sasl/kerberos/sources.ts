@@ -1,8 +1,10 @@
-import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
 import { userInfo } from 'node:os';
+import { delimiter } from 'node:path';
 import { KerberosError } from './error';
 import { readKeytab, type KeytabEntry } from './keytab';
-import { Krb5ConfError, readKrb5Conf, type Krb5Config } from './krb5-conf';
+import { readKrb5Conf, type Krb5Config } from './krb5-conf';
+import { Krb5ConfError } from './profile';
 import { readTicketCache, type TicketCache } from './ticket-cache';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -14,11 +16,21 @@ const disk = {
   list: (folder: string): string[] => readdirSync(folder),
 };
 
-/** Returns `named`, or else the files in KRB5_CONFIG, or else the system's default. */
-export function confFiles(named: string | null, environment: Environment = process.env): string[] {
+function isReadable(path: string): boolean {
+  try {
+    accessSync(path, constants.R_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** Returns `named`, or else the files in KRB5_CONFIG, or else the system's. Like `kinit`, it skips missing ones. */
+function confFiles(named: string | null, environment: Environment): string[] {
   if (named !== null) return [named];
-  const listed = (environment.KRB5_CONFIG ?? '').split(':').filter((path) => path !== '');
-  return listed.length > 0 ? listed : ['/etc/krb5.conf'];
+  const listed = (environment.KRB5_CONFIG ?? '').split(delimiter).filter((path) => path !== '');
+  if (listed.length === 0) return ['/etc/krb5.conf'].filter(isReadable);
+  return listed.some(isReadable) ? listed.filter(isReadable) : listed;
 }
 
 /** Throws a KerberosError. */
@@ -29,13 +41,6 @@ export function loadKrb5Conf(named: string | null, environment: Environment = pr
     if (error instanceof Krb5ConfError) throw fileError(error.message);
     throw error;
   }
-}
-
-/** Removes the `FILE:` prefix. Throws for other storage types. */
-export function plainPath(named: string, what: string): string {
-  const [, kind, path] = /^([A-Za-z]{2,}):(.*)$/.exec(named) ?? [null, 'FILE', named];
-  if (kind!.toUpperCase() === 'FILE' || kind!.toUpperCase() === 'WRFILE') return path!;
-  throw fileError(`${named} cannot be read: only ${what} in files (FILE:) are supported`);
 }
 
 function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => Content | string): Content {
@@ -58,12 +63,6 @@ function readWith<Content>(path: string, what: string, read: (bytes: Buffer) => 
 /** Throws a KerberosError. */
 export const loadKeytab = (path: string): KeytabEntry[] => readWith(path, 'keytab', readKeytab);
 export const loadTicketCache = (path: string): TicketCache => readWith(path, 'ticket cache', readTicketCache);
-
-/** Returns the path that `kinit` writes to by default. */
-export function defaultCache(environment: Environment = process.env): string {
-  const named = environment.KRB5CCNAME ?? '';
-  return named === '' ? `/tmp/krb5cc_${process.getuid?.() ?? 0}` : plainPath(named, 'ticket caches');
-}
 
 /** A keytab that is reloaded when its file changes. */
 export class WatchedKeytab {

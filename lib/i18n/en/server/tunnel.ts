@@ -1,4 +1,5 @@
 const checkHost = 'Check its address, and that it runs.';
+const addHostKey = 'If this fingerprint is right, add this line to {file}: {line}';
 
 export const tunnel = {
   hops: {
@@ -14,6 +15,7 @@ export const tunnel = {
     silent: '{hop} does not answer',
     closed: '{hop} ended the connection ({why})',
     unknownKey: '{hop} has an unknown host key ({fingerprint})',
+    unverifiedKey: '{hop} has an unknown host key ({fingerprint}; {why})',
     changedKey: '{hop} has a changed host key ({fingerprint})',
     revokedKey: '{hop} has a host key that {place} revokes',
     noKey: '{hop} needs a key, and the console has none ({why})',
@@ -32,7 +34,8 @@ export const tunnel = {
     unreachable: checkHost,
     silent: 'It hangs, or a firewall drops its packets. Check the host and the network.',
     closed: 'Check its port, and read its log.',
-    unknownKey: 'If this fingerprint is right, add this line to {file}: {line}',
+    unknownKey: addHostKey,
+    unverifiedKey: addHostKey,
     changedKey:
       'Warning: somebody may intercept the connection. The old key is at {place}. Remove that line only if the host’s owner confirms the new key.',
     revokedKey: 'Give the host a new key.',

@@ -2,6 +2,7 @@ import type { tunnel as source } from '../../en/server/tunnel';
 import type { Translation } from '../../shape';
 
 const checkHost = '请检查它的地址，并确认它正在运行。';
+const addHostKey = '如果指纹无误，请把这一行加入 {file}：{line}';
 
 export const tunnel: Translation<typeof source> = {
   hops: {
@@ -16,6 +17,7 @@ export const tunnel: Translation<typeof source> = {
     silent: '{hop} 没有应答',
     closed: '{hop} 断开了连接（{why}）',
     unknownKey: '{hop} 的主机密钥未知（{fingerprint}）',
+    unverifiedKey: '{hop} 的主机密钥未知（{fingerprint}；{why}）',
     changedKey: '{hop} 的主机密钥已改变（{fingerprint}）',
     revokedKey: '{hop} 的主机密钥已被 {place} 吊销',
     noKey: '{hop} 需要密钥，但控制台没有可用的密钥（{why}）',
@@ -34,7 +36,8 @@ export const tunnel: Translation<typeof source> = {
     unreachable: checkHost,
     silent: '它已挂起，或防火墙丢弃了数据包。请检查主机和网络。',
     closed: '请检查它的端口并查看其日志。',
-    unknownKey: '如果指纹无误，请把这一行加入 {file}：{line}',
+    unknownKey: addHostKey,
+    unverifiedKey: addHostKey,
     changedKey: '警告：可能有人正在拦截连接。旧密钥位于 {place}。只有在主机所有者确认新密钥后才可删除该行。',
     revokedKey: '请为该主机更换密钥。',
     noKey: '请设置 ssh.keyFile（口令通过 secretEnv 或 secretFile 提供），或使用 agent。',

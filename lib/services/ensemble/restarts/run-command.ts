@@ -1,13 +1,13 @@
 import 'server-only';
 import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
+import type { SshTarget } from '@/lib/base/ssh-target';
 import type { Way } from '@/lib/client/dialer';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { defaultSshSettings } from '@/lib/config/tunnel-schema';
 import { abortable } from '@/lib/connect/tunnel/abortable';
+import type { Hop } from '@/lib/connect/tunnel/hop';
 import { hopError } from '@/lib/connect/tunnel/hop-error';
 import { sshLogIn } from '@/lib/connect/tunnel/login';
-import { type Hop, lastHop } from '@/lib/connect/tunnel/route';
 import { loginMs } from '@/lib/connect/tunnel/ssh-tunnel';
 import { clusterTunnels } from '@/lib/services/core/clusters/dialer';
 
@@ -71,15 +71,14 @@ interface Host {
 }
 
 /** Logs in to a member's host with the cluster's SSH settings, through its jump hosts. */
-export function runOnMember(
+export async function runOnMember(
   cluster: ClusterSettings,
-  target: Parameters<typeof lastHop>[1],
+  target: SshTarget,
   line: string,
   running: CommandControl,
 ): Promise<Exit> {
-  const ssh = cluster.ssh ?? defaultSshSettings;
-  const way = clusterTunnels(cluster).transportTo(target.host);
-  return runOverSsh(line, { hop: lastHop(ssh, target), way, passphrase: ssh.passphrase?.reveal() }, running);
+  const shell = await abortable(clusterTunnels(cluster).shellOf(target), running.signal);
+  return runOverSsh(line, { ...shell, passphrase: cluster.ssh?.passphrase?.reveal() }, running);
 }
 
 export async function runOverSsh(

@@ -7,6 +7,7 @@ import { memberName } from '@/lib/base/connection-string';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { connectionOf } from '@/lib/config/resolve';
 import { isSameSetting } from '@/lib/config/same-setting';
+import { readPrivateKey } from '@/lib/connect/tunnel/key-files';
 
 /** Separates an entry from its secrets, and decides which stored secrets a request may keep. */
 
@@ -137,8 +138,8 @@ export function requireUsable({ entry, secrets }: SplitEntry): void {
 /** Checks a pasted SSH key and its passphrase. */
 export async function requireUsableSshKey({ ssh }: Pick<FormEntry, 'ssh'>): Promise<void> {
   if (ssh?.key === undefined) return;
-  const { default: ssh2 } = await import('ssh2');
-  if (!(ssh2.utils.parseKey(ssh.key.replace(/[ \t]+$/gm, '').trim(), ssh.secret) instanceof Error)) return;
   const message = 'The SSH key cannot be read: it is damaged, or its passphrase is missing or wrong.';
-  throw fieldError('BAD_REQUEST', 'ssh.key', message);
+  await readPrivateKey(ssh.key, ssh.secret).catch(() => {
+    throw fieldError('BAD_REQUEST', 'ssh.key', message);
+  });
 }

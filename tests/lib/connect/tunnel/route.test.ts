@@ -1,10 +1,12 @@
+import dns from 'node:dns';
 import { existsSync, writeFileSync } from 'node:fs';
 import fc from 'fast-check';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { parseSshTarget } from '@/lib/base/ssh-target';
 import { defaultSshSettings } from '@/lib/config/tunnel-schema';
+import { configFiles } from '@/lib/connect/tunnel/config-reader';
 import { knownKeys } from '@/lib/connect/tunnel/known-hosts';
-import { jumpsTo } from '@/lib/connect/tunnel/route';
+import { routeTo } from '@/lib/connect/tunnel/route';
 import { removeDir, tempDir } from '../../../support/temp';
 
 let home: string;
@@ -13,12 +15,13 @@ afterAll(() => removeDir(home));
 
 function route(text: string | Buffer, ...jump: string[]) {
   writeFileSync(`${home}/config`, text);
-  return jumpsTo(
+  return routeTo(
     { ...defaultSshSettings, config: `${home}/config`, jump: jump.map((one) => parseSshTarget(one)!) },
-    'zk1',
+    { user: null, host: 'zk1', port: null },
   );
 }
-const labels = (...args: Parameters<typeof route>) => route(...args).map(({ label }) => label);
+const labels = async (...args: Parameters<typeof route>) =>
+  (await route(...args)).jumps.map(({ label }) => label);
 
 test('a target has a user and a port if it names them', () => {
   expect(parseSshTarget(' ann@corp@gate:2222 ')).toEqual({ user: 'ann@corp', host: 'gate', port: 2222 });
@@ -27,48 +30,123 @@ test('a target has a user and a port if it names them', () => {
     expect(parseSshTarget(text)).toBeNull();
 });
 
-test('the console’s settings come before the SSH configuration', () => {
+test('the console’s settings come before the SSH configuration', async () => {
   const text = 'Host zk*\nProxyJump other\nHost gate\nHostName %h.example\nPort 2200\nUser ann';
-  expect(labels(text, 'gate')).toEqual(['gate (ann@gate.example:2200)']);
-  expect(labels(text, 'ops@gate:22')).toEqual(['gate (ops@gate.example:22)']);
+  expect(await labels(text, 'gate')).toEqual(['gate (ann@gate.example:2200)']);
+  expect(await labels(text, 'ops@gate:22')).toEqual(['gate (ops@gate.example:22)']);
 });
 
-test('only the first jump host follows its own ProxyJump', () => {
+test('only the first jump host follows its own ProxyJump', async () => {
   const text = 'User u\nHost zk1\nProxyJump b,c\nHost b\nProxyJump a\nHost c\nProxyJump x';
-  expect(labels(text)).toEqual(['u@a:22', 'u@b:22', 'u@c:22']);
-  expect(labels('Host zk1\nProxyJump none\nHost *\nProxyJump a')).toEqual([]);
+  expect(await labels(text)).toEqual(['u@a:22', 'u@b:22', 'u@c:22']);
+  expect(await labels('Host zk1\nProxyJump none\nHost *\nProxyJump a')).toEqual([]);
 });
 
-test('included files count where their section applies', () => {
+test('included files count where their section applies', async () => {
   writeFileSync(`${home}/1.conf`, 'Host gate\nPort 2201\nHost nobody');
   writeFileSync(`${home}/wrong`, 'Host gate\nPort 1');
   const text = `Host other\nInclude ${home}/wrong\nHost gate\nInclude ${home}/*.conf ${home}/missing\nUser ann`;
-  expect(labels(text, 'gate')).toEqual(['ann@gate:2201']);
+  expect(await labels(text, 'gate')).toEqual(['ann@gate:2201']);
 });
 
-test('encoding, line ends, letter case, blanks and comments change nothing', () => {
+test('encoding, line ends, letter case, blanks and comments change nothing', async () => {
   const text =
     '\ufeff# Büro\r\nHOST = zk1 \r\n\tproxyjump=gate # the gate\r\n\r\nhost "gate"\r\n  USER  ann \r\n';
   for (const encoding of ['utf8', 'utf16le'] as const)
-    expect(labels(Buffer.from(text, encoding))).toEqual(['ann@gate:22']);
+    expect(await labels(Buffer.from(text, encoding))).toEqual(['ann@gate:22']);
 });
 
-test('the console runs no command of the configuration', () => {
-  expect(labels(`Match exec "touch ${home}/ran"\nProxyJump gate`)).toEqual([]);
+test('the console runs no command of the configuration', async () => {
+  const exec = `Match exec "touch ${home}/ran"`;
+  await expect(route(`${exec}\nProxyJump gate`)).rejects.toThrow(
+    `Match exec at ${home}/config:1 is not supported, and ProxyJump at ${home}/config:2 depends on it`,
+  );
+  await expect(route(`Host zk1\nProxyCommand touch ${home}/ran`)).rejects.toThrow('give zk1 a ProxyJump');
   expect(existsSync(`${home}/ran`)).toBe(false);
-  expect(() => route('Host zk1\nProxyCommand nc %h %p')).toThrow('give zk1 a ProxyJump');
 });
 
-test('circles and wrong ports are named', () => {
-  expect(() => route('Host *\nProxyJump gate')).toThrow('forms a loop');
-  expect(() => route(`Include ${home}/config`)).toThrow('more than 16 levels');
-  expect(() => route('Port ssh', 'gate')).toThrow('Port of gate must be 1 to 65535, not ssh');
+test('Match exec is no obstacle where it cannot change the result', async () => {
+  const text = 'Match exec x host other\nPort 1\nHost zk1\nProxyJump u@gate\nMatch exec x\nForwardAgent yes';
+  expect(await labels(text)).toEqual(['u@gate:22']);
+  expect(await labels('Match originalhost zk1 exec x\nProxyJump other', 'u@gate')).toEqual(['u@gate:22']);
+});
+
+test.each([
+  ['ssh -F none -W %h:%p ann@gate', 'ann@gate:22'],
+  ['exec /usr/bin/ssh gate -F none -qW [%h]:%p -l ann -p2200 2>/dev/null', 'ann@gate:2200'],
+  ['ssh -F none -o "User ann" -oPort=2 gate nc -q0 %h %p', 'ann@gate:2'],
+])('ProxyCommand %s is a jump host', async (command, label) => {
+  expect(await labels(`Host zk1\nProxyCommand ${command}`)).toEqual([label]);
+});
+
+test.each([
+  'ProxyCommand ssh -W other:22 gate',
+  'ProxyCommand ssh -W %h:%p gate; true',
+  'ProxyCommand nc -X 5 -x proxy:1080 %h %p',
+  'ProxyJumb gate',
+  'Match hots zk1',
+  'Match host',
+  'HostName "open',
+  'HostName %z',
+  'IdentityFile ${ZOODECK_NOT_SET}/key',
+  'IdentitiesOnly maybe',
+  'KnownHostsCommand /bin/true',
+  'PreferredAuthentications password',
+  'PubkeyAuthentication no',
+  'BindInterface no-such-device',
+  'RefuseConnection "use the new gate"',
+  'CanonicalizePermittedCNAMEs *:*\nCanonicalizeHostname yes',
+])('%j is an error that names the directive, file and line', async (line) => {
+  await expect(route(`Host gate\n${line}`, 'gate')).rejects.toThrow(
+    `${line.split(' ')[0]} at ${home}/config:2 `,
+  );
+});
+
+test('circles and wrong ports are named', async () => {
+  await expect(route('Host *\nProxyJump gate')).rejects.toThrow('forms a loop');
+  await expect(route(`Include ${home}/config`)).rejects.toThrow('more than 16 levels');
+  await expect(route('Port 0', 'gate')).rejects.toThrow(`Port at ${home}/config:1 must be 1 to 65535, not 0`);
+});
+
+test('tags, local networks and variables in Include work as in newer releases of OpenSSH', async () => {
+  vi.stubEnv('ZOODECK_TEST_FOLDER', home);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  writeFileSync(`${home}/zk1.inc`, 'Tag prod');
+  const text = (network: string) =>
+    `Include \${ZOODECK_TEST_FOLDER}/%n.inc\nMatch tagged prod !localnetwork ${network}\nProxyJump u@gate`;
+  expect(await labels(text('0.0.0.1/32'))).toEqual(['u@gate:22']);
+  expect(await labels(text('0.0.0.1/32,127.0.0.0/8'))).toEqual([]);
+});
+
+test('a canonical name selects further sections', async () => {
+  const answer = (name: string, _options: unknown, done: (error: Error | null) => void) =>
+    done(name === 'zk1.b.example.' ? null : new Error('not found'));
+  const lookup = vi.spyOn(dns, 'lookup').mockImplementation(answer as never);
+  onTestFinished(() => lookup.mockRestore());
+  const text = (domains: string) =>
+    `Host zk1\nCanonicalizeHostname yes\nCanonicalDomains ${domains}\nCanonicalizeFallbackLocal no\nHost *.b.example\nProxyJump u@gate`;
+  expect(await route(text('a.example b.example'))).toMatchObject({
+    host: 'zk1.b.example',
+    jumps: [{ host: 'gate' }],
+  });
+  await expect(route(text('a.example'))).rejects.toThrow('zk1 is in none of the CanonicalDomains');
+});
+
+test('only the default configuration is followed by the system-wide file', () => {
+  expect(configFiles(defaultSshSettings.config).at(-1)).toEqual({
+    file: '/etc/ssh/ssh_config',
+    folder: '/etc/ssh',
+  });
+  expect(configFiles(`${home}/config`)).toHaveLength(1);
 });
 
 test('known_hosts has patterns with exceptions, and authorities are no keys', () => {
   const text =
     '*.EXAMPLE,!b.example t AAAA\r\n#a.example t AAAA\r\n@cert-authority * t AAAA\r\n  ?.example\tt AAAA note';
-  const places = (name: string) => knownKeys('f', text, name).map(({ place }) => place);
+  const places = (name: string) =>
+    knownKeys('f', text, name)
+      .filter(({ kind }) => kind === 'plain')
+      .map(({ place }) => place);
   expect([places('a.example'), places('b.example'), places('aXexample')]).toEqual([
     ['f:1', 'f:4'],
     ['f:4'],

@@ -11,7 +11,11 @@ test('a KDC whose name does not resolve is passed over', async () => {
   const { port } = echo.address();
   // Too long for DNS, so the lookup fails without a question to any server.
   const kdcs = ['x'.repeat(300), '127.0.0.1'].map((host) => ({ host, port, isTcpOnly: false }));
-  const config = { kdcs: new Map([['TEST', kdcs]]), udpBytesMax: 1_000 } as Partial<Krb5Config> as Krb5Config;
+  const config = {
+    kdcs: new Map([['TEST', kdcs]]),
+    unsupportedKdcs: new Map(),
+    udpBytesMax: 1_000,
+  } as Partial<Krb5Config> as Krb5Config;
   expect(await kdcLink(() => config)('TEST', Buffer.from('request'))).toEqual({
     bytes: Buffer.from('request'),
     from: `127.0.0.1:${port} over UDP`,

@@ -2,13 +2,14 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { identityOf, NameRuleError, parseNameRules, shortNameOf } from '@/lib/sasl/kerberos/auth-to-local';
 import {
-  Krb5ConfError,
   kdcAddressOf,
   readKrb5Conf,
   realmOfHost,
+  realmsBetween,
   secondsOf,
 } from '@/lib/sasl/kerberos/krb5-conf';
 import { formatPrincipal, parsePrincipal } from '@/lib/sasl/kerberos/principal';
+import { Krb5ConfError } from '@/lib/sasl/kerberos/profile';
 
 /** Principals, the rules for their short names, and krb5.conf. */
 
@@ -127,8 +128,7 @@ includedir /more/
   });
 
   test.each([
-    ['relation = 1', /line 1: a section/],
-    ['[realms]\nR = {\n kdc = a', /a brace is not closed/],
+    ['module /lib/profile.so:x', /line 1: module is not supported/],
     ['[realms]\n}', /line 2: a brace closes nothing/],
     ['[libdefaults]\nnonsense', /line 2: name = value/],
     ['include missing', /missing cannot be read: no such file/],
@@ -137,6 +137,15 @@ includedir /more/
     files.broken = text;
     expect(() => readKrb5Conf(['broken'], disk)).toThrow(fault);
     expect(() => readKrb5Conf(['broken'], disk)).toThrow(Krb5ConfError);
+  });
+
+  test('a trust path comes from capaths, or follows the hierarchy', () => {
+    files.paths = '[capaths]\nA = {\n D = B\n D = C\n B = .\n}';
+    const config = readKrb5Conf(['paths'], disk);
+    expect(realmsBetween(config, 'A', 'D')).toEqual(['B', 'C']);
+    expect(realmsBetween(config, 'A', 'B')).toEqual([]);
+    expect(realmsBetween(config, 'X.EU.CORP', 'Y.US.CORP')).toEqual(['EU.CORP', 'CORP', 'US.CORP']);
+    expect(realmsBetween(config, 'CORP', 'Y.US.CORP')).toEqual(['US.CORP']);
   });
 
   test('reads times and addresses', () => {
