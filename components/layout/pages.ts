@@ -2,6 +2,7 @@ import {
   Bell,
   Boxes,
   ChartLine,
+  ChartPie,
   DatabaseBackup,
   Eye,
   FolderTree,
@@ -26,6 +27,7 @@ export type PageName =
   | 'overview'
   | 'tree'
   | 'search'
+  | 'usage'
   | 'changes'
   | 'watches'
   | 'compare'
@@ -68,6 +70,7 @@ export const pageGroups: readonly {
     pages: [
       { name: 'tree', icon: FolderTree, key: 't', href: pagePaths.tree },
       { name: 'search', icon: TextSearch, key: 'f', href: pagePaths.search },
+      { name: 'usage', icon: ChartPie, key: 'u', href: pagePaths.usage },
       { name: 'changes', icon: History, key: 'h', href: pagePaths.changes },
       { name: 'watches', icon: Eye, key: 'l', href: pagePaths.watches },
       { name: 'compare', icon: GitCompareArrows, key: 'p', href: pagePaths.compare },

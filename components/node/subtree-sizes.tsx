@@ -4,6 +4,7 @@ import { Square, Sigma } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
+import { Link } from '@/components/ui/link';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { SizesView } from '@/lib/api/sizes';
@@ -13,10 +14,13 @@ import type { useSizes } from '@/lib/queries/sizes';
 /** Measures the subtree on request. Shows the progress, then the totals and how much of them is new. */
 export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useSizes> }) {
   const t = useTranslations('node.children.sizes');
-  const { view, start, stop } = sizes;
+  const { view, start, stop, usageHref } = sizes;
   return (
     <>
       <span className="ml-auto flex items-center gap-2">
+        <Link href={usageHref} className="link text-xs">
+          {t('usage')}
+        </Link>
         {view?.state === 'running' ? (
           <>
             <span role="status" className="tnum text-xs text-ink-2">
@@ -52,7 +56,7 @@ function Progress({ view: { total, expected } }: { readonly view: SizesView }) {
     : t('runningOf', { read, total: formatNumber(Math.max(expected, total.znodes), locale) });
 }
 
-function Total({ view: { total, unreadable, startedAt } }: { readonly view: SizesView }) {
+function Total({ view: { total, unreadable, rest, startedAt } }: { readonly view: SizesView }) {
   const t = useTranslations('node.children.sizes');
   const { locale } = useDisplay();
   return (
@@ -64,6 +68,7 @@ function Total({ view: { total, unreadable, startedAt } }: { readonly view: Size
         addedBytes: formatBytes(total.newBytes, locale),
       })}{' '}
       {unreadable > 0 && t('unreadable', { count: unreadable })}{' '}
+      {rest !== null && t('rest', { count: rest.children })}{' '}
       <span className="text-xs text-ink-3">
         <Time at={startedAt} />
       </span>

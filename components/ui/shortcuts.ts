@@ -62,6 +62,14 @@ export const shortcutTable = {
     hexUndo: ['mod+z'],
     hexRedo: ['mod+y', 'mod+Shift+z'],
   },
+  treemap: {
+    mapLeft: ['ArrowLeft'],
+    mapRight: ['ArrowRight'],
+    mapUp: ['ArrowUp'],
+    mapDown: ['ArrowDown'],
+    mapOpen: ['Enter'],
+    mapParent: ['Backspace'],
+  },
 } as const;
 
 export type ShortcutGroup = keyof typeof shortcutTable;

@@ -12,6 +12,7 @@ type Page =
   | 'watches'
   | 'locks'
   | 'tree'
+  | 'usage'
   | 'systems'
   | 'compare'
   | 'checks'
@@ -130,10 +131,10 @@ const kinds = {
   moreWatches: { figure: 'count', page: 'watches' },
   /** A member's watches have only grown for a while. */
   growingWatches: { figure: 'count', page: 'watches' },
-  moreZnodes: { figure: 'count', page: 'tree', place: 'newZnodes' },
+  moreZnodes: { figure: 'count', page: 'usage', place: 'newZnodes' },
   /** The number of znodes grew within minutes. */
-  newZnodes: { figure: 'count', page: 'tree', place: 'newZnodes' },
-  moreData: { figure: 'bytes', page: 'tree', place: 'newData' },
+  newZnodes: { figure: 'count', page: 'usage', place: 'newZnodes' },
+  moreData: { figure: 'bytes', page: 'usage', place: 'newData' },
   moreEphemerals: { figure: 'count', page: 'sessions' },
   /** The console's own problems belong to no cluster. */
   consoleOverloaded: { figure: 'millis', page: 'console' },

@@ -29,6 +29,8 @@ export function problemPage(cluster: string, { kind, member, origin }: Problem):
     case 'locks':
     case 'tree':
       return address(cluster, page, { path });
+    case 'usage':
+      return address(cluster, page, { path, by: kind === 'moreData' ? 'bytes' : null });
     case 'systems':
       return address(cluster, page, { system: kind, root: path });
     case 'settings':

@@ -89,6 +89,7 @@ export const pagePaths = {
     withQuery(page(cluster, 'commands'), options),
   search: (cluster: string, path?: string, text?: string) =>
     withQuery(page(cluster, 'tree/search'), { path, text: text === '' ? undefined : text }),
+  usage: (cluster: string, path?: string) => withQuery(page(cluster, 'usage'), { path }),
   console: (cluster: string) => page(cluster, 'console'),
   /** `path` opens the form for a new schedule of that subtree. */
   backups: (cluster: string, path?: string) => withQuery(page(cluster, 'backups'), { path }),

@@ -2,7 +2,7 @@ import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/reac
 import type { SizesView } from '@/lib/api/sizes';
 import { request } from './fetcher';
 import { pollBackoffMs } from './poll-backoff';
-import { apiPaths } from './paths';
+import { apiPaths, pagePaths } from './paths';
 
 /** The server measures subtree sizes on request. The last result for a path is cached while the page is open. */
 
@@ -27,5 +27,5 @@ export function useSizes(cluster: string, path: string) {
     mutationFn: (running: string) =>
       request<SizesView>(apiPaths.of(cluster, `sizes/${running}`), { method: 'DELETE' }),
   });
-  return { view, start, stop };
+  return { view, start, stop, usageHref: pagePaths.usage(cluster, path) };
 }

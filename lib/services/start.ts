@@ -2,6 +2,7 @@ import 'server-only';
 import { startAlerts } from '@/lib/services/health/alerts/alerts';
 import { startForwarding } from '@/lib/services/core/audit/forward';
 import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
+import { startUsageSummaries } from '@/lib/services/bulk/usage/periodic';
 import { startChecks } from '@/lib/services/health/checks/rounds';
 import { startSavedComparisons } from '@/lib/services/bulk/compare/saved-runs';
 import { startRememberingClients } from '@/lib/services/health/clients/remember';
@@ -36,4 +37,5 @@ export function startBackgroundWork(): void {
   startRememberingClients();
   startChecks();
   startSavedComparisons();
+  startUsageSummaries();
 }

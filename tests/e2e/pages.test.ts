@@ -28,6 +28,7 @@ const landmarks = {
   jobs: (page: Page) => page.getByText('No jobs yet'),
   watches: (page: Page) => page.getByText('No watches yet'),
   search: (page: Page) => page.getByText('Search this cluster'),
+  usage: (page: Page) => page.getByRole('option', { name: /^zoodeck-sample/ }),
   audit: (page: Page) => page.getByRole('list', { name: 'Audit log' }).getByText('/zoodeck-sample').first(),
   console: (page: Page) => page.getByRole('region', { name: 'Requests to members, by purpose' }),
   compare: (page: Page) => page.getByRole('group', { name: 'Left side' }),

@@ -39,6 +39,7 @@ import { settings } from './settings';
 import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
+import { usage } from './usage';
 
 /** English is the source: its keys are the keys of every language. */
 export const en = {
@@ -82,5 +83,6 @@ export const en = {
   sessions,
   settings,
   search,
+  usage,
   console,
 } as const;

@@ -334,7 +334,9 @@ export const node = {
     added: 'New in 24 h',
     sizes: {
       start: 'Measure subtrees',
-      cost: 'Reads the Stat of each znode below this path, at a limited rate and up to 200,000',
+      cost: 'Reads the Stat of each znode below this path, from the recorder’s copy or at a limited rate',
+      usage: 'Open in Usage',
+      rest: '{count, plural, one {# smaller child has} other {# smaller children have}} no figures here.',
       again: 'Measure again',
       running: '{read} znodes read',
       runningOf: '{read} of {total} znodes read',

@@ -73,6 +73,7 @@ export const overview = {
       watches: 'Open watches',
       locks: 'Open locks',
       tree: 'Open in tree',
+      usage: 'Open usage',
       systems: 'Open application',
       compare: 'Open comparisons',
       checks: 'Open checks',

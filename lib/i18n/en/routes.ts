@@ -20,6 +20,9 @@ export const routes = {
     'POST clusters/[cluster]/sizes': 'Starts measuring the size of subtrees',
     'GET clusters/[cluster]/sizes/[id]': 'Returns the sizes measured so far',
     'DELETE clusters/[cluster]/sizes/[id]': 'Stops measuring',
+    'GET clusters/[cluster]/usage':
+      'Returns the latest sizes of a subtree, with growth and its largest parts',
+    'GET clusters/[cluster]/usage/writes': 'Lists the most-written paths and their writers',
   },
   events: {
     'GET clusters/[cluster]/events': 'Streams changes of znodes and of the connection (server-sent events)',

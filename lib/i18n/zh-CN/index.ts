@@ -41,6 +41,7 @@ import { settings } from './settings';
 import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
+import { usage } from './usage';
 
 export const zhCN: Translation<typeof en> = {
   common,
@@ -83,5 +84,6 @@ export const zhCN: Translation<typeof en> = {
   sessions,
   settings,
   search,
+  usage,
   console,
 };

@@ -323,7 +323,9 @@ export const node: Translation<typeof source> = {
     added: '24 小时新增',
     sizes: {
       start: '统计子树大小',
-      cost: '以受限的速率读取此路径下每个 znode 的 Stat，最多 200,000 个',
+      cost: '从记录器的副本或以受限的速率读取此路径下每个 znode 的 Stat',
+      usage: '查看用量',
+      rest: '另有 {count, number} 个较小的子 znode 不单独显示用量。',
       again: '重新统计',
       running: '已读取 {read} 个 znode',
       runningOf: '已读取 {read} / {total} 个 znode',

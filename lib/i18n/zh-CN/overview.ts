@@ -74,6 +74,7 @@ export const overview: Translation<typeof source> = {
       watches: '查看监听',
       locks: '查看锁',
       tree: '查看 znode',
+      usage: '查看用量',
       systems: '查看应用',
       compare: '查看比较',
       checks: '查看检查',

@@ -22,6 +22,8 @@ export const routes: Translation<typeof source> = {
     'POST clusters/[cluster]/sizes': '开始统计子树大小',
     'GET clusters/[cluster]/sizes/[id]': '返回已统计的大小',
     'DELETE clusters/[cluster]/sizes/[id]': '停止统计',
+    'GET clusters/[cluster]/usage': '返回子树最近的用量、增长情况及其中最大的部分',
+    'GET clusters/[cluster]/usage/writes': '列出写入最多的路径及其写入方',
   },
   events: {
     'GET clusters/[cluster]/events': '推送 znode 和连接状态的变化（server-sent events）',

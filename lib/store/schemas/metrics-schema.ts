@@ -47,4 +47,9 @@ export const metricsMigrations: readonly string[] = [
    ) GROUP BY cluster;
    ${inTimeOrder('samples', 10_000)};
    ${inTimeOrder('minutes', 60_000)}`,
+  // Summaries of subtree sizes, for their growth.
+  `CREATE TABLE usageSummaries (
+     cluster TEXT NOT NULL, path TEXT NOT NULL, at INTEGER NOT NULL, source TEXT NOT NULL, zxid TEXT,
+     summary BLOB NOT NULL, PRIMARY KEY (cluster, path, at)
+   );`,
 ];

@@ -139,3 +139,36 @@ export function idleSubtrees(
     for (const child of subtree.children) visit(child, () => joinPath(path, child.name));
   return found;
 }
+
+export interface OutlineRow {
+  readonly subtree: Subtree;
+  /** The index of the parent's row, or -1 for a child of the root. */
+  readonly parent: number;
+}
+
+export interface OutlineLimits {
+  /** The number of the largest children, and of the largest deeper subtrees, in each measure. */
+  readonly children: number;
+  readonly subtrees: number;
+  /** The characters of all names. */
+  readonly characters: number;
+}
+
+/** Lists the largest subtrees below a root, level by level. */
+export function outline(root: Subtree, limits: OutlineLimits): OutlineRow[] {
+  const top = largest(root.children, limits.children).kept;
+  const deep = top.flatMap(({ children }) => children);
+  for (const { children } of deep) for (const child of children) deep.push(child);
+  const chosen = new Set(largest(deep, limits.subtrees).kept);
+  const rows: OutlineRow[] = [];
+  let characters = limits.characters;
+  const add = (subtree: Subtree, parent: number): void => {
+    if (subtree.name.length > characters) return;
+    characters -= subtree.name.length;
+    rows.push({ subtree, parent });
+  };
+  for (const child of [...top].sort((left, right) => right.znodes - left.znodes)) add(child, -1);
+  for (const [index, { subtree }] of rows.entries())
+    for (const child of subtree.children) if (chosen.has(child)) add(child, index);
+  return rows;
+}

@@ -1,6 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { SizesRequest } from '@/lib/api/sizes';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -12,6 +13,7 @@ import { Run } from '@/lib/services/core/running/run';
 import { Runner } from '@/lib/services/core/running/runner';
 import { openTree } from '@/lib/services/core/trees/source';
 import { countOf } from '@/lib/services/tree/edit/count';
+import { storeSummary } from './summaries';
 
 /** Measures a subtree, for the sizes of its children and for the Usage page. */
 
@@ -36,6 +38,7 @@ export class Measurement extends Run {
   expected: number | null = null;
   /** Whether it stopped itself at its limit. */
   isOverLimit = false;
+  tookMs = 0;
 
   constructor(
     cluster: ClusterSettings,
@@ -58,14 +61,13 @@ export class Measurement extends Run {
     return this.result ?? this.fold.snapshot();
   }
 
-  private async expectedZnodes(): Promise<number | null> {
+  private async expectedZnodes(tree: TreeSource): Promise<number | null> {
     // The members' counts include hidden znodes.
     if (!this.isWhole) return null;
     const { cluster, path } = this;
-    const all = reportedZnodes(cluster);
+    if (tree.count !== undefined) return tree.count(path);
     const isAll = path === '/' && cluster.chroot === '';
-    if (this.origin.source === 'recorder') return isAll ? all : null;
-    return isAll || (all ?? 0) <= countedTreeMax ? countOf(cluster, [path]) : null;
+    return isAll || (reportedZnodes(cluster) ?? 0) <= countedTreeMax ? countOf(cluster, [path]) : null;
   }
 
   private stopAbove(znodes: number): boolean {
@@ -83,19 +85,21 @@ export class Measurement extends Run {
         throw new ApiError('TOO_MANY', `${path} has more children than the limit of ${this.limit} znodes.`);
     };
     try {
-      this.expected = await this.expectedZnodes();
+      this.expected = await this.expectedZnodes(tree);
       if (this.stopAbove(this.expected ?? 0)) return;
       for await (const nodes of tree.walk(roots, { sight, ...(this.limit < Infinity && { expect }) })) {
         this.fold.add(nodes);
         if (this.stopAsked || this.stopAbove(this.fold.znodes)) return;
         await slice.yieldIfDue();
       }
-      if (this.isWhole && this.origin.source === 'recorder') this.expected = this.fold.znodes;
     } finally {
       tree.close();
       this.result = this.fold.finish();
+      this.tookMs = clock.now() - this.startedAt;
       dropOlder(this);
     }
+    if (this.stopAsked || !this.isWhole) return;
+    if (this.fold.znodes > 1) storeSummary(this.cluster, this.startedAt, this.origin, this.result);
   }
 }
 

@@ -1,0 +1,11 @@
+import { usageQuery, usageView } from '@/lib/api/usage';
+import { readUsage } from '@/lib/services/bulk/usage/usage';
+import { clusterGet } from '@/lib/services/http';
+
+export const runtime = 'nodejs';
+export const dynamic = 'force-dynamic';
+
+export const GET = clusterGet(
+  { right: 'read', where: 'somewhere', query: usageQuery, reply: usageView },
+  (cluster, { query }) => readUsage(cluster, query),
+);

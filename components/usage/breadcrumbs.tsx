@@ -1,0 +1,36 @@
+'use client';
+
+import { ChevronRight } from 'lucide-react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { VisibleText } from '@/components/ui/visible-text';
+import { DrillLink } from './path-links';
+import type { UsageUrlState } from './use-usage-url-state';
+
+export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
+  const t = useTranslations('node.path');
+  const names = url.path.split('/').filter((name) => name !== '');
+  return (
+    <nav aria-label={t('label')} className="min-w-0">
+      <ol className="flex max-h-24 flex-wrap items-center overflow-y-auto p-0.5">
+        {['/', ...names].map((name, index) => (
+          <li key={index} className="flex max-w-full min-w-0 items-center">
+            {index > 0 && <ChevronRight aria-hidden size={13} className="shrink-0 text-ink-3" />}
+            <DrillLink
+              url={url}
+              path={`/${names.slice(0, index).join('/')}`}
+              aria-label={index === 0 ? t('root') : undefined}
+              aria-current={index === names.length ? 'page' : undefined}
+              className={cx(
+                'min-w-6 truncate rounded-base px-1.5 py-0.5 text-center font-mono text-sm hover:bg-hover',
+                index === names.length ? 'font-semibold' : 'text-accent-text',
+              )}
+            >
+              <VisibleText text={name} />
+            </DrillLink>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
+}

@@ -1,0 +1,213 @@
+'use client';
+
+import {
+  memo,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactNode,
+} from 'react';
+import { useTranslations } from 'use-intl';
+import { cx } from '@/components/ui/cx';
+import { shortcutOf } from '@/components/ui/shortcuts';
+import { VisibleText } from '@/components/ui/visible-text';
+import type { UsageMeasure } from '@/lib/api/usage';
+import { visibleName } from '@/lib/base/visible-name';
+import { parentPath } from '@/lib/protocol/path';
+import { neighbour, tileHeadPx, tilesOf, type Tile } from './treemap-layout';
+import type { UsageNode } from './usage-tree';
+import { useFigures } from './use-figures';
+
+export interface TreemapProps {
+  readonly root: UsageNode;
+  readonly by: UsageMeasure;
+  readonly onOpen: (path: string) => void;
+}
+
+const directions = { mapLeft: 'left', mapRight: 'right', mapUp: 'up', mapDown: 'down' } as const;
+/** The share of a tile's colour in its background, by depth. All keep the text's contrast. */
+const tints = [17, 28, 37, 44];
+
+function useSize() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [size, setSize] = useState({ width: 0, height: 0 });
+  useLayoutEffect(() => {
+    const element = ref.current!;
+    const observer = new ResizeObserver(() =>
+      setSize({ width: element.clientWidth, height: element.clientHeight }),
+    );
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, []);
+  return [ref, size] as const;
+}
+
+/** Draws each subtree with an area in proportion to its size. It is one tab stop, and arrow keys move between tiles. */
+export function Treemap({ root, by, onOpen, empty }: TreemapProps & { readonly empty: ReactNode }) {
+  const t = useTranslations('usage.map');
+  const id = useId();
+  const [ref, size] = useSize();
+  const tiles = useMemo(
+    () => (size.width === 0 ? [] : tilesOf(root, by, { x: 0, y: 0, ...size })),
+    [root, by, size],
+  );
+  const [chosen, setChosen] = useState<string | null>(null);
+  const [pointed, setPointed] = useState<Tile | null>(null);
+  const [hasKeyFocus, setHasKeyFocus] = useState(false);
+  const keyOf = ({ node, parent }: Tile): string => node?.path ?? `${parent.path}//`;
+  const active = Math.max(
+    0,
+    tiles.findIndex((tile) => keyOf(tile) === chosen),
+  );
+  const onKey = (event: KeyboardEvent): void => {
+    const shortcut = shortcutOf(event, 'treemap');
+    if (shortcut === null) return;
+    event.preventDefault();
+    setPointed(null);
+    setHasKeyFocus(true);
+    const tile = tiles[active];
+    if (shortcut === 'mapParent') {
+      setChosen(root.path);
+      if (root.path !== '/') onOpen(parentPath(root.path));
+    } else if (tile === undefined) return;
+    else if (shortcut !== 'mapOpen') setChosen(keyOf(tiles[neighbour(tiles, active, directions[shortcut])]!));
+    else if (tile.node !== null) onOpen(tile.node.path);
+  };
+  const described = pointed ?? (hasKeyFocus ? tiles[active] : undefined);
+  return (
+    <>
+      <div
+        ref={ref}
+        role={tiles.length > 0 ? 'listbox' : 'group'}
+        tabIndex={0}
+        aria-label={t('label')}
+        aria-activedescendant={tiles.length > 0 ? `${id}-${active}` : undefined}
+        onKeyDown={onKey}
+        onFocus={({ currentTarget }) => setHasKeyFocus(currentTarget.matches(':focus-visible'))}
+        onBlur={() => setHasKeyFocus(false)}
+        onPointerLeave={() => setPointed(null)}
+        className={cx(
+          'relative min-h-0 grow overflow-hidden select-none',
+          tiles.length > 0 && 'outline-none',
+        )}
+      >
+        {tiles.length === 0 && size.width > 0 && empty}
+        {tiles.map((tile, index) => (
+          <TileView
+            key={keyOf(tile)}
+            id={`${id}-${index}`}
+            {...{ tile, by, onOpen }}
+            depth={0}
+            isActive={hasKeyFocus && index === active}
+            onPoint={setPointed}
+          />
+        ))}
+      </div>
+      <p
+        aria-hidden
+        className="tnum flex h-7 shrink-0 items-end gap-3 px-1 pb-0.5 text-xs whitespace-nowrap text-ink-3"
+      >
+        {described === undefined || !described.parent.path.startsWith(root.path) ? (
+          <span className="truncate">{tiles.length > 0 && t('hint')}</span>
+        ) : (
+          <Description tile={described} root={root} by={by} />
+        )}
+      </p>
+    </>
+  );
+}
+
+function Description({ tile, root, by }: { readonly tile: Tile } & Omit<TreemapProps, 'onOpen'>) {
+  const t = useTranslations('usage.map');
+  const { amount, share, size } = useFigures();
+  const { node, parent, value } = tile;
+  return (
+    <>
+      <span className="truncate font-mono text-ink">
+        <VisibleText text={(node ?? parent).path} />
+      </span>
+      <span className="text-ink-2">
+        {node === null ? `${t(restKey(by))}: ${amount(by, value)}` : size(node)}
+      </span>
+      <span className="ml-auto font-medium text-ink">{share(value, root[by])}</span>
+    </>
+  );
+}
+
+const restKey = (by: UsageMeasure) => (by === 'bytes' ? 'restAndValue' : 'rest');
+
+interface TileProps extends Omit<TreemapProps, 'root'> {
+  readonly tile: Tile;
+  readonly depth: number;
+  /** Only the tiles of the first level are options. */
+  readonly id?: string;
+  readonly isActive?: boolean;
+  readonly onPoint: (tile: Tile | null) => void;
+}
+
+const TileView = memo(function TileView({ tile, id, isActive = false, depth, ...shared }: TileProps) {
+  const t = useTranslations('usage.map');
+  const { amount, size } = useFigures();
+  const { node, parent, value, color, x, y, width, height, tiles } = tile;
+  const { by, onOpen, onPoint } = shared;
+  const tint = (percent: number): string => `color-mix(in oklab, ${color} ${percent}%, var(--surface))`;
+  const percent = tints[tiles.length === 0 ? Math.max(1, depth) : depth]!;
+  const name = node === null ? t(restKey(by)) : visibleName(node.name);
+  const isStacked = tiles.length === 0 && height >= 44;
+  const label = `${name}: ${node === null ? amount(by, value) : size(node)}`;
+  return (
+    // The map handles the keyboard. This click is the pointer's equivalent of Enter.
+    <div
+      {...(id === undefined
+        ? { 'aria-hidden': true }
+        : { id, role: 'option', 'aria-selected': isActive, 'aria-label': label })}
+      onPointerOver={(event) => {
+        event.stopPropagation();
+        onPoint(tile);
+      }}
+      onClick={(event) => {
+        event.stopPropagation();
+        onPoint(null);
+        if (depth > 0 && (node === null || node.children === 0)) onOpen(parent.path);
+        else if (node !== null) onOpen(node.path);
+      }}
+      style={{
+        left: x + 1,
+        top: y + 1,
+        width: Math.max(1, width - 2),
+        height: Math.max(1, height - 2),
+        color,
+        backgroundColor: tint(node === null ? 12 + 4 * depth : percent),
+        backgroundImage:
+          node === null
+            ? `repeating-linear-gradient(135deg, ${tint(percent + 4)} 0 1px, transparent 1px 6px)`
+            : undefined,
+      }}
+      className={cx(
+        'absolute overflow-hidden rounded-[4px] -outline-offset-2 outline-current forced-colors:border',
+        (node !== null || depth > 0) && 'cursor-pointer [&:hover:not(:has(div:hover))]:outline-2',
+        isActive && '!outline-2 !outline-ink',
+      )}
+    >
+      {width >= 44 && height >= tileHeadPx && (
+        <span
+          className={cx(
+            'pointer-events-none flex px-1.5 pt-[3px] text-xs text-ink',
+            isStacked ? 'flex-col' : 'gap-2',
+          )}
+        >
+          <span className={cx('truncate', node !== null && 'font-mono', depth === 0 && 'font-semibold')}>
+            {name}
+          </span>
+          {(isStacked || width >= 130) && <span className="tnum shrink-0 truncate">{amount(by, value)}</span>}
+        </span>
+      )}
+      {tiles.map((inner) => (
+        <TileView key={inner.node?.name ?? '/'} tile={inner} depth={depth + 1} {...shared} />
+      ))}
+    </div>
+  );
+});
