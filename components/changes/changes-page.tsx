@@ -26,6 +26,7 @@ import { RowsSkeleton } from './recent-changes';
 import { RecorderOffer } from './recorder-offer';
 import { RecorderState } from './recorder-state';
 import { saveChanges } from './save-changes';
+import { NoLogs, SnapshotLogs, useSnapshotHistory } from './snapshot-logs';
 import {
   hasJournalOnlyFilter,
   hiding,
@@ -56,7 +57,8 @@ export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
   const [params, setParams] = useChangesParams();
   const view = recorder.data;
   const isLoaded = !recorder.isPending;
-  const isRecorded = view !== undefined && isRecorderActive(view);
+  const logs = useSnapshotHistory(cluster);
+  const isRecorded = logs !== null || (view !== undefined && isRecorderActive(view));
   // Another filter starts at the top of a new list.
   const listKey = JSON.stringify({ ...params, change: null });
   const [scrolledList, setScrolledList] = useState<string | null>(null);
@@ -70,16 +72,20 @@ export function ChangesPage({ cluster, valueChange }: ChangesPageProps) {
     <div className="flex h-full min-h-[480px] flex-col px-3 py-4 sm:px-5">
       <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-2">
         <h1 className="text-xl">{t('title')}</h1>
-        {isRecorded ? (
+        {logs !== null ? (
+          <SnapshotLogs {...logs} />
+        ) : isRecorded && view !== undefined ? (
           <RecorderState cluster={cluster} view={view} />
         ) : (
           isLoaded && <LiveBadge cluster={cluster} live={live} />
         )}
-        <HeaderControls cluster={cluster} list={list} />
+        {logs === null && <HeaderControls cluster={cluster} list={list} />}
       </header>
       <div className="flex min-h-0 grow flex-col overflow-hidden rounded-base border border-line bg-surface">
         {view !== undefined && !isRecorded && <RecorderOffer cluster={cluster} view={view} />}
-        {isLoaded ? (
+        {logs?.state === 'none' ? (
+          <NoLogs />
+        ) : isLoaded ? (
           <List
             {...{ cluster, params, onParams, list, listKey, isHeld }}
             recorder={view ?? null}

@@ -27,6 +27,7 @@ import { completionQuery } from '@/lib/queries/completion';
 import { pagePaths } from '@/lib/queries/paths';
 import { useSavedPaths } from '@/lib/queries/saved-paths';
 import { usePermissions } from '@/lib/queries/permissions';
+import { needsLiveCluster } from './live-pages';
 import { takeBufferedKeys } from './key-buffer';
 import { completionOf, paletteLabelOf, paletteEntries, type PaletteEntry } from './palette-entries';
 import { destinations } from './palette-destinations';
@@ -163,6 +164,7 @@ function PaletteBox({ cluster, input, onSheet, onChoose }: PaletteBoxProps) {
 function useEntries(cluster: string, text: string, onSheet: () => void): PaletteEntry[] {
   const t = useTranslations('frame');
   const may = usePermissions(cluster);
+  const view = useCluster(cluster);
   const hasPassword = useVisitor().person?.way === 'password';
   const completion = completionOf(useDeferredValue(text));
   const known = useQuery(completionQuery(cluster, completion)).data ?? [];
@@ -174,6 +176,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
       first === undefined || first.source === 'console' ? [] : [{ id, title: first.name }],
     ),
     pages: destinations
+      .filter(({ name }) => !needsLiveCluster(name, view))
       .filter(({ name, right = 'read' }) => may.has(right) && (name !== 'password' || hasPassword))
       .map(({ name }) => ({
         page: name,
@@ -183,7 +186,7 @@ function useEntries(cluster: string, text: string, onSheet: () => void): Palette
     offers: useRegisteredActions(),
     kept: useSavedPaths(cluster).places,
     everywhere: useGlobalActions(onSheet),
-    members: useCluster(cluster)?.members ?? [],
+    members: needsLiveCluster('members', view) ? [] : (view?.members ?? []),
     clusters: clusters
       .filter(({ id: other }) => other !== cluster)
       .map(({ id: other, label }) => ({ id: other, title: label })),

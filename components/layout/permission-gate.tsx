@@ -2,9 +2,12 @@
 
 import { usePathname } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { ErrorState } from '@/components/ui/states';
+import { useTranslations } from 'use-intl';
+import { EmptyState, ErrorState } from '@/components/ui/states';
 import { ApiError } from '@/lib/api/errors';
+import { useCluster } from '@/lib/queries/clusters';
 import { usePermissions } from '@/lib/queries/permissions';
+import { needsLiveCluster } from './live-pages';
 import { pageAt } from './pages';
 
 export interface PermissionGateProps {
@@ -16,7 +19,14 @@ export interface PermissionGateProps {
 export function PermissionGate({ cluster, children }: PermissionGateProps) {
   const path = usePathname();
   const may = usePermissions(cluster);
-  const right = pageAt(cluster, path)?.right;
+  const t = useTranslations('snapshot');
+  const { name, right } = pageAt(cluster, path) ?? {};
+  if (needsLiveCluster(name, useCluster(cluster)))
+    return (
+      <EmptyState heading="h1" title={t('notLive')}>
+        {t('notLiveNext')}
+      </EmptyState>
+    );
   if (right === undefined || may.has(right)) return children;
   return <ErrorState error={new ApiError('FORBIDDEN', '', { right, cluster })} />;
 }

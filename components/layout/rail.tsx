@@ -12,6 +12,7 @@ import { Tooltip } from '@/components/ui/tooltip';
 import { useCluster } from '@/lib/queries/clusters';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
+import { needsLiveCluster } from './live-pages';
 import { pageAt, pageGroups, settingsPages, type PageEntry } from './pages';
 
 export interface RailLinksProps {
@@ -30,7 +31,7 @@ export function RailLinks({ cluster, ...link }: RailLinksProps) {
   const current = pageAt(cluster, usePathname());
   const hasApplications = (view?.applications ?? 0) > 0 || current?.name === 'systems';
   const isShown = ({ name, right = 'read' }: PageEntry) =>
-    may.has(right) && (name !== 'systems' || hasApplications);
+    may.has(right) && !needsLiveCluster(name, view) && (name !== 'systems' || hasApplications);
   const groups = pageGroups
     .map(({ name, pages }) => ({ name, pages: pages.filter(isShown) }))
     .filter(({ pages }) => pages.length > 0);

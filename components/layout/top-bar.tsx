@@ -8,6 +8,7 @@ import { UserMenu } from '@/components/account/user-menu';
 import { Button, IconButton } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Logo } from '@/components/ui/logo';
+import { onDemand, useOnDemand } from '@/components/ui/on-demand';
 import { Skeleton } from '@/components/ui/panel';
 import { KeyHint } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
@@ -17,6 +18,8 @@ import { DisplayMenu, LanguageSwitch } from './display-menu';
 import { ActiveJobsLink } from './active-jobs-link';
 import { RailSheet } from './rail-sheet';
 import { SessionStatus } from './session-status';
+
+const notices = onDemand(() => import('./snapshot-notice'));
 
 export interface TopBarProps {
   readonly clusterId: string;
@@ -30,6 +33,9 @@ export interface TopBarProps {
 
 export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPalette }: TopBarProps) {
   const t = useTranslations('frame');
+  const snapshot = cluster?.snapshot;
+  const hasNotice = snapshot !== undefined && (snapshot.isDamaged || snapshot.failure !== null);
+  const notice = useOnDemand(notices, hasNotice);
   return (
     <header
       data-cluster-color={cluster?.color ?? 'grey'}
@@ -79,6 +85,7 @@ export function TopBar({ clusterId, cluster, isLoading, offline, activity, onPal
           <UserMenu />
         </span>
       </div>
+      {hasNotice && notice !== null && <notice.SnapshotNotice id={clusterId} snapshot={snapshot} />}
     </header>
   );
 }

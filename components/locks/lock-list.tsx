@@ -14,10 +14,11 @@ import { NodeName } from '@/components/ui/node-name';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
-import { Since, Unknown } from '@/components/ui/values';
+import { Unknown } from '@/components/ui/values';
 import type { LockListResponse, LockRow } from '@/lib/api/locks';
 import { sequenceNearEnd } from '@/lib/base/sequence-numbers';
 import { joinPath } from '@/lib/protocol/path';
+import { LockAge } from './lock-age';
 import { Deadlock } from './deadlock';
 import { LongWait } from './long-wait';
 import { matchingLocks } from './matching-locks';
@@ -194,7 +195,7 @@ function useLockColumns(
         key: 'since',
         head: <span title={t('sinceHint')}>{t('columns.held')}</span>,
         numeric: true,
-        cell: ({ holder }) => (holder.createdAt === null ? <Unknown /> : <Since at={holder.createdAt} />),
+        cell: ({ holder }) => (holder.createdAt === null ? <Unknown /> : <LockAge at={holder.createdAt} />),
       },
       {
         key: 'ends',

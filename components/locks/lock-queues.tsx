@@ -15,13 +15,14 @@ import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Time } from '@/components/ui/time';
-import { Since, Unknown } from '@/components/ui/values';
+import { Unknown } from '@/components/ui/values';
 import type { LockEntry, LockQueue, LocksResponse } from '@/lib/api/locks';
 import { mayWarn } from '@/lib/base/readings';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadOnOpen, useWatchesBytes } from '@/lib/queries/read-on-open';
 import { useReadWatches } from '@/lib/queries/watches';
+import { LockAge } from './lock-age';
 import { LongWait } from './long-wait';
 import { OwnerCell } from './owner-cell';
 import type { LockRelease } from './release';
@@ -234,7 +235,7 @@ function useColumns({ cluster, path, queue, onRelease }: QueueProps): readonly C
         key: 'since',
         head: <span title={t('sinceHint')}>{t('columns.since')}</span>,
         numeric: true,
-        cell: ({ createdAt, hidden }) => (hidden ? <Unknown /> : <Since at={createdAt} />),
+        cell: ({ createdAt, hidden }) => (hidden ? <Unknown /> : <LockAge at={createdAt} />),
       },
       ...(waitsAnywhere ? [watches] : []),
       ...(onRelease !== null && queue.kind !== 'member' ? [release] : []),

@@ -10,9 +10,10 @@ import { NodeName } from '@/components/ui/node-name';
 import { Panel, Skeleton } from '@/components/ui/panel';
 import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
-import { Num, Since } from '@/components/ui/values';
+import { Num } from '@/components/ui/values';
 import type { ScanView } from '@/lib/api/locks';
 import { useCancelLockScan, useLockScan } from '@/lib/queries/locks';
+import { LockAge } from './lock-age';
 import { Deadlock } from './deadlock';
 
 export interface ScanPanelProps {
@@ -144,7 +145,7 @@ function useColumns(onOpen: (path: string) => void): readonly Column<Found>[] {
         head: t('oldest'),
         phone: 'hidden',
         numeric: true,
-        cell: ({ waitingSince }) => (waitingSince === null ? null : <Since at={waitingSince} />),
+        cell: ({ waitingSince }) => (waitingSince === null ? null : <LockAge at={waitingSince} />),
       },
     ],
     [t, onOpen],

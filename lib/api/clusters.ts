@@ -4,6 +4,7 @@ import { epochMs, hexId } from './common';
 import { problem } from './problems';
 import { redundancies } from './redundancy';
 import { restartProgress } from './restarts';
+import { snapshotView } from './snapshots';
 
 /** GET /api/clusters: the configured clusters. The response never contains credentials. */
 export const sessionState = z.enum([
@@ -67,7 +68,7 @@ export type ClusterHealth = z.infer<typeof clusterHealth>;
 export const clusterColors = ['blue', 'teal', 'violet', 'pink', 'orange', 'red', 'grey'] as const;
 
 /** `option` is `--connect` or its environment variable. */
-export const clusterSource = z.enum(['bundled', 'option', 'file', 'form']);
+export const clusterSource = z.enum(['bundled', 'option', 'file', 'form', 'snapshot']);
 export type ClusterSource = z.infer<typeof clusterSource>;
 
 export const clustersMax = 2_000;
@@ -132,6 +133,8 @@ export const clusterView = z.object({
   applications: z.int().default(0),
   /** `interrupted` jobs wait to be resumed or abandoned, and `waiting` jobs wait for approval. */
   jobs: z.object({ running: z.int(), interrupted: z.int(), waiting: z.int().default(0) }),
+  /** Only for an opened snapshot. */
+  snapshot: snapshotView.optional(),
 });
 export type ClusterView = z.infer<typeof clusterView>;
 

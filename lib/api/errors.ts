@@ -6,6 +6,8 @@
 export const errorStatus = {
   BAD_REQUEST: 400,
   BAD_PATH: 400,
+  /** The uploaded file is not a snapshot or a backup, or nothing of it can be read. */
+  BAD_SNAPSHOT: 422,
   BAD_ORIGIN: 403,
   /** The caller is not logged in, or the token has expired. */
   LOGIN_REQUIRED: 401,

@@ -37,3 +37,6 @@ export const returnSecondsMax = 7_200;
 export const logTailChars = 1_048_576;
 /** The greatest age that a cleanup can ask for, in days. */
 export const cleanupDaysMax = 36_500;
+
+/** The largest snapshot that can be uploaded. */
+export const snapshotUploadBytesMax = 4 * 1_024 ** 3;

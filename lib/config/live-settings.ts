@@ -1,3 +1,5 @@
+import { appliesToCluster } from '@/lib/access/roles';
+import type { AccessSettings } from './access-settings';
 import { consoleHost, dropSingleton, processSingleton } from './host';
 import { endCluster, forgetCluster } from './per-cluster';
 import { isSameSetting } from './same-setting';
@@ -12,7 +14,7 @@ export interface ClusterUpdate {
 
 /** A cluster that got another address is both `removed` and `added`. */
 export interface SettingsChange {
-  readonly origin: 'file' | 'form';
+  readonly origin: 'file' | 'form' | 'snapshot';
   readonly before: ConsoleSettings;
   readonly added: readonly ClusterSettings[];
   readonly removed: readonly ClusterSettings[];
@@ -26,6 +28,7 @@ interface LiveSettings {
   readonly listeners: Set<Listener>;
   /** Includes those that the file overrides, which return when the file drops their id. */
   formClusters: readonly ClusterSettings[];
+  snapshot: ClusterSettings | null;
   /** Changes are applied one after the other. */
   queue: Promise<unknown>;
 }
@@ -36,7 +39,13 @@ const endWaitMs = 5_000;
 const live = (): LiveSettings =>
   processSingleton('liveSettings', () => {
     consoleHost().onStop.push(() => dropSingleton('liveSettings'));
-    return { first: new Set(), listeners: new Set(), formClusters: [], queue: Promise.resolve() };
+    return {
+      first: new Set(),
+      listeners: new Set(),
+      formClusters: [],
+      snapshot: null,
+      queue: Promise.resolve(),
+    };
   });
 
 /**
@@ -72,21 +81,43 @@ function enqueue(change: () => Promise<SettingsChange>): Promise<SettingsChange>
   return applied;
 }
 
-function withFormClusters(settings: ConsoleSettings): ConsoleSettings {
-  const configured = settings.clusters.filter(({ source }) => source !== 'form');
-  const ids = new Set(configured.map(({ id }) => id));
-  return { ...settings, clusters: [...configured, ...live().formClusters.filter(({ id }) => !ids.has(id))] };
+/** A snapshot may come from any cluster, so all masks apply to it. */
+function masking(access: AccessSettings, id: string): AccessSettings {
+  const masked = access.masked.map((rule) =>
+    appliesToCluster(rule, id) ? rule : { ...rule, clusters: [...rule.clusters!, id] },
+  );
+  return { ...access, masked };
+}
+
+/** Adds the clusters that the configuration does not have. It overrides those with the same id. */
+function withOtherClusters(settings: ConsoleSettings): ConsoleSettings {
+  const { formClusters, snapshot } = live();
+  const configured = settings.clusters.filter(({ source }) => source !== 'form' && source !== 'snapshot');
+  const isFree = (taken: readonly ClusterSettings[]) => {
+    const ids = new Set(taken.map(({ id }) => id));
+    return ({ id }: ClusterSettings): boolean => !ids.has(id);
+  };
+  const clusters = [...configured, ...formClusters.filter(isFree(configured))];
+  if (snapshot === null || !isFree(clusters)(snapshot)) return { ...settings, clusters };
+  return { ...settings, access: masking(settings.access, snapshot.id), clusters: [...clusters, snapshot] };
 }
 
 /** Applies the settings from the command line, the environment and the file. Clusters from the form stay. */
 export const setConfiguredSettings = (settings: ConsoleSettings): Promise<SettingsChange> =>
-  enqueue(() => apply('file', withFormClusters(settings)));
+  enqueue(() => apply('file', withOtherClusters(settings)));
 
 /** Replaces all clusters from the form. */
 export const setFormClusters = (clusters: readonly ClusterSettings[]): Promise<SettingsChange> =>
   enqueue(() => {
     live().formClusters = clusters;
-    return apply('form', withFormClusters(consoleHost().settings));
+    return apply('form', withOtherClusters(consoleHost().settings));
+  });
+
+/** Null removes the opened snapshot. */
+export const setSnapshotCluster = (cluster: ClusterSettings | null): Promise<SettingsChange> =>
+  enqueue(() => {
+    live().snapshot = cluster;
+    return apply('snapshot', withOtherClusters(consoleHost().settings));
   });
 
 const hasSameAddress = (one: ClusterSettings, other: ClusterSettings): boolean =>

@@ -11,6 +11,7 @@ import type { LogSettings } from './logs-schema';
 import type { ProtobufSettings } from './protobuf-schema';
 import type { RestartSettings } from './restart-schema';
 import type { Secret } from './secret';
+import type { SnapshotSettings } from './snapshot';
 import type { SocksSettings, SshSettings } from './tunnel-schema';
 
 export type ClusterColor = (typeof clusterColors)[number];
@@ -100,6 +101,7 @@ export interface ClusterSettings {
   /** Protobuf schemas, in addition to those added on the page. */
   readonly protobuf: ProtobufSettings;
   readonly history: HistorySettings;
+  readonly snapshot?: SnapshotSettings;
 }
 
 export interface ConsoleSettings {

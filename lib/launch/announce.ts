@@ -15,10 +15,17 @@ export function consoleUrl({ host, port, basePath }: ConsoleSettings): string {
 /** Further clusters are only counted, so that warnings stay in view. */
 const listedClustersMax = 10;
 
-export function announce(settings: ConsoleSettings, servers: BundledServers | undefined): void {
+export function announce(
+  settings: ConsoleSettings,
+  servers: BundledServers | undefined,
+  printMore = (): void => {},
+): void {
   printLine(`Console:           ${consoleUrl(settings)}`);
   if (servers !== undefined) printLine(servers.summary);
-  const clusters = settings.clusters.filter((candidate) => !candidate.bundled);
+  printMore();
+  const clusters = settings.clusters.filter(
+    (candidate) => !candidate.bundled && candidate.snapshot === undefined,
+  );
   for (const cluster of clusters.slice(0, listedClustersMax)) {
     const members = cluster.members.map(memberName).join(',');
     printLine(`Cluster ${cluster.id}: ${members}${cluster.chroot}${cluster.readOnly ? ' (read-only)' : ''}`);

@@ -26,6 +26,7 @@ const bundles = {
   'parsers/main': 'lib/data/parser-process/main.ts',
   'recipes/examples': 'lib/recipes/examples/main.ts',
   'recorder/main': 'server/recorder/main.ts',
+  'snapshot/main': 'server/snapshot/main.ts',
   'server/main': 'server/main.ts',
   'server/recorded-history': 'server/tools/data/recorded-history.ts',
   'server/zk-cli': 'server/tools/zk-cli.ts',

@@ -29,6 +29,8 @@ export interface ConfigSource {
   readonly inputs: ConfigInputs & { readonly file: NonNullable<ConfigInputs['file']> };
   readonly files: WatchedFiles;
   readonly hasBundled: boolean;
+  /** What the command changes in the settings. */
+  readonly adjust?: (settings: ConsoleSettings) => ConsoleSettings;
 }
 
 function isEmpty(text: string): boolean {
@@ -107,10 +109,13 @@ export class ConfigReloader implements Reloader {
 
   /** The bundled servers neither start nor stop, whatever the file now says about clusters. */
   private resolve(content: ConfigFile): ConsoleSettings {
-    const { inputs, hasBundled } = this.source;
+    const { inputs, hasBundled, adjust = (same) => same } = this.source;
     const options = { ...inputs.options, withServer: hasBundled };
     const { settings } = resolveConfig({ ...inputs, options, file: { ...inputs.file, content } });
-    return { ...settings, clusters: settings.clusters.filter(({ bundled }) => hasBundled || !bundled) };
+    return adjust({
+      ...settings,
+      clusters: settings.clusters.filter(({ bundled }) => hasBundled || !bundled),
+    });
   }
 }
 

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import path from 'node:path';
 import { type BundledPlan, ensembleMembers } from '@/lib/config/bundled';
@@ -6,6 +6,7 @@ import { installBundledControl } from '@/lib/config/bundled-control';
 import { type ConsoleHost, installHost } from '@/lib/config/host';
 import { installReloader } from '@/lib/config/reloader';
 import type { ConsoleSettings } from '@/lib/config/settings';
+import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { announce, consoleUrl, printLine } from './announce';
 import { startBundledEnsemble } from './bundled-ensemble';
 import { type BundledServers, startBundledServer } from './bundled-server';
@@ -13,7 +14,8 @@ import { isCommand, runCommand } from './cli/commands';
 import { ConsoleServer } from './console-server';
 import { lockDataFolder, refuseInterruptedRestore } from './data-folder';
 import { type ConsoleLog, createLog } from './log';
-import { type Installation, parseOptions } from './options';
+import { OpenCommand } from './open/command';
+import { type Installation, parseOptions, type StartOptions } from './options';
 import { requireFreePorts } from './ports';
 import { startProgram } from './program';
 import { readConfig } from './read-config';
@@ -47,33 +49,68 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     : () => userDataDir(process.platform, process.env, homedir);
   if (isCommand(argv)) return runCommand(argv, { start: builder.start, workingDir, defaultDataDir });
   const options = parseOptions(argv, version, builder);
-  const { settings, bundled, reloader } = readConfig(options, process.env, workingDir, defaultDataDir);
+  const open = options.open && new OpenCommand({ ...options, open: options.open }, workingDir);
+  const config = open
+    ? readConfig({ ...options, withServer: open.hasServers }, process.env, workingDir, undefined, open.adjust)
+    : readConfig(options, process.env, workingDir, defaultDataDir);
+  const bundled = open?.hasServers === false ? null : config.bundled;
+  await run({ ...config, bundled, options, open, version }, builder);
+  // Next's timers would keep the process alive for a while.
+  process.exit(0);
+}
+
+interface Start extends ReturnType<typeof readConfig> {
+  readonly options: StartOptions;
+  readonly open: OpenCommand | undefined;
+  readonly version: string;
+}
+
+/** Resolves when the console has stopped. */
+async function run(
+  { settings, bundled, reloader, options, open, version }: Start,
+  builder: Builder,
+): Promise<void> {
   const log = createLog(process.env);
   process.env.NEXT_TELEMETRY_DISABLED = '1';
   const stopping = stopSignal(process.env);
+  const { signal } = stopping;
   // Writes fail once the terminal is closed. That must not break the shutdown.
   for (const stream of [process.stdout, process.stderr]) stream.on('error', () => undefined);
   const release = lockDataFolder(settings.dataDir);
   refuseInterruptedRestore(settings.dataDir, builder.start);
+  rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true });
   const server = new ConsoleServer(hostOf(version, builder.root, settings, log), options.dev);
   if (reloader !== null) installReloader(reloader);
-  const progress = new StartProgress(
-    bundled === null ? ['build', 'console'] : ['build', 'members', 'console'],
-  );
+  const needsBuild = !options.dev && !builder.isConsoleBuilt();
+  const steps = [
+    open && 'snapshot',
+    (needsBuild || !open) && 'build',
+    bundled && 'members',
+    'console',
+  ] as const;
+  const progress = new StartProgress(steps.filter((step) => typeof step === 'string'));
   let servers: BundledServers | undefined;
   let isServing = false;
   try {
-    if (bundled?.kind === 'single') refuseEnsembleData(settings.dataDir, ensembleMembers(bundled));
-    await requireFreePorts(settings, bundled, builder.start);
-    printLine(`Data:              ${settings.dataDir}`);
-    if (!options.dev && !builder.isConsoleBuilt()) {
-      await server.showProgress(progress);
+    if (bundled?.kind === 'single' && options.open?.sandbox !== true)
+      refuseEnsembleData(settings.dataDir, ensembleMembers(bundled));
+    await requireFreePorts(settings, bundled, open ? `${builder.start} open PATH` : builder.start);
+    if (!open || options.data !== undefined) printLine(`Data:              ${settings.dataDir}`);
+    const loading = open?.load(settings, bundled, signal) ?? Promise.resolve();
+    loading.catch(() => undefined);
+    if (needsBuild || open) await server.showProgress(progress);
+    if (needsBuild) {
+      // An error in the source must not wait for the build.
+      await loading;
+      progress.begin('build');
       printLine(`Progress:          ${consoleUrl(settings)}  (opens the console when it is ready)`);
-      await builder.buildConsole(stopping.signal);
+      await builder.buildConsole(signal);
     }
-    if (!stopping.signal.aborted) {
-      if (bundled !== null) progress.begin('members');
-      const starting = startServers(bundled, builder.root, settings.dataDir, stopping.signal);
+    if (!signal.aborted) {
+      const starting = loading.then(() => {
+        if (bundled !== null) progress.begin('members');
+        return startServers(bundled, builder.root, open?.sandboxFolder ?? settings.dataDir, signal);
+      });
       const serving = server.serve(builder.consoleRoot, starting);
       // Await `starting` first, so that the servers are stopped even if `serving` fails.
       serving.catch(() => undefined);
@@ -84,21 +121,20 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
       isServing = true;
       reloader?.watch();
       progress.end('ready');
-      announce(settings, servers);
+      announce(settings, servers, () => open?.serving(settings));
     }
     await stopping.requested;
   } catch (error) {
-    if (!stopping.signal.aborted) throw error;
+    if (!signal.aborted) throw error;
   } finally {
     reloader?.stop();
-    progress.end(stopping.signal.aborted ? 'stopped' : 'failed');
+    progress.end(signal.aborted ? 'stopped' : 'failed');
     if (isServing || servers !== undefined) printLine('Stopping …');
     await server.stop();
     await servers?.stop();
+    await open?.close();
     release();
   }
-  // Next's timers would keep the process alive for a while.
-  process.exit(0);
 }
 
 async function startServers(

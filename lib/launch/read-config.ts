@@ -1,7 +1,9 @@
 import path from 'node:path';
+import { snapshotClusterId } from '@/lib/api/snapshots';
 import { ConfigError } from '@/lib/config/errors';
 import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig, type CommandLine, type ConfigInputs, type Resolved } from '@/lib/config/resolve';
+import type { ConsoleSettings } from '@/lib/config/settings';
 import { storedClusterIds } from '@/lib/config/stored-clusters';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { ConfigReloader } from './config-reloader';
@@ -23,7 +25,7 @@ export function configInputs(
     options,
     env,
     defaultDataDir,
-    storedIds: storedClusterIds,
+    storedIds: (dataDir) => [...storedClusterIds(dataDir), snapshotClusterId],
     file:
       file === null
         ? null
@@ -49,18 +51,21 @@ export function readConfig(
   env: NodeJS.ProcessEnv,
   workingDir: string,
   defaultDataDir?: () => string,
+  adjust = (settings: ConsoleSettings): ConsoleSettings => settings,
 ): Resolved & { readonly reloader: ConfigReloader | null } {
   const files = new WatchedFiles();
   const read = (file: string): string => files.read(file);
   const inputs = withoutStack(() => configInputs(options, env, workingDir, defaultDataDir, read));
-  const resolved = withoutStack(() => resolveConfig(inputs));
+  const { settings, bundled } = withoutStack(() => resolveConfig(inputs));
+  const resolved = { settings: adjust(settings), bundled };
   const { file } = inputs;
   if (file === null) return { ...resolved, reloader: null };
   const reloader = new ConfigReloader({
     path: path.resolve(workingDir, file.name),
     inputs: { ...inputs, file },
     files,
-    hasBundled: resolved.bundled !== null,
+    hasBundled: bundled !== null,
+    adjust,
   });
   return { ...resolved, reloader };
 }

@@ -113,7 +113,7 @@ export function startPage(
 <img src="${icon}" alt="" width="32" height="32">
 <section id="starting">
 <h1>${texts.title}</h1>
-<p>${texts.intro}</p>
+<p>${steps.includes('build') ? texts.intro : texts.openIntro}</p>
 <ol>${items.join('')}</ol>
 <p>${texts.elapsed} <time role="timer" aria-live="off">${elapsedText(elapsedMs)}</time></p>
 </section>

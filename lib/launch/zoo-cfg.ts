@@ -45,6 +45,9 @@ function text(kept: readonly string[], owned: readonly Line[]): string {
   return `${[...kept, ...owned.map(([key, value]) => `${key}=${value}`)].join('\n')}\n`;
 }
 
+/** Returns the file of a server that has not started yet, with further lines. */
+export const initialZooCfg = (more: readonly string[]): string => text([...linesOf(null), ...more], []);
+
 /** Returns a standalone server's file. `before` is the current content, or null. */
 export function zooCfg(before: string | null, address: BundledAddress): string {
   const owned = addressLines(address);

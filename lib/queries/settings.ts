@@ -17,7 +17,7 @@ const connectionTestTimeoutMs = 90_000;
 const statusKey = ['settings', 'configuration'];
 
 /** Waits for the new lists, so that the next page knows the cluster when it opens. */
-async function refetchClusters(client: QueryClient): Promise<void> {
+export async function refetchClusters(client: QueryClient): Promise<void> {
   await Promise.all([
     client.invalidateQueries({ queryKey: ['settings', 'clusters'], refetchType: 'all' }),
     client.invalidateQueries({ queryKey: ['clusters'], refetchType: 'all' }),

@@ -33,13 +33,19 @@ function isTransient(error: unknown): boolean {
   return isApiError(error, 'OUTCOME_UNKNOWN') || [408, 502, 503, 504].includes(Number(proxyStatus(error)));
 }
 
-async function upload(
-  cluster: string,
+interface Part {
+  readonly bytes: Blob;
+  readonly signal: AbortSignal;
+  readonly timeoutMs: number;
+}
+
+/** `send` returns how many bytes the console has. */
+export async function uploadInParts<View extends { readonly bytes: number }>(
   file: Blob,
   signal: AbortSignal,
-  onProgress: (view: UploadView) => void,
-): Promise<UploadView> {
-  let view: UploadView | null = null;
+  send: (at: number, part: Part, before: View | null) => Promise<View>,
+): Promise<View> {
+  let view: View | null = null;
   let size = firstBytes;
   let largest = largestBytes;
   for (let tries = 0; view === null || view.bytes < file.size;) {
@@ -47,12 +53,7 @@ async function upload(
     const began = performance.now();
     try {
       const bytes = file.slice(at, at + size);
-      const options = { bytes, signal, timeoutMs: partTimeoutMs };
-      view =
-        view === null
-          ? await request<UploadView>(pathOf(cluster), { method: 'POST', ...options })
-          : await request<UploadView>(pathOf(cluster, view.id, at), { method: 'PUT', ...options });
-      onProgress(view);
+      view = await send(at, { bytes, signal, timeoutMs: partTimeoutMs }, view);
       tries = 0;
       size = nextPartBytes(size, performance.now() - began, largest);
     } catch (error) {
@@ -68,6 +69,21 @@ async function upload(
     }
   }
   return view;
+}
+
+function upload(
+  cluster: string,
+  file: Blob,
+  signal: AbortSignal,
+  onProgress: (view: UploadView) => void,
+): Promise<UploadView> {
+  return uploadInParts<UploadView>(file, signal, async (at, part, before) => {
+    const view = await (before === null
+      ? request<UploadView>(pathOf(cluster), { method: 'POST', ...part })
+      : request<UploadView>(pathOf(cluster, before.id, at), { method: 'PUT', ...part }));
+    onProgress(view);
+    return view;
+  });
 }
 
 export function dropUpload(cluster: string, id: string): void {

@@ -17,6 +17,7 @@ import { uploads } from '@/lib/services/bulk/transfer/uploads';
 import { auditReloads } from '@/lib/services/core/audit/reloads';
 import { followConnectionSettings } from '@/lib/services/core/clusters/follow-settings';
 import { followSchemaFiles } from '@/lib/services/tree/protobuf/schemas';
+import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
 
 /** Starts all background tasks; add new ones here. instrumentation.ts calls this once, when the process listens. */
 export function startBackgroundWork(): void {
@@ -33,6 +34,7 @@ export function startBackgroundWork(): void {
   startForwarding();
   uploads();
   startRecorders();
+  scanSnapshotsDirectly();
   startLenses();
   startRememberingClients();
   startChecks();

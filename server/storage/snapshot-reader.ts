@@ -11,6 +11,7 @@ import { systemDisk, type Disk } from './disk';
 import { diskError, StorageError } from './errors';
 import type { SnapshotFile } from './files';
 import { snappyChunks } from './snappy';
+import { gunzipUntilDamage } from './snapshot-compression';
 import { digestVersion, endMark, sealBytes, snapshotHeader } from './snapshot-format';
 
 /**
@@ -88,6 +89,8 @@ export interface SnapshotReadOptions {
   readonly disk?: Disk;
   /** Yields to other work between two chunks of the file. */
   readonly pause?: () => Promise<void>;
+  /** Delivers all nodes before the damage of a gzipped file, and treats that as the end of the file. */
+  readonly salvages?: boolean;
 }
 
 /** Each chunk is valid until the next one is requested. */
@@ -121,8 +124,12 @@ function gzipChunks(packed: AsyncIterable<Buffer>): AsyncIterator<Buffer> {
   return gunzip[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
 }
 
-function unpacked(chunks: AsyncGenerator<Buffer>, { compression }: SnapshotFile): AsyncIterator<Buffer> {
-  if (compression === 'gz') return gzipChunks(chunks);
+function unpacked(
+  chunks: AsyncGenerator<Buffer>,
+  { compression }: SnapshotFile,
+  { salvages = false }: SnapshotReadOptions,
+): AsyncIterator<Buffer> {
+  if (compression === 'gz') return salvages ? gunzipUntilDamage(chunks) : gzipChunks(chunks);
   return compression === 'snappy' ? snappyChunks(chunks) : chunks;
 }
 
@@ -133,7 +140,7 @@ export async function readSnapshot(
   options: SnapshotReadOptions = {},
 ): Promise<void> {
   const chunks = fileChunks(file.path, options);
-  const source = new SnapshotSource(unpacked(chunks, file));
+  const source = new SnapshotSource(unpacked(chunks, file, options));
   try {
     await readHeader(source);
     await readSessions(source, sink);
@@ -143,7 +150,7 @@ export async function readSnapshot(
     await readDigest(source, sink);
     await options.beforeFinish?.();
   } catch (error) {
-    if (error instanceof AssertionFailure) throw error;
+    if (error instanceof AssertionFailure || error instanceof StorageError) throw error;
     const code = (error as NodeJS.ErrnoException).code;
     if (code !== undefined && !code.startsWith('Z_'))
       throw diskError('Reading the snapshot', file.path, error);

@@ -1,9 +1,14 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterEach, expect, test } from 'vitest';
+import { isDamage } from '@/lib/api/snapshots';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
+import { imageAt } from '@/server/recorder/images';
+import { findSource } from '@/server/source/find';
+import { loadSource } from '@/server/source/load';
+import type { ServerFiles } from '@/server/source/source';
 import { connectTo } from '../support/connect';
 import { runToEnd } from '../support/child';
 import { mntr } from '../support/four-letter';
@@ -117,6 +122,27 @@ async function dumpTree(client: ZooKeeperClient, root = '/'): Promise<string[]> 
   return lines;
 }
 
+/** `zoodeck open` loads the folder with every znode, and its newest snapshot alone under another name. */
+async function expectOpens(dataDir: string, written: readonly string[]): Promise<void> {
+  const source = (await findSource(dataDir)) as ServerFiles;
+  const { database, facts } = await loadSource(source);
+  expect(facts).toMatchObject({ znodes: written.length, sessions: 1, ephemerals: 5 });
+  // The kill may have cut off a snapshot.
+  expect(facts.notes.filter(({ kind }) => kind !== 'snapshotSkipped')).toEqual([]);
+  for (const { root: znode, data, stat, acl } of written.map((line) => JSON.parse(line))) {
+    const image = imageAt(database.tree, znode)!;
+    expect([image.data?.toString('base64') ?? null, image.acl], znode).toEqual([data, acl]);
+    expect([image.stat.version, formatSessionId(image.stat.mzxid)], znode).toEqual([
+      stat.version,
+      stat.mzxid,
+    ]);
+  }
+  const renamed = path.join(await newFolder(), 'renamed');
+  fs.copyFileSync(source.snapshots.find((file) => path.basename(file.path) === facts.file)!.path, renamed);
+  const alone = await loadSource(await findSource(renamed));
+  expect(alone.facts.notes.filter(isDamage)).toEqual([]);
+}
+
 const others: Record<MemberKind, MemberKind> = { apache: 'zoodeck', zoodeck: 'apache' };
 /** By what the folder is: the settings, which may name other folders below it. */
 const shapes: readonly (readonly [string, NonNullable<MemberOptions['config']>, string?])[] = [
@@ -141,6 +167,7 @@ for (const writer of ['zoodeck', 'apache'] as const) {
       // Killed, so that the session and its ephemerals are still there for the next server.
       await first.kill();
       client.close();
+      await expectOpens(dataDir, written);
 
       const second = await start(others[writer], dataDir, config);
       const reader = connect(second);

@@ -77,6 +77,8 @@ export const bodies: Readonly<Record<string, unknown>> = {
   'POST settings/clusters': formCluster,
   'PUT settings/clusters/[id]': formCluster,
   'DELETE settings/clusters/[id]': null,
+  'PUT settings/snapshot': null,
+  'DELETE settings/snapshot': null,
   'POST settings/connection-test': formCluster,
   'POST tokens': { name: 'deploy' },
   'DELETE tokens/[id]': null,

@@ -15,6 +15,7 @@ import { useManagedClusters } from '@/lib/queries/settings';
 import { SettingsPage } from '../settings-page';
 import { ClusterTable } from './cluster-table';
 import { ConfigurationPanel } from './configuration-panel';
+import { SnapshotPanel } from './snapshot-panel';
 
 const filterThreshold = 8;
 const pageSize = 100;
@@ -33,6 +34,7 @@ export function ClustersPage() {
       {(data) => (
         <>
           <ConfigurationPanel />
+          <SnapshotPanel {...data} />
           <ClusterList {...data} />
         </>
       )}

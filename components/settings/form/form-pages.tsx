@@ -8,6 +8,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
 import { pagePaths } from '@/lib/queries/paths';
 import { useManagedClusters } from '@/lib/queries/settings';
+import { SnapshotPanel } from '../clusters/snapshot-panel';
 import { SettingsPage } from '../settings-page';
 import { ClusterForm } from './cluster-form';
 import { ManageOff } from './manage-off';
@@ -16,9 +17,16 @@ export function AddClusterPage() {
   const t = useTranslations('settings.form');
   return (
     <SettingsPage title={t('add.submit')} query={useManagedClusters()}>
-      {({ block, hosts }) =>
-        block === null ? <ClusterForm cluster={null} hosts={hosts} /> : <ManageOff block={block} />
-      }
+      {(data) => (
+        <>
+          {data.block === null ? (
+            <ClusterForm cluster={null} hosts={data.hosts} />
+          ) : (
+            <ManageOff block={data.block} />
+          )}
+          <SnapshotPanel {...data} />
+        </>
+      )}
     </SettingsPage>
   );
 }

@@ -18,6 +18,8 @@ import { thinned } from './thin';
 export interface HistoryBounds {
   readonly days: number;
   readonly bytes: number;
+  /** Turns off the thinning of busy znodes. */
+  readonly keepsEveryWrite?: boolean;
 }
 
 /** The limits of a packed block, which must be inflated whole to read one change. */
@@ -212,6 +214,7 @@ export class HistoryWriter {
   }
 
   private thinned(changes: readonly DraftWithId[]): readonly DraftWithId[] {
+    if (this.bounds.keepsEveryWrite === true) return changes;
     const times = new Map<bigint, { fromMs: number; toMs: number }>();
     const kept = thinned(changes, ({ session, atMs }) => {
       const known = times.get(session);

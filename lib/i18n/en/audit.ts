@@ -63,6 +63,8 @@ export const audit = {
     clusterAdd: 'Added cluster',
     clusterEdit: 'Changed cluster',
     clusterRemove: 'Removed cluster',
+    snapshotOpen: 'Opened snapshot',
+    snapshotClose: 'Closed snapshot',
     connectionTest: 'Tested connection',
     userAdd: 'Added user',
     userEdit: 'Changed user',
@@ -110,6 +112,8 @@ export const audit = {
     clusterAdd: 'Tried to add cluster',
     clusterEdit: 'Tried to change cluster',
     clusterRemove: 'Tried to remove cluster',
+    snapshotOpen: 'Tried to open snapshot',
+    snapshotClose: 'Tried to close snapshot',
     connectionTest: 'Tried to test connection',
   },
   /** Routes and commands that have no action of their own. */

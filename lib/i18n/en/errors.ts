@@ -28,6 +28,10 @@ export const errors = {
     title: 'You don’t have permission to do this',
     next: 'Ask an operator for a role with this permission. Your account menu links to a list of your permissions.',
   },
+  BAD_SNAPSHOT: {
+    title: 'This file cannot be opened',
+    next: 'Choose a snapshot from the version-2 folder of a member, or a backup from this console.',
+  },
   READ_ONLY_CLUSTER: {
     title: 'This cluster is read-only in the console',
     next: 'Nothing was changed. To allow changes, remove readOnly from this cluster in the console’s configuration.',

@@ -73,7 +73,7 @@ export const frame = {
     approvals: 'approve, reject, review, request',
     rights: 'role, access, group, account, user',
     clusters: 'settings, configuration, reload, yaml, edit cluster, remove cluster',
-    addCluster: 'new cluster, connect, connection string',
+    addCluster: 'new cluster, connect, connection string, open snapshot, upload snapshot',
     users: 'account, add user, reset password, group',
     roles: 'permission, rbac, mask, approval rule',
     password: 'account, credential',

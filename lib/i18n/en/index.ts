@@ -36,6 +36,7 @@ import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
 import { settings } from './settings';
+import { snapshot } from './snapshot';
 import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
@@ -82,6 +83,7 @@ export const en = {
   locks,
   sessions,
   settings,
+  snapshot,
   search,
   usage,
   console,

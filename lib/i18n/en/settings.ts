@@ -17,6 +17,7 @@ export const settings = {
       option: 'Command line',
       file: 'Configuration file',
       form: 'Added in the console',
+      snapshot: 'Snapshot',
     },
     fileNote:
       'Clusters from the configuration file are read-only here. Edit the file to change them; no restart is needed.',
@@ -165,6 +166,7 @@ export const settings = {
     unknown: 'This cluster does not exist, or it was removed',
     readOnly: 'The settings of this cluster are read-only here',
     readOnlyNext: {
+      snapshot: 'It is a snapshot. You can replace or close it in the list of clusters.',
       file: 'It comes from the configuration file. Edit the file to change it; no restart is needed.',
       option: 'It comes from --connect. Start the console with other options to change it.',
       bundled: 'It is the bundled ZooKeeper, which starts with the console.',

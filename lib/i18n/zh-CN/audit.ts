@@ -62,6 +62,8 @@ export const audit = {
     clusterAdd: '添加集群',
     clusterEdit: '修改集群',
     clusterRemove: '移除集群',
+    snapshotOpen: '打开快照',
+    snapshotClose: '关闭快照',
     connectionTest: '测试连接',
     userAdd: '添加用户',
     userEdit: '修改用户',
@@ -109,6 +111,8 @@ export const audit = {
     clusterAdd: '尝试添加集群',
     clusterEdit: '尝试修改集群',
     clusterRemove: '尝试移除集群',
+    snapshotOpen: '尝试打开快照',
+    snapshotClose: '尝试关闭快照',
     connectionTest: '尝试测试连接',
   },
   requests: {

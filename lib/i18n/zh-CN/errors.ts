@@ -30,6 +30,10 @@ export const errors: Translation<typeof source> = {
     title: '您没有执行此操作的权限',
     next: '请向运维人员申请具有此权限的角色。“我的权限”页面列出了您已有的权限。',
   },
+  BAD_SNAPSHOT: {
+    title: '无法打开此文件',
+    next: '请选择成员 version-2 目录中的快照，或本控制台生成的备份。',
+  },
   READ_ONLY_CLUSTER: {
     title: '该集群在控制台中设为只读',
     next: '未做任何更改。控制台的管理员可在配置中取消只读。',

@@ -77,7 +77,8 @@ export const frame: Translation<typeof source> = {
     rights: '角色, 访问, 用户, 账号, permissions, role, access, group, account, user',
     clusters:
       '设置, 配置, 重新加载, 编辑集群, 移除集群, clusters, settings, configuration, reload, yaml, edit cluster, remove cluster',
-    addCluster: '新建集群, 连接, 连接字符串, add cluster, new cluster, connect, connection string',
+    addCluster:
+      '新建集群, 连接, 连接字符串, add cluster, new cluster, connect, connection string, 打开快照, 上传快照, open snapshot, upload snapshot',
     users: '账号, 添加用户, 重置密码, 组, users, account, add user, reset password, group',
     roles: '权限, 脱敏, 审批规则, roles, permission, rbac, mask, approval rule',
     password: '账号, 密码, change password, password, account, credential',

@@ -38,6 +38,7 @@ import { search } from './search';
 import { transfer } from './transfer';
 import { sessions } from './sessions';
 import { settings } from './settings';
+import { snapshot } from './snapshot';
 import { terminal } from './terminal';
 import { timeline } from './timeline';
 import { tree } from './tree';
@@ -83,6 +84,7 @@ export const zhCN: Translation<typeof en> = {
   locks,
   sessions,
   settings,
+  snapshot,
   search,
   usage,
   console,

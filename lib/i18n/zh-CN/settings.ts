@@ -20,6 +20,7 @@ export const settings: Translation<typeof source> = {
       option: '命令行',
       file: '配置文件',
       form: '在控制台中添加',
+      snapshot: '快照',
     },
     fileNote: '来自配置文件的集群在此处为只读。如需更改，请编辑该文件，无需重启。',
     offNote: '在浏览器中添加和编辑集群的功能已关闭。<link>查看如何开启</link>',
@@ -161,6 +162,7 @@ export const settings: Translation<typeof source> = {
     unknown: '该集群不存在或已被移除',
     readOnly: '该集群的设置在此处为只读',
     readOnlyNext: {
+      snapshot: '它是一个快照，您可以在集群列表中替换或关闭它。',
       file: '它来自配置文件。如需更改，请编辑该文件，无需重启。',
       option: '它来自 --connect。如需更改，请使用其他选项启动控制台。',
       bundled: '它是随控制台启动的内置 ZooKeeper。',

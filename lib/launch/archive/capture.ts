@@ -19,7 +19,7 @@ import { isLockFile, isServerFolder } from './format';
 
 const attemptsMax = 10;
 
-const temporaryFolders = /^console\/(uploads|comparisons)$/;
+const temporaryFolders = /^console\/(uploads|comparisons|opened-snapshots)$/;
 const temporaryFiles =
   /(\.db-(wal|shm|journal)|\.db\.new|\.(part|tmp|unfinished|pid)|\/zoodeck\.lock|\/server\.log[^/]*)$/;
 

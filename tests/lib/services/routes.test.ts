@@ -17,6 +17,8 @@ const harmless = [
   'POST settings/clusters',
   'PUT settings/clusters/[id]',
   'DELETE settings/clusters/[id]',
+  'PUT settings/snapshot',
+  'DELETE settings/snapshot',
   'POST settings/connection-test',
   'POST tokens',
   'DELETE tokens/[id]',

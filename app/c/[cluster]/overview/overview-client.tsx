@@ -9,6 +9,7 @@ import { SummaryCharts } from '@/components/metrics/summary-charts';
 import { OverviewPage, type OverviewParts } from '@/components/overview/overview-page';
 import { AddClusterOffer } from '@/components/settings/add-cluster-offer';
 import { Skeleton } from '@/components/ui/panel';
+import { useCluster } from '@/lib/queries/clusters';
 
 const RecentChanges = dynamic(
   () => import('@/components/changes/recent-changes').then((module) => module.RecentChanges),
@@ -18,6 +19,11 @@ const RecentChanges = dynamic(
 const WhatChanged = dynamic(() => import('../what-changed').then((module) => module.WhatChanged), {
   ssr: false,
 });
+
+const SnapshotOverview = dynamic(
+  () => import('@/components/snapshot/snapshot-overview').then((module) => module.SnapshotOverview),
+  { ssr: false },
+);
 
 const parts: OverviewParts = {
   Actions: AddClusterOffer,
@@ -31,5 +37,7 @@ const parts: OverviewParts = {
 };
 
 export function OverviewClient({ cluster }: { readonly cluster: string }) {
+  const snapshot = useCluster(cluster)?.snapshot;
+  if (snapshot?.mode === 'readOnly') return <SnapshotOverview cluster={cluster} snapshot={snapshot} />;
   return <OverviewPage cluster={cluster} parts={parts} />;
 }

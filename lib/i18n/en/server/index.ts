@@ -5,6 +5,7 @@ import { lenses } from './lenses';
 import { login } from './login';
 import { logs } from './logs';
 import { restarts } from './restarts';
+import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
 
 /** The texts that the server formats (lib/i18n/localize.ts). Browsers never load them. */
@@ -17,5 +18,6 @@ export const en = {
   login,
   logs,
   restarts,
+  snapshot,
   tunnel,
 } as const;

@@ -5,6 +5,7 @@ import { lenses } from './lenses';
 import { login } from './login';
 import { logs } from './logs';
 import { restarts } from './restarts';
+import { snapshot } from './snapshot';
 import { tunnel } from './tunnel';
 
 export const zhCN = {
@@ -16,5 +17,6 @@ export const zhCN = {
   login,
   logs,
   restarts,
+  snapshot,
   tunnel,
 };

@@ -38,6 +38,8 @@ import {
 import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
 import { requireItems, requireJobs, requireRequest } from './touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
+import { snapshotClusterId } from '@/lib/api/snapshots';
+import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
 
 /** Bulk jobs: plans them in the background, runs and stops them, and resumes them after an interruption. */
 
@@ -173,6 +175,9 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
   if (job.state !== 'planned' && job.state !== 'waiting' && !isResumable(job)) return;
   for (const touched of jobs().store.items.clustersOf(job.id))
     await lineageOf(touched).requireSameSince(job.at, 'The plan');
+  // The znodes of a backup have no zxids that would show the difference.
+  if (job.facts.copy?.from.cluster === snapshotClusterId && (openedSnapshot()?.openedAt ?? 0) > job.at)
+    throw new ApiError('CLUSTER_REPLACED', 'The plan copies from a snapshot that has since been replaced.');
 }
 
 /** Running, forwarding or stopping somebody else's plan needs the permissions that the plan itself needs. */

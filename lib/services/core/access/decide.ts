@@ -29,7 +29,9 @@ export function requireAllowed(
   if (changeRefusal(cluster) !== null) {
     throw new ApiError(
       'READ_ONLY_CLUSTER',
-      `The cluster ${cluster.id} is marked read-only in the console's configuration.`,
+      cluster.snapshot === undefined
+        ? `The cluster ${cluster.id} is marked read-only in the console's configuration.`
+        : 'A snapshot is read-only. For a writable copy, use zoodeck open --sandbox.',
     );
   }
   if (act === 'change' && cluster.requireReason && actor.reason === null) {

@@ -8,6 +8,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { allowedDirectly, allowedThrough } from './allowed-hosts';
 import { noteCertificate } from './certificates';
+import { snapshotTransport } from './snapshot-transport';
 
 /**
  * How the console connects to a cluster: the session, four-letter words, AdminServer and metrics endpoints. The TLS settings are
@@ -28,8 +29,13 @@ export const clusterTunnels = perCluster(
 
 export const hasTunnel = ({ ssh, socks5 }: ClusterSettings): boolean => ssh !== null || socks5 !== null;
 
-const transportOf = (cluster: ClusterSettings): Way =>
-  hasTunnel(cluster) ? allowedThrough(cluster, clusterTunnels(cluster).transport) : directTransport(cluster);
+function transportOf(cluster: ClusterSettings): Way {
+  if (hasTunnel(cluster)) return allowedThrough(cluster, clusterTunnels(cluster).transport);
+  const token = cluster.snapshot?.token ?? null;
+  return token === null
+    ? directTransport(cluster)
+    : snapshotTransport(cluster, token, directTransport(cluster));
+}
 
 export function tlsOf({ tls }: ClusterSettings): ConnectionTls | null {
   return tls === null ? null : { ...tls, key: tls.key?.reveal() ?? null };

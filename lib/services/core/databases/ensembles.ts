@@ -65,7 +65,9 @@ function freeKey(id: string, taken: readonly string[]): string {
   for (let count = 1; ; count += 1) if (!taken.includes(`${id}#${count}`)) return `${id}#${count}`;
 }
 
-function ensembleOf({ id, members, chroot, bundled }: ClusterSettings): Ensemble {
+function ensembleOf({ id, members, chroot, bundled, snapshot }: ClusterSettings): Ensemble {
+  // No two snapshots share a history, whatever their ports.
+  if (snapshot !== undefined) return { key: id, members: [snapshot.folder], chroot };
   // The bundled ensemble stores its data beside this database, so its ports do not identify it.
   return { key: id, members: bundled ? ['bundled'] : members.map(memberName), chroot };
 }

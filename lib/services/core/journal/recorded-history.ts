@@ -28,8 +28,10 @@ function folderName(id: string): string {
   return folder;
 }
 
-export const recorderFolder = ({ id }: Pick<ClusterSettings, 'id'>): string =>
-  path.join(consoleHost().settings.dataDir, 'console', 'recorder', folderName(id));
+export const recorderFolder = ({ id, snapshot }: Pick<ClusterSettings, 'id' | 'snapshot'>): string =>
+  snapshot
+    ? path.join(snapshot.folder, 'recorder')
+    : path.join(consoleHost().settings.dataDir, 'console', 'recorder', folderName(id));
 
 export const recordedHistoryOf = perCluster(
   'recordedHistory',

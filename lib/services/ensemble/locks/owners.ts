@@ -14,7 +14,7 @@ function clientOf(facts: SessionFacts, warns: boolean): LockOwner['client'] {
 
 /** Returns a lookup by unsigned session id. Null means a hidden owner. */
 export function ownersAt(reading: SessionReading | null, now: number): (owner: bigint | null) => LockOwner {
-  const warns = reading !== null && mayWarn(reading.at, now);
+  const warns = reading !== null && reading.isFrozen !== true && mayWarn(reading.at, now);
   return (owner) => {
     const facts = owner === null ? undefined : reading?.sessions.get(owner);
     return {

@@ -41,7 +41,7 @@ function logOf(cluster: ClusterSettings, member: Member): MemberLog {
 function settingsOf(cluster: ClusterSettings, member: Member): LogSettings | undefined {
   if (!cluster.bundled) return cluster.logs;
   const name = cluster.members.length === 1 ? 'server' : `zk${cluster.members.indexOf(member) + 1}`;
-  const folder = path.join(consoleHost().settings.dataDir, name);
+  const folder = path.join(cluster.snapshot?.folder ?? consoleHost().settings.dataDir, name);
   return { from: { file: 'server.log' }, ssh: null, folder, timeZone: null };
 }
 

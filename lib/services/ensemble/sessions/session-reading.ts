@@ -3,6 +3,7 @@ import type { ReadingSource } from '@/lib/api/reading';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import {
   type ConnectionFacts,
   connectionsFromJson,
@@ -32,6 +33,8 @@ export interface SessionReading {
   readonly sessions: ReadonlyMap<bigint, SessionFacts>;
   /** Server-side paths by owner, or null if no member reported them. */
   readonly ephemerals: ReadonlyMap<bigint, readonly string[]> | null;
+  /** In a snapshot, it is unknown whether the clients were connected. */
+  readonly isFrozen?: true;
 }
 
 /** Tries the leader first, because only it knows when sessions expire. Any member can report the rest. */
@@ -59,7 +62,21 @@ async function readDump(
   return { dump: null, sources: failed };
 }
 
+/** The local sessions are the console's own. The others never expire. */
+async function readFrozenSessions(cluster: ClusterSettings): Promise<SessionReading> {
+  const { dump, sources } = await readDump(cluster);
+  const sessions = joinSessions([], dump).filter(({ local }) => !local);
+  return {
+    at: clock.now(),
+    sources,
+    sessions: new Map(sessions.map((session) => [session.id, { ...session, expiresAt: null }])),
+    ephemerals: dump?.ephemerals ?? null,
+    isFrozen: true,
+  };
+}
+
 async function readSessions(cluster: ClusterSettings): Promise<SessionReading> {
+  if (isFrozen(cluster)) return readFrozenSessions(cluster);
   const at = clock.now();
   const [connections, { dump, sources }] = await Promise.all([
     Promise.all(cluster.members.map((member) => queryMember(cluster, member, connectionsQuery))),

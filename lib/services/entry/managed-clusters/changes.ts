@@ -2,6 +2,7 @@ import 'server-only';
 import type { z } from 'zod';
 import { clustersMax } from '@/lib/api/clusters';
 import { ApiError } from '@/lib/api/errors';
+import { snapshotClusterId } from '@/lib/api/snapshots';
 import type {
   clusterRequest,
   FormEntry,
@@ -95,7 +96,7 @@ function freeId({ label, connect }: ClusterInput): string {
       .slice(0, 50);
   const base = slugOf(label) || slugOf(connectionOf(connect).members[0]?.host) || 'cluster';
   // A later start could give these ids to other clusters.
-  const reserved = [bundledClusterId, connectedClusterId];
+  const reserved = [bundledClusterId, connectedClusterId, snapshotClusterId];
   for (let count = 1; ; count += 1) {
     const id = count === 1 ? base : `${base}-${count}`;
     if (!isTaken(id) && !reserved.includes(id)) return id;
@@ -120,6 +121,11 @@ export async function addCluster(request: ClusterInput): Promise<ManagedCluster>
 }
 
 function notEditable({ id, source }: ClusterSettings): ApiError {
+  if (source === 'snapshot')
+    return new ApiError(
+      'CLUSTER_NOT_EDITABLE',
+      'This cluster is a snapshot. DELETE /api/settings/snapshot closes it.',
+    );
   const where = source === 'file' ? 'in the configuration file' : 'by the command line';
   return new ApiError(
     'CLUSTER_NOT_EDITABLE',
@@ -145,7 +151,10 @@ function findEditable(id: string): FormCluster {
 }
 
 function requireIdle(id: string): void {
-  if (configuredCluster(id) !== undefined) return;
+  if (configuredCluster(id) === undefined) requireNoWork(id);
+}
+
+export function requireNoWork(id: string): void {
   const { store, busy } = jobs();
   const hasJob = [...busy.keys()].some(
     (job) => store.get(job)?.cluster === id || store.items.clustersOf(job).includes(id),

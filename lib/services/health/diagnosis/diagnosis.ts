@@ -8,6 +8,7 @@ import { consoleHost } from '@/lib/config/host';
 import { kerberosFailed } from '@/lib/client/sasl-login';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { clusterChecks } from '../checks/rounds';
 import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
 import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
@@ -163,6 +164,8 @@ function diagnosisFor(cluster: ClusterSettings, viewer: Viewer, now: number): re
  * part of this list.
  */
 export function findingsOf(cluster: ClusterSettings, viewer: Viewer = consoleViewer): Problem[] {
+  // Nothing runs in a snapshot, so nothing there is slow, stuck or down.
+  if (isFrozen(cluster)) return [];
   const now = clock.now();
   const found = diagnosisFor(cluster, viewer, now).map((problem) => ({
     ...problem,

@@ -341,7 +341,7 @@ export class ClusterLenses {
       );
     };
     return {
-      now: clock.now(),
+      now: this.cluster.snapshot?.at ?? clock.now(),
       stats,
       znodes(paths) {
         spend(paths.length);
@@ -363,7 +363,7 @@ export class ClusterLenses {
   }
 
   private isConnected(session: bigint): boolean | null {
-    if (this.sessions === null) return null;
+    if (this.sessions === null || this.sessions.isFrozen === true) return null;
     const facts = this.sessions.sessions.get(BigInt.asUintN(64, session));
     return facts === undefined ? null : facts.connection !== null;
   }

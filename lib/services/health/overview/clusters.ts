@@ -27,6 +27,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { applicationCount } from '../lenses/views';
 import { visibleConsoleProblems } from '../alerts/console-problems';
 import { runningRestart } from './running-restart';
+import { snapshotView } from './snapshot-view';
 
 const problemsMax = 5;
 /** Readings are stale after this many sampling intervals, and never within `leastMs`. */
@@ -115,6 +116,7 @@ export function clusterView(settings: ClusterSettings, viewer = currentViewer(se
     restart: runningRestart(settings),
     applications: applicationCount(settings),
     jobs: jobsUnderWay(settings),
+    ...(settings.snapshot && { snapshot: snapshotView(settings) }),
   };
 }
 

@@ -2,6 +2,7 @@ import 'server-only';
 import { certaintyOf } from '@/lib/api/certainty';
 import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
@@ -15,6 +16,7 @@ import { isBelow } from '@/lib/data/subtree/roots';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
+import { lacksSnapshotHistory } from '../recorder/snapshot-history';
 import { idAfter } from '../recorder/transactions';
 import { journalIsDurable } from '@/lib/services/core/databases/journal-database';
 import { completenessOf, type Completeness } from './completeness';
@@ -119,7 +121,8 @@ export async function listAllChanges(
   cluster: ClusterSettings,
   request: ChangesQuery,
 ): Promise<ChangesResponse> {
-  if (request.by === undefined) return listChanges(cluster, request);
+  // The console never changes a snapshot, so its own changes would always be an empty list.
+  if (request.by === undefined && !isFrozen(cluster)) return listChanges(cluster, request);
   const page = await (request.job === undefined ? mergedChanges : listChanges)(cluster, request);
   return { ...page, changes: page.changes.map((row) => withUndoAndJob(cluster.id, row)) };
 }
@@ -129,6 +132,7 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   const durable = journalIsDurable();
   if (request.path !== undefined && !shows(request.path))
     return { changes: [], more: false, next: null, kept: null, durable };
+  const isBehind = await lacksSnapshotHistory(cluster);
   const zxid = request.zxid === undefined ? undefined : formatZxid(parseZxid(request.zxid) ?? 0n);
   const query = { ...request, zxid };
   const own = new OwnRows(cluster, query);
@@ -136,6 +140,7 @@ async function mergedChanges(cluster: ClusterSettings, request: ChangesQuery): P
   // A list without a start time obviously begins where the history does, so that is not a doubt.
   const isUnbounded = [query.session, query.client, query.from].every((one) => one === undefined);
   const doubts = [...completeness.doubts].filter((one) => !(isUnbounded && one === 'beforeHistory'));
+  if (isBehind) doubts.push('behind');
   const hasGaps = query.by !== 'console' && query.zxid === undefined && query.kinds === undefined;
   const lists = [
     ...(query.by === 'others' ? [] : [ownChanges(cluster, query, own)]),

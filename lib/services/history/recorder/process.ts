@@ -13,7 +13,7 @@ import type {
   WatchMessage,
   WritesMessage,
 } from '@/lib/data/history/recorder-messages';
-import { privateSocket } from '@/lib/services/core/trees/private-socket';
+import { privateSocket } from '@/lib/config/private-socket';
 import { Heartbeat } from './heartbeat';
 import { Relay } from './relay';
 

@@ -23,6 +23,7 @@ import { feedChanges, feedOf } from './live-feed';
 import { observerId } from './observer-id';
 import { RecorderProcess } from './process';
 import { noteSessions } from './session-clients';
+import { snapshotHistoryState } from './snapshot-history';
 import { choose, chosenSubtrees, isWanted } from './wanted';
 import { WatchRecorder, type HistoryScope } from './watch-recorder';
 import { speakTls, findQuorumAddresses } from './quorum-addresses';
@@ -372,6 +373,8 @@ export async function visibleRecorder(cluster: ClusterSettings): Promise<Recorde
 /** For a recorder that is off, also shows where it would connect. */
 async function recorderView(cluster: ClusterSettings): Promise<RecorderView> {
   const view = clusterRecorder(cluster).view();
+  const state = snapshotHistoryState(cluster);
+  if (state !== null) return { ...view, state };
   if (view.state !== 'off') return view;
   const quorum = await findQuorumAddresses(cluster);
   if (quorum === null) return view;

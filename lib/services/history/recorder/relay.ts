@@ -3,7 +3,7 @@ import net from 'node:net';
 import { pipeline } from 'node:stream';
 import type { Member } from '@/lib/base/connection-string';
 import type { Dialer } from '@/lib/client/dialer';
-import { privateSocket } from '@/lib/services/core/trees/private-socket';
+import { privateSocket } from '@/lib/config/private-socket';
 
 /**
  * Lets a recorder process use the console's tunnel, over a socket file in a private folder. The recorder sends one

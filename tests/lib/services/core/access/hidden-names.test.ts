@@ -46,6 +46,10 @@ const unreachable: Readonly<Record<string, readonly string[]>> = {
     ...['POST settings/clusters', 'PUT settings/clusters/[id]', 'DELETE settings/clusters/[id]'],
     'POST settings/connection-test',
   ],
+  'They need a snapshot, and tests/lib/services/entry/snapshots checks what it reveals': [
+    'PUT settings/snapshot',
+    'DELETE settings/snapshot',
+  ],
   'They read no znode': [
     ...['POST login', 'GET login/oidc', 'GET login/oidc/back'],
     ...['PUT me/password', 'PUT settings/users/[name]', 'DELETE settings/users/[name]'],

@@ -184,6 +184,8 @@ GET    settings/clusters                                login      no         no
 POST   settings/clusters                                login      no         no         no         yes
 PUT    settings/clusters/[id]                           login      no         no         no         yes
 DELETE settings/clusters/[id]                           login      no         no         no         yes
+PUT    settings/snapshot                                login      no         no         no         yes
+DELETE settings/snapshot                                login      no         no         no         yes
 POST   settings/connection-test                         login      no         no         no         yes
 GET    tokens                                           login      yes        yes        yes        yes
 POST   tokens                                           login      yes        yes        yes        yes

@@ -1,8 +1,7 @@
-import 'server-only';
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost } from './host';
 
 export interface PrivateSocket {
   readonly path: string;

@@ -1,0 +1,18 @@
+import type { ClusterView } from '@/lib/api/clusters';
+
+const livePages = [
+  'metrics',
+  'timeline',
+  'alerts',
+  'checks',
+  'members',
+  'restart',
+  'watches',
+  'jobs',
+  'approvals',
+  'backups',
+];
+
+/** Whether the page is about a running ensemble, and the cluster is a read-only snapshot. */
+export const needsLiveCluster = (page: string | undefined, cluster: ClusterView | undefined): boolean =>
+  cluster?.snapshot?.mode === 'readOnly' && livePages.includes(page ?? '');

@@ -1,0 +1,25 @@
+/** The damage and the limits of an opened snapshot, for the terminal, the API and the pages. */
+export const snapshot = {
+  snapshotSkipped: '{file} is damaged ({detail}), so the tree was loaded from older files.',
+  fileDamaged:
+    '{file} is damaged: {detail}. It ends at {path}, after {count, plural, one {# znode} other {# znodes}}. Later znodes may be missing, and values may be wrong.',
+  logCutOff: '{file} is cut off inside a transaction, at byte {offset, number}. It ends at zxid {zxid}.',
+  logDamaged: '{file} is damaged at byte {offset, number}. It can be read up to zxid {zxid}.',
+  gap: 'Transactions are missing after zxid {zxid}, so the tree ends there. {file} continues with {laterZxid}.',
+  missingStart:
+    'There is no snapshot, and the logs begin only at zxid {laterZxid}. Znodes from before that are missing, with all their descendants.',
+  digestMismatch: 'The tree does not match the checksum in the last transaction. A log may be missing.',
+  fuzzy:
+    'The snapshot is fuzzy: clients may have written while it was taken. It may have only parts of the changes around zxid {zxid} and after it.',
+  noLogs:
+    'No transaction logs were opened, so changes after the snapshot are missing. To include them, run zoodeck open on the data folder, with --log-dir if the logs are elsewhere.',
+  endsEarlier: 'The files end before the requested time. This is their last state.',
+  unknownAcls:
+    'The ACL of {count, plural, one {# znode} other {# znodes}} is unknown, and is shown without any permission.',
+  someStats:
+    'A backup has version, cversion and mtime. The other fields of each Stat are unknown and show as 0. The owners of ephemerals are unknown and show as 0x1.',
+  noStats:
+    'This export has no Stats. Versions, times and zxids are unknown and show as 0. The owners of ephemerals are unknown and show as 0x1.',
+  unread:
+    'The backup lacks {count, plural, one {# subtree} other {# subtrees}} that the console could not read, such as {path}.',
+} as const;

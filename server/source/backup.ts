@@ -1,0 +1,184 @@
+import { createReadStream } from 'node:fs';
+import path from 'node:path';
+import type { SourceNote } from '@/lib/api/snapshots';
+import { highHalf, highInt, lowHalf } from '@/lib/base/ints';
+import { BackupError } from '@/lib/data/backup/error';
+import {
+  backupHead,
+  backupNode,
+  backupUnread,
+  type BackupHead,
+  type BackupNode,
+} from '@/lib/data/backup/format';
+import { openBackup } from '@/lib/data/backup/read';
+import { isGzip, linesOf } from '@/lib/data/backup/text-lines';
+import { aclOf } from '@/lib/protocol/acl';
+import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
+import { parentPath, pathError } from '@/lib/protocol/path';
+import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import { gunzipUntilDamage } from '@/server/storage/snapshot-compression';
+import { closedAcl, openAclId } from '@/server/tree/acl-cache';
+import { column, noSlot } from '@/server/tree/node-store';
+import { requireRoom } from './base-tree';
+import { headOf } from './find';
+import {
+  factsOf,
+  knownTime,
+  newDatabase,
+  shortened,
+  SourceError,
+  timeText,
+  type LoadedSource,
+  type LoadOptions,
+} from './source';
+
+/** Loads one of the console's backups, at the paths where its znodes were. Stats that it lacks are 0. */
+
+/** A backup does not name the owners of ephemerals. No server assigns this id. */
+const unknownSession = 1n;
+
+function ownerOf({ ephemeral, container, ttlMs }: BackupNode): bigint {
+  if (ttlMs !== undefined && isTtlMs(BigInt(ttlMs))) return ttlOwner(BigInt(ttlMs));
+  return container === true ? containerOwner : ephemeral === true ? unknownSession : 0n;
+}
+
+class BackupTree {
+  readonly database = newDatabase(false);
+  count = 0;
+  lastPath = '/';
+  private hasStats = false;
+  private unknownAcls = 0;
+  private unread: { readonly path: string; count: number } | null = null;
+
+  constructor(
+    private readonly file: string,
+    readonly head: BackupHead,
+  ) {
+    if (pathError(head.root) !== null)
+      throw new SourceError(`${file} is damaged: its root is not a valid path.`);
+  }
+
+  private fullPath(relative: string): string {
+    return (this.head.root === '/' ? relative : this.head.root + relative.replace(/^\/$/, '')) || '/';
+  }
+
+  /** Creates missing ancestors, such as those of the backup's root, without a value. */
+  private slotOf(znode: string): number {
+    const { nodes } = this.database.tree;
+    const missing: string[] = [];
+    let slot = nodes.find(znode);
+    for (let at = znode; slot === noSlot; slot = nodes.find(at)) {
+      missing.push(at);
+      at = parentPath(at);
+    }
+    for (const one of missing.reverse()) {
+      requireRoom(this.file, nodes.size);
+      slot = nodes.add(one, slot);
+      nodes.set(slot, column.aclId, openAclId);
+    }
+    return slot;
+  }
+
+  add(node: BackupNode): void {
+    const { tree } = this.database;
+    const { nodes } = tree;
+    const slot = this.slotOf((this.lastPath = this.fullPath(node.path)));
+    const { version = 0, cversion = 0, mtime = 0 } = node;
+    nodes.setData(slot, node.data === null ? null : Buffer.from(node.data, 'base64'));
+    nodes.set(slot, column.aclId, tree.acls.retain(node.acl === null ? closedAcl : aclOf(node.acl)));
+    nodes.set(slot, column.version, version);
+    nodes.set(slot, column.cversion, cversion);
+    nodes.set(slot, column.mtime, highInt(mtime));
+    nodes.set(slot, column.mtime + 1, mtime | 0);
+    const owner = ownerOf(node);
+    if (owner !== 0n) {
+      nodes.set(slot, column.ephemeralOwner, highHalf(owner));
+      nodes.set(slot, column.ephemeralOwner + 1, lowHalf(owner));
+    }
+    tree.adopt(slot);
+    this.count += 1;
+    this.hasStats ||= node.mtime !== undefined;
+    if (node.acl === null) this.unknownAcls += 1;
+  }
+
+  addUnread(relative: string): void {
+    (this.unread ??= { path: shortened(this.fullPath(relative)), count: 0 }).count += 1;
+  }
+
+  finish(damage: readonly SourceNote[]): LoadedSource {
+    const { database, head, unread, unknownAcls } = this;
+    const { nodes } = database.tree;
+    // The tree counts creates, and the cversion that clients see counts deletes too.
+    for (let slot = nodes.size - 2; slot >= 0; slot -= 1) {
+      const children = nodes.get(slot, column.numChildren);
+      const creates = Math.ceil((nodes.get(slot, column.cversion) + children) / 2);
+      nodes.set(slot, column.cversion, nodes.get(slot, column.cversion) === 0 ? children : creates);
+    }
+    const named = parseZxid(head.zxid ?? '');
+    const zxid = named !== null && named > 0n ? named : null;
+    database.tree.setLastZxid(zxid ?? 0n);
+    const notes: SourceNote[] = [...damage, { kind: this.hasStats ? 'someStats' : 'noStats' }];
+    if (unread !== null) notes.push({ kind: 'unread', ...unread });
+    if (unknownAcls > 0) notes.push({ kind: 'unknownAcls', count: unknownAcls });
+    const known = { file: path.basename(this.file), at: knownTime(Date.parse(head.at)), sessions: null };
+    const facts = factsOf(
+      database,
+      { kind: 'backup', ...known, zxid: zxid === null ? null : formatZxid(zxid) },
+      notes,
+    );
+    return { database, facts, newestZxid: zxid ?? 0n };
+  }
+}
+
+async function readWhole(file: string, { onProgress }: LoadOptions): Promise<LoadedSource> {
+  const { head, batches } = await openBackup(createReadStream(file));
+  const tree = new BackupTree(file, head);
+  for await (const { nodes, unread } of batches) {
+    for (const { node } of nodes) tree.add(node);
+    for (const relative of unread) tree.addUnread(relative);
+    onProgress?.(file, tree.count, 0);
+  }
+  return tree.finish([]);
+}
+
+async function* readableRecords(file: string): AsyncGenerator<unknown> {
+  const bytes = createReadStream(file);
+  try {
+    for await (const lines of linesOf(isGzip(headOf(file)) ? gunzipUntilDamage(bytes) : bytes))
+      for (const line of lines) if (line.trim() !== '') yield JSON.parse(line);
+  } catch (error) {
+    if (!(error instanceof BackupError || error instanceof SyntaxError)) throw error;
+  }
+}
+
+/** The ordinary reader rejects a whole batch of lines if one is wrong, so this reads line by line. */
+async function salvage(file: string, error: BackupError): Promise<LoadedSource> {
+  let tree: BackupTree | null = null;
+  for await (const record of readableRecords(file)) {
+    if (tree === null) {
+      const head = backupHead.safeParse(record).data;
+      if (head === undefined) break;
+      tree = new BackupTree(file, head);
+      continue;
+    }
+    const line = backupNode.safeParse(record).data ?? backupUnread.safeParse(record).data;
+    if (line === undefined || (line.path !== '' && pathError(line.path) !== null)) break;
+    if ('unread' in line) tree.addUnread(line.path);
+    else tree.add(line);
+  }
+  const detail = shortened(error.line === undefined ? error.message : `line ${error.line}: ${error.message}`);
+  if (tree === null || tree.count === 0) throw new SourceError(`${file} has no readable znode: ${detail}.`);
+  const place = { file: path.basename(file), path: shortened(tree.lastPath), count: tree.count };
+  return tree.finish([{ kind: 'fileDamaged', ...place, detail }]);
+}
+
+export async function loadBackup(file: string, options: LoadOptions): Promise<LoadedSource> {
+  const loaded = await readWhole(file, options).catch((error: unknown) => {
+    if (error instanceof BackupError) return salvage(file, error);
+    throw error;
+  });
+  const { at } = options;
+  const { zxid, at: timeMs } = loaded.facts;
+  if (at === undefined || ('zxid' in at ? formatZxid(at.zxid) === zxid : at.timeMs === timeMs)) return loaded;
+  throw new SourceError(`${file} is a backup, so it has only the state at ${timeText(timeMs ?? 0)}.`);
+}

@@ -1,0 +1,182 @@
+import { statSync } from 'node:fs';
+import path from 'node:path';
+import { isDamage, type SourceNote } from '@/lib/api/snapshots';
+import { formatZxid, zxidCounter } from '@/lib/protocol/zxid';
+import type { DataFile } from '@/server/storage/files';
+import { SnapshotDamage } from '@/server/storage/snapshot-reader';
+import { damageOf, emptyBase, loadBase, salvageBase, type BaseTree } from './base-tree';
+import { isFirstEver, lastZxidAt } from './logs';
+import { noLimit, replay, type Replayed } from './replay';
+import {
+  factsOf,
+  knownTime,
+  SourceError,
+  timeText,
+  type LoadedSource,
+  type LoadOptions,
+  type Point,
+  type ServerFiles,
+} from './source';
+
+/** Loads a member's snapshots and logs up to a point, or as far as they can be read. */
+
+interface Loaded extends Replayed {
+  /** No later transaction has left a trace in the tree. */
+  readonly isExact: boolean;
+}
+
+const zxidOf = ({ base }: Replayed): bigint => base.database.lastApplied;
+
+class Loader {
+  private readonly skipped = new Map<DataFile, SourceNote>();
+
+  constructor(
+    private readonly files: ServerFiles,
+    private readonly options: LoadOptions,
+  ) {}
+
+  /** The snapshots, newest first. Null is the empty tree, if the logs begin with it or if there is nothing else. */
+  private get starts(): (DataFile | null)[] {
+    const { snapshots, logs } = this.files;
+    const first = logs[0]?.zxid ?? 0n;
+    // A standalone server that became a member has data from before the first epoch.
+    const hasOlder = snapshots.some(({ zxid }) => zxid < first && zxidCounter(zxid) !== 0n);
+    const hasEmpty = snapshots.length === 0 || (isFirstEver(first) && !hasOlder);
+    return [...snapshots.toReversed(), ...(hasEmpty ? [null] : [])];
+  }
+
+  private load(start: DataFile | null): Promise<BaseTree> {
+    if (start === null) return Promise.resolve(emptyBase());
+    return loadBase(start, this.files.logs.length > 0, this.options);
+  }
+
+  /** Returns null if the snapshot is damaged, or has parts of transactions after `limit`. */
+  private async from(start: DataFile | null, limit: bigint): Promise<Loaded | null> {
+    if (start !== null && (start.zxid > limit || this.skipped.has(start))) return null;
+    try {
+      const base = await this.load(start);
+      if (base.endZxid > limit) return null;
+      const replayed = await replay(base, () => this.load(start), this.files, limit, this.options);
+      return { ...replayed, isExact: this.isExact(replayed) };
+    } catch (error) {
+      if (!(error instanceof SnapshotDamage) || start === null) throw error;
+      const file = path.basename(start.path);
+      this.skipped.set(start, { kind: 'snapshotSkipped', file, detail: damageOf(error) });
+      return null;
+    }
+  }
+
+  private isExact(replayed: Replayed): boolean {
+    const { file, endZxid, isEndKnown } = replayed.base;
+    const zxid = zxidOf(replayed);
+    if (file === null) return true;
+    const { snapshots, logs } = this.files;
+    if (zxid < endZxid || (file.zxid < 0n && endZxid > 0n)) return false;
+    if (isEndKnown || (replayed.next === 'end' && logs.length > 0)) return true;
+    // A snapshot is complete before the next one begins, and when its file was last written.
+    const isFollowed = snapshots.some((later) => later.zxid > file.zxid && later.zxid <= zxid);
+    return isFollowed || (replayed.count > 0 && statSync(file.path).mtimeMs < replayed.timeMs);
+  }
+
+  async latest(): Promise<LoadedSource> {
+    for (const start of this.starts) {
+      const loaded = await this.from(start, noLimit);
+      if (loaded !== null) return this.result(loaded, []);
+    }
+    this.skipped.clear();
+    // A crash leaves an empty snapshot, so the largest is likely to have the most.
+    const bytesOf = (file: DataFile): number => statSync(file.path).size;
+    const file = this.files.snapshots.reduce((best, one) => (bytesOf(one) >= bytesOf(best) ? one : best));
+    const [base, note] = await salvageBase(file, this.options);
+    const again = async (): Promise<BaseTree> => (await salvageBase(file, this.options))[0];
+    const replayed = await replay(base, again, this.files, noLimit, this.options);
+    return this.result({ ...replayed, isExact: this.isExact(replayed) }, [note]);
+  }
+
+  /** Prefers an older snapshot to one that may be ahead of `zxid`. */
+  private async upTo(zxid: bigint): Promise<Loaded | null> {
+    let fallback: DataFile | null | undefined;
+    for (const start of this.starts) {
+      const loaded = await this.from(start, zxid);
+      if (loaded === null) continue;
+      // A zxid that no leader has used is reached if the next transaction follows without a gap.
+      if (zxidOf(loaded) !== zxid && (loaded.next !== 'transaction' || zxidOf(loaded) === 0n)) break;
+      if (loaded.isExact || start === this.starts.at(-1)) return loaded;
+      fallback ??= start;
+    }
+    return fallback === undefined ? null : this.from(fallback, zxid);
+  }
+
+  async at(point: Point): Promise<LoadedSource> {
+    const loaded = 'zxid' in point ? await this.upTo(point.zxid) : await this.atTime(point.timeMs);
+    if (loaded === null) {
+      const asked = 'zxid' in point ? formatZxid(point.zxid) : new Date(point.timeMs).toISOString();
+      throw new SourceError(`${this.files.path} does not have the state at ${asked}. ${await this.reach()}`);
+    }
+    const isLater = 'timeMs' in point && loaded.next === 'end' && point.timeMs > loaded.timeMs;
+    return this.result(loaded, isLater ? [{ kind: 'endsEarlier' }] : []);
+  }
+
+  private async atTime(timeMs: number): Promise<Loaded | null> {
+    if (timeMs > Date.now()) return null;
+    const zxid = lastZxidAt(this.files.logs, timeMs);
+    const loaded = zxid === null ? await this.snapshotAt(timeMs) : await this.upTo(zxid);
+    // Before a gap, the state is known only for the time of the last transaction.
+    return loaded === null || (loaded.next === 'unknown' && timeMs > loaded.timeMs) ? null : loaded;
+  }
+
+  /** For a time before the logs: a snapshot that no transaction has changed until then. */
+  private async snapshotAt(timeMs: number): Promise<Loaded | null> {
+    for (const start of this.files.snapshots.toReversed()) {
+      const loaded = await this.from(start, start.zxid < 0n ? noLimit : start.zxid);
+      if (loaded !== null && loaded.timeMs > 0 && loaded.timeMs <= timeMs) return loaded;
+    }
+    return null;
+  }
+
+  /** Describes the points that can be loaded. */
+  private async reach(): Promise<string> {
+    const ranges: string[] = [];
+    let reached = -2n;
+    for (const start of this.starts.toReversed()) {
+      const loaded = (start?.zxid ?? 0n) > reached ? await this.from(start, noLimit) : null;
+      if (loaded === null || zxidOf(loaded) < loaded.base.endZxid) continue;
+      reached = zxidOf(loaded);
+      const { endZxid, timeMs } = loaded.base;
+      const first = endZxid === 0n ? { zxid: this.files.logs[0]?.zxid ?? 0n, timeMs: loaded.firstMs } : null;
+      const from = `${formatZxid(first?.zxid ?? endZxid)} (${timeText(first?.timeMs ?? timeMs)})`;
+      const to = `${formatZxid(reached)} (${timeText(loaded.timeMs)})`;
+      ranges.push(loaded.count === 0 ? `only ${to}` : `${from} to ${to}`);
+    }
+    const hint = this.files.logs.length === 0 ? ' Other points need the transaction logs.' : '';
+    const known =
+      ranges.length > 0 ? `It has ${ranges.join(', and ')}.` : 'It has no exact state at any point.';
+    return known + hint;
+  }
+
+  private result(loaded: Loaded, more: readonly SourceNote[]): LoadedSource {
+    const { kind, logs } = this.files;
+    const { database, file, endZxid } = loaded.base;
+    const zxid = zxidOf(loaded);
+    const notes = [...this.skipped.values(), ...more, ...loaded.notes];
+    const drift = loaded.isExact ? database.drift() : null;
+    const firstZxid = logs[0]?.zxid ?? 0n;
+    if (file === null && loaded.count === 0 && this.skipped.size === 0)
+      throw new SourceError(`${this.files.path} has no snapshot and no readable transaction.`);
+    if (file === null && !isFirstEver(firstZxid) && drift !== 0n)
+      notes.push({ kind: 'missingStart', laterZxid: formatZxid(firstZxid) });
+    if ((drift ?? 0n) !== 0n && !notes.some(isDamage)) notes.push({ kind: 'digestMismatch' });
+    if (!loaded.isExact) notes.push({ kind: 'fuzzy', zxid: formatZxid(zxid) });
+    if (logs.length === 0) notes.push({ kind: 'noLogs' });
+    const { unknownCount: count } = database.tree.acls;
+    if (count > 0) notes.push({ kind: 'unknownAcls', count });
+    const known = { kind, file: file && path.basename(file.path), at: knownTime(loaded.timeMs) };
+    const facts = factsOf(database, { ...known, logs: logs.length, replayed: loaded.count }, notes);
+    return { database, facts, newestZxid: endZxid > zxid ? endZxid : zxid };
+  }
+}
+
+export function loadServerFiles(files: ServerFiles, options: LoadOptions): Promise<LoadedSource> {
+  const loader = new Loader(files, options);
+  return options.at === undefined ? loader.latest() : loader.at(options.at);
+}

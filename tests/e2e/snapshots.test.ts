@@ -1,0 +1,119 @@
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openAcl } from '@/lib/protocol/data';
+import { formatZxid } from '@/lib/protocol/zxid';
+import { pagePaths } from '@/lib/queries/paths';
+import { annAcl, MemberFolder } from '../server/source/histories';
+import { closePages, openPage, sharedBrowser } from '../support/browser';
+import { startChild, type Child } from '../support/child';
+import { connectTo } from '../support/connect';
+import { ConsoleApi } from '../support/console-api';
+import { root } from '../support/member';
+import { freePorts } from '../support/ports';
+import { removeDir, tempDir } from '../support/temp';
+import { axeFaults } from './axe';
+
+const patience = { timeout: 60_000 };
+const children: Child[] = [];
+let home: string;
+let member: MemberFolder;
+
+// A snapshot, and a log with a lock, two values of a protected znode, and a last transaction that is cut off.
+beforeAll(async () => {
+  home = await tempDir('snapshots');
+  fs.mkdirSync(path.join(home, 'tmp'));
+  member = new MemberFolder(path.join(home, 'zk1'));
+  const [holder, waiter] = [member.openSession(), member.openSession()];
+  member.create('/shop', 'first', holder, false, annAcl);
+  member.create('/locks', '', holder);
+  await member.snapshot(0, 'gz');
+  member.create('/locks/lock-0000000000', 'holder', holder, true);
+  member.create('/locks/lock-0000000001', 'waiter', waiter, true);
+  member.set('/shop', 'second', waiter);
+  member.set('/shop', 'lost', waiter);
+  const { log, offset } = member.steps.at(-1)!;
+  fs.truncateSync(log, offset + 20);
+});
+afterAll(async () => {
+  await Promise.all([closePages(), ...children.map((child) => child.stop(20_000))]);
+  await removeDir(home);
+});
+
+async function open(...args: string[]) {
+  const [port, serverPort] = (await freePorts(2)) as [number, number];
+  const ports = ['--port', String(port), '--server-port', String(serverPort)];
+  const env = {
+    NODE_ENV: undefined,
+    VITEST: undefined,
+    NODE_OPTIONS: undefined,
+    TMPDIR: path.join(home, 'tmp'),
+  };
+  const child = startChild(path.join(root, 'server/bin/zoodeck'), ['open', 'zk1', ...ports, ...args], {
+    cwd: home,
+    env,
+  });
+  children.push(child);
+  await expect.poll(() => child.output(), { timeout: 300_000 }).toContain('Press Ctrl-C to stop.');
+  return { child, serverPort, url: `http://127.0.0.1:${port}` };
+}
+
+const sourceFiles = () =>
+  fs.readdirSync(member.folder).map((name) => {
+    const { size, mtimeMs } = fs.statSync(path.join(member.folder, name));
+    return { name, size, mtimeMs };
+  });
+
+test('a damaged data folder opens read-only, a subtree is copied from it to a sandbox, and an upload replaces it', async () => {
+  const before = sourceFiles();
+  const zxid = formatZxid(member.steps.at(-2)!.zxid);
+  const sandbox = await open('--sandbox', '--single', '--at', formatZxid(member.steps[3]!.zxid));
+  const client = connectTo(sandbox.serverPort);
+  await client.create('/mine', null, openAcl, 'persistent');
+  await expect(client.getData('/shop')).rejects.toThrow('NOAUTH');
+  const inSandbox = await new ConsoleApi(sandbox.url).get('/clusters/snapshot/node?path=/shop');
+  expect(inSandbox).toMatchObject({ data: btoa('first') });
+
+  const { child, url } = await open('--connect', `127.0.0.1:${sandbox.serverPort}`);
+  expect(child.output()).toContain(`It ends at zxid ${zxid}.`);
+  const api = new ConsoleApi(url);
+  const from = { cluster: 'snapshot', paths: ['/shop'] };
+  const { id } = await api.send<{ id: string }>('POST', '/clusters/main/jobs', {
+    kind: 'copyTree',
+    from,
+    to: '/mine/shop',
+  });
+  const job = () => api.get(`/clusters/main/jobs/${id}`);
+  await expect.poll(job, patience).toMatchObject({ state: 'planned', zxid });
+  await api.send('POST', `/clusters/main/jobs/${id}`, { confirm: 'shop' });
+  await expect.poll(job, patience).toMatchObject({ state: 'done', faultCount: 0 });
+  expect((await client.getChildren('/mine')).value.children).toEqual(['shop']);
+  await client.close();
+
+  const { page, faults } = await openPage(await sharedBrowser(), {
+    extraHTTPHeaders: { 'accept-encoding': 'identity' },
+  });
+  const rail = page.getByRole('navigation', { name: 'Pages' });
+  await page.goto(url + pagePaths.overview('snapshot'));
+  await page.getByRole('heading', { name: 'A read-only copy of zk1' }).waitFor();
+  await page.getByRole('banner').getByText(`It ends at zxid ${zxid}.`).waitFor();
+  expect(await rail.getByRole('link', { name: 'Members' }).count()).toBe(0);
+  expect(await axeFaults(page)).toEqual([]);
+  await rail.getByRole('link', { name: 'Changes' }).click();
+  await page.getByText('7 transactions from the logs').waitFor();
+  await page.getByRole('main').getByText('second').first().waitFor();
+  await rail.getByRole('link', { name: 'Locks' }).click();
+  await page.getByRole('row').filter({ hasText: '/locks' }).filter({ hasText: 'holder' }).waitFor();
+
+  await rail.getByRole('link', { name: 'Settings' }).click();
+  await page.getByLabel('Snapshot file').setInputFiles(member.snapshots[0]!);
+  await page.getByRole('heading', { name: /A read-only copy of snapshot\./ }).waitFor();
+  expect(await api.get('/clusters/snapshot/node?path=/shop')).toMatchObject({ data: btoa('first') });
+  expect(faults).toEqual([]);
+
+  await page.close();
+  expect(await Promise.all([child.stop(20_000), sandbox.child.stop(20_000)])).toEqual([0, 0]);
+  expect(sourceFiles()).toEqual(before);
+  expect(fs.readdirSync(home).sort()).toEqual(['tmp', 'zk1']);
+  expect(fs.readdirSync(path.join(home, 'tmp')).filter((name) => name.startsWith('zoodeck-'))).toEqual([]);
+});
