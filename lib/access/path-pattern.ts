@@ -79,3 +79,9 @@ export function intersectPatterns(left: PathPattern, right: PathPattern): PathPa
   const path = names.map((name) => `/${name ?? '*'}`).join('');
   return { text: isDeep ? `${path}/**` : path || '/', names, isDeep };
 }
+
+/** Returns a regular expression for the paths that begin with the chroot and these names. Null matches any name. */
+export function pathPrefixSource(chroot: string, names: readonly (string | null)[]): string {
+  const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  return `^${literal(chroot)}${names.map((name) => `/${name === null ? '[^/]+' : literal(name)}`).join('')}(?:/|$)`;
+}

@@ -27,7 +27,10 @@ function numberAt(bytes: Uint8Array, at: number, size: number): number {
 
 /** Whether the elements fill the block and add up to its declared length. Other data almost never does. */
 export function isWholeBlock(block: Uint8Array): boolean {
-  if (!block.subarray(0, 5).some((byte) => byte < 0x80)) return false;
+  let last = 0;
+  while (last < 5 && block[last]! >= 0x80) last += 1;
+  // The first element must be a literal.
+  if (last === 5 || last + 1 >= block.length || (block[last + 1]! & 3) !== 0) return false;
   const { length, start } = blockLength(block);
   let [from, total] = [start, 0];
   while (from < block.length) {

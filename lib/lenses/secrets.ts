@@ -10,7 +10,7 @@ const patterns = lenses.flatMap((lens) =>
 );
 
 /** Every path that a pattern can match contains one of these: the first name of the pattern, or the system's own name. */
-const hint = new RegExp(
+export const credentialHint = new RegExp(
   patterns
     .map(({ lens, pattern: { names } }) => {
       const name = lens.secrets?.name?.source;
@@ -20,7 +20,8 @@ const hint = new RegExp(
     .join('|'),
 );
 
-export const mayBeCredential = (path: string): boolean => hint.test(path) && possibleRoots(path).length > 0;
+export const mayBeCredential = (path: string): boolean =>
+  credentialHint.test(path) && possibleRoots(path).length > 0;
 
 /** The value is a credential if a system is, or was, at one of these roots. Most paths have none. */
 export function possibleRoots(path: string): LensRoot[] {

@@ -8,17 +8,29 @@ import type { Acl } from './data';
  * numbers are in its byte order.
  */
 
+/** Lets a walk leave out leaves that cannot match a search. Their number is added to an earlier sibling's `alike`. */
+export interface TextFilter {
+  readonly text: string;
+  readonly matchCase: boolean;
+  readonly inName: boolean;
+  readonly inPath: boolean;
+  /** Regular expressions for the absolute paths that are never left out, and that stand for no others. */
+  readonly kept: readonly string[];
+}
+
+export interface CopyWalkOptions {
+  readonly roots: readonly string[];
+  /** Null for all levels. */
+  readonly depth: number | null;
+  readonly hasValues: boolean;
+  /** It also applies to values, if the walk has them. */
+  readonly filter?: TextFilter | undefined;
+}
+
 export type CopyRequest =
   /** Begins the reading, if the tree contains every transaction up to `zxid`. */
   | { readonly type: 'open'; readonly zxid: string }
-  | {
-      readonly type: 'walk';
-      readonly walk: number;
-      readonly roots: readonly string[];
-      /** Null for all levels. */
-      readonly depth: number | null;
-      readonly hasValues: boolean;
-    }
+  | ({ readonly type: 'walk'; readonly walk: number } & CopyWalkOptions)
   /** `skipped` is the position in the walk of a znode whose remaining descendants are not wanted. */
   | { readonly type: 'next'; readonly walk: number; readonly skipped: number | null }
   | { readonly type: 'end'; readonly walk: number }
@@ -58,8 +70,11 @@ export const rowInt = {
   acl: 18,
   /** In UTF-16 units. */
   nameLength: 19,
+  /** The number of leaves with the same parent and ACL that the filter left out after this one. */
+  alike: 20,
 } as const;
-export const rowInts = 20;
+/** Even, so that the longs are aligned. */
+export const rowInts = 22;
 
 const headBytes = 8;
 

@@ -1,14 +1,18 @@
 import { highHalf } from '@/lib/base/ints';
 import { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
-import { rowInt, rowInts, rowLong, type CopyBatch } from '@/lib/protocol/tree-copy';
+import { rowInt, rowInts, rowLong, type CopyBatch, type CopyWalkOptions } from '@/lib/protocol/tree-copy';
 import type { FrozenTree } from './frozen-tree';
 import { column, noSlot } from './node-store';
+import { ZnodeFilter } from './text-filter';
 
-/** A depth-first walk of a frozen tree, in the batches of lib/protocol/tree-copy.ts. One takes about a millisecond. */
+/** A depth-first walk of a frozen tree, in the batches of lib/protocol/tree-copy.ts. One takes a few milliseconds. */
 
 const batchZnodes = 4_096;
 const batchBytes = 1 << 20;
+/** The work that a filter may do in one batch, in bytes of values. Each znode counts as some more. */
+const filteredBytesMax = 2 << 20;
+const znodeBytes = 100;
 
 /** The position of a long's high half in this machine's byte order. */
 const high = highHalf(new BigInt64Array(Int32Array.of(1, 0).buffer)[0]!) === 1 ? 0 : 1;
@@ -16,12 +20,6 @@ const low = 1 - high;
 
 /** Shared by all cursors, so a batch is valid only until the next one is made. */
 const scratch = { rows: new Int32Array(0), names: new JuteWriter(), values: new JuteWriter() };
-
-export interface CursorOptions {
-  readonly roots: readonly string[];
-  readonly depth: number | null;
-  readonly hasValues: boolean;
-}
 
 /** A znode whose children are being walked. */
 interface Level {
@@ -68,12 +66,16 @@ export class TreeCursor {
   private nextRoot = 0;
   /** The number of znodes so far. */
   private position = 0;
+  private readonly filter: ZnodeFilter | null;
+  private filteredBytes = 0;
 
   constructor(
     private readonly frozen: FrozenTree,
-    private readonly options: CursorOptions,
+    private readonly options: CopyWalkOptions,
     private readonly znodesMax = batchZnodes,
-  ) {}
+  ) {
+    this.filter = options.filter === undefined ? null : new ZnodeFilter(options.filter);
+  }
 
   /** Leaves out the remaining descendants of the znode at this position of the walk. */
   skip(position: number): void {
@@ -99,8 +101,29 @@ export class TreeCursor {
     return noSlot;
   }
 
+  /** Passes over the next siblings of a leaf while they are like it and cannot match. Returns their number. */
+  private passAlike(filter: ZnodeFilter, level: Level, aclId: number): number {
+    const { frozen } = this;
+    const { nodes } = frozen.tree;
+    let count = 0;
+    for (; level.next !== noSlot && this.filteredBytes < filteredBytesMax; count += 1) {
+      const slot = level.next;
+      if (frozen.image(slot) !== null) break;
+      const row = nodes.row(slot);
+      const base = nodes.base(slot);
+      if (row[base + column.firstChild] !== noSlot || row[base + column.aclId] !== aclId) break;
+      const path = nodes.path(slot);
+      const value = this.options.hasValues ? nodes.data(slot) : null;
+      this.filteredBytes += znodeBytes + path.length + (value?.length ?? 0);
+      if (filter.mayMatchName(path, level.nameStart) || filter.isKept(path)) break;
+      if (value !== null && filter.mayMatchValue(value)) break;
+      level.next = row[base + column.next]!;
+    }
+    return count;
+  }
+
   next(): { readonly batch: CopyBatch; readonly parts: readonly Uint8Array[] } {
-    const { frozen, levels, options } = this;
+    const { frozen, levels, options, filter } = this;
     const { tree } = frozen;
     const { nodes } = tree;
     if (scratch.rows.length === 0) scratch.rows = new Int32Array(batchZnodes * rowInts);
@@ -109,9 +132,11 @@ export class TreeCursor {
     values.reset();
     const acls: (readonly Acl[])[] = [];
     const aclIndexes = new Map<number, number>();
+    this.filteredBytes = 0;
     let count = 0;
     let isLast = false;
     for (; count < this.znodesMax && names.size + values.size < batchBytes; count += 1) {
+      if (this.filteredBytes >= filteredBytesMax) break;
       const slot = this.advance();
       isLast = slot === noSlot;
       if (isLast) break;
@@ -135,6 +160,8 @@ export class TreeCursor {
       if (options.hasValues && image === null) nodes.writeValue(values, slot);
       else if (options.hasValues && image?.data) values.raw(image.data);
       const next = row[base + column.firstChild]!;
+      const leads = filter !== null && next === noSlot && depth > 0 && !filter.isKept(path);
+      rows[at + rowInt.alike] = leads ? this.passAlike(filter, levels[depth - 1]!, aclId) : 0;
       if (next !== noSlot && depth !== options.depth)
         levels.push({ position: this.position + count, nameStart: path.length + 1, next });
     }

@@ -8,6 +8,7 @@ import { permissionsOfRoles } from '@/lib/access/roles';
 import { visibilityOf } from '@/lib/access/visibility';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost } from '@/lib/config/host';
+import { openAccess } from '@/lib/config/resolve-access';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import type { TreeWalkOptions } from '@/lib/data/subtree/walk';
@@ -39,7 +40,7 @@ const acls: readonly (readonly Acl[])[] = [
   [entry(ADMIN, 'world', 'anyone')],
   [entry(READ, 'ip', '127.0.0.0/8'), other(ADMIN)],
   [entry(ALL, 'ip', '10.0.0.1')],
-  [entry(ALL, 'sasl', 'alice')],
+  [entry(ALL, 'x509', 'CN=alice')],
 ];
 const names = ['a', 'b', 'c', 'config', '订单 é'];
 const never = () => false;
@@ -67,7 +68,6 @@ async function plant(client: ZooKeeperClient, random: Random): Promise<string[]>
       openAcl,
       'persistent',
     );
-  await client.create('/top/packed', gzipSync('a needle inside'), openAcl, 'persistent');
   for (const path of paths.slice(1))
     if (random.chance(0.35)) await client.setACL(path, random.pick(acls), -1);
   return paths;
@@ -139,7 +139,8 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
         chroot: '/top',
       }),
     };
-    host = startServices(Object.values(clusters));
+    const masked = [{ clusters: null, paths: [pathPattern('/search/*/7')] }];
+    host = startServices(Object.values(clusters), undefined, { ...openAccess, masked });
     const { startProgram } = consoleHost();
     vi.spyOn(consoleHost(), 'startProgram').mockImplementation((name, ...rest) => {
       const child = startProgram(name, ...rest);
@@ -216,24 +217,54 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
     copy.close();
   });
 
-  test('a search names the zxid that it reflects, and finds packed values', async () => {
+  test('a search names its zxid, finds packed values, and counts what the filter left out', async () => {
     const { id: of } = clusters.whole;
-    const { zxid } = await client.create('/top/plain', Buffer.from('a NEEDLE'), openAcl, 'persistent');
-    const body = { path: '/top', text: 'needle', places: ['value'] };
-    const view = await until('a search of the copy ends', async () => {
-      const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
-      const ended = await until('the search ends', async () => {
-        const reply = await callRoute(oneSearch.GET, 'GET', of, { params: { id } });
-        return reply.body.state === 'running' ? undefined : reply.body;
+    const values = new Map([
+      [3, Buffer.from('a NEEDLE')],
+      [7, Buffer.from('a needle')],
+      [20, gzipSync('a needle inside')],
+    ]);
+    const add = (path: string, data: Buffer | null, acl: readonly Acl[]) => ({
+      op: 'create' as const,
+      path,
+      data,
+      acl: [...acl],
+      flags: 0,
+    });
+    const family = (parent: string, acl: readonly Acl[]) => [
+      add(parent, null, openAcl),
+      ...Array.from({ length: 30 }, (_, index) =>
+        add(`${parent}/${index}`, values.get(index) ?? Buffer.from('hay'), acl),
+      ),
+    ];
+    const { zxid } = await client.multi([
+      add('/search', null, openAcl),
+      ...family('/search/open', openAcl),
+      ...family('/search/closed', [other(ALL)]),
+    ]);
+    for (const [text, found] of [
+      ['needle', ['/search/open/3', '/search/open/20']],
+      ['absent', []],
+    ] as const) {
+      const body = { path: '/search', text, places: ['value'] };
+      const view = await until('a search of the copy ends', async () => {
+        const { id } = (await callRoute(searches.POST, 'POST', of, { body })).body;
+        const ended = await until('the search ends', async () => {
+          const reply = await callRoute(oneSearch.GET, 'GET', of, { params: { id } });
+          return reply.body.state === 'running' ? undefined : reply.body;
+        });
+        return ended.source === 'recorder' ? ended : undefined;
       });
-      return ended.source === 'recorder' ? ended : undefined;
-    });
-    expect(view).toMatchObject({
-      state: 'done',
-      expected: paths.length + 3,
-      results: [{ path: '/top/plain' }, { path: '/top/packed' }],
-    });
-    expect(BigInt(view.zxid)).toBeGreaterThanOrEqual(zxid);
+      // The masked value is counted whether or not it matches.
+      expect(view).toMatchObject({
+        state: 'done',
+        read: 63,
+        expected: 63,
+        unreadable: 31,
+        results: found.map((path) => ({ path })),
+      });
+      expect(BigInt(view.zxid)).toBeGreaterThanOrEqual(zxid);
+    }
   });
 
   test.runIf(kind === 'zoodeck')(

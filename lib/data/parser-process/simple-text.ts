@@ -8,8 +8,9 @@ import { mayBePacked } from '@/lib/data/values/unpack';
 const base64 = /^[A-Za-z0-9+/]+={0,2}$/;
 
 function readableText(bytes: Buffer): string | null {
+  if (!isUtf8(bytes)) return null;
   const text = bytes.toString('utf8');
-  return isReadable(text) && (!text.includes('\ufffd') || isUtf8(bytes)) ? text : null;
+  return isReadable(text) ? text : null;
 }
 
 /**
@@ -28,6 +29,6 @@ export function simpleTextOf(bytes: Buffer, isInner = false): string | null | un
   if (isInner) return undefined;
   // Hex digits and many words are valid base64 too. It counts only if it contains text.
   const inner = Buffer.from(text, 'base64');
-  if (!isUtf8(inner) || readableText(inner) === null) return mayBePacked(inner) ? undefined : text;
+  if (readableText(inner) === null) return mayBePacked(inner) ? undefined : text;
   return inner.toString('base64') === text ? simpleTextOf(inner, true) : text;
 }

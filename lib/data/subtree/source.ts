@@ -1,4 +1,5 @@
 import { isKeeperError } from '@/lib/protocol/errors';
+import type { TextFilter } from '@/lib/protocol/tree-copy';
 import { walkTree, type TreeReader, type TreeWalkOptions, type WalkedZnode } from './walk';
 
 /** Where a result was read. */
@@ -8,11 +9,21 @@ export interface TreeOrigin {
   readonly zxid: string | null;
 }
 
+export interface SourceWalkOptions extends TreeWalkOptions {
+  /** A copy may then leave out leaves that cannot match. `kept` must cover every path that `isMasked` may hide. */
+  readonly filter?: TextFilter;
+}
+
+export interface SourceZnode extends WalkedZnode {
+  /** The number of its siblings that the filter left out. They are as readable as this one. */
+  readonly alike?: number;
+}
+
 /** A tree to read in bulk. Both sources give the same results for the same tree. Paths are relative to the chroot. */
 export interface TreeSource {
   readonly origin: TreeOrigin;
   /** Yields the roots and their descendants in batches, parents first. Skips roots that do not exist. */
-  walk(roots: readonly string[], options: TreeWalkOptions): AsyncGenerator<readonly WalkedZnode[]>;
+  walk(roots: readonly string[], options: SourceWalkOptions): AsyncGenerator<readonly SourceZnode[]>;
   /** Returns the names of a znode's children, or null if it does not exist. Throws NOAUTH as a member does. */
   children(path: string): Promise<readonly string[] | null>;
   /** Counts a znode and all its descendants, whatever their ACLs, for a progress bar. Only a copy can do that cheaply. */

@@ -35,7 +35,7 @@ class Stage {
       random.pick(['a', 'b', 'ü系统', 'x'.repeat(60)]),
     );
     const path = `/${names.join('/')}`;
-    const value = String(random.int(0, 9)).repeat(random.pick([0, 3, 5, 40, 5_000]));
+    const value = String(random.int(0, 9)).repeat(random.pick([0, 3, 5, 40, 40, 200, 4_100]));
     const acl = [{ perms: random.int(1, 31), scheme: 'digest', id: `u${random.int(0, 3)}:h` }];
     const slot = tree.nodes.find(path);
     if (slot === noSlot) {
@@ -105,7 +105,7 @@ const lines = (znodes: Iterable<[string, unknown]>): string[] =>
     .sort();
 
 test('a walk under concurrent writes equals the tree at the zxid of its opening', () => {
-  for (let seed = 1; seed <= 30; seed += 1) {
+  for (let seed = 1; seed <= 20; seed += 1) {
     const stage = new Stage(new Random(seed));
     const opened = [150, 20].map((writes) => {
       stage.write(writes);

@@ -1,10 +1,11 @@
 import 'server-only';
-import { appliesToZnode, type ClusterPermissions } from '@/lib/access/roles';
+import { pathPrefixSource } from '@/lib/access/path-pattern';
+import { appliesToCluster, appliesToZnode, type ClusterPermissions } from '@/lib/access/roles';
 import type { NodeImage } from '@/lib/api/changes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { mayBeCredential } from '@/lib/lenses/secrets';
+import { credentialHint, mayBeCredential } from '@/lib/lenses/secrets';
 import { permissions } from '@/lib/protocol/data';
 import { shownImage, type KnownAcl } from './hidden-images';
 import { aclGrants, type Identity } from '../acls/lockout';
@@ -41,6 +42,15 @@ export interface ImageOrigin {
 /** Whether `masked` in the configuration covers the path. Lenses may read system credentials, but not these values. */
 export const isMaskedByUser = (cluster: string, path: string): boolean =>
   consoleHost().settings.access.masked.some((rule) => appliesToZnode(rule, cluster, path));
+
+/** Returns regular expressions that match every absolute path whose value may be masked, and some more. */
+export function maskedPathHints({ id, chroot }: ClusterSettings): string[] {
+  const rules = consoleHost().settings.access.masked.filter((rule) => appliesToCluster(rule, id));
+  const hints = rules.flatMap(
+    ({ paths }) => paths?.map(({ names }) => pathPrefixSource(chroot, names)) ?? ['^'],
+  );
+  return [credentialHint.source, ...hints];
+}
 
 /** For code that cannot wait. Call `ValueGate.recognise` for the path first. */
 export const isKnownMasked = (cluster: ClusterSettings, path: string): boolean =>

@@ -1,6 +1,6 @@
 import 'server-only';
 import type { Acl, Stat } from '@/lib/protocol/data';
-import { rowInt, rowInts, rowLong } from '@/lib/protocol/tree-copy';
+import { rowInt, rowInts, rowLong, type CopyWalkOptions } from '@/lib/protocol/tree-copy';
 import type { CopyLink, Reply } from './copy-link';
 
 /** Steps through the znodes of one batch from the copy. */
@@ -53,6 +53,10 @@ export class CopyRows {
     return this.ints[this.at + rowInt.acl]!;
   }
 
+  get alike(): number {
+    return this.ints[this.at + rowInt.alike]!;
+  }
+
   name(): string {
     return this.names.slice(this.nameStart, this.nameEnd);
   }
@@ -81,18 +85,12 @@ export class CopyRows {
   }
 }
 
-export interface RowsRequest {
-  readonly roots: readonly string[];
-  readonly depth: number | null;
-  readonly hasValues: boolean;
-}
-
 let lastWalk = 0;
 
 /** Yields the batches of a walk. The other process prepares the next ones while the caller works on this one. */
 export async function* copyRows(
   link: CopyLink,
-  request: RowsRequest,
+  request: CopyWalkOptions,
   skipped: () => number | null,
 ): AsyncGenerator<CopyRows> {
   const walk = (lastWalk += 1);

@@ -2,14 +2,9 @@ import 'server-only';
 import type { Visibility } from '@/lib/access/visibility';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { partStat } from '@/lib/data/subtree/part-stat';
+import type { SourceWalkOptions, SourceZnode } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import {
-  walkTree,
-  type TreeReader,
-  type TreeWalkOptions,
-  type WalkedZnode,
-  type WalkPosition,
-} from '@/lib/data/subtree/walk';
+import { walkTree, type TreeReader, type WalkPosition } from '@/lib/data/subtree/walk';
 import type { Acl } from '@/lib/protocol/data';
 import { isSystem, joinPath } from '@/lib/protocol/path';
 import { belowChroot, fromChroot } from '../clusters/chroot';
@@ -56,14 +51,14 @@ class CopyWalk {
   skipped: number | null = null;
   /** By the index of the ACL in the current batch. */
   private granted: (Granted | undefined)[] = [];
-  private found: WalkedZnode[] = [];
+  private found: SourceZnode[] = [];
 
   constructor(
     private readonly reading: CopyReading,
-    private readonly options: TreeWalkOptions,
+    private readonly options: SourceWalkOptions,
   ) {}
 
-  async *batchesOf(rows: CopyRows): AsyncGenerator<readonly WalkedZnode[]> {
+  async *batchesOf(rows: CopyRows): AsyncGenerator<readonly SourceZnode[]> {
     this.granted = [];
     for (let hasMore = true; hasMore;) {
       const step = this.fill(rows);
@@ -123,7 +118,7 @@ class CopyWalk {
     part: Visibility | null,
     { canRead, showsStat, shown }: Granted,
     isMasked: boolean,
-  ): WalkedZnode {
+  ): SourceZnode {
     const { options } = this;
     const { path } = place;
     const stat = rows.stat();
@@ -133,7 +128,7 @@ class CopyWalk {
       (showsStat && stat.numChildren === 0) || (part === null && rows.depth === options.depth);
     const hasValue = options.data === true && canRead && !isMasked;
     const readable = options.data === true ? hasValue : canRead || needsNoList;
-    return {
+    const node = {
       path,
       place,
       stat: showsStat ? stat : null,
@@ -141,6 +136,7 @@ class CopyWalk {
       acl: shown,
       data: hasValue ? rows.value() : null,
     };
+    return rows.alike === 0 ? node : { ...node, alike: rows.alike };
   }
 
   private async grantedAt(rows: CopyRows, path: string): Promise<Granted> {
@@ -188,7 +184,7 @@ class CopyWalk {
   }
 
   /** Prefers a member's configuration, unless a reconfiguration after the copy's zxid wrote it. */
-  private async config(copied: WalkedZnode): Promise<WalkedZnode> {
+  private async config(copied: SourceZnode): Promise<SourceZnode> {
     const { reader, zxid } = this.reading;
     const { acl, data, isMasked } = this.options;
     for await (const [live] of walkTree(reader, [copied.path], { acl, data, isMasked, depth: 0 }))
@@ -197,19 +193,28 @@ class CopyWalk {
   }
 }
 
+/** Leaves can be counted without their paths only if no rule of the walk depends on those. */
+function filterOf(roots: readonly string[], { filter, sight, skip, withoutSystem }: SourceWalkOptions) {
+  if (filter === undefined || skip !== undefined || withoutSystem === true) return undefined;
+  if (sight !== undefined && !roots.every((root) => sight.seesBelow(root))) return undefined;
+  return { ...filter, kept: [...filter.kept, `^${configPath}$`] };
+}
+
 export async function* walkCopy(
   reading: CopyReading,
   roots: readonly string[],
-  options: TreeWalkOptions,
-): AsyncGenerator<readonly WalkedZnode[]> {
+  options: SourceWalkOptions,
+): AsyncGenerator<readonly SourceZnode[]> {
   const { cluster, link } = reading;
   const slice = new TimeSlice();
+  const filter = filterOf(roots, options);
   for (let from = 0; from < roots.length; from += rootsPerRequest) {
     const walk = new CopyWalk(reading, options);
     const request = {
       roots: roots.slice(from, from + rootsPerRequest).map((root) => fromChroot(cluster, root)),
       depth: options.depth ?? null,
       hasValues: options.data === true,
+      filter,
     };
     for await (const rows of copyRows(link, request, () => walk.skipped)) {
       requireCurrent(cluster);

@@ -1,5 +1,6 @@
 import 'server-only';
 import { createHash } from 'node:crypto';
+import { pathPrefixSource } from '@/lib/access/path-pattern';
 import { ApiError } from '@/lib/api/errors';
 import { protoFilesMax } from '@/lib/api/limits';
 import type { AddProtobufFiles, ProtobufHint, ProtobufResponse, SetProtobufPath } from '@/lib/api/protobuf';
@@ -88,18 +89,29 @@ export interface Schemas {
   /** The descriptors; null if no path has a message. */
   readonly set: Uint8Array | null;
   readonly messageAt: (path: string) => string | null;
+  /** Regular expressions for the absolute paths that may have a message. */
+  readonly hints: readonly string[];
 }
 
 export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> {
   const rules = rulesOf(cluster);
-  if (rules.length === 0) return { set: null, messageAt: () => null };
+  if (rules.length === 0) return { set: null, messageAt: () => null, hints: [] };
   const { set, defined } = (await loadedSchemas(cluster)).pool;
   const names = new Set(defined);
   const messageAt = (path: string): string | null => {
     const message = ruleFor(rules, path)?.message;
     return message !== undefined && names.has(message) ? message : null;
   };
-  return { set, messageAt };
+  const hints = rules.map(({ path }) =>
+    pathPrefixSource(
+      cluster.chroot,
+      path
+        .split('/')
+        .filter((name) => name !== '')
+        .map((name) => (name === '*' ? null : name)),
+    ),
+  );
+  return { set, messageAt, hints };
 }
 
 /** A user with partial access gets only the messages that may occur in their part of the tree. */

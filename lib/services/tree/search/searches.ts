@@ -5,7 +5,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
-import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { maskedPathHints, ValueGate } from '@/lib/services/core/redaction/gate';
 import { visibleSubtrees, type VisibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { openTree } from '@/lib/services/core/trees/source';
@@ -68,21 +68,29 @@ class Search extends Run {
   async search(tree: TreeSource, wanted: SearchCriteria, { roots, sight }: VisibleSubtrees): Promise<void> {
     // The total would reveal the size of what the user cannot see. The search does not depend on it.
     if (sight.isWhole) this.count(tree).catch(() => undefined);
-    const { set, messageAt } = await schemasByPath(this.cluster);
+    const { set, messageAt, hints } = await schemasByPath(this.cluster);
     const shared = { wanted, set };
     const matcher = new Matcher(wanted);
-    const options = {
-      sight,
-      isMasked: new ValueGate(this.cluster).hides,
-      data: wanted.places.includes('value'),
+    const { text, matchCase, places } = wanted;
+    const data = places.includes('value');
+    // Masked values must be counted the same whether or not they match, and messages are decoded by their path.
+    const kept = data ? [...maskedPathHints(this.cluster), ...hints] : [];
+    const filter = {
+      text,
+      matchCase,
+      inName: places.includes('name'),
+      inPath: places.includes('path'),
+      kept,
     };
+    const options = { sight, isMasked: new ValueGate(this.cluster).hides, data, filter };
     const slice = new TimeSlice();
     let bytes = 0;
     for await (const nodes of tree.walk(roots, options)) {
       const encoded: WalkedZnode[] = [];
       for (const node of nodes) {
-        const { path, data } = node;
-        if (!node.readable) this.unreadable += 1;
+        const { path, data, alike = 0 } = node;
+        this.read += 1 + alike;
+        if (!node.readable) this.unreadable += 1 + alike;
         const match = data !== null && messageAt(path) !== null ? undefined : matcher.simple(path, data);
         if (match === undefined) encoded.push(node);
         else this.add(node, match);
@@ -98,7 +106,6 @@ class Search extends Run {
         this.add(node, isParsed ? outcome.value : matcher.simple(node.path, null));
         if (this.stopAsked) break;
       }
-      this.read += nodes.length;
       if (this.stopAsked || this.full) break;
     }
   }

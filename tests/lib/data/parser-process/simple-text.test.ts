@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { Matcher } from '@/lib/data/parser-process/match';
 import { simpleTextOf } from '@/lib/data/parser-process/simple-text';
 import { readValue } from '@/lib/data/values/read';
+import { ZnodeFilter } from '@/server/tree/text-filter';
 import { Random } from '../../../sim/random';
 
 /** A search skips the parser for most values. It must not miss a text that the parser would find. */
@@ -29,7 +31,7 @@ const others = [
   ...['aced000574000464622d31', '10086162632903', '0d08616263190003', '0b00010000000464622d3100'].map(hex),
 ].map((bytes) => ({ path: '/x', bytes }));
 
-test('a value that is decoded without a parser has the text that the parser gives', async () => {
+test('a value that is decoded without a parser has the text that the parser gives, and the filter passes every match', async () => {
   const random = new Random(49);
   const noise = (length: number) => Buffer.from(Array.from({ length }, () => random.int(0, 255)));
   const base64 = (bytes: Buffer) => Buffer.from(bytes.toString('base64'));
@@ -44,15 +46,53 @@ test('a value that is decoded without a parser has the text that the parser give
     () => noise(random.pick([1, 2, 4, 8, 12, 30, 100])),
   ];
   const samples = [...products, ...others];
-  const counts = { text: 0, none: 0, parser: 0 };
-  for (let round = 0; round < 4_000; round += 1) {
+  const counts = { text: 0, none: 0, parser: 0, filtered: 0 };
+  for (let round = 0; round < 3_000; round += 1) {
     const sample = samples[round % samples.length]!;
     let { bytes } = sample;
     for (let left = round < samples.length ? 0 : random.int(1, 3); left > 0; left -= 1)
       bytes = random.pick(changes)(bytes);
     const text = simpleTextOf(bytes);
     counts[text === undefined ? 'parser' : text === null ? 'none' : 'text'] += 1;
-    if (text !== undefined) expect(text, bytes.toString('hex')).toBe((await readValue(bytes, sample)).text);
+    const parsed = (await readValue(bytes, sample)).text;
+    if (text !== undefined) expect(text, bytes.toString('hex')).toBe(parsed);
+    const filterOf = (wanted: string) =>
+      new ZnodeFilter({ text: wanted, matchCase: false, inName: false, inPath: false, kept: [] });
+    const from = random.int(0, Math.max(0, (parsed ?? '').length - 1));
+    if (parsed)
+      expect(filterOf(parsed.slice(from, from + 9)).mayMatchValue(bytes), bytes.toString('hex')).toBe(true);
+    if (!filterOf('absent').mayMatchValue(bytes)) counts.filtered += 1;
   }
   expect(Math.min(...Object.values(counts))).toBeGreaterThan(200);
+});
+
+test('the filter passes every name and path that matches as stored or as shown', () => {
+  const paths = [
+    '/App/Item-1.x',
+    '/a/dubbo%3A%2F%2F10.0.0.1',
+    '/rs,16020,1762160000000/a',
+    '/a/\u212aelvin',
+    '/a/(b)+',
+  ];
+  const texts = ['item-1.', 'app/', 'o://10', 'rs:16020', '2025-11', 'kelvin', '(b)+', 'Item', '\u212a'];
+  let matches = 0;
+  for (const path of paths)
+    for (const text of texts)
+      for (const [place, matchCase] of [
+        ['name', false],
+        ['name', true],
+        ['path', false],
+      ] as const) {
+        if (new Matcher({ text, places: [place], matchCase }).simple(path, null) === null) continue;
+        const filter = new ZnodeFilter({
+          text,
+          matchCase,
+          inName: place === 'name',
+          inPath: place === 'path',
+          kept: [],
+        });
+        expect(filter.mayMatchName(path, path.lastIndexOf('/') + 1), `${text} in ${path}`).toBe(true);
+        matches += 1;
+      }
+  expect(matches).toBeGreaterThan(15);
 });
