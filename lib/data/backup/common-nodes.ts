@@ -7,6 +7,10 @@ import type { BackupNode } from './format';
 type Fields = Readonly<Record<string, unknown>>;
 
 const base64 = /^[A-Za-z0-9+/]*={0,2}$/;
+/** A persistent znode as Zoodeck writes it, before and after its ACL. */
+const lineStart = /\{"path":("[ !#-[\]-~]*"),"data":(?:null|"([A-Za-z0-9+/]*={0,2})"),"acl":/y;
+const number = String.raw`(0|[1-9]\d{0,14})`;
+const lineEnd = new RegExp(String.raw`,"version":${number},"cversion":${number},"mtime":${number}\}$`, 'y');
 const knownPermissions: ReadonlySet<unknown> = new Set(permissionNames);
 /** Within the schema's limits for both a scheme and an id. */
 const aclCharsMax = 255;
@@ -42,6 +46,33 @@ function hasCommonFields(json: Fields): boolean {
 
 export class CommonNodes {
   private lastAcl: AclEntry[] = [];
+  /** Only computed for an ACL that repeats. */
+  private lastAclText: string | null = null;
+
+  /** Reads a line without a JSON parser. Returns null unless it has the usual form, and the ACL of the lines before. */
+  nodeOfLine(text: string): BackupNode | null {
+    const { lastAclText } = this;
+    if (lastAclText === null) return null;
+    lineStart.lastIndex = 0;
+    const start = lineStart.exec(text);
+    if (start === null) return null;
+    lineEnd.lastIndex = lineStart.lastIndex + lastAclText.length;
+    if (text.slice(lineStart.lastIndex, lineEnd.lastIndex) !== lastAclText) return null;
+    const end = lineEnd.exec(text);
+    const data = start[2] ?? null;
+    if (end === null || (data !== null && data.length % 4 !== 0)) return null;
+    // A slice would keep the text of the whole batch in memory, for as long as the caller keeps the path.
+    const path = JSON.parse(start[1]!) as string;
+    if (pathError(path) !== null) return null;
+    return {
+      path,
+      data,
+      acl: this.lastAcl,
+      version: Number(end[1]),
+      cversion: Number(end[2]),
+      mtime: Number(end[3]),
+    };
+  }
 
   /** Returns null if the schema has to decide. Neighbours with the same ACL get the same array. */
   nodeOf(json: object): BackupNode | null {
@@ -52,10 +83,13 @@ export class CommonNodes {
     if (!Array.isArray(acl) || acl.length === 0) return null;
     const entries = acl as (Fields | null)[];
     const { lastAcl } = this;
-    if (entries.length === lastAcl.length && lastAcl.every((entry, at) => isSameEntry(entry, entries[at]!)))
+    if (entries.length === lastAcl.length && lastAcl.every((entry, at) => isSameEntry(entry, entries[at]!))) {
       node.acl = lastAcl;
-    else if (entries.every(isCommonEntry)) this.lastAcl = node.acl!;
-    else return null;
+      this.lastAclText ??= JSON.stringify(lastAcl);
+    } else if (entries.every(isCommonEntry)) {
+      this.lastAcl = node.acl!;
+      this.lastAclText = null;
+    } else return null;
     return node;
   }
 }

@@ -81,6 +81,13 @@ class BackupParser {
       this.line += 1;
       if (!text.startsWith('{') && text.trim() === '') continue;
       if (this.hasEnded) throw new BackupError('there is unexpected text after the end', this.line);
+      const node = this.common.nodeOfLine(text);
+      if (node !== null) {
+        this.unhashed.push(text);
+        nodes.push({ node, line: this.line });
+        this.nodes += 1;
+        continue;
+      }
       const json = jsonOf(text, this.line);
       if (this.head !== null && 'end' in json) {
         unread.push(...this.end(json));

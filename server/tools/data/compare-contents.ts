@@ -225,8 +225,22 @@ const sideContentOf = (node: StoredNode | null): SideContent | null =>
 
 function differenceIn({ path, left, right }: Pair, rules: CompareRules): ContentDifference | null {
   if (left === null || right === null) return { path, is: left === null ? 'right' : 'left', in: [] };
-  if (left.hasSameData(right) && left.hasIdenticalAcl(right) && isSameKind(left, right)) return null;
-  return differenceOf(left, right, rules);
+  const [hasSameData, hasSameAcl] = [left.hasSameData(right), left.hasIdenticalAcl(right)];
+  if (hasSameData && hasSameAcl && isSameKind(left, right)) return null;
+  // The parts that are known to be equal are not decoded.
+  const partsOf = (node: StoredNode) => {
+    const { kind, ttlMs, isUnknown, isImplied } = node;
+    return {
+      path,
+      kind,
+      ttlMs,
+      isUnknown,
+      isImplied,
+      data: hasSameData ? null : node.data,
+      acl: hasSameAcl ? null : node.acl,
+    };
+  };
+  return differenceOf(partsOf(left), partsOf(right), rules);
 }
 
 export async function compareContents(

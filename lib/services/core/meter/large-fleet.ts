@@ -10,9 +10,9 @@ export const isLargeFleet = (): boolean => consoleHost().settings.clusters.lengt
 
 /**
  * V8 lets the heap grow to as much as four times its live size before it collects, which is hundreds of megabytes for
- * the readings of a large fleet. Does nothing if the operator has set the V8 flag.
+ * the readings of a large fleet, or for the scan of a large tree. Does nothing if the operator has set the V8 flag.
  */
 export function limitHeapGrowth(): void {
-  if (!isLargeFleet() || process.execArgv.some((flag) => /^--heap.growing.percent/.test(flag))) return;
+  if (process.execArgv.some((flag) => /^--heap.growing.percent/.test(flag))) return;
   setFlagsFromString(`--heap-growing-percent=${heapGrowthPercent}`);
 }

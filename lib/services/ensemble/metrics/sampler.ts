@@ -4,7 +4,7 @@ import { consoleHost, processSingleton } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
+import { isLargeFleet, limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { overload } from '@/lib/services/core/meter/overload';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
@@ -162,7 +162,7 @@ export function startSampler(): void {
   processSingleton('sampler', () => {
     processFigures();
     overload();
-    limitHeapGrowth();
+    if (isLargeFleet()) limitHeapGrowth();
     const { settings, log, onStop } = consoleHost();
     const db = metricsDatabase();
     const sampler = new Sampler(settings.sampleEveryMs, new SampleStore(db), [
@@ -179,7 +179,7 @@ export function startSampler(): void {
       for (const { id } of removed) sampler.remove(id);
       sampler.setInterval(consoleHost().settings.sampleEveryMs);
       sampler.add(added.map(sampled));
-      limitHeapGrowth();
+      if (isLargeFleet()) limitHeapGrowth();
     });
     onStop.push(() => sampler.stop());
     return sampler;

@@ -157,20 +157,25 @@ describe('a backup', () => {
       entry,
       other && typeof other === 'object' ? { ...entry, ...other } : other,
     ]);
+    const line = JSON.stringify(ordinary);
+    const withPath = (path: string) =>
+      read(['{"format":"zoodeck","version":2}', line, line, line.replace('/a', path)].join('\n'));
+    await expect(withPath('/a/../b')).rejects.toThrow('is not a valid path');
     for (const key of [...Object.keys(backupNode.shape), 'unknown'].filter((one) => one !== 'path'))
       for (const value of key === 'acl' ? [...odd, ...acls] : odd) {
         const lines = [
           { format: 'zoodeck', version: 2 },
           ordinary,
+          ordinary,
           { ...ordinary, [key]: value },
-          { end: true, nodes: 2 },
+          { end: true, nodes: 3 },
         ];
         const text = lines.map((line) => JSON.stringify(line));
         const found = await read(text.join('\n')).then(
-          ({ nodes }) => nodes[1],
+          ({ nodes }) => nodes[2],
           () => undefined,
         );
-        expect(found, text[2]).toEqual(backupNode.safeParse(JSON.parse(text[2]!)).data);
+        expect(found, text[3]).toEqual(backupNode.safeParse(JSON.parse(text[3]!)).data);
       }
   });
 
