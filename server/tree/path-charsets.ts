@@ -1,4 +1,3 @@
-import { TextDecoder } from 'node:util';
 import type { DataTree } from './data-tree';
 import { column } from './node-store';
 import { nodeCrc, type PathEncoder } from './tree-digest';
@@ -33,7 +32,7 @@ const windows1252 = '€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—
 /** Node has only decoders for legacy charsets, so this inverts one. */
 function tableOf(label: string): Table {
   const table = new Map<string, number[]>();
-  let decoder: TextDecoder;
+  let decoder: InstanceType<typeof TextDecoder>;
   try {
     decoder = new TextDecoder(label);
   } catch {

@@ -200,6 +200,14 @@ test('the key scheme accepts multiples of the number in /key, and anything witho
   expect(result).toMatchObject({ reads: [false, true, false], acl: [{ scheme: 'key', id: '' }] });
 });
 
+// Not sent to Apache's server, which it would stop.
+test('a key ACL without an id is invalid', async () => {
+  const acl = [{ perms: 31, scheme: 'key', id: null as unknown as string }];
+  await expect(open(ours.port).create('/null', null, acl, 'persistent')).rejects.toMatchObject({
+    code: 'INVALIDACL',
+  });
+});
+
 test('a keytab with the right key under another version accepts tickets', async () => {
   expect(await onBoth(({ port }) => outcome(open(port, { sasl: kerberos() }).exists('/')))).toBe('ok');
 });
