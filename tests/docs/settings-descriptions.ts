@@ -77,9 +77,8 @@ const cluster: Descriptions = {
     keyFile:
       'Private key; if omitted, `IdentityFile`, or else `id_ed25519`, `id_ecdsa` and `id_rsa` in `~/.ssh`.',
     ...secret("the key's passphrase"),
-    agent:
-      'Whether to use the SSH agent, or its socket; if omitted, it is used unless `keyFile` or `IdentitiesOnly` is set.',
-    config: 'Whether to read `~/.ssh/config`, or another file to read.',
+    agent: 'Whether to use the SSH agent, or its socket; if omitted, it is used unless `keyFile` is set.',
+    config: 'Whether to read `~/.ssh/config` and `/etc/ssh/ssh_config`, or another file to read instead.',
     knownHosts: 'File of host keys; `~/.ssh/known_hosts` and `/etc/ssh/ssh_known_hosts` if omitted.',
   }),
   socks5: 'Reaches the members through a SOCKS5 proxy; a string is short for `proxy`.',

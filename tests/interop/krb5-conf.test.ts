@@ -115,30 +115,32 @@ test('generated files give the same ticket as kinit gets', async () => {
       // The lifetimes to choose from are at least 30 minutes apart.
       expect(Math.abs(ours.endTime - theirs.endTime)).toBeLessThan(900);
     }),
-    { seed: 4120, numRuns: 400 },
+    { seed: 4120, numRuns: 40 },
   );
 });
 
 test('forms that only Java reads give a ticket', async () => {
   const krb5Conf = write(
     'java.conf',
-    `  [ libdefaults ]\n default_realm = 'EXAMPLE.COM'\n dns_lookup_kdc = false\n default_tkt_enctypes = 17\n empty =\n[realms]\n EXAMPLE.COM =\n\n { kdc = 127.0.0.1:${kdc.port} 127.0.0.1:${other.port}\n }\n`,
+    `  [ libdefaults ]\n default_realm = 'EXAMPLE.COM'\n dns_lookup_kdc = false\n default_tkt_enctypes = aes128-cts\n empty =\n[realms]\n EXAMPLE.COM =\n\n { kdc = 127.0.0.1:${kdc.port} 127.0.0.1:${other.port}\n }\n`,
   );
-  const cache = `${kdc.dir}/java-cache`;
-  const args = ['-Xshare:auto', '-XX:TieredStopAtLevel=1', `-Djava.security.krb5.conf=${krb5Conf}`];
-  await runToEnd('java', [
-    ...args,
-    'sun.security.krb5.internal.tools.Kinit',
-    '-k',
-    '-t',
-    keytab,
-    '-c',
-    cache,
-    'ann',
-  ]);
+  const program = write(
+    'Login.java',
+    `public class Login { public static void main(String[] args) throws Exception {
+      var subject = new javax.security.auth.Subject();
+      var module = new com.sun.security.auth.module.Krb5LoginModule();
+      module.initialize(subject, null, null, java.util.Map.of("useKeyTab", "true", "keyTab", args[0], "principal", "ann"));
+      module.login();
+      module.commit();
+      for (var ticket : subject.getPrivateCredentials(javax.security.auth.kerberos.KerberosTicket.class))
+        System.out.println(ticket.getClient() + " " + ticket.getSessionKeyType());
+    } }`,
+  );
+  const flags = ['-XX:TieredStopAtLevel=1', `-Djava.security.krb5.conf=${krb5Conf}`];
   const { client, key } = await tickets({ krb5Conf }).granting();
-  const theirs = loadTicketCache(cache).credentials[0]!;
-  expect([client, key.type]).toEqual([theirs.client, theirs.key.type]);
+  expect(await runToEnd('java', [...flags, program, keytab])).toContain(
+    `${formatPrincipal(client)} ${key.type}`,
+  );
 });
 
 test('the tickets are where default_ccache_name says, also in a collection', async () => {

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
-import { appendFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { userInfo } from 'node:os';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Secret } from '@/lib/config/secret';
@@ -10,6 +10,7 @@ import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { type Child, startChild } from '../support/child';
 import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
+import { until } from '../support/wait';
 
 /** Keys, certificates and `known_hosts` at Debian's sshd on loopback. The member is an alias of the same sshd. */
 
@@ -63,11 +64,11 @@ beforeAll(async () => {
     'PasswordAuthentication no\nKbdInteractiveAuthentication no\nMaxStartups 100',
   ];
   writeFileSync(file('sshd_config'), lines.join('\n'));
-  if (process.getuid?.() === 0) execFileSync('mkdir', ['-p', '/run/sshd']);
+  if (process.getuid?.() === 0) mkdirSync('/run/sshd', { recursive: true });
   sshd = startChild('/usr/sbin/sshd', ['-D', '-e', '-f', file('sshd_config')]);
   agent = startChild('ssh-agent', ['-D', '-a', file('agent')]);
-  await expect.poll(() => sshd.output(), { timeout: 60_000 }).toContain('listening');
-  await expect.poll(() => agent.output(), { timeout: 60_000 }).toContain('Agent pid');
+  const isReady = () => (/listening/.test(sshd.output()) && /Agent pid/.test(agent.output())) || undefined;
+  await until('sshd and the agent listen', isReady, 60_000);
   // More keys than the host allows attempts.
   addToAgent(...Array.from({ length: 7 }, (_, index) => key(`stranger-${index}`)));
 });

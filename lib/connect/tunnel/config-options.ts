@@ -27,9 +27,10 @@ export class SshOptions {
   constructor(readonly target: SshTarget) {}
 
   add(directive: Directive, undecided: Undecided | null = null): void {
-    // These two compete: the first one wins.
-    const key = directive.keyword === 'proxycommand' ? 'proxyjump' : directive.keyword;
-    this.entries.set(key, [...(this.entries.get(key) ?? []), { directive, undecided }]);
+    // These two compete, so `proxyjump` lists both.
+    const keys = directive.keyword === 'proxycommand' ? ['proxyjump', 'proxycommand'] : [directive.keyword];
+    for (const key of keys)
+      this.entries.set(key, [...(this.entries.get(key) ?? []), { directive, undecided }]);
   }
 
   /** An undecided section is an error only if one of its values is needed. */

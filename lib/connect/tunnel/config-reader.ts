@@ -100,10 +100,13 @@ class ConfigReader {
   }
 }
 
-/** Returns the `ProxyJump` or `ProxyCommand` that applies. */
+/** Returns the first `ProxyJump` or `ProxyCommand`. `ProxyJump none` does not turn off a later `ProxyCommand`. */
 export function proxyOf(options: SshOptions): Directive | null {
-  const proxy = options.first('proxyjump');
-  return proxy === undefined || proxy.args.join(' ').toLowerCase() === 'none' ? null : proxy;
+  for (const keyword of ['proxyjump', 'proxycommand']) {
+    const proxy = options.first(keyword);
+    if (proxy !== undefined && proxy.args.join(' ').toLowerCase() !== 'none') return proxy;
+  }
+  return null;
 }
 
 const resolves = (name: string): Promise<boolean> =>

@@ -69,9 +69,8 @@ const wordsOf = (values: readonly string[] = []): string[] =>
 
 const allTypes = encryptionTypes.map(({ id }) => id);
 
-/** Java also takes a type's number. */
 const typesByName = new Map<string, readonly number[]>([
-  ...encryptionTypes.flatMap(({ id, name }) => [[name, [id]] as const, [String(id), [id]] as const]),
+  ...encryptionTypes.map(({ id, name }) => [name, [id]] as const),
   ['default', allTypes],
   ['aes', allTypes],
   ['aes-sha1', [18, 17]],
