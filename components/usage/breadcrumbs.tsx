@@ -11,7 +11,7 @@ export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
   const t = useTranslations('node.path');
   const names = url.path.split('/').filter((name) => name !== '');
   return (
-    <nav aria-label={t('label')} className="min-w-0">
+    <nav aria-label={t('label')} className="min-w-0 max-sm:order-last max-sm:w-full sm:flex-1">
       <ol className="flex max-h-24 flex-wrap items-center overflow-y-auto p-0.5">
         {['/', ...names].map((name, index) => (
           <li key={index} className="flex max-w-full min-w-0 items-center">
@@ -23,7 +23,7 @@ export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
               aria-current={index === names.length ? 'page' : undefined}
               className={cx(
                 'min-w-6 truncate rounded-base px-1.5 py-0.5 text-center font-mono text-sm hover:bg-hover',
-                index === names.length ? 'font-semibold' : 'text-accent-text',
+                index === names.length ? 'bg-selected font-semibold' : 'text-accent-text',
               )}
             >
               <VisibleText text={name} />

@@ -5,6 +5,7 @@ import { useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
 import { NodeName } from '@/components/ui/node-name';
 import { Panel } from '@/components/ui/panel';
@@ -92,12 +93,26 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
   const growth = (['day', 'week'] as const).flatMap((key): Column<UsageSubtree>[] => {
     const since = result.growthSince[key];
     if (since === null) return [];
+    const length = span(result.at - since);
     const sortKey = (row: UsageSubtree) => row.growth[key]?.[by] ?? null;
     const cell = (row: UsageSubtree) => {
       const grown = sortKey(row);
-      return grown === null ? <Unknown /> : <span className={growthClass(grown)}>{change(by, grown)}</span>;
+      if (grown === null)
+        return (
+          <span className="max-sm:hidden">
+            <Unknown />
+          </span>
+        );
+      return (
+        <span className={cx(growthClass(grown), 'max-sm:text-xs', grown === 0 && 'max-sm:hidden')}>
+          <span className="max-sm:hidden">{change(by, grown)}</span>
+          <span className="sm:hidden">
+            {t.rich('growth.within', { span: length, change: () => change(by, grown) })}
+          </span>
+        </span>
+      );
     };
-    const head = t('table.growth', { span: span(result.at - since) });
+    const head = t('table.growth', { span: length });
     return [
       {
         key,
@@ -106,7 +121,7 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
         sortKey,
         cell,
         className: 'w-32',
-        phone: key === 'week' ? 'hidden' : undefined,
+        phone: key === 'week' && result.growthSince.day !== null ? 'hidden' : 'aside',
       },
     ];
   });

@@ -30,12 +30,16 @@ export interface RankingProps {
   /** Shown if there are no rows. */
   readonly empty: ReactNode;
   readonly footnote?: ReactNode;
+  /** Describes what the rows omit. It is shown only below all of them. */
+  readonly omitted?: ReactNode;
 }
 
 /** A short list of paths, the largest first. */
-export function Ranking({ cluster, url, title, color, rows, actions, empty, footnote }: RankingProps) {
+export function Ranking({ cluster, url, title, color, rows, actions, empty, ...notes }: RankingProps) {
   const t = useTranslations('usage.lists');
   const [isOpen, setIsOpen] = useState(false);
+  const footnote =
+    notes.footnote ?? (rows.length > 0 && (isOpen || rows.length <= firstRows) && notes.omitted);
   const most = Math.max(1, ...rows.map(({ weight }) => weight));
   return (
     <Panel flush title={title} actions={actions}>
@@ -44,24 +48,27 @@ export function Ranking({ cluster, url, title, color, rows, actions, empty, foot
       ) : (
         <ol aria-label={title} className="divide-y divide-line">
           {(isOpen ? rows : rows.slice(0, firstRows)).map(({ path, hasChildren, weight, figure, detail }) => (
-            <li key={path} className="flex items-center gap-x-2 px-3 py-1 hover:bg-hover sm:gap-x-3">
-              <div className="min-w-0 grow">
-                <DrillLink
-                  url={url}
-                  path={path}
-                  className="block max-w-fit py-1 hover:text-accent-text hover:underline"
-                >
-                  <NodeName name={path} />
-                </DrillLink>
-                <div className="tnum flex flex-wrap items-center gap-x-2 pb-0.5 text-xs text-ink-3">
-                  {detail}
-                </div>
+            <li
+              key={path}
+              className="grid grid-cols-[minmax(0,1fr)_auto_auto] items-center gap-x-2 px-3 py-1 hover:bg-hover sm:gap-x-3"
+            >
+              <DrillLink
+                url={url}
+                path={path}
+                className="col-span-full max-w-fit min-w-0 py-1 hover:text-accent-text hover:underline sm:col-span-1"
+              >
+                <NodeName name={path} />
+              </DrillLink>
+              <div className="tnum row-start-2 flex min-h-5 flex-wrap items-center gap-x-2 text-xs text-ink-3">
+                {detail}
               </div>
-              <div className="flex w-18 shrink-0 flex-col gap-0.5 sm:w-28">
+              <div className="flex w-18 flex-col gap-0.5 max-sm:pb-1 sm:col-start-2 sm:row-span-2 sm:row-start-1 sm:w-28">
                 <span className="tnum text-right font-medium">{figure}</span>
                 <ShareBar share={weight / most} color={color} />
               </div>
-              <PathLinks {...{ cluster, path, hasChildren }} />
+              <div className="sm:col-start-3 sm:row-span-2 sm:row-start-1">
+                <PathLinks {...{ cluster, path, hasChildren }} />
+              </div>
             </li>
           ))}
         </ol>

@@ -9,6 +9,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import { Bytes, Num } from '@/components/ui/values';
 import type { UsageResult, UsageView } from '@/lib/api/usage';
+import { dayMs } from '@/lib/base/duration';
 import { useMostWritten } from '@/lib/queries/usage';
 import { Age } from './cells';
 import { Ranking } from './ranking';
@@ -32,7 +33,7 @@ export function Rankings(props: RankingsProps) {
       {(values.items.length > 0 || values.floor > 0) && <LargestValues {...props} />}
       {(parents.items.length > 0 || parents.floor > 0) && <WidestParents {...props} />}
       {isComplete && <IdleSubtrees {...props} />}
-      {props.view.snapshotAt === null && <MostWritten {...props} />}
+      <MostWritten {...props} />
     </div>
   );
 }
@@ -75,7 +76,7 @@ function LargestValues({ cluster, url, view, result: { values } }: RankingsProps
       title={t('title')}
       color={seriesColor(0)}
       empty={floor}
-      footnote={rows.length > 0 && floor}
+      omitted={floor}
     />
   );
 }
@@ -102,7 +103,7 @@ function WidestParents({ cluster, url, view, result: { parents } }: RankingsProp
       title={t('title')}
       color={seriesColor(3)}
       empty={floor}
-      footnote={rows.length > 0 && floor}
+      omitted={floor}
     />
   );
 }
@@ -110,19 +111,13 @@ function WidestParents({ cluster, url, view, result: { parents } }: RankingsProp
 function IdleSubtrees({ cluster, url, view, result }: RankingsProps) {
   const t = useTranslations('usage.lists.idle');
   const { size } = useFigures();
+  const end = view.snapshotAt ?? result.at;
   const rows = result.idle.map((one) => ({
     path: one.path,
     hasChildren: one.znodes > 1,
     weight: one.znodes,
     figure: <Num value={one.znodes} />,
-    detail: (
-      <span>
-        {t.rich('detail', {
-          size: size(one),
-          age: () => <Age at={one.since} snapshotAt={view.snapshotAt} />,
-        })}
-      </span>
-    ),
+    detail: t('detail', { size: size(one), days: Math.floor((end - one.since) / dayMs) }),
   }));
   const choice = (
     <Segmented

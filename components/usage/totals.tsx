@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { UsageMeasure, UsageResult } from '@/lib/api/usage';
 import { DrillLink } from './path-links';
@@ -13,11 +14,11 @@ export interface TotalsProps {
   readonly url: UsageUrlState;
   readonly root: UsageNode;
   readonly result: UsageResult;
-  readonly hasGrowth: boolean;
+  readonly isSnapshot: boolean;
 }
 
 /** The answer in one or two sentences, and the totals with their growth. */
-export function Totals({ url, root, result, hasGrowth }: TotalsProps) {
+export function Totals({ url, root, result, isSnapshot }: TotalsProps) {
   const t = useTranslations('usage');
   return (
     <section className="grid rounded-base border border-line bg-surface lg:grid-cols-2">
@@ -29,7 +30,8 @@ export function Totals({ url, root, result, hasGrowth }: TotalsProps) {
         {result.total.unreadable > 0 && (
           <p className="text-xs text-warn-text">{t('unreadable', { count: result.total.unreadable })}</p>
         )}
-        {hasGrowth && result.isComplete && <GrowthNote since={result.growthSince} />}
+        {!isSnapshot && result.isComplete && <GrowthNote since={result.growthSince} />}
+        {!isSnapshot && <TreeOriginNote origin={result} />}
       </div>
       <dl className="grid grid-cols-3">
         {measures.map((by) => (

@@ -62,6 +62,16 @@ export function squarify(values: readonly number[], box: Box): Box[] {
   return boxes;
 }
 
+/** Follows only children, which would otherwise be drawn as frames around one tile. */
+function endOfChain(top: UsageNode, by: UsageMeasure): UsageNode {
+  let node = top;
+  for (;;) {
+    const [only] = node.known;
+    if (node.children !== 1 || only === undefined || only[by] < 0.99 * top[by]) return node;
+    node = only;
+  }
+}
+
 /** `color` is null if each child gets a colour of its own. */
 export function tilesOf(
   parent: UsageNode,
@@ -79,9 +89,9 @@ export function tilesOf(
   const rest = nodes.reduce((left, node) => left - node[by], total - (by === 'znodes' ? 1 : 0));
   const values = [...nodes.map((node) => node[by]), ...(rest > 0 ? [rest] : [])];
   return squarify(values, box).map((place, rank): Tile => {
-    const node = nodes[rank] ?? null;
+    const node = rank === nodes.length ? null : depth === 1 ? nodes[rank]! : endOfChain(nodes[rank]!, by);
     const own = color ?? (node === null ? 'var(--control)' : seriesColor(rank));
-    const tile = { ...place, node, parent, value: values[rank]!, color: own, tiles: [] };
+    const tile = { ...place, node, parent, value: node?.[by] ?? rest, color: own, tiles: [] };
     if (
       node === null ||
       depth === depthMax ||

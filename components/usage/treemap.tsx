@@ -155,8 +155,9 @@ const TileView = memo(function TileView({ tile, id, isActive = false, depth, ...
   const { by, onOpen, onPoint } = shared;
   const tint = (percent: number): string => `color-mix(in oklab, ${color} ${percent}%, var(--surface))`;
   const percent = tints[tiles.length === 0 ? Math.max(1, depth) : depth]!;
-  const name = node === null ? t(restKey(by)) : visibleName(node.name);
-  const isStacked = tiles.length === 0 && height >= 44;
+  const name =
+    node === null ? t(restKey(by)) : visibleName(node.path.slice(parent.path.length).replace(/^\//, ''));
+
   const label = `${name}: ${node === null ? amount(by, value) : size(node)}`;
   return (
     // The map handles the keyboard. This click is the pointer's equivalent of Enter.
@@ -192,22 +193,53 @@ const TileView = memo(function TileView({ tile, id, isActive = false, depth, ...
         isActive && '!outline-2 !outline-ink',
       )}
     >
-      {width >= 44 && height >= tileHeadPx && (
-        <span
-          className={cx(
-            'pointer-events-none flex px-1.5 pt-[3px] text-xs text-ink',
-            isStacked ? 'flex-col' : 'gap-2',
-          )}
-        >
-          <span className={cx('truncate', node !== null && 'font-mono', depth === 0 && 'font-semibold')}>
-            {name}
-          </span>
-          {(isStacked || width >= 130) && <span className="tnum shrink-0 truncate">{amount(by, value)}</span>}
-        </span>
-      )}
+      <TileLabel {...{ tile, name }} figure={amount(by, value)} isTop={depth === 0} />
       {tiles.map((inner) => (
-        <TileView key={inner.node?.name ?? '/'} tile={inner} depth={depth + 1} {...shared} />
+        <TileView key={inner.node?.path ?? ''} tile={inner} depth={depth + 1} {...shared} />
       ))}
     </div>
   );
 });
+
+const characterPx = 7.3;
+
+interface LabelProps {
+  readonly tile: Tile;
+  readonly name: string;
+  readonly figure: string;
+  readonly isTop: boolean;
+}
+
+/** Shows as much as fits. A name keeps its end, where siblings usually differ, and a figure is never cut. */
+function TileLabel({ tile: { node, tiles, width, height }, name, figure, isTop }: LabelProps) {
+  const t = useTranslations('usage.map');
+  const room = Math.floor((width - 12) / characterPx);
+  if (room < 4 || height < tileHeadPx) return null;
+  const isStacked = tiles.length === 0 && height >= 44;
+  const hasFigure = figure.length + (isStacked ? 0 : name.length + 1) <= room;
+  const tail = Math.ceil(room / 2);
+  const isCut = node !== null && name.length > room;
+  return (
+    <span
+      className={cx(
+        'pointer-events-none flex px-[5px] pt-[3px] text-xs whitespace-nowrap text-ink',
+        isStacked ? 'flex-col' : 'gap-2',
+      )}
+    >
+      <span className={cx('truncate', node !== null && 'font-mono', isTop && 'font-semibold')}>
+        {isCut ? `${name.slice(0, room - tail - 1)}…${name.slice(-tail)}` : name}
+      </span>
+      {hasFigure && (
+        <span className={cx('tnum', isStacked && room >= 20 && height >= 96 && 'text-xl font-semibold')}>
+          {figure}
+        </span>
+      )}
+      {isStacked &&
+        room >= 20 &&
+        height >= 96 &&
+        node !== null &&
+        node.children > 0 &&
+        t('children', { count: node.children })}
+    </span>
+  );
+}

@@ -2,7 +2,7 @@
 
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
-import { Page, PageHeader, Skeleton } from '@/components/ui/panel';
+import { Page, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { useUsage } from '@/lib/queries/usage';
@@ -29,26 +29,32 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
   const view = usage.data;
   const { result = null, run = null } = view ?? {};
   const isRunning = run?.state === 'running';
-  const error = (start.variables?.path === path ? start.error : null) ?? usage.error;
+  const started = start.variables?.path === path ? start : null;
+  const error = started?.error ?? usage.error;
   const measure = () => start.mutate({ path });
   const isLarge = view?.cost.limit === null;
-  const isOffered = isLarge && !isRunning && result?.isDetailed !== true;
+  const reachedLimit = started?.isSuccess === true && run === null;
+  const isOffered =
+    view !== undefined && (isLarge || reachedLimit) && !isRunning && result?.isDetailed !== true;
   return (
     <Page>
-      <PageHeader title={t('title')}>
-        {isRunning ? (
-          <Progress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />
-        ) : (
-          <RefreshControl
-            at={result?.at}
-            busy={start.isPending}
-            cost={isLarge ? t('offer.cost') : undefined}
-            onRefresh={measure}
-          />
-        )}
-      </PageHeader>
-      <div className="-mt-1 flex flex-col gap-3">
+      <header className="mb-3 flex flex-wrap items-center gap-x-3 gap-y-1">
+        <h1 className="text-xl">{t('title')}</h1>
         <Breadcrumbs url={url} />
+        <div className="ml-auto flex items-center gap-2">
+          {isRunning ? (
+            <Progress run={run} isStopping={stop.isPending} onStop={() => stop.mutate(run.id)} />
+          ) : (
+            <RefreshControl
+              at={result?.at}
+              busy={start.isPending}
+              cost={isLarge ? t('offer.cost') : undefined}
+              onRefresh={measure}
+            />
+          )}
+        </div>
+      </header>
+      <div className="flex flex-col gap-3">
         {run !== null && !isRunning && (
           <p role="status" className="rounded-base bg-warn-soft px-4 py-2 wrap-anywhere">
             {t(`run.${run.state === 'failed' ? 'failed' : 'stopped'}`, { read: run.read })}{' '}

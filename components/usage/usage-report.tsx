@@ -4,7 +4,7 @@ import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
-import { TreeOriginNote } from '@/components/ui/tree-origin';
+
 import { ChildrenTable } from './children-table';
 import { PathLinks } from './path-links';
 import { Rankings, type RankingsProps } from './rankings';
@@ -23,7 +23,7 @@ export function UsageReport(props: RankingsProps) {
   const emptyKey = isClosed ? 'map.unreadable' : (`map.empty.${hasChildren ? url.by : 'znodes'}` as const);
   return (
     <>
-      <Totals {...{ url, root, result }} hasGrowth={snapshotAt === null} />
+      <Totals {...{ url, root, result }} isSnapshot={snapshotAt !== null} />
       <section className="flex h-96 flex-col rounded-base border border-line bg-surface p-2 sm:h-120">
         <header className="flex items-center gap-2 px-px pb-2">
           <h2 className="sr-only">{t('map.label')}</h2>
@@ -46,7 +46,6 @@ export function UsageReport(props: RankingsProps) {
       </section>
       {hasChildren && <ChildrenTable key={path} {...{ cluster, url, root, result, snapshotAt }} />}
       <Rankings {...props} />
-      {snapshotAt === null && <TreeOriginNote origin={result} />}
     </>
   );
 }

@@ -26,7 +26,8 @@ export function useFigures() {
       },
       size: ({ znodes, bytes }: UsageSize): string => t('size', { znodes, bytes: amount('bytes', bytes) }),
       /** In whole hours. */
-      span: (ms: number): string => formatDuration(Math.round(ms / 3_600_000) * 3_600_000, locale),
+      span: (ms: number): string =>
+        formatDuration(Math.round(ms / 3_600_000) * 3_600_000, locale).replaceAll(' ', '\u00a0'),
     };
   }, [locale, t]);
 }

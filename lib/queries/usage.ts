@@ -30,14 +30,14 @@ export function useUsage(cluster: string, query: UsageQuery) {
   });
 
   const view = usage.isPlaceholderData || usage.isFetching ? undefined : usage.data;
-  const visited = useRef(new Set<string>());
+  const lastPath = useRef<string | null>(null);
   const { mutate } = start;
   useEffect(() => {
-    if (view === undefined || visited.current.has(view.path)) return;
+    if (view === undefined || lastPath.current === view.path) return;
     const { path, result, run, cost } = view;
     // Only the first path of a visit is measured for its age, so that drilling down shows one state of the tree.
-    const isOld = visited.current.size === 0 && result?.isStale === true;
-    visited.current.add(path);
+    const isOld = lastPath.current === null && result?.isStale === true;
+    lastPath.current = path;
     if (cost.limit !== null && run?.state !== 'running' && (isOld || result?.isDetailed !== true))
       mutate({ path, limit: cost.limit });
   }, [view, mutate]);

@@ -3,6 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { SizesRequest } from '@/lib/api/sizes';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { UsageFold } from '@/lib/data/subtree/usage/fold';
@@ -33,7 +34,7 @@ export function reportedZnodes(cluster: ClusterSettings): number | null {
 
 export class Measurement extends Run {
   protected readonly failed = { event: 'measureFailed', message: 'sizes failed' };
-  readonly fold = new UsageFold(this.path, this.startedAt);
+  readonly fold = new UsageFold(this.path, this.cluster.snapshot?.at ?? this.startedAt);
   private result: TreeUsage | null = null;
   expected: number | null = null;
   /** Whether it stopped itself at its limit. */
@@ -146,7 +147,7 @@ export async function startMeasurement(
     path,
     seen,
     origin,
-    origin.source === 'members' ? limit : Infinity,
+    origin.source === 'members' && !isFrozen(cluster) ? limit : Infinity,
   );
   started = measurement;
   return measurements.start(measurement, () => measurement.measure(tree));

@@ -19,7 +19,7 @@ const summaryEveryMs = 4 * hourMs;
 const lastScan = perCluster('usageScans', (_: ClusterSettings) => ({ at: -Infinity }), 'forget');
 
 function isDue(cluster: ClusterSettings): boolean {
-  if (!hasTreeCopy(cluster)) return false;
+  if (cluster.snapshot !== undefined || !hasTreeCopy(cluster)) return false;
   const stored = listSummaries(cluster).find(({ path }) => path === '/')?.at ?? -Infinity;
   return clock.now() - Math.max(stored, lastScan(cluster).at) >= summaryEveryMs;
 }

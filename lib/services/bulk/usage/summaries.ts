@@ -21,7 +21,8 @@ export interface SummaryHead extends TreeOrigin {
 }
 
 /** Newest first. */
-export function listSummaries({ id }: ClusterSettings): SummaryHead[] {
+export function listSummaries({ id, snapshot }: ClusterSettings): SummaryHead[] {
+  if (snapshot !== undefined) return [];
   return metricsDatabase()
     .prepare('SELECT path, at, source, zxid FROM usageSummaries WHERE cluster = ? ORDER BY at DESC')
     .all(id) as SummaryHead[];
@@ -42,7 +43,8 @@ export function storeSummary(
   usage: TreeUsage,
 ): void {
   const { path } = usage;
-  if (hasEnded(cluster) || path.length > pathLengthMax) return;
+  // Different snapshots can have the same id and address.
+  if (cluster.snapshot !== undefined || hasEnded(cluster) || path.length > pathLengthMax) return;
   const db = metricsDatabase();
   try {
     db.transaction(() => {

@@ -3,6 +3,7 @@ import type { UsageQuery, UsageView } from '@/lib/api/usage';
 import { clock } from '@/lib/config/clock';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { isWithin, subtreeAt } from '@/lib/data/subtree/usage/subtree';
 import { requireVisible } from '@/lib/services/core/access/visibility';
 import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
@@ -21,13 +22,12 @@ import { listSummaries, readSummary } from './summaries';
 const automaticZnodesMax = 20_000;
 /** A result is stale once it is this many times as old as its measurement took. This limits the load of page visits. */
 const staleFactor = 10;
-/** After a measurement has reached that limit, the next automatic one waits this long. */
-const retryMs = 60_000;
+
 const triedSummaries = 4;
 
 function measuredBy(one: Measurement): Omit<Measured, 'subtree'> {
   const { usage, startedAt: at, origin, tookMs } = one;
-  const isStale = clock.now() - at > staleFactor * tookMs;
+  const isStale = !isFrozen(one.cluster) && clock.now() - at > staleFactor * tookMs;
   return { usage, at, origin, isComplete: one.state === 'done', isStored: false, isStale };
 }
 
@@ -83,8 +83,7 @@ function costOf(
   const znodes =
     reported ?? own?.expected ?? (measured?.isComplete === true ? measured.subtree.znodes : null);
   const isLarge = (znodes ?? measured?.subtree.znodes ?? 0) > automaticZnodesMax;
-  const isCostly =
-    (source === 'members' && isLarge) || (own?.isOverLimit === true && clock.now() - own.startedAt < retryMs);
+  const isCostly = source === 'members' && !isFrozen(cluster) && (isLarge || own?.isOverLimit === true);
   return { source, znodes, limit: isCostly ? null : automaticZnodesMax };
 }
 
@@ -102,8 +101,8 @@ export function readUsage(cluster: ClusterSettings, query: UsageQuery): UsageVie
   requirePath(path);
   const sight = requireVisible(cluster, path);
   const summaries = listSummaries(cluster).filter((head) => isWithin(path, head.path));
-  const snapshotAt = null;
-  const context: ResultContext = { ...query, cluster, sight, summaries, snapshotAt };
+  const snapshotAt = isFrozen(cluster) ? (cluster.snapshot?.at ?? 0) : null;
+  const context = { ...query, cluster, sight, summaries, snapshotAt };
   const runs = measurements
     .retained()
     .filter((one) => one.cluster.id === cluster.id && !hasEnded(one.cluster) && isWithin(path, one.path))
@@ -113,12 +112,14 @@ export function readUsage(cluster: ClusterSettings, query: UsageQuery): UsageVie
   const isNewer = (one: Measurement): boolean => one.state !== 'done' && one.startedAt >= (complete?.at ?? 0);
   const run = runs.find(({ isRunning }) => isRunning) ?? runs.slice(0, 1).find(isNewer);
   const measured = complete ?? partial(run, path);
+  // A snapshot without a time is at least as new as its last write.
+  if (snapshotAt === 0) context.snapshotAt = measured?.usage.root.modifiedAt ?? 0;
   return {
     path,
     result: measured && usageResult(context, measured),
     run: runView(run),
     cost: costOf(context, measured, run),
     listBytesMax: cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id),
-    snapshotAt,
+    snapshotAt: context.snapshotAt,
   };
 }

@@ -18,6 +18,7 @@ import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/searches';
 import { textLengthMax, valueLengthMax } from './answer';
 import { clusterTool, awaitToolWork, limitInput, pathInput, waitSecondsMax, type Tool } from './tool';
+import { usageAnswer } from './usage-answer';
 
 const offsetInput = z.int().min(0).default(0);
 
@@ -29,11 +30,13 @@ const tree = clusterTool(
       filter: z.string().max(1_000).default('').describe('Only names that contain this'),
       offset: offsetInput,
       limit: limitInput,
+      usage: z.boolean().default(false).describe('Instead, measure the whole subtree to find what fills it'),
     },
     right: 'read',
     purpose: 'browse',
   },
-  async (cluster, page) => {
+  async (cluster, { usage, ...page }, call) => {
+    if (usage) return usageAnswer(cluster, page.path, page.limit, call);
     const { path, names, total, matching, offset } = await readChildren(cluster, page);
     const children = (await readStats(cluster, path, names)).children.map(({ name, stat, fault }) => ({
       name,

@@ -2,12 +2,16 @@ import { beforeAll, expect, test } from 'vitest';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as one from '@/app/api/clusters/[cluster]/sizes/[id]/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
+import { fullVisibility } from '@/lib/access/visibility';
 import type { SizesView } from '@/lib/api/sizes';
+import { Measurement } from '@/lib/services/bulk/usage/measurements';
+import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
+import { findCluster } from '@/lib/services/core/clusters/find';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-serviceScene('sizes', (port) => [cluster('c', [port], { readOnly: false })]);
+const scene = serviceScene('sizes', (port) => [cluster('c', [port], { readOnly: false })]);
 beforeAll(async () => {
   for (const [path, data] of [
     ['/app', 'four'],
@@ -42,4 +46,31 @@ test('znodes and bytes are added up below a path and below each child, new ones 
   const root = await measure('/');
   expect(root.children.app).toEqual(app.total);
   expect(root.children.application).toMatchObject({ znodes: 1, bytes: 9 });
+});
+
+test('beyond 200,000 children, the largest are listed and the rest is summed up', async () => {
+  const seen = { paths: ['/wide'], roots: ['/wide'], sight: fullVisibility };
+  const measurement = new Measurement(
+    findCluster('c'),
+    '/wide',
+    seen,
+    { source: 'members', zxid: null },
+    Infinity,
+  );
+  const stat = (await scene.client.exists('/app/c')).value!;
+  const znode = (path: string, more: object) => ({ path, readable: true, stat: { ...stat, ...more } });
+  const { fold } = measurement;
+  fold.add([
+    znode('/wide', { numChildren: 200_001, dataLength: 5 }),
+    znode('/wide/__proto__', { dataLength: 9 }),
+  ]);
+  for (let index = 1; index < 200_000; index += 1) fold.add([znode(`/wide/${index}`, { dataLength: 1 })]);
+  expect(fold.snapshot().root.children).toHaveLength(200_000);
+  fold.add([znode('/wide/last', { dataLength: 3 })]);
+  measurement.state = 'done';
+  const { total, children, rest }: SizesView = await (await sizesResponse(measurement)).json();
+  expect(total).toMatchObject({ znodes: 200_002, bytes: 200_016 });
+  expect(Object.keys(children)).toEqual(expect.arrayContaining(['__proto__', 'last']));
+  expect(rest).toMatchObject({ children: 199_501, znodes: 199_501, bytes: 199_501 });
+  expect(Object.keys(children)).toHaveLength(500);
 });

@@ -1,0 +1,105 @@
+import { beforeAll, expect, test } from 'vitest';
+import * as one from '@/app/api/clusters/[cluster]/sizes/[id]/route';
+import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
+import * as usage from '@/app/api/clusters/[cluster]/usage/route';
+import type { SizesView } from '@/lib/api/sizes';
+import type { UsageView } from '@/lib/api/usage';
+import { dayMs } from '@/lib/base/duration';
+import { openAcl } from '@/lib/protocol/data';
+import { measurements } from '@/lib/services/bulk/usage/measurements';
+import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
+import { treeTools } from '@/lib/services/entry/assistants/tree-tools';
+import { callRoute, cluster } from '../../../../support/console-host';
+import { asUser, loginWith } from '../../../../support/people';
+import { serviceScene } from '../../../../support/service-scene';
+import { installTestClock } from '../../../../support/test-clock.mjs';
+import { until } from '../../../../support/wait';
+
+const clock = installTestClock();
+const scene = serviceScene(
+  'usage',
+  (port) => [cluster('c', [port]), cluster('inner', [port], { chroot: '/app' })],
+  loginWith([
+    { name: 'all', who: ['user:boss'], can: ['read'] },
+    { name: 'part', who: ['user:ann'], on: { paths: ['/app/queue/**'] }, can: ['read'] },
+  ]),
+);
+const create = (path: string, bytes = 0) =>
+  scene.client.create(path, Buffer.alloc(bytes), openAcl, 'persistent');
+
+beforeAll(async () => {
+  for (const path of ['/app', '/app/queue', '/app/queue/a', '/hidden']) await create(path, 10);
+  await create('/hidden/large', 5_000);
+});
+
+async function measure(user: string, body: object, id = 'c'): Promise<SizesView> {
+  const headers = asUser(user);
+  const params = { id: (await callRoute(sizes.POST, 'POST', id, { body, headers })).body.id };
+  return until('the measurement ends', async () => {
+    const view: SizesView = (await callRoute(one.GET, 'GET', id, { params, headers })).body;
+    return view.state === 'running' ? undefined : view;
+  });
+}
+
+async function read(user: string, path: string, id = 'c'): Promise<UsageView> {
+  return (await callRoute(usage.GET, 'GET', id, { query: { path, idleDays: 1 }, headers: asUser(user) }))
+    .body;
+}
+
+test('a measurement that exceeds its limit stops, and is offered instead', async () => {
+  expect(await read('boss', '/')).toMatchObject({ result: null, run: null, cost: { limit: 20_000 } });
+  expect(await measure('boss', { path: '/', limit: 2 })).toMatchObject({ state: 'stopped' });
+  expect(await read('boss', '/')).toMatchObject({ result: null, cost: { source: 'members', limit: null } });
+});
+
+test('one measurement answers for every subtree, and its summary outlives it', async () => {
+  await measure('boss', { path: '/' });
+  const app = { total: { znodes: 3, bytes: 30 }, children: [{ name: 'queue', znodes: 2 }], rest: null };
+  const lists = { values: { items: [{ bytes: 10 }, { bytes: 10 }, { bytes: 10 }] }, idle: [] };
+  const growthSince = { day: null, week: null };
+  expect((await read('boss', '/app')).result).toMatchObject({
+    ...app,
+    ...lists,
+    growthSince,
+    isDetailed: true,
+  });
+  for (const { id } of measurements.retained()) measurements.drop(id);
+  expect((await read('boss', '/app')).result).toMatchObject({ ...app, isStored: true, isDetailed: false });
+  expect((await read('boss', '/', 'inner')).result).toBeNull();
+});
+
+test('growth is measured against the earlier summary, and old subtrees are listed', async () => {
+  const first = (await read('boss', '/')).result!.at;
+  await clock.advance(1.5 * dayMs);
+  await create('/app/queue/b', 7);
+  await create('/hidden/more', 100);
+  await measure('boss', { path: '/' });
+  const { total, children, growthSince, idle } = (await read('boss', '/')).result!;
+  expect(growthSince).toEqual({ day: first, week: null });
+  expect(total.growth).toEqual({ day: { znodes: 2, bytes: 107, ephemerals: 0 }, week: null });
+  expect(children.find(({ name }) => name === 'app')?.growth.day).toMatchObject({ znodes: 1, bytes: 7 });
+  // Only the console's clock has advanced, so every znode looks old.
+  expect(idle).toMatchObject([{ path: '/' }]);
+});
+
+test('a user with partial access gets only the figures and the growth of that part', async () => {
+  expect(await read('ann', '/')).toMatchObject({ result: null, cost: { znodes: null } });
+  expect(await read('ann', '/hidden')).toMatchObject({ error: { code: 'FORBIDDEN' } });
+  await measure('ann', { path: '/' });
+  const view = await read('ann', '/');
+  expect(view.result).toMatchObject({
+    total: { znodes: 3, bytes: 27, growth: { day: null } },
+    children: [{ name: 'app', znodes: 3, growth: { day: null } }],
+    idle: [{ path: '/app/queue' }],
+  });
+  expect(JSON.stringify(view)).not.toContain('hidden');
+  expect((await read('ann', '/app')).result?.children).toMatchObject([{ growth: { day: { bytes: 7 } } }]);
+  expect((await read('boss', '/')).result?.total.bytes).toBeGreaterThan(5_000);
+});
+
+test('an assistant gets the same answer', async () => {
+  const input = treeTools['tree']!.input.parse({ cluster: 'inner', usage: true });
+  const call = { url: '', signal: new AbortController().signal };
+  const { data } = await asActor(backgroundActor, () => treeTools['tree']!.run(input, call));
+  expect(data).toMatchObject({ isComplete: true, childrenWithMostZnodes: [{ name: 'queue', znodes: 3 }] });
+});
