@@ -25,6 +25,12 @@ const kindsThatNameMembers: ReadonlySet<ProblemKind> = new Set([
 export function FleetStatus({ row }: { readonly row: FleetRow }) {
   const t = useTranslations('fleet');
   const { health, state } = row;
+  if (row.snapshot?.mode === 'readOnly' && row.snapshot.failure === null)
+    return (
+      <span className={row.snapshot.isDamaged ? stateTextClass.warn : 'text-ink-3'}>
+        {t(row.snapshot.isDamaged ? 'damagedSnapshot' : 'snapshot')}
+      </span>
+    );
   if (health === null) return <span className="text-ink-2">{t('unread')}</span>;
   if (state === 'healthy')
     return <span className="sr-only text-ink-3 sm:not-sr-only">{t('states.healthy')}</span>;

@@ -10,7 +10,7 @@ import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import type { JobRequest } from '@/lib/api/jobs';
 import { parentPath, pathError } from '@/lib/protocol/path';
-import { useClusters } from '@/lib/queries/clusters';
+import { useCluster, useClusters } from '@/lib/queries/clusters';
 
 export interface CopyDialogProps {
   readonly cluster: string;
@@ -26,21 +26,24 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
   const jobs = useTranslations('jobs');
   const common = useTranslations('common');
   const [kind, setKind] = useState<'copyTree' | 'moveTree'>('copyTree');
-  const [target, setTarget] = useState(cluster);
+  const all = useClusters().data?.clusters;
+  const clusters = (all ?? []).filter(({ refusesChanges }) => refusesChanges === null);
+  // A read-only cluster, such as a snapshot, can only be the source of a copy.
+  const isReadOnly = useCluster(cluster)?.readOnly === true;
+  const [chosen, setTarget] = useState<string | null>(null);
+  const target = chosen ?? (isReadOnly ? (clusters[0]?.id ?? cluster) : cluster);
   const into = paths.length > 1;
   const [first = '/'] = paths;
-  const [to, setTo] = useState(into ? parentPath(first) : `${first}-copy`);
+  const [to, setTo] = useState(into ? parentPath(first) : isReadOnly ? first : `${first}-copy`);
   const input = useRef<HTMLInputElement>(null);
-  const clusters = (useClusters().data?.clusters ?? []).filter(
-    ({ refusesChanges }) => refusesChanges === null,
-  );
+  const lacksTarget = isReadOnly && target === cluster;
   const within = (path: string): boolean => `${to}/`.startsWith(`${path}/`);
   const clash = into && paths.some((path) => parentPath(path) === to);
   const invalid =
     pathError(to) !== null || (to === '/' && !into) || (target === cluster && (clash || paths.some(within)));
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (!invalid) onPlan(target, { kind, from: { cluster, paths: [...paths] }, to, into });
+    if (!invalid && !lacksTarget) onPlan(target, { kind, from: { cluster, paths: [...paths] }, to, into });
   };
   return (
     <Dialog
@@ -55,24 +58,27 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
       footer={
         <>
           <Button onClick={onClose}>{common('cancel')}</Button>
-          <Button type="submit" form="copy-tree" tone="primary" disabled={invalid}>
+          <Button type="submit" form="copy-tree" tone="primary" disabled={invalid || lacksTarget}>
             {jobs('review')}
           </Button>
         </>
       }
     >
       <form id="copy-tree" onSubmit={submit} className="flex flex-col gap-4">
-        <Segmented
-          label={t('kind')}
-          value={kind}
-          onChange={setKind}
-          options={[
-            { value: 'copyTree', label: t('copy') },
-            { value: 'moveTree', label: t('move') },
-          ]}
-          className="self-start"
-        />
-        {clusters.length > 1 && (
+        {!isReadOnly && (
+          <Segmented
+            label={t('kind')}
+            value={kind}
+            onChange={setKind}
+            options={[
+              { value: 'copyTree', label: t('copy') },
+              { value: 'moveTree', label: t('move') },
+            ]}
+            className="self-start"
+          />
+        )}
+        {lacksTarget && all !== undefined && <p className="text-warn-text">{t('noTarget')}</p>}
+        {clusters.length > (isReadOnly ? 0 : 1) && (
           <Field label={t('cluster')}>
             <Select value={target} onChange={setTarget} options={clusterOptions(clusters)} />
           </Field>
@@ -80,7 +86,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
         <Field
           label={t(into ? 'into' : 'to')}
           help={t(into ? 'intoHelp' : 'toHelp')}
-          error={invalid ? t('toWrong') : undefined}
+          error={invalid && !lacksTarget ? t('toWrong') : undefined}
         >
           <Input ref={input} mono value={to} onChange={(event) => setTo(event.target.value)} />
         </Field>

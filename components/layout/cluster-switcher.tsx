@@ -34,7 +34,7 @@ export function ClusterSwitcher({ id, cluster }: ClusterSwitcherProps) {
         <Tooltip content={t(`${cluster.refusesChanges}Hint`)} side="bottom">
           <span tabIndex={0} className="hidden rounded-base md:inline">
             <Badge icon={Lock} tone="warn">
-              {t(cluster.refusesChanges)}
+              {t(cluster.snapshot?.mode === 'readOnly' ? 'snapshot' : cluster.refusesChanges)}
             </Badge>
           </span>
         </Tooltip>
@@ -49,7 +49,7 @@ export function BadgeStrip({ cluster }: { readonly cluster: ClusterView }) {
   if (!cluster.production && cluster.refusesChanges === null) return null;
   const badges = [
     cluster.production && t('production'),
-    cluster.refusesChanges && t(cluster.refusesChanges),
+    cluster.refusesChanges && t(cluster.snapshot?.mode === 'readOnly' ? 'snapshot' : cluster.refusesChanges),
   ].filter(Boolean);
   return (
     <p

@@ -15,6 +15,7 @@ import type { StatView } from '@/lib/api/common';
 import type { SessionResponse } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadSessions, useSession } from '@/lib/queries/sessions';
+import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 
 const SessionFacts = dynamic(() => import('./session-facts').then((module) => module.SessionFacts), {
   ssr: false,
@@ -98,6 +99,7 @@ export function OwnerPanel({ cluster, stat }: { readonly cluster: string; readon
 function Holder({ cluster, details }: { readonly cluster: string; readonly details: SessionResponse }) {
   const t = useTranslations('sessions.owner');
   const { session, head, ephemerals } = details;
+  const isSnapshot = usePageSnapshot() !== null;
   if (details.own) return <span className="w-full">{t('own')}</span>;
   if (head === null) return null;
   if (session === null) return <span className="w-full text-warn-text">{t('unknown')}</span>;
@@ -105,7 +107,7 @@ function Holder({ cluster, details }: { readonly cluster: string; readonly detai
     <span className="flex w-full flex-wrap items-center gap-x-2">
       <ClientName withAddress cluster={cluster} session={session.id} address={session.address} />
       {session.address === null || session.member === null ? (
-        <span className="text-warn-text">{t('gone')}</span>
+        !isSnapshot && <span className="text-warn-text">{t('gone')}</span>
       ) : (
         <span className="text-ink-2 wrap-anywhere">{t('at', { member: session.member })}</span>
       )}

@@ -12,6 +12,7 @@ import { CopyButton, Duration, Num, Unknown } from '@/components/ui/values';
 import type { SessionResponse, SessionRow, TruncatedPaths } from '@/lib/api/sessions';
 import { pagePaths } from '@/lib/queries/paths';
 import { useReadWatches } from '@/lib/queries/watches';
+import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 import { Fact, Facts } from './facts';
 import { PathList } from './path-list';
 
@@ -24,10 +25,11 @@ export function SessionFacts({
 }) {
   const t = useTranslations('sessions.detail');
   const { session } = details;
+  const isSnapshot = usePageSnapshot() !== null;
   return (
     <div className="flex flex-col">
       {session?.local === true && <p className="px-3 pt-2 text-sm text-ink-2">{t('local')}</p>}
-      {session !== null && session.address === null && (
+      {session !== null && session.address === null && !isSnapshot && (
         <p className="px-3 pt-2 text-sm text-warn-text">{t('notConnected')}</p>
       )}
       <Facts>

@@ -9,6 +9,7 @@ import { sortRows, type Sort } from '@/components/ui/sort';
 import { Duration, Num, Unknown } from '@/components/ui/values';
 import { VirtualTable, type WideColumn } from '@/components/ui/virtual-table';
 import type { SessionRow } from '@/lib/api/sessions';
+import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 
 export interface SessionTableProps {
   readonly cluster: string;
@@ -99,6 +100,12 @@ function useColumns(cluster: string): readonly SessionColumn[] {
   }, [cluster, t]);
 }
 
+/** A snapshot does not say which clients were connected. */
+function NotConnected() {
+  const t = useTranslations('sessions');
+  return usePageSnapshot() === null && <Badge tone="warn">{t('gone')}</Badge>;
+}
+
 function identityColumns(
   cluster: string,
   t: ReturnType<typeof useTranslations<'sessions'>>,
@@ -112,7 +119,7 @@ function identityColumns(
       cell: ({ id, address, local }) => (
         <span className="flex items-center gap-1.5">
           <ClientName plain withAddress cluster={cluster} session={id} address={address} />
-          {address === null && <Badge tone="warn">{t('gone')}</Badge>}
+          {address === null && <NotConnected />}
           {local && <Badge>{t('local')}</Badge>}
         </span>
       ),

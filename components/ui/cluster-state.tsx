@@ -8,9 +8,10 @@ export type ClusterState = (typeof clusterStates)[number];
 
 /** A cluster is healthy only if recent readings show it. `isOutdated` means that the console no longer answers. */
 export function clusterStateOf(
-  { health, restart }: Pick<ClusterView, 'health' | 'restart'>,
+  { health, restart, snapshot }: Pick<ClusterView, 'health' | 'restart' | 'snapshot'>,
   isOutdated = false,
 ): ClusterState {
+  if (snapshot?.mode === 'readOnly' && snapshot.isDamaged) return 'warn';
   if (health === null) return 'unknown';
   if (health.problem !== null) return health.problem.tone === 'danger' ? 'danger' : 'warn';
   if (isOutdated || health.isStale) return 'unknown';

@@ -3,6 +3,7 @@
 import { useTranslations } from 'use-intl';
 import type { TreeOriginView } from '@/lib/api/tree-origin';
 import { cx } from './cx';
+import { usePageSnapshot } from './use-page-snapshot';
 
 export interface TreeOriginNoteProps {
   /** Any view with the fields `source` and `zxid`. */
@@ -13,9 +14,13 @@ export interface TreeOriginNoteProps {
 /** Says where a result was read. */
 export function TreeOriginNote({ origin: { source, zxid }, className }: TreeOriginNoteProps) {
   const t = useTranslations('common.treeOrigin');
+  const snapshot = usePageSnapshot();
+  // A snapshot is served as a recorder's copy is, and a backup may have no zxid.
+  const isSnapshot = snapshot !== null && zxid === (snapshot.facts?.zxid ?? '0x0');
+  const copy = isSnapshot ? (zxid === '0x0' ? 'backup' : 'snapshot') : 'recorder';
   return (
     <p className={cx('tnum text-xs text-ink-3', className)}>
-      {source === 'recorder' && zxid !== null ? t('recorder', { zxid }) : t('members')}
+      {source === 'recorder' && zxid !== null ? t(copy, { zxid }) : t('members')}
     </p>
   );
 }

@@ -155,13 +155,16 @@ export class OpenedSnapshot {
     await setSnapshotCluster(cluster);
   }
 
-  /** Removes the cluster, ends the processes, and deletes all that they wrote. */
+  /** Removes the cluster from a running console, and discards the snapshot. */
   async close(): Promise<void> {
+    if (slot().current === this) await setSnapshotCluster(null);
+    await this.discard();
+  }
+
+  /** Ends the processes, and deletes all that they wrote. */
+  async discard(): Promise<void> {
     this.isClosed = true;
-    if (slot().current === this) {
-      slot().current = null;
-      await setSnapshotCluster(null);
-    }
+    if (slot().current === this) slot().current = null;
     await Promise.all([this.server?.kill(), this.historyProcess?.kill()]);
     this.socket?.remove();
     await rm(this.folder, { recursive: true, force: true, maxRetries: 3 });

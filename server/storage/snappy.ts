@@ -124,9 +124,31 @@ export class SnappyWriter {
   }
 }
 
-/** Yields the uncompressed blocks of a stream. Throws if it is truncated or is not a snappy stream. */
+/** Returns the bytes that the complete elements of a truncated block describe. */
+function uncompressPrefix(block: Buffer): Buffer {
+  const start = block.findIndex((byte) => byte < 0x80) + 1;
+  let [at, bytes] = [start, 0];
+  while (start > 0 && at < block.length) {
+    const [kind, size] = [block[at]! & 3, block[at]! >> 2];
+    const extra = kind === 0 ? Math.max(size - 59, 0) : 1 << (kind - 1);
+    if (at + extra >= block.length) break;
+    const literal = (extra === 0 ? size : block.readUIntLE(at + 1, extra)) + 1;
+    const end = at + 1 + extra + (kind === 0 ? literal : 0);
+    if (end > block.length) break;
+    bytes += kind === 0 ? literal : kind === 1 ? (size & 7) + 4 : size + 1;
+    at = end;
+  }
+  const length = [0, 7, 14, 21].map((shift) => ((bytes >> shift) & 0x7f) | (shift < 21 ? 0x80 : 0));
+  return snappyUncompress(Buffer.concat([Buffer.from(length), block.subarray(start, at)]));
+}
+
+/**
+ * Yields the uncompressed blocks of a stream. Throws if it is truncated or is not a snappy stream. With `salvages`, it
+ * first yields the readable part of a truncated block.
+ */
 export async function* snappyChunks(
   chunks: AsyncIterable<Buffer> | Iterable<Buffer>,
+  salvages = false,
 ): AsyncGenerator<Buffer> {
   let held: Buffer = Buffer.alloc(0);
   let wantsHeader = true;
@@ -153,5 +175,6 @@ export async function* snappyChunks(
       held = held.subarray(4 + length);
     }
   }
+  if (salvages && !wantsHeader && held.length > 4) yield uncompressPrefix(held.subarray(4));
   if (wantsHeader || held.length > 0) throw new Error('the file ends inside a snappy block');
 }

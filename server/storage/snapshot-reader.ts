@@ -89,7 +89,7 @@ export interface SnapshotReadOptions {
   readonly disk?: Disk;
   /** Yields to other work between two chunks of the file. */
   readonly pause?: () => Promise<void>;
-  /** Delivers all nodes before the damage of a gzipped file, and treats that as the end of the file. */
+  /** Delivers all nodes before the damage of a compressed file. */
   readonly salvages?: boolean;
 }
 
@@ -130,7 +130,7 @@ function unpacked(
   { salvages = false }: SnapshotReadOptions,
 ): AsyncIterator<Buffer> {
   if (compression === 'gz') return salvages ? gunzipUntilDamage(chunks) : gzipChunks(chunks);
-  return compression === 'snappy' ? snappyChunks(chunks) : chunks;
+  return compression === 'snappy' ? snappyChunks(chunks, salvages) : chunks;
 }
 
 /** Reads the whole file. Throws SnapshotDamage if it is not a valid snapshot. */

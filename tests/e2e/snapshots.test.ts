@@ -77,18 +77,6 @@ test('a damaged data folder opens read-only, a subtree is copied from it to a sa
   const { child, url } = await open('--connect', `127.0.0.1:${sandbox.serverPort}`);
   expect(child.output()).toContain(`It ends at zxid ${zxid}.`);
   const api = new ConsoleApi(url);
-  const from = { cluster: 'snapshot', paths: ['/shop'] };
-  const { id } = await api.send<{ id: string }>('POST', '/clusters/main/jobs', {
-    kind: 'copyTree',
-    from,
-    to: '/mine/shop',
-  });
-  const job = () => api.get(`/clusters/main/jobs/${id}`);
-  await expect.poll(job, patience).toMatchObject({ state: 'planned', zxid });
-  await api.send('POST', `/clusters/main/jobs/${id}`, { confirm: 'shop' });
-  await expect.poll(job, patience).toMatchObject({ state: 'done', faultCount: 0 });
-  expect((await client.getChildren('/mine')).value.children).toEqual(['shop']);
-  await client.close();
 
   const { page, faults } = await openPage(await sharedBrowser(), {
     extraHTTPHeaders: { 'accept-encoding': 'identity' },
@@ -105,7 +93,22 @@ test('a damaged data folder opens read-only, a subtree is copied from it to a sa
   await rail.getByRole('link', { name: 'Locks' }).click();
   await page.getByRole('row').filter({ hasText: '/locks' }).filter({ hasText: 'holder' }).waitFor();
 
-  await rail.getByRole('link', { name: 'Settings' }).click();
+  await page.goto(url + pagePaths.tree('snapshot', '/shop'));
+  await page.getByText('second', { exact: true }).first().waitFor();
+  await page.getByRole('button', { name: 'More actions' }).click();
+  await page.getByRole('menuitem', { name: /^Copy or move/ }).click();
+  await page.getByLabel('To path').fill('/mine/shop');
+  await page.getByRole('button', { name: 'Review changes' }).click();
+  await page
+    .getByRole('dialog')
+    .getByRole('button', { name: /^Copy 1 znode/ })
+    .click();
+  await expect
+    .poll(async () => (await client.getChildren('/mine')).value.children, patience)
+    .toEqual(['shop']);
+  await client.close();
+
+  await page.goto(url + pagePaths.clusterSettings());
   await page.getByLabel('Snapshot file').setInputFiles(member.snapshots[0]!);
   await page.getByRole('heading', { name: /A read-only copy of snapshot\./ }).waitFor();
   expect(await api.get('/clusters/snapshot/node?path=/shop')).toMatchObject({ data: btoa('first') });

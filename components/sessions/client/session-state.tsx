@@ -4,20 +4,26 @@ import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Time } from '@/components/ui/time';
 import type { ClientSession } from '@/lib/api/clients';
+import { usePageSnapshot } from '@/components/ui/use-page-snapshot';
 
 const tones = {
   connected: 'good',
   silent: 'warn',
   disconnected: 'warn',
+  inSnapshot: 'neutral',
   ended: 'neutral',
   unknown: 'neutral',
 } as const;
 
-const stateOf = ({ state, row }: ClientSession) => (row?.silent === true ? 'silent' : state);
+function useShownState({ state, row }: ClientSession) {
+  const isSnapshot = usePageSnapshot() !== null;
+  if (isSnapshot && state === 'disconnected') return 'inSnapshot';
+  return row?.silent === true ? 'silent' : state;
+}
 
 export function SessionState({ session }: { readonly session: ClientSession }) {
   const t = useTranslations('clients.states');
-  const state = stateOf(session);
+  const state = useShownState(session);
   return <Badge tone={tones[state]}>{t(state)}</Badge>;
 }
 
@@ -25,9 +31,10 @@ export function SessionState({ session }: { readonly session: ClientSession }) {
 export function SessionSummary({ session }: { readonly session: ClientSession }) {
   const t = useTranslations('clients.summary');
   const { row, seenAt } = session;
+  const state = useShownState(session);
   return (
     <>
-      {t(stateOf(session), { member: row?.member ?? '' })}{' '}
+      {t(state, { member: row?.member ?? '' })}{' '}
       {row === null && seenAt !== null && t.rich('lastSeen', { time: () => <Time at={seenAt} /> })}
     </>
   );

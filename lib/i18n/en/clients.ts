@@ -27,6 +27,7 @@ export const clients = {
     large: 'This reads about {size} from the members. The console loads up to {limit} automatically.',
   },
   states: {
+    inSnapshot: 'Open',
     connected: 'Connected',
     silent: 'Silent',
     disconnected: 'Not connected',
@@ -34,6 +35,8 @@ export const clients = {
     unknown: 'Not listed',
   },
   summary: {
+    inSnapshot:
+      'The session was open at the end of the snapshot. A snapshot has no addresses or watches of clients.',
     connected: 'This session is connected to {member}.',
     silent: 'This session is connected to {member}, but its heartbeats are overdue.',
     disconnected: 'This session has no connection. Its client has stopped or is reconnecting.',

@@ -41,7 +41,12 @@ export const common = {
   yes: 'Yes',
   no: 'No',
   zxid: 'zxid',
-  treeOrigin: { recorder: 'Read from the recorder’s copy at zxid {zxid}', members: 'Read from the members' },
+  treeOrigin: {
+    recorder: 'Read from the recorder’s copy at zxid {zxid}',
+    members: 'Read from the members',
+    snapshot: 'Read from the snapshot at zxid {zxid}',
+    backup: 'Read from the opened file',
+  },
   sessionId: 'session id',
   explain: 'Explain {word}',
   moreAbout: 'More',

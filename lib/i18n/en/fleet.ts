@@ -58,6 +58,8 @@ export const fleet = {
   restarting: 'A rolling restart is running',
   problemAge: 'for <age></age>',
   moreProblems: '{count, plural, one {# more problem} other {# more problems}}',
+  snapshot: 'Snapshot',
+  damagedSnapshot: 'Damaged snapshot',
   unread: 'No data yet',
   stale: 'No new data for <age></age>',
   noRole: 'Unknown: no member reports its role',

@@ -88,6 +88,7 @@ export const frame = {
     production: 'Production',
     readOnly: 'Read-only',
     readOnlyHint: 'The console refuses every change to this cluster.',
+    snapshot: 'Read-only snapshot',
     noRight: 'Read-only for you',
     noRightHint: 'Your roles do not let you change this cluster.',
     bundled: 'Bundled server',

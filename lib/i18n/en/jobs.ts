@@ -328,6 +328,7 @@ export const jobs = {
     copy: 'Copy',
     move: 'Move',
     cluster: 'To cluster',
+    noTarget: 'This cluster is read-only. Add a cluster that accepts changes, and copy to that.',
     to: 'To path',
     toHelp: 'The new path of the znode. Its parent must exist, and the path itself must not.',
     toWrong: 'Enter a valid path outside the subtree.',

@@ -30,6 +30,7 @@ export const clients: Translation<typeof source> = {
     large: '此操作将从成员读取约 {size}。控制台自动加载的上限为 {limit}。',
   },
   states: {
+    inSnapshot: '未结束',
     connected: '已连接',
     silent: '无心跳',
     disconnected: '未连接',
@@ -37,6 +38,7 @@ export const clients: Translation<typeof source> = {
     unknown: '不在列表中',
   },
   summary: {
+    inSnapshot: '快照结束时该会话尚未结束。快照不包含客户端的地址和监听。',
     connected: '该会话已连接到 {member}。',
     silent: '该会话已连接到 {member}，但未按时发送心跳。',
     disconnected: '该会话没有连接，其客户端已停止或正在重连。',

@@ -44,7 +44,12 @@ export const common: Translation<typeof source> = {
   yes: '是',
   no: '否',
   zxid: ' zxid',
-  treeOrigin: { recorder: '读取自记录器的副本，截至 zxid {zxid}', members: '读取自成员' },
+  treeOrigin: {
+    recorder: '读取自记录器的副本，截至 zxid {zxid}',
+    members: '读取自成员',
+    snapshot: '读取自快照，截至 zxid {zxid}',
+    backup: '读取自打开的文件',
+  },
   sessionId: '会话 ID',
   explain: '解释“{word}”',
   moreAbout: '更多',

@@ -56,6 +56,8 @@ export const fleet = {
   restarting: '正在滚动重启',
   problemAge: '已持续 <age></age>',
   moreProblems: '另有 {count, plural, other {#}} 个问题',
+  snapshot: '快照',
+  damagedSnapshot: '已损坏的快照',
   unread: '暂无数据',
   stale: '已有 <age></age>没有新数据',
   noRole: '未知：没有成员报告其角色',

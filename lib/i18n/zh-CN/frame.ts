@@ -93,6 +93,7 @@ export const frame: Translation<typeof source> = {
     production: '生产环境',
     readOnly: '只读',
     readOnlyHint: '控制台拒绝对该集群的任何更改。',
+    snapshot: '只读快照',
     noRight: '您只能读取',
     noRightHint: '您的角色不允许更改该集群。',
     bundled: '内置服务器',

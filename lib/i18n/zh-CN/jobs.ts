@@ -318,6 +318,7 @@ export const jobs: Translation<typeof source> = {
     copy: '复制',
     move: '移动',
     cluster: '目标集群',
+    noTarget: '此集群为只读。请先添加一个允许更改的集群，再复制到该集群。',
     to: '目标路径',
     toHelp: '该 znode 将位于此路径；其父 znode 须已存在，而此路径须不存在。',
     toWrong: '请输入该子树之外的有效路径。',

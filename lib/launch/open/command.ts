@@ -92,7 +92,8 @@ export class OpenCommand {
       this.temporary ?? undefined,
     );
     this.snapshot = snapshot;
-    stop.addEventListener('abort', () => void snapshot.server?.kill());
+    const cancel = (): void => void snapshot.server?.kill();
+    stop.addEventListener('abort', cancel);
     printLine(`Opening ${source.path} …`);
     const progress = progressPrinter();
     const loading = sandbox
@@ -101,6 +102,7 @@ export class OpenCommand {
     const cluster = await loading.finally(progress.end).catch((error: unknown) => {
       throw error instanceof SnapshotRefused ? new StartupError(error.message) : error;
     });
+    stop.removeEventListener('abort', cancel);
     printFacts(snapshot.facts);
     await snapshot.show(cluster);
   }
@@ -118,6 +120,6 @@ export class OpenCommand {
   }
 
   async close(): Promise<void> {
-    await this.snapshot?.close();
+    await this.snapshot?.discard();
   }
 }

@@ -135,7 +135,7 @@ test('a damaged snapshot gives way to an older one, or opens up to the damage', 
 });
 
 test('a backup keeps its paths and the Stats that it has, also if it is cut off', async () => {
-  const acl = [{ scheme: 'digest', id: 'ann:x=', perms: ['read'] }];
+  const acl = [{ scheme: 'digest', id: 'ann:x=', permissions: ['READ'] }];
   const lines = (version: number, stat: object) =>
     [
       { format: 'zoodeck', version, root: '/apps/shop', at: '2026-01-31T12:00:00.000Z' },

@@ -1,13 +1,15 @@
 import 'server-only';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from './digest';
 import type { Identity } from './lockout';
 
 /** Returns the console's identities that it knows without querying a member. */
 export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient): Identity[] {
-  const identities: Identity[] = [];
+  // A snapshot enforces no ACLs, in its history either.
+  const identities: Identity[] = isFrozen(cluster) ? [{ scheme: 'super', id: '' }] : [];
   for (const { scheme, secret } of cluster.credentials) {
     if (scheme !== 'digest') continue;
     const [user = '', ...password] = secret.reveal().split(':');

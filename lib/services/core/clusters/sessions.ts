@@ -243,7 +243,8 @@ export class ClusterSession {
     clearInterval(this.sweep);
     this.close();
     this.kerberos?.close();
-    this.observedLineage().keep();
+    // No later start finds this snapshot again.
+    if (this.settings.snapshot === undefined) this.observedLineage().keep();
   }
 }
 

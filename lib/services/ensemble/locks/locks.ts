@@ -7,6 +7,7 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { lockUseOf } from './model/long-waits';
 import { nextAfter, type Queue, type QueueEntry } from './model/queue';
 import { KeeperError } from '@/lib/protocol/errors';
@@ -32,7 +33,8 @@ function queueView(
 ): LockQueue {
   const now = clock.now();
   const ownerOf = ownersAt(clusterSessions(cluster).current(), now);
-  const watched = clusterWatches(cluster).current();
+  // Watches are not part of a snapshot.
+  const watched = isFrozen(cluster) ? null : clusterWatches(cluster).current();
   const watches = ({ owner, waitsFor: name, createdAt }: QueueEntry): boolean | null => {
     if (watched === null || owner === null || name === null) return null;
     const seen = watched.byPath.get(fromChroot(cluster, joinPath(path, name)))?.includes(owner) ?? false;

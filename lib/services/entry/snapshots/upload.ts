@@ -84,7 +84,7 @@ class Upload {
     if (pending().upload === this) pending().upload = null;
     if (openedSnapshot() === this.snapshot) return;
     this.cancelled.abort();
-    await this.snapshot.close();
+    await this.snapshot.discard();
   }
 
   private async *checked(body: AsyncIterable<Uint8Array>, at: number, size: number | undefined) {
@@ -154,7 +154,7 @@ const pending = () =>
     const slot: { upload: Upload | null } = { upload: null };
     consoleHost().onStop.push(async () => {
       await slot.upload?.drop();
-      if (openedSnapshot()?.origin === 'upload') await openedSnapshot()?.close();
+      if (openedSnapshot()?.origin === 'upload') await openedSnapshot()?.discard();
       dropSingleton('snapshotUpload');
     });
     return slot;

@@ -15,7 +15,7 @@ import { asUser, rulesWith } from '../../../../support/people';
 
 const roles = [
   { name: 'admin', who: ['user:ann'], can: ['settings', 'read'] },
-  { name: 'shop', who: ['user:bob'], can: ['read'], paths: ['/shop/**'] },
+  { name: 'shop', who: ['user:bob'], can: ['read'], on: { paths: ['/shop/**'] } },
 ];
 let host: ServicesHost;
 let file: Buffer;
