@@ -16,16 +16,22 @@ export interface ServedTree {
   readonly tree: DataTree;
   /** Resolves with whether the tree is exact and contains every transaction up to `zxid`. It may wait briefly. */
   readonly isCurrent: (zxid: bigint) => Promise<boolean>;
+  /** Whether the process has more urgent work, for which readings should wait. */
+  readonly isBusy?: () => boolean;
   readonly warn: (sentence: string) => void;
 }
 
 /** A reading ends with its connection. This limit is for one that its user forgot to close. */
 const idleMs = 3_600_000;
 const countedPerSlice = 50_000;
+/** A busy process still answers this often, so that the console does not take it for hung. */
+const busyMsMax = 500;
 
 class Reading {
   private frozen: FrozenTree | null = null;
   private readonly cursors = new Map<number, TreeCursor>();
+  /** Requests are answered in order, one per turn of the event loop. Only a count runs beside them. */
+  private queue = Promise.resolve();
 
   constructor(
     private readonly served: ServedTree,
@@ -35,7 +41,11 @@ class Reading {
       const { id } = request;
       const reply = (message: object, ...parts: Uint8Array[]): void =>
         void socket.write(copyFrame({ id, ...message }, ...parts));
-      this.answer(request, reply).catch((error: Error) => reply({ failure: error.message }));
+      const answered = this.queue
+        .then(() => this.giveWay())
+        .then(() => this.answer(request, reply))
+        .catch((error: Error) => reply({ failure: error.message }));
+      if (request.type !== 'count') this.queue = answered;
     });
     socket.on('data', (chunk: Buffer) => {
       try {
@@ -46,6 +56,12 @@ class Reading {
     });
     socket.on('error', () => {}).once('close', () => this.frozen?.close());
     socket.setTimeout(idleMs, () => socket.destroy());
+  }
+
+  private async giveWay(): Promise<void> {
+    const untilMs = performance.now() + busyMsMax;
+    do await nextTurn();
+    while (this.frozen !== null && this.served.isBusy?.() === true && performance.now() < untilMs);
   }
 
   private readable(): FrozenTree {
@@ -89,7 +105,7 @@ class Reading {
       for (let slot = top; slot !== noSlot; slot = isDeep ? frozen.after(slot, top) : noSlot) {
         count += 1;
         if (count % countedPerSlice !== 0) continue;
-        await nextTurn();
+        await this.giveWay();
         this.readable();
       }
     }

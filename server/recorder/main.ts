@@ -22,6 +22,8 @@ import { tickMs } from './fixed-settings';
 
 const statusEveryMs = 250;
 const aliveEveryMs = 1_000;
+/** Readings of the tree pause while a transaction has waited this long. */
+const busyAfterMs = 50;
 
 function sendToConsole(message: FromRecorder): void {
   // Without a callback, a broken channel would crash the process before it has written its pending changes.
@@ -57,7 +59,8 @@ async function start(settings: RecorderSettings): Promise<Recorder> {
   const { copySocket } = settings;
   if (copySocket !== undefined) {
     const isCurrent = (zxid: bigint) => recorder.reaches(zxid);
-    const server = serveTreeCopy(copySocket, { tree: database.tree, isCurrent, warn });
+    const isBusy = () => recorder.applier.waitedMs > busyAfterMs;
+    const server = serveTreeCopy(copySocket, { tree: database.tree, isCurrent, isBusy, warn });
     // A console that was killed cannot remove the folder.
     process.once('disconnect', () => {
       server.close();

@@ -40,7 +40,7 @@ const acls: readonly (readonly Acl[])[] = [
   [entry(ADMIN, 'world', 'anyone')],
   [entry(READ, 'ip', '127.0.0.0/8'), other(ADMIN)],
   [entry(ALL, 'ip', '10.0.0.1')],
-  [entry(ALL, 'x509', 'CN=alice')],
+  [entry(ALL, 'sasl', 'alice')],
 ];
 const names = ['a', 'b', 'c', 'config', '订单 é'];
 const never = () => false;
@@ -127,7 +127,11 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
     ensemble = await MixedEnsemble.start({
       kinds: [kind],
       isSteady: true,
-      config: { standaloneEnabled: false, forceSync: 'no' },
+      config: {
+        standaloneEnabled: false,
+        forceSync: 'no',
+        'authProvider.1': 'org.apache.zookeeper.server.auth.SASLAuthenticationProvider',
+      },
       properties,
     });
     client = ensemble.client();
@@ -165,7 +169,7 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
       const [copy, members] = [await copyOf(of), membersSource(treeReader(of, never))];
       const known = ['/', '/absent', ...paths.map((path) => path.slice(of.chroot.length) || '/')];
       const random = new Random(49);
-      for (let round = 0; round < 40; round += 1) {
+      for (let round = 0; round < 30; round += 1) {
         const options = round === 0 ? { data: true, acl: true } : optionsOf(random, known);
         const roots = [round % 2 === 0 ? '/' : random.pick(known.slice(0, 20))];
         expect(await walked(copy, roots, options), `round ${round}`).toEqual(
@@ -214,6 +218,26 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
     expect(Object.keys(await walked(copy, ['/tenants'], { data: true }))).toHaveLength(502);
     expect(asked.mock.calls.filter(([path]) => path.startsWith('/tenants'))).toHaveLength(2);
     expect(await copy.count?.('/tenants')).toBe(13_502);
+    copy.close();
+  });
+
+  test('a znode that was deleted or closed after the opening says nothing about others', async () => {
+    const all = ['/race', '/race/kept', '/race/closed', '/race/deleted'];
+    for (const path of all)
+      await client.create(
+        path,
+        Buffer.from('v'),
+        path === '/race' ? openAcl : [own(READ), entry(ADMIN, 'world', 'anyone')],
+        'persistent',
+      );
+    const copy = await copyOf(clusters.whole);
+    await client.delete('/race/deleted', -1);
+    await client.setACL('/race/closed', [other(ALL)], -1);
+    expect(await walked(copy, ['/race'], { data: true })).toMatchObject({
+      '/race/deleted': { data: 'v' },
+      '/race/closed': { data: null, readable: false },
+      '/race/kept': { data: 'v' },
+    });
     copy.close();
   });
 

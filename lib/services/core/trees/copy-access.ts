@@ -5,8 +5,8 @@ import type { TreeReader } from '@/lib/data/subtree/walk';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { permissions, type Acl, type Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { ownIdentities } from '../acls/identities';
-import { aclGrants } from '../acls/lockout';
+import { ownIdentities, reportedIdentities } from '../acls/identities';
+import { aclGrants, type Identity } from '../acls/lockout';
 
 /**
  * Decides what members would let the console read of a znode in the copy. Only they know their superusers, `skipACL`,
@@ -63,6 +63,7 @@ async function answerOf<Value extends { readonly stat: Stat | null }>(
 
 export class CopyAccess {
   private readonly known = new Map<string, ZnodeAccess>();
+  private reported: readonly Identity[] | undefined;
   /** Null if a credential of another scheme could give the console any identity. */
   private readonly users: ReadonlySet<string> | null;
 
@@ -102,27 +103,34 @@ export class CopyAccess {
   async ask(acl: readonly Acl[], wantsAcl: boolean, sample: Sample): Promise<ZnodeAccess> {
     await this.reader.reads.wait(wantsAcl ? 2 : 1);
     return this.reader.run(async (client) => {
-      const expected = this.expected(acl, wantsAcl, client);
-      try {
-        const access = await this.question(acl, wantsAcl, sample, client);
+      const access = await this.question(acl, wantsAcl, sample, client).catch((error: unknown) => {
+        if (error instanceof ChangedSince) return null;
+        throw error;
+      });
+      if (access === null) return this.expected(acl, wantsAcl, client);
+      if (!access.canRead || (wantsAcl && access.acl === null)) {
         // A refusal has no Stat. One that is a surprise may be due to a newer ACL, so it counts only for this znode.
-        const isSure =
-          (access.canRead || !expected.canRead) && (access.acl !== null || expected.acl === null);
-        // An ACL that was stored with a hidden digest does not show whether members hide digests.
-        if (isSure && hiddenDigest(acl) === null && this.known.size < knownMax)
-          this.known.set(this.keyOf(acl, wantsAcl), access);
-        return access;
-      } catch (error) {
-        if (!(error instanceof ChangedSince)) throw error;
-        return expected;
+        const expected = await this.expected(acl, wantsAcl, client);
+        if ((expected.canRead && !access.canRead) || (expected.acl !== null && access.acl === null))
+          return access;
       }
+      // An ACL that was stored with a hidden digest does not show whether members hide digests.
+      if (hiddenDigest(acl) === null && this.known.size < knownMax)
+        this.known.set(this.keyOf(acl, wantsAcl), access);
+      return access;
     });
   }
 
-  /** The access that the console's configured identities give it. */
-  private expected(acl: readonly Acl[], wantsAcl: boolean, client: ZooKeeperClient): ZnodeAccess {
+  /** The access that the console's known identities give it. */
+  private async expected(
+    acl: readonly Acl[],
+    wantsAcl: boolean,
+    client: ZooKeeperClient,
+  ): Promise<ZnodeAccess> {
+    this.reported ??= await reportedIdentities(client);
     // Members may see another address than the console's own.
-    const identities = ownIdentities(this.cluster, client).filter(({ scheme }) => scheme !== 'ip');
+    const own = ownIdentities(this.cluster, client).filter(({ scheme }) => scheme !== 'ip');
+    const identities = [...own, ...this.reported];
     const [canRead, isAdmin] = [aclGrants(acl, READ, identities), aclGrants(acl, ADMIN, identities)];
     const shown = isAdmin ? 'whole' : canRead ? 'withoutDigests' : null;
     return { canRead, showsStat: canRead || (wantsAcl && isAdmin), acl: wantsAcl ? shown : null };
