@@ -45,15 +45,14 @@ export async function benchCompare(nodes: number): Promise<Line[]> {
   try {
     return await onConsole('zoodeck', async (running) => {
       const ask = askedOf(running);
-      const sides = [];
-      for (const side of ['left', 'right']) {
-        const file = path.join(dir, `${side}.jsonl.gz`);
-        await save(nodes, side, file);
-        sides.push({ kind: 'upload', upload: await uploaded(ask, file), path: '/' });
-      }
+      const files = ['left', 'right'].map((side) => ({ side, file: path.join(dir, `${side}.jsonl.gz`) }));
+      for (const { side, file } of files) await save(nodes, side, file);
       const { pid } = running.child;
       const before = residentMb(pid);
       const began = performance.now();
+      const sides = [];
+      for (const { file } of files)
+        sides.push({ kind: 'upload', upload: await uploaded(ask, file), path: '/' });
       const body = JSON.stringify({ left: sides[0], right: sides[1] });
       const headers = { 'content-type': 'application/json' };
       const { id } = await ask<ComparisonView>('comparisons', { method: 'POST', headers, body });
@@ -71,7 +70,7 @@ export async function benchCompare(nodes: number): Promise<Line[]> {
       const more = peakResidentMb(pid) - before;
       return [
         {
-          what: `comparing two backups of ${nodes.toLocaleString('en')} znodes: time, memory beyond ${before.toFixed(0)} MiB at rest`,
+          what: `uploading and comparing two backups of ${nodes.toLocaleString('en')} znodes: time, memory beyond ${before.toFixed(0)} MiB at rest`,
           value: `${seconds} s, ${more.toFixed(0)} MiB`,
           limit: `${memoryMaxMb} MiB`,
           good: more <= memoryMaxMb,

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
+import { openComparison } from '@/lib/services/bulk/compare/comparisons';
+import { findCluster } from '@/lib/services/core/clusters/find';
 import { compare, linesOf, listed, shown, tree } from '../support/comparisons';
 import { recordedConsole } from '../support/recorded-console';
 
@@ -60,4 +62,29 @@ test('now and a moment, two moments, and a moment of another subtree', async () 
   await expect(
     compare({ left: tree('apache', '/app', 1_000), right: tree('apache', '/app') }, {}, 'apache'),
   ).rejects.toThrow('MOMENT_UNKNOWN');
+});
+
+test('the present is that of the copy, without the changes that are recorded during the comparison', async () => {
+  await make('/top/busy', '');
+  const { value } = await scene.client.setData('/top/busy', Buffer.from('past'), -1);
+  const before = Number(value.mtime) + 1;
+  while (Date.now() <= before) await new Promise((resolve) => setImmediate(resolve));
+  await scene.client.setData('/top/busy', Buffer.from('present'), -1);
+  await scene.level();
+  const sides = { left: tree('apache', '/busy', before), right: tree('apache', '/busy') };
+  const run = await openComparison(findCluster('apache'), {
+    ...sides,
+    ignore: [],
+    substitute: [],
+    all: false,
+  });
+  await scene.client.setData('/top/busy', Buffer.from('later'), -1);
+  await make('/top/busy/later', '');
+  await scene.level();
+  await run.execute(() => run.compare());
+  expect(run.view).toMatchObject({ source: 'recorder', counts: { left: 0, right: 0, different: 1 } });
+  const { found } = run.pairs;
+  const { left, right } = found.pair(found.find('/')!);
+  expect([String(left?.data), String(right?.data)]).toEqual(['past', 'present']);
+  run.dropped();
 });

@@ -4,8 +4,8 @@
  */
 
 const [separator, letter, special, control] = [0, 1, 2, 3];
-/** With these characters, equal values can have other words: comments, escapes, anchors, tags, directives and XML. */
-const specials = '#!\\&*<%';
+/** Unless they are inside a word, these can begin comments, anchors, tags, directives, indentations of YAML, or XML. */
+const specials = '#!&*%|><';
 const classes = Uint8Array.from({ length: 256 }, (_, byte) => {
   const character = String.fromCharCode(byte);
   if (/[A-Za-z0-9]/.test(character)) return letter;
@@ -13,12 +13,12 @@ const classes = Uint8Array.from({ length: 256 }, (_, byte) => {
   // eslint-disable-next-line no-control-regex -- text does not have these characters
   return /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(character) ? control : separator;
 });
-const [slash, bar, greater] = [...'/|>'].map((character) => character.charCodeAt(0));
+const [slash, backslash, quote] = [...'/\\"'].map((character) => character.charCodeAt(0));
 
 interface Words {
   /** The same for the same words in any order. */
   readonly hash: number;
-  /** Whether a word may be syntax or a comment. */
+  /** Whether a word may be syntax, an escape or a comment. */
   readonly hasSyntax: boolean;
   readonly isBinary: boolean;
 }
@@ -28,6 +28,8 @@ function wordsOf(bytes: Uint8Array): Words {
   let word = 0;
   let hasSyntax = false;
   let before = 0;
+  let isQuoted = false;
+  const mayBeJson = classes[bytes[0] ?? 0] !== letter;
   for (let at = 0; at <= bytes.length; at += 1) {
     const byte = at < bytes.length ? bytes[at]! : 32;
     const kind = classes[byte];
@@ -36,8 +38,9 @@ function wordsOf(bytes: Uint8Array): Words {
     else {
       hash = (hash + (word ^ (word >>> 15))) | 0;
       word = 0;
-      // `//` begins a comment in JSON. After `|` or `>`, YAML can have an indentation.
-      if (kind === special || byte === bar || byte === greater || (byte === slash && before === slash))
+      if (byte === quote) isQuoted = !isQuoted;
+      const isJsonComment = byte === slash && before === slash && mayBeJson && !isQuoted;
+      if (isJsonComment || byte === backslash || (kind === special && classes[before] !== letter))
         hasSyntax = true;
     }
     before = byte;
@@ -63,7 +66,7 @@ function normalJsonOf(text: string): Buffer | null {
   }
 }
 
-/** The same for texts, and also decides for JSON with special characters in its strings, such as URLs. */
+/** The same for texts, and also decides for JSON with escapes or special characters in its strings. */
 export function isPlainlyDifferentText(left: string, right: string): boolean {
   if (isPlainlyDifferent(Buffer.from(left), Buffer.from(right))) return true;
   const one = normalJsonOf(left);

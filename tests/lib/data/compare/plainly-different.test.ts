@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isSameApartFromIgnored, selectedIn } from '@/lib/data/compare/keep-ignored';
-import { isPlainlyDifferentText } from '@/lib/data/compare/plainly-different';
+import { isPlainlyDifferent, isPlainlyDifferentText } from '@/lib/data/compare/plainly-different';
 import { exampleOf } from './generated/check-sync';
 
 function isSameForParsers(left: string, right: string): boolean {
@@ -20,9 +20,15 @@ test.each([
   ['a: >2\n  b\n', 'a: >\n  b\n'],
   ['a: b\n  c', 'a: "b c"'],
   ['%FOO bar\n---\na: b', 'a: b'],
+  ['{"a":"//"// one\n}', '{"a":"//"// two\n}'],
   ['<a/>', '<a></a>'],
 ])('%j and %j have other words, but are equal', (left, right) => {
   expect([isSameForParsers(left, right), isPlainlyDifferentText(left, right)]).toEqual([true, false]);
+});
+
+test('URLs and encoded names need no parser', () => {
+  for (const text of ['{"url":"https://a/b?c=d&e=1#f"}', 'dubbo%3A%2F%2Fa:1', 'url=jdbc://db:1'])
+    expect(isPlainlyDifferent(Buffer.from(text), Buffer.from(text.replace('1', '2'))), text).toBe(true);
 });
 
 test('values that differ without a parser differ with one too', () => {
@@ -34,8 +40,17 @@ test('values that differ without a parser differ with one too', () => {
     expect(isSameForParsers(left, right), `seed ${seed}`).toBe(false);
   }
   expect(decided).toBeGreaterThan(10);
-  const noise = fc.string({ unit: fc.constantFrom(...'x1 \n\t"\'-.,:=?~/[]{}@`$+'), maxLength: 3 });
-  const texts = fc.constantFrom('a: b\nc: [d, "e"]\n', '{"a":["b",1]}', 'a=b\nc = d\n', '- a\n- b: c\n');
+  const noise = fc.string({
+    unit: fc.constantFrom(...'x1 \n\t"\'-.,:=?~/[]{}@`$+#!&*%|><\\2'),
+    maxLength: 3,
+  });
+  const texts = fc.constantFrom(
+    'a: b\nc: [d, "e"]\n',
+    '{"a":["b",1]}',
+    'a=b\nc = d\n',
+    '- a\n- b: |\n  c\n',
+    '<a b="c">d</a>',
+  );
   fc.assert(
     fc.property(texts, fc.nat(20), noise, (text, at, added) => {
       const other = text.slice(0, at) + added + text.slice(at);
