@@ -13,7 +13,7 @@ import { saveText } from '@/components/ui/save-text';
 import { sortRows } from '@/components/ui/sort';
 import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
-import type { UsageResult, UsageSubtree } from '@/lib/api/usage';
+import type { UsageMeasure, UsageResult, UsageSubtree } from '@/lib/api/usage';
 import { joinPath } from '@/lib/protocol/path';
 import { Age, ShareBar } from './cells';
 import { DrillLink, PathLinks } from './path-links';
@@ -84,47 +84,13 @@ export function ChildrenTable(props: ChildrenTableProps) {
 
 function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTableProps): Column<UsageSubtree>[] {
   const t = useTranslations('usage');
-  const { share, change, span } = useFigures();
+  const { share } = useFigures();
   const { by } = url;
   const ranks = useMemo(
     () => new Map(largestFirst(root.known, by).map(({ name }, rank) => [name, rank])),
     [root, by],
   );
-  const growth = (['day', 'week'] as const).flatMap((key): Column<UsageSubtree>[] => {
-    const since = result.growthSince[key];
-    if (since === null) return [];
-    const length = span(result.at - since);
-    const sortKey = (row: UsageSubtree) => row.growth[key]?.[by] ?? null;
-    const cell = (row: UsageSubtree) => {
-      const grown = sortKey(row);
-      if (grown === null)
-        return (
-          <span className="max-sm:hidden">
-            <Unknown />
-          </span>
-        );
-      return (
-        <span className={cx(growthClass(grown), 'max-sm:text-xs', grown === 0 && 'max-sm:hidden')}>
-          <span className="max-sm:hidden">{change(by, grown)}</span>
-          <span className="sm:hidden">
-            {t.rich('growth.within', { span: length, change: () => change(by, grown) })}
-          </span>
-        </span>
-      );
-    };
-    const head = t('table.growth', { span: length });
-    return [
-      {
-        key,
-        head,
-        numeric: true,
-        sortKey,
-        cell,
-        className: 'w-32',
-        phone: key === 'week' && result.growthSince.day !== null ? 'hidden' : 'aside',
-      },
-    ];
-  });
+  const growth = useGrowthColumns(result, by);
   return [
     {
       key: 'name',
@@ -192,4 +158,44 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
       ),
     },
   ];
+}
+
+function useGrowthColumns(result: UsageResult, by: UsageMeasure): Column<UsageSubtree>[] {
+  const t = useTranslations('usage');
+  const { change, span } = useFigures();
+  return (['day', 'week'] as const).flatMap((key): Column<UsageSubtree>[] => {
+    const since = result.growthSince[key];
+    if (since === null) return [];
+    const length = span(result.at - since);
+    const sortKey = (row: UsageSubtree) => row.growth[key]?.[by] ?? null;
+    const cell = (row: UsageSubtree) => {
+      const grown = sortKey(row);
+      if (grown === null)
+        return (
+          <span className="max-sm:hidden">
+            <Unknown />
+          </span>
+        );
+      return (
+        <span className={cx(growthClass(grown), 'max-sm:text-xs', grown === 0 && 'max-sm:hidden')}>
+          <span className="max-sm:hidden">{change(by, grown)}</span>
+          <span className="sm:hidden">
+            {t.rich('growth.within', { span: length, change: () => change(by, grown) })}
+          </span>
+        </span>
+      );
+    };
+    const head = t('table.growth', { span: length });
+    return [
+      {
+        key,
+        head,
+        numeric: true,
+        sortKey,
+        cell,
+        className: 'w-32',
+        phone: key === 'week' && result.growthSince.day !== null ? 'hidden' : 'aside',
+      },
+    ];
+  });
 }

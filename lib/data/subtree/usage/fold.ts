@@ -57,7 +57,7 @@ function emptySubtree(children: Subtree[]): Subtree {
     unreadable: 0,
     valueBytes: null,
     modifiedAt: 0,
-    deletionZxid: 0,
+    deletionZxid: 0n,
     childCount: 0,
     children,
   };
@@ -104,8 +104,8 @@ class OpenSubtree {
   /** The children that are not closed yet. Infinite if their number is unknown. */
   pending = Infinity;
   /** The newest mzxid, and the newest mzxid or pzxid. */
-  writeZxid = 0;
-  lastZxid = 0;
+  writeZxid = 0n;
+  lastZxid = 0n;
   /** A child must exceed this to be kept. */
   floor = noFloor;
   list: WideParent | null = null;
@@ -130,7 +130,7 @@ export class UsageFold {
   private readonly own = emptySubtree(noChildren);
   private readonly values: Ranker<LargeValue>;
   private readonly parents: Ranker<WideParent>;
-  private readonly writeZxids = new Float64Array(datedDays);
+  private readonly writeZxids = new Array<bigint>(datedDays).fill(0n);
   private readonly writeTimes = new Float64Array(datedDays);
   /** A subtree below the root's children must exceed this to be kept. */
   private floor = noFloor;
@@ -162,8 +162,8 @@ export class UsageFold {
     const bytes = stat?.dataLength ?? 0;
     const children = stat?.numChildren ?? 0;
     const isNew = stat !== null && Number(stat.ctime) > this.now - dayMs;
-    const writeZxid = stat === null ? 0 : Number(stat.mzxid);
-    const lastZxid = stat === null || stat.pzxid <= stat.mzxid ? writeZxid : Number(stat.pzxid);
+    const writeZxid = stat?.mzxid ?? 0n;
+    const lastZxid = stat === null || stat.pzxid <= stat.mzxid ? writeZxid : stat.pzxid;
     own.znodes = 1;
     own.bytes = own.valueBytes = bytes;
     own.ephemerals = stat !== null && stat.ephemeralOwner !== 0n && isEphemeral(stat.ephemeralOwner) ? 1 : 0;
@@ -198,7 +198,7 @@ export class UsageFold {
     this.current = opened;
   }
 
-  private noteWrite(zxid: number, at: number): void {
+  private noteWrite(zxid: bigint, at: number): void {
     const day = Math.min(datedDays - 1, Math.max(0, Math.floor((this.now - at) / dayMs)));
     if (zxid <= this.writeZxids[day]!) return;
     this.writeZxids[day] = zxid;
@@ -252,8 +252,8 @@ export class UsageFold {
     parent: OpenSubtree,
     path: string,
     child: Subtree,
-    writeZxid: number,
-    lastZxid: number,
+    writeZxid: bigint,
+    lastZxid: bigint,
   ): void {
     const { subtree } = parent;
     addTotals(subtree, child);
@@ -264,7 +264,7 @@ export class UsageFold {
     if (!exceeds(child, parent.floor) || (isDeep && !exceeds(child, this.floor))) return;
     const kept = child === this.own ? { ...child } : child;
     kept.name = detached(nodeName(path));
-    kept.deletionZxid = lastZxid > writeZxid ? lastZxid : 0;
+    kept.deletionZxid = lastZxid > writeZxid ? lastZxid : 0n;
     if (subtree.children.push(kept) > parent.childrenMax) {
       const trimmed = largest(subtree.children, this.limits.children);
       subtree.children = trimmed.kept;
@@ -309,7 +309,7 @@ export class UsageFold {
     const copies = new Map<OpenSubtree, Subtree>();
     for (const one of this.open.values()) {
       const { subtree, path, pending, lastZxid, writeZxid } = one;
-      const deletionZxid = pending !== 0 ? unknownZxid : lastZxid > writeZxid ? lastZxid : 0;
+      const deletionZxid = pending !== 0 ? unknownZxid : lastZxid > writeZxid ? lastZxid : 0n;
       copies.set(one, { ...subtree, name: nodeName(path), deletionZxid, children: [...subtree.children] });
     }
     for (const [{ parent }, copy] of [...copies].reverse()) {
@@ -317,13 +317,13 @@ export class UsageFold {
       addTotals(copies.get(parent)!, copy);
       copies.get(parent)!.children.push(copy);
     }
-    const writes = Array.from(this.writeZxids, (zxid, day) => [zxid, this.writeTimes[day]!] as const);
+    const writes = this.writeZxids.map((zxid, day) => [zxid, this.writeTimes[day]!] as const);
     return {
       path: this.root.path,
       root: copies.get(this.root)!,
       values: this.values.ranking(),
       parents: this.parents.ranking(),
-      writes: writes.filter(([zxid]) => zxid > 0).reverse(),
+      writes: writes.filter(([zxid]) => zxid > 0n).reverse(),
     };
   }
 }

@@ -19,7 +19,7 @@ export interface Subtree extends Size {
   /** The newest mtime. */
   modifiedAt: number;
   /** The zxid of the last deletion if no write followed it, or else 0. `unknownZxid` if a part was not read. */
-  deletionZxid: number;
+  deletionZxid: bigint;
   /** The number of children that the totals include. */
   childCount: number;
   /** May omit the smaller children. */
@@ -27,7 +27,7 @@ export interface Subtree extends Size {
 }
 
 /** Later than every zxid. */
-export const unknownZxid = 2 ** 64;
+export const unknownZxid = 1n << 64n;
 
 export interface LargeValue {
   readonly path: string;
@@ -55,7 +55,7 @@ export interface TreeUsage {
   readonly values: Ranking<LargeValue>;
   readonly parents: Ranking<WideParent>;
   /** Some writes, oldest first. They date deletions, of which a Stat has only the zxid. */
-  readonly writes: readonly (readonly [zxid: number, at: number])[];
+  readonly writes: readonly (readonly [zxid: bigint, at: number])[];
 }
 
 export const isWithin = (path: string, root: string): boolean => path === root || isBelow(path, root);
@@ -104,7 +104,7 @@ export function hasAllChildren({ children, childCount, unreadable }: Subtree): b
 export function unchangedSince({ writes }: TreeUsage, subtree: Subtree): number | null {
   const { deletionZxid, modifiedAt, unreadable } = subtree;
   if (unreadable > 0) return null;
-  if (deletionZxid === 0) return modifiedAt;
+  if (deletionZxid === 0n) return modifiedAt;
   const later = writes.find(([zxid]) => zxid >= deletionZxid);
   return later === undefined ? null : Math.max(modifiedAt, later[1]);
 }

@@ -16,6 +16,8 @@ const rankedMax = 50;
 const rankedCharacters = 20_000;
 
 const count = z.number();
+/** Stored as text. */
+const zxid = z.coerce.bigint();
 const subtree = z.object({
   name: z.string(),
   znodes: count,
@@ -26,7 +28,7 @@ const subtree = z.object({
   unreadable: count,
   valueBytes: count.nullable(),
   modifiedAt: count,
-  deletionZxid: count,
+  deletionZxid: zxid,
   childCount: count,
 });
 const ranking = <Item extends z.ZodType>(item: Item) => z.object({ items: z.array(item), floor: count });
@@ -35,7 +37,7 @@ const stored = z.object({
   rows: z.array(z.object({ parent: count, subtree })),
   values: ranking(z.object({ path: z.string(), bytes: count, modifiedAt: count })),
   parents: ranking(z.object({ path: z.string(), children: count, listBytes: count, unreadNames: count })),
-  writes: z.array(z.tuple([count, count])),
+  writes: z.array(z.tuple([zxid, count])),
 });
 
 /** Shortens a ranking to its first items. */
@@ -59,7 +61,9 @@ export function packSummary({ root, values, parents, writes }: TreeUsage, limits
     parents: firstOf(parents, ({ children }) => children),
     writes,
   });
-  return deflateRawSync(JSON.stringify(summary));
+  return deflateRawSync(
+    JSON.stringify(summary, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value)),
+  );
 }
 
 export function unpackSummary(path: string, packed: Uint8Array): TreeUsage {

@@ -157,8 +157,8 @@ POST   clusters/[cluster]/uploads                       login      no         ye
 GET    clusters/[cluster]/uploads/[id]                  login      no         yes        yes        yes
 PUT    clusters/[cluster]/uploads/[id]                  login      no         yes        yes        yes
 DELETE clusters/[cluster]/uploads/[id]                  login      no         yes        yes        yes
-GET    clusters/[cluster]/usage                         login      yes        yes        yes        yes
-GET    clusters/[cluster]/usage/writes                  login      yes        yes        yes        yes
+GET    clusters/[cluster]/usage                         login      yes        no         yes        yes
+GET    clusters/[cluster]/usage/writes                  login      yes        no         yes        yes
 GET    clusters/[cluster]/watchers                      login      no         no         yes        yes
 GET    clusters/[cluster]/watches                       login      no         yes        yes        yes
 POST   clusters/[cluster]/watches                       login      no         yes        yes        yes
