@@ -38,7 +38,7 @@ async function filesOf(entry: FileSystemEntry, prefix: string): Promise<ChosenFi
       reader.readEntries(resolve, reject),
     );
     if (batch.length === 0) break;
-    for (const child of batch) found.push(...(await filesOf(child, `${name}/`)));
+    for (const child of batch) for (const file of await filesOf(child, `${name}/`)) found.push(file);
   }
   return found.length === 0 ? [{ name: `${name}/`, file: null }] : found;
 }

@@ -65,7 +65,7 @@ export function readArguments(
   for (let index = 0; index < words.length; index += 1) {
     const word = words[index]!;
     if (word === '--') {
-      operands.push(...words.slice(index + 1));
+      for (const operand of words.slice(index + 1)) operands.push(operand);
       break;
     }
     if (!/^-[A-Za-z]+$/.test(word)) {

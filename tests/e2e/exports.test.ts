@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
@@ -55,7 +55,7 @@ test('an exported subtree is brought back after it was deleted', async () => {
 
 test('an export shows how far it is and can be stopped, and its file is no complete one', async () => {
   await client.create('/many', null, openAcl, 'persistent');
-  for (let at = 0; at < 40; at += 1) {
+  for (let at = 0; at < 20; at += 1) {
     await client.tryMulti(
       Array.from({ length: 1_000 }, (_, index) => ({
         ...({ op: 'create', path: `/many/n${at * 1_000 + index}`, data: null } as const),
@@ -63,6 +63,12 @@ test('an export shows how far it is and can be stopped, and its file is no compl
       })),
     );
   }
+  // The console reads a busy member slowly, which leaves the time to stop the export.
+  const busy = setInterval(
+    () => void client.readEach('exists', Array<string>(300).fill('/')).catch(() => null),
+    100,
+  );
+  onTestFinished(() => clearInterval(busy));
   const { page, close } = await openPage(browser);
   const saved = page.waitForEvent('download');
   await choose(page, '/many', /^Export$/);

@@ -198,7 +198,7 @@ export class HistoryWriter {
     this.pending = [];
     this.pendingBytes = 0;
     if (added.length === 0) return;
-    this.open.push(...added);
+    for (const change of added) this.open.push(change);
     this.openBytes += bytes;
     const isFull = this.open.length > openChangesMax || this.openBytes > openBytesMax;
     if (isFull || added.length >= burst) this.compact();

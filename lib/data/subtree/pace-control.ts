@@ -22,11 +22,11 @@ export interface LoadReport {
 }
 
 /** Reads per second. `unknown` applies to small amounts of work, and if no member reports its load. */
-const rates = { idle: 200_000, unknown: 8_000, busy: 1_000, least: 250 };
+const rates = { idle: 200_000, unknown: 8_000, busy: 500, least: 250 };
 /** Requests of other clients per second, on all members. */
 const othersPerSecond = { idle: 50, busy: 500 };
 /** On a busy ensemble, bulk work adds this share to the other clients' requests, but at least `rates.busy`. */
-const busyShare = 0.1;
+const busyShare = 0.05;
 /** Idle sessions send pings, and nobody waits for those. */
 const pingsPerSecond = 0.2;
 /** A member counts four-letter words as requests, including the report itself. */
@@ -35,7 +35,7 @@ const wordsPerReport = 2;
 const congested = { outstanding: 10, latencyMs: 50, extraRoundTripMs: 50 };
 /** The average latency of fewer requests says little. */
 const latencySamplesMin = 20;
-const growth = 3;
+const growth = 5;
 /** The usual round trip follows a lasting change by this share in each step. */
 const roundTripDrift = 0.05;
 /** Older reports are ignored. */
@@ -46,9 +46,9 @@ const clamp = (value: number, least: number, most: number): number => Math.min(m
 function paceAt(readsPerSecond: number): Pace {
   return {
     readsPerSecond,
-    writesPerSecond: clamp(readsPerSecond / 2, 200, 10_000),
+    writesPerSecond: clamp(readsPerSecond / 2, Math.min(readsPerSecond, rates.busy), 10_000),
     // Apache's members throttle all clients from 250 outstanding requests in an ensemble of five.
-    batchSize: clamp(Math.round(readsPerSecond / 125), 4, 240),
+    batchSize: clamp(Math.round(readsPerSecond / 125), 8, 240),
   };
 }
 
@@ -136,7 +136,8 @@ export class PaceControl {
     const before = this.current.readsPerSecond;
     let rate = loads.length > 0 ? rates.busy : rates.unknown;
     if (measured.length > 0) rate = rateBeside(measured.reduce((sum, others) => sum + others, 0));
-    if (isCongested) rate = Math.max(rates.least, Math.min(before, rates.busy) / 2);
+    // A single pause of an otherwise idle member costs little, and lasting congestion leads to the lowest rate.
+    if (isCongested) rate = Math.max(rates.least, Math.min(rate, before, rates.unknown) / growth);
     else if (!this.isGuess) rate = Math.min(rate, before * growth);
     this.isGuess &&= !isCongested && measured.length === 0;
     this.current = paceAt(rate);

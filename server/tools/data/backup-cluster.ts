@@ -81,6 +81,7 @@ export async function runBackup(
   const progress = new Progress();
   const totals = { nodes: 0, unread: 0, masked: 0, bytes: 0 };
   const nodes = async function* (): AsyncGenerator<readonly WalkedZnode[]> {
+    await cluster.tryMultiRead();
     for await (const batch of walkForBackup(tree, paths, totals)) {
       yield batch;
       progress.show(`${counted(totals.nodes, 'znode')} read`);

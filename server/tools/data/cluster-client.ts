@@ -30,6 +30,8 @@ export interface ClusterClientHandle {
   readonly name: string;
   readonly pace: Pacer;
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
+  /** Tries `multiRead` once, so that walks can use it. A member without it closes the connection, and the session resumes. */
+  readonly tryMultiRead: () => Promise<void>;
   readonly close: () => void;
 }
 
@@ -81,6 +83,11 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
       retryOnConnectionLoss(
         () => work(client),
         () => false,
+      ),
+    tryMultiRead: () =>
+      client.multiGetData(['/']).then(
+        () => undefined,
+        () => undefined,
       ),
     close: () => client.close(),
   };

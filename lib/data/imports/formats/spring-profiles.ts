@@ -32,7 +32,7 @@ function profilesOf(settings: SpringDocument): string[] {
           `the profile ${JSON.stringify(expression.trim())} is an expression, and Spring Cloud ZooKeeper supports only profile names`,
           line,
         );
-      names.push(...own.map((name) => name.trim()).filter((name) => name !== ''));
+      for (const name of own) if (name.trim() !== '') names.push(name.trim());
     } else if (relaxed(key).startsWith(activation))
       throw storeInsteadError(`Spring Cloud ZooKeeper has no settings that depend on ${key}`, line);
   }

@@ -114,7 +114,7 @@ class Reader {
       const key = this.read(item.key, line);
       const value = this.read(item.value, key.line);
       if (isScalar(item.key) && item.key.type === 'PLAIN' && item.key.value === '<<') {
-        merged.push(...(value.kind === 'list' ? value.items : [value]));
+        for (const item of value.kind === 'list' ? value.items : [value]) merged.push(item);
         continue;
       }
       const name = key.kind === 'leaf' ? key.value : null;

@@ -46,7 +46,7 @@ export class LockScan {
         if (this.shouldStop()) return;
         begun += 1;
         this.progress.left = paths.length - begun + below.length;
-        below.push(...(await this.scanNode(path)));
+        for (const child of await this.scanNode(path)) below.push(child);
       };
       await pMap(paths, visit, { concurrency });
       this.level = below;

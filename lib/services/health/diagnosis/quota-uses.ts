@@ -3,7 +3,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { limitsName, parseLimits, quotaRoot, statsName } from '@/lib/protocol/quota';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { walk } from '@/lib/services/core/clusters/walk';
+import { readSmallTree } from '@/lib/services/core/clusters/walk';
 import type { QuotaUse } from './limits';
 
 const quotaZnodesMax = 500;
@@ -22,15 +22,8 @@ function usesOf(quotaPath: string, limitsText: string, statsText: string): Quota
 }
 
 export async function readQuotas(cluster: ClusterSettings): Promise<QuotaUse[]> {
-  const texts = new Map<string, string>();
-  await walk(cluster, [quotaRoot], {
-    nodesMax: quotaZnodesMax,
-    wants: { data: true },
-    cancelled: () => false,
-    visit(nodes) {
-      for (const { path, data } of nodes) texts.set(path, data?.toString('utf8') ?? '');
-    },
-  });
+  const nodes = await readSmallTree(cluster, quotaRoot, quotaZnodesMax, { data: true });
+  const texts = new Map(nodes.map(({ path, data }) => [path, data?.toString('utf8') ?? '']));
   return [...texts].flatMap(([path, text]): QuotaUse[] => {
     if (!path.endsWith(limitsName)) return [];
     const quotaPath = path.slice(0, -limitsName.length);

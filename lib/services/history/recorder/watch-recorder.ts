@@ -333,7 +333,9 @@ export class WatchRecorder {
     const beganMs = clock.now();
     try {
       if (!isOn()) return false;
-      const reader = treeReader(this.parts.cluster, () => !isOn());
+      // A page waits for this, so it does not slow down like a scan.
+      const { run } = treeReader(this.parts.cluster, () => !isOn());
+      const reader = { run, reads: pacesOf(this.parts.cluster).reads };
       const batches = 'stats' in checked ? [checked.stats] : walkTree(reader, [checked.below], {});
       for await (const nodes of batches) {
         // These were read in another session. The events that they reflect arrive before this reply.

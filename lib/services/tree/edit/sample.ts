@@ -4,11 +4,10 @@ import { samplePath, type SampleResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
-import { walk } from '@/lib/services/core/clusters/walk';
+import { readSmallTree } from '@/lib/services/core/clusters/walk';
 import { intendedOf } from '@/lib/services/core/journal/image';
 import { readCreateContext } from '@/lib/services/core/journal/observe';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
@@ -118,13 +117,7 @@ async function removePass(
   client: ZooKeeperClient,
   onRemoved: (count: number) => void,
 ): Promise<void> {
-  const found: WalkedZnode[] = [];
-  await walk(cluster, [samplePath], {
-    nodesMax: sampleNodesMax,
-    wants: {},
-    cancelled: () => false,
-    visit: (nodes) => void found.push(...nodes),
-  });
+  const found = await readSmallTree(cluster, samplePath, sampleNodesMax, {});
   const operations = found
     .reverse()
     .map(({ path, stat }) => ({ op: 'delete' as const, path, version: stat?.version ?? 0 }));

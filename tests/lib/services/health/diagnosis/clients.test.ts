@@ -77,6 +77,11 @@ describe('heavy reads', () => {
     expect(said([slow], known)[0]).toMatch(/^warn: \/reports\/all is/);
   });
 
+  test('do not include the console’s own scans', () => {
+    const known = { snapshots, namespaces: namespaces(150, 150_001_800), large: large(value) };
+    expect(said([trail('zk1', { answerBytes: 150_000_000, scannedBytes: 149_000_000 })], known)).toEqual([]);
+  });
+
   test('say less where two values are as large, and nothing while answers are many and small', () => {
     const twins = large(value, { ...value, path: '/reports/old' });
     expect(said([sends], { snapshots, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
