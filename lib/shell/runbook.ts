@@ -29,8 +29,9 @@ const zkPrompt = /\[(?:zk: *([^\n]{1,2000}?)\([A-Z_]+\)|zkshell:) *\d+\][^\S\n]*
 const shellPrompt = /(?:[$%>]|(?:\[[\w.-]+@[^\]\n]+\]|[\w.-]+@[\w.-]+:\S*) ?[$#]) +/y;
 const comment = /#|\/\/|```|~~~/y;
 const launcher = /(?:^|[/\\])(?:zkCli(?:\.sh|\.cmd)?|zookeeper-client|(zookeeper-shell)(?:\.sh)?)$/;
+/** The group is where and how the script is started, such as `sudo $ZK_HOME/bin/`, which does not matter here. */
 const shellLine =
-  /(?:\S*[/\\])?(?:zkCli(?:\.sh|\.cmd)?|zookeeper-client|zookeeper-shell(?:\.sh)?)(?!\S)|(?:echo|printf) /y;
+  /((?:(?:sudo|sh|bash) +)*(?:[\w$~{}.:/\\-]*[/\\])?)(?:zkCli(?:\.sh|\.cmd)?|zookeeper-client|zookeeper-shell(?:\.sh)?)(?!\S)|(?:echo|printf) /y;
 /** These print arbitrary text, which may look like a command. */
 const printsText = /^(?:get|help|history|redo)$/;
 const isCommand = (name: string): boolean => commands.has(name) || /^(?:ls2|rmr|connect)$/.test(name);
@@ -140,7 +141,8 @@ class Reader {
   }
 
   private readShell(): RunbookLine {
-    const { programs, hereDocument, end, isJoined } = readShellCommand(this.text, this.at);
+    const start = this.at + (this.peek(shellLine)?.[1]?.length ?? 0);
+    const { programs, hereDocument, end, isJoined } = readShellCommand(this.text, start);
     const text = this.text
       .slice(this.at, end)
       .replace(/(?:&&|;)$/, '')

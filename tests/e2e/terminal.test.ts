@@ -44,7 +44,10 @@ describe.each(memberKinds)('on %s', (kind) => {
     const { page, faults, close } = await scene.open({}, [/status of 404.*shop%2Fnew/]);
     await page.goto(scene.console.url + pagePaths.commands(kind));
     const [line, log] = [lineOf(page), page.getByRole('log')];
-    await enter(page, 'help\ncreate /shop\ncreate /shop/cart "<b>two</b> apples"\nruok');
+    await enter(
+      page,
+      '# it\'s a runbook\r\nhelp\r\n\r\nzkCli.sh create /shop\ncreate /shop/cart "<b>two</b> apples"\nruok',
+    );
     await log.getByText('Deletes a subtree, after a plan').waitFor();
     await log.getByText('imok').waitFor();
     await line.fill('get -w /shop/c');
@@ -61,7 +64,7 @@ describe.each(memberKinds)('on %s', (kind) => {
     await writer.remove('/shop/new');
     await log.getByText('type:NodeDeleted path:/shop/new').waitFor();
 
-    await enter(page, 'removewatches /shop\nls /shop');
+    await enter(page, 'removewatches -r /shop\nls /shop');
     await log.getByRole('link', { name: 'cart', exact: true }).click();
     await page.getByRole('textbox', { name: 'Value of /shop/cart' }).getByText('pears').waitFor();
     await page.goBack();

@@ -120,6 +120,7 @@ test.each([
   ['zkCli.sh ls / && \\\n  zkCli.sh ls /a', ['ls /', 'ls /a']],
   ["zkCli.sh -server a <<'EOF'\nset /a $x\nquit\nEOF\nls /", ['', 'set /a $x', 'ls /']],
   ['zookeeper-shell.sh a:2181 ls /brokers\necho "ls /" | zkCli.sh', ['ls /brokers', 'ls /']],
+  ['sudo ${ZK_HOME}/bin/zkCli.sh ls /\nbin\\zkCli.cmd ls /a', ['ls /', 'ls /a']],
   [netcatLine('ruok', '[::1]:2181'), ['ruok [::1]:2181']],
 ])('the runbook %j has the commands %j', (text, expected) => {
   expect(wordsIn(text).map((words) => words.join(' '))).toEqual(expected);

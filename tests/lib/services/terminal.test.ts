@@ -130,6 +130,15 @@ test('the terminal runs its own copied lines, and asks once about the prompt of 
   expect(await ann(line + line, 'yes')).toBe('(askOtherCluster)\nyes\nold\nold');
 });
 
+test('zkCli has the newer options too', async () => {
+  const run = (line: string) => runCommand(scene.client, splitWords(line));
+  await run('set -b /wide/n3 /wAB');
+  expect((await scene.client.getData('/wide/n3')).value.data).toEqual(Buffer.of(0xff, 0, 1));
+  await run('addWatch -m PERSISTENT /wide/n3');
+  await expect(run('removewatches -r /wide/n3')).rejects.toMatchObject({ code: 'NOWATCHER' });
+  expect((await run('removewatches -p /wide/n3')).text).toContain('PersistentWatchRemoved');
+});
+
 test('long lists are cut and say so', async () => {
   expect(await ann('ls /wide')).toMatch(/^\[(n\d+, ){999}n\d+\]\n\(some\)$/);
   expect(await ann('ls -R /wide')).toMatch(/^(.+\n){1000}\(first\)$/);

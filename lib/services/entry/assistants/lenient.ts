@@ -7,7 +7,7 @@ export const isRecord = (value: unknown): value is Record<string, unknown> =>
 
 function parsedOrSame(text: string): unknown {
   try {
-    return JSON.parse(/^\s*(true|false)\s*$/i.test(text) ? text.toLowerCase() : text) ?? text;
+    return (JSON.parse(/^\s*(true|false)\s*$/i.test(text) ? text.toLowerCase() : text) as unknown) ?? text;
   } catch {
     return text;
   }
