@@ -3,9 +3,10 @@
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { useDisplay } from '@/components/ui/display';
-import { useNow } from '@/components/ui/now';
+import { Time } from '@/components/ui/time';
 import { Unknown } from '@/components/ui/values';
-import { durationParts, formatAbsolute, formatAge, formatDuration } from '@/lib/base/format';
+import { dayMs } from '@/lib/base/duration';
+import { formatDuration } from '@/lib/base/format';
 
 export interface ShareBarProps {
   /** From 0 to 1. */
@@ -25,24 +26,17 @@ export function ShareBar({ share, color, className }: ShareBarProps) {
   );
 }
 
-/** The age of a write, with its time on hover. In a snapshot, it is the age that the write had then. */
-export function Age({ at, snapshotAt }: { readonly at: number; readonly snapshotAt: number | null }) {
+/** The time of a write. In a snapshot, its age is the one that it had then. */
+export function WriteTime({ at, snapshotAt }: { readonly at: number; readonly snapshotAt: number | null }) {
   const t = useTranslations('usage');
-  const { locale, zone } = useDisplay();
-  const now = useNow();
+  const { locale } = useDisplay();
   if (at === 0) return <Unknown />;
-  const before = (ms: number): string => {
-    const [{ unit, value } = { unit: 'second', value: 0 } as const] = durationParts(ms);
-    const unitMs = { day: 86_400_000, hour: 3_600_000, minute: 60_000, second: 1_000 }[unit];
-    return t('beforeSnapshot', { age: formatDuration(value * unitMs, locale) });
-  };
+  if (snapshotAt === null) return <Time at={at} />;
+  const ms = Math.max(0, snapshotAt - at);
   return (
-    <time
-      dateTime={new Date(at).toISOString()}
-      title={formatAbsolute(at, locale, zone)}
-      className="tnum whitespace-nowrap"
-    >
-      {snapshotAt === null ? formatAge(at, now, locale) : before(Math.max(0, snapshotAt - at))}
-    </time>
+    <>
+      <Time at={at} ageClassName="hidden" />
+      {t('beforeSnapshot', { age: formatDuration(ms < dayMs ? ms : ms - (ms % dayMs), locale) })}
+    </>
   );
 }

@@ -15,7 +15,7 @@ import { Table, type Column } from '@/components/ui/table';
 import { Bytes, Num, Unknown } from '@/components/ui/values';
 import type { UsageMeasure, UsageResult, UsageSubtree } from '@/lib/api/usage';
 import { joinPath } from '@/lib/protocol/path';
-import { Age, ShareBar } from './cells';
+import { ShareBar, WriteTime } from './cells';
 import { DrillLink, PathLinks } from './path-links';
 import { growthClass } from './totals';
 import { usageCsv } from './usage-csv';
@@ -117,7 +117,7 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
     {
       key: 'share',
       head: t('table.share'),
-      className: 'w-1/5 min-w-32',
+      className: 'w-1/6 min-w-28',
       cell: (row) => (
         <span className="flex items-center gap-2">
           <ShareBar
@@ -144,9 +144,9 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
       head: t('table.modified'),
       numeric: true,
       phone: 'hidden',
-      className: 'w-28 text-ink-2',
+      className: 'w-28 text-xs text-ink-2',
       sortKey: ({ modifiedAt }) => modifiedAt || null,
-      cell: ({ modifiedAt }) => <Age at={modifiedAt} snapshotAt={snapshotAt} />,
+      cell: ({ modifiedAt }) => <WriteTime at={modifiedAt} snapshotAt={snapshotAt} />,
     },
     {
       key: 'links',

@@ -55,7 +55,7 @@ export function Ranking({ cluster, url, title, color, rows, actions, empty, ...n
               <DrillLink
                 url={url}
                 path={path}
-                className="col-span-full max-w-fit min-w-0 py-1 hover:text-accent-text hover:underline sm:col-span-1"
+                className="col-span-full max-w-fit min-w-0 py-1 hover:text-accent-text sm:col-span-1"
               >
                 <NodeName name={path} />
               </DrillLink>

@@ -11,7 +11,7 @@ import { Bytes, Num } from '@/components/ui/values';
 import type { UsageResult, UsageView } from '@/lib/api/usage';
 import { dayMs } from '@/lib/base/duration';
 import { useMostWritten } from '@/lib/queries/usage';
-import { Age } from './cells';
+import { WriteTime } from './cells';
 import { Ranking } from './ranking';
 import { seriesColor } from './usage-tree';
 import { useFigures } from './use-figures';
@@ -65,7 +65,9 @@ function LargestValues({ cluster, url, view, result: { values } }: RankingsProps
     figure: <Bytes value={bytes} />,
     detail: (
       <>
-        <span>{t.rich('written', { age: () => <Age at={modifiedAt} snapshotAt={view.snapshotAt} /> })}</span>
+        <span>
+          {t.rich('written', { time: () => <WriteTime at={modifiedAt} snapshotAt={view.snapshotAt} /> })}
+        </span>
         <LimitBadge bytes={bytes} limit={view.listBytesMax} />
       </>
     ),

@@ -2,7 +2,7 @@ export const usage = {
   title: 'Usage',
   measures: { znodes: 'Znodes', bytes: 'Data', ephemerals: 'Ephemerals' },
   size: '{znodes, plural, one {# znode} other {# znodes}}, {bytes}',
-  beforeSnapshot: '{age} before the snapshot',
+  beforeSnapshot: '({age} before the snapshot)',
   partial: 'These figures are partial, because not all znodes have been read.',
   unreadable:
     'The children of {count, plural, one {# znode} other {# znodes}} are not counted: an ACL denies access, or the list is too long.',
@@ -82,7 +82,7 @@ export const usage = {
     },
     values: {
       title: 'Largest values',
-      written: 'Last write: <age></age>',
+      written: 'Last write: <time></time>',
       floor: 'Unlisted values have at most {bytes}.',
     },
     parents: {

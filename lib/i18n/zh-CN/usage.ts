@@ -5,7 +5,7 @@ export const usage: Translation<typeof source> = {
   title: '用量',
   measures: { znodes: 'znode 数', bytes: '数据量', ephemerals: '临时 znode' },
   size: '{znodes, number} 个 znode，{bytes}',
-  beforeSnapshot: '快照前 {age}',
+  beforeSnapshot: '(快照前 {age})',
   partial: '尚未读完所有 znode，这些数字只是部分结果。',
   unreadable: '有 {count, number} 个 znode 的子 znode 未计入：ACL 拒绝访问，或列表过长。',
   answer: {
@@ -83,7 +83,7 @@ export const usage: Translation<typeof source> = {
     },
     values: {
       title: '最大的值',
-      written: '最后写入：<age></age>',
+      written: '最后写入：<time></time>',
       floor: '未列出的值均不超过 {bytes}。',
     },
     parents: {

@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { usageQuery, usageView } from '@/lib/api/usage';
 import { readUsage } from '@/lib/services/bulk/usage/usage';
-import { clusterGet } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';

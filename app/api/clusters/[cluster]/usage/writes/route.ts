@@ -1,6 +1,6 @@
+import { clusterGet } from '@/lib/services/http';
 import { writesQuery, writesView } from '@/lib/api/usage';
 import { mostWritten } from '@/lib/services/bulk/usage/writes';
-import { clusterGet } from '@/lib/services/http';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
