@@ -34,6 +34,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
   ],
   'They use no value of what they read': [
     'core/acls/planned-acls',
+    'core/trees/copy-access',
     'history/changes/own-rows',
     'bulk/jobs/jobs',
     'core/redaction/recorded-acls',
