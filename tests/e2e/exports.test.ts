@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { connectTo } from '../support/connect';
 import { startConsole, type RunningConsole } from '../support/console';
@@ -79,5 +80,25 @@ test('an export shows how far it is and can be stopped, and its file is no compl
   await exports.getByRole('alert').getByText('The export of /many was stopped').waitFor();
   expect(await download.failure()).not.toBeNull();
   await exports.getByText('It was stopped in the console.').waitFor();
+  await close();
+});
+
+test('a cleanup link plans only old children, and the tree’s menu deletes all of them', async () => {
+  for (const path of ['/queue', '/queue/a', '/queue/b'])
+    await client.create(path, null, openAcl, 'persistent');
+  const { page, close } = await openPage(browser);
+  await page.goto(running.url + pagePaths.cleanup('local', '/queue', 7));
+  const form = page.getByRole('dialog', { name: 'Delete children of /queue', exact: true });
+  const job = page.getByRole('dialog', { name: 'Delete children of /queue?' });
+  expect(await form.getByLabel('Older than (days)').inputValue()).toBe('7');
+  await form.getByRole('button', { name: 'Review changes' }).click();
+  await job.getByText('There are no children to delete.').waitFor();
+  await choose(page, '/queue', /^Delete children/);
+  await form.getByRole('button', { name: 'All children' }).click();
+  await form.getByRole('button', { name: 'Review changes' }).click();
+  await job.getByLabel('Type queue to confirm').fill('queue');
+  await job.getByRole('button', { name: 'Delete 2 znodes' }).click();
+  const children = async () => (await client.getChildren('/queue')).value.children;
+  await expect.poll(children, { timeout: 60_000 }).toEqual([]);
   await close();
 });

@@ -197,6 +197,12 @@ function useReadingActions(cluster: string, path: string): readonly Action[] {
   ];
 }
 
+const exportActions = [
+  ['export', 'backup'],
+  ['exportCsv', 'csv'],
+  ['exportFiles', 'zip'],
+] as const;
+
 export function useJobActions(
   cluster: ClusterView,
   path: string,
@@ -259,27 +265,13 @@ export function useJobActions(
         ...disabledBy(refusal('jobs', 'below', path) ?? refusal('edit', 'below', path)),
         run: () => onDialog({ kind: 'import', path }),
       },
-      {
-        id: 'export',
+      ...exportActions.map(([id, format]) => ({
+        id,
         icon: Download,
-        label: transfer('export'),
+        label: transfer(id),
         disabled: missing,
-        run: () => exportTo([path], 'backup'),
-      },
-      {
-        id: 'exportCsv',
-        icon: Download,
-        label: transfer('exportCsv'),
-        disabled: missing,
-        run: () => exportTo([path], 'csv'),
-      },
-      {
-        id: 'exportFiles',
-        icon: Download,
-        label: transfer('exportFiles'),
-        disabled: missing,
-        run: () => exportTo([path], 'zip'),
-      },
+        run: () => exportTo([path], format),
+      })),
       {
         id: 'backup',
         icon: DatabaseBackup,
