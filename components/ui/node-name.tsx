@@ -20,10 +20,7 @@ export interface NodeNameProps {
 /** A znode's name, truncated to fit without hiding the part that differs from its siblings. */
 export function NodeName(props: NodeNameProps) {
   const { name, quietFrom = name.length, title = name, difference = null } = props;
-  const look = cx(
-    'min-w-0 font-mono text-xs whitespace-pre',
-    props.isDecoded === true && 'underline decoration-ink-3 decoration-dotted underline-offset-2',
-  );
+  const look = cx('min-w-0 font-mono text-xs whitespace-pre', props.isDecoded === true && 'explained');
   const boundaries = cutsOf(name, difference);
   const part = (from: number, to: number) => <Part name={name} from={from} to={to} quietFrom={quietFrom} />;
   if (boundaries.length === 0) {

@@ -8,7 +8,7 @@ const filesWith = (pattern: RegExp, allowed: RegExp): string[] =>
   pages.filter(({ file, text }) => !allowed.test(file) && pattern.test(text)).map(({ file }) => file);
 
 test('links have one style', () => {
-  expect(filesWith(/["' ](hover:)?underline["' ]/, /terms\/term\.tsx|reader\/line\.tsx/)).toEqual([]);
+  expect(filesWith(/["' ](hover:)?underline["' ]/, /terms\/term\.tsx/)).toEqual([]);
 });
 
 test('times have one format', () => {

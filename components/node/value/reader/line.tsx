@@ -91,10 +91,7 @@ function Annotated(props: {
 }) {
   const hint = useMeaningText(props.meaning);
   return (
-    <span
-      className={cx(props.color, 'underline decoration-ink-3 decoration-dotted underline-offset-2')}
-      title={hint}
-    >
+    <span className={cx(props.color, 'explained')} title={hint}>
       {props.text}
     </span>
   );
