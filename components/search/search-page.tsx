@@ -97,7 +97,7 @@ function StatusLine({ view, onStop }: { readonly view: SearchView; readonly onSt
         </Button>
       )}
       {total !== null && (
-        <div className="absolute inset-x-0 top-full flex">
+        <div className="absolute inset-x-0 -bottom-px flex h-0.75 items-center overflow-hidden">
           <ProgressBar label={t('progress')} value={view.read} max={total} />
         </div>
       )}

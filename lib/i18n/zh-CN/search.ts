@@ -24,7 +24,7 @@ export const search: Translation<typeof source> = {
     stopped: '已停止：在 {read, plural, other {#}} 个 znode 中找到 {found} 个',
     failed: '提前结束：在 {read, plural, other {#}} 个 znode 中找到 {found} 个',
   },
-  runningOf: '已搜索 {read, number} / {total, number} 个 znode，目前找到 {found} 个',
+  runningOf: '已搜索 {read, number} / {total, number}，找到 {found} 个',
   progress: '已搜索的 znode',
   full: '在 {read, plural, other {#}} 个 znode 中的前 {found} 个匹配；可能还有更多',
   unreadable: '{count, plural, other {#}} 个 znode 无法读取。',
