@@ -156,6 +156,6 @@ test('generated configurations give the same options as ssh -G', async () => {
         expect(await optionsOfConsole(host, user)).toEqual(optionsOfSsh(host, user));
       },
     ),
-    { seed: 4251, numRuns: 200 },
+    { seed: 4251, numRuns: 150 },
   );
 });

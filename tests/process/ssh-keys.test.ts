@@ -214,6 +214,7 @@ describe('trust', () => {
     const lists = 'Ciphers unknown,aes256-ctr\nMACs ^hmac-sha2-512\nKexAlgorithms -curve*';
     expect(await withKey(known, `${lists}\nAddressFamily inet\nBindAddress 127.0.0.9`)).toBe('connected');
     await expect.poll(() => sshd.output(), { timeout: 60_000 }).toContain('from 127.0.0.9');
+    expect(await withKey(known, 'HostKeyAlgorithms *-cert-*')).toContain('HostKeyAlgorithms at config:2');
     expect(await withKey(known, 'Ciphers aes128-cbc')).toContain('Ciphers at config:2');
   });
 });

@@ -40,7 +40,7 @@ export const certificateAlgorithms = ({ algorithms }: Hop): string[] =>
 export const authorityAlgorithms = ({ algorithms }: Hop): string[] => chosen(algorithms.authority, ['']);
 
 /** A host has several keys and presents one. Preferring the known types makes it present a known key. */
-function hostKeyAlgorithms(hop: Hop, known: readonly KnownKey[]): string[] {
+export function hostKeyAlgorithms(hop: Hop, known: readonly KnownKey[]): string[] {
   const has = (algorithm: string, kind: KnownKey['kind']): boolean =>
     known.some((one) => one.kind === kind && one.type === keyTypeFor(algorithm));
   const plain = chosen(hop.algorithms.hostKey, ['']);

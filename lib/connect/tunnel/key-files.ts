@@ -4,7 +4,7 @@ import { SshReader } from './ssh-encoding';
 
 /** Reads the key formats of ssh-keygen: its own, PEM and PKCS #8. */
 
-export interface PrivateKey {
+interface PrivateKey {
   readonly publicKey: Buffer;
   readonly secret: KeyObject;
 }

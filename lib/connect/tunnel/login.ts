@@ -2,7 +2,7 @@ import { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { AnyAuthMethod, Client } from 'ssh2';
 import { abortable } from './abortable';
-import { algorithmsOf } from './algorithms';
+import { algorithmsOf, hostKeyAlgorithms } from './algorithms';
 import type { Hop } from './hop';
 import { hopError, type HopError, toHopError } from './hop-error';
 import { certifiedKey } from './host-certificate';
@@ -93,6 +93,11 @@ export async function sshLogIn(
   const { default: ssh2 } = await import('ssh2');
   const fail = (error: unknown) => Promise.reject(toHopError(hop, error));
   const trust = await trustOf(hop, open, signal).catch(fail);
+  // ssh2 would replace an empty list with its defaults.
+  if (hostKeyAlgorithms(hop, trust.known).length === 0) {
+    const why = `no usable host key is allowed; see ${hop.algorithmDirectives.join(', ')}`;
+    throw hopError(hop, 'configuration', { why: trust.certificateFault ?? why });
+  }
   const offers = await offersOf(hop, passphrase, signal);
   const authHandler = await methodsOf(hop, offers);
   const stream = await open().catch(fail);

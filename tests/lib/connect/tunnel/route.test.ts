@@ -42,6 +42,10 @@ test('only the first jump host follows its own ProxyJump', async () => {
   expect(await labels('Host zk1\nProxyJump none\nHost *\nProxyJump a')).toEqual([]);
 });
 
+test('ProxyJump none does not turn off a later ProxyCommand', async () => {
+  expect(await labels('Host zk1\nProxyJump none\nProxyCommand ssh -F none -W %h:%p u@a')).toEqual(['u@a:22']);
+});
+
 test('included files count where their section applies', async () => {
   writeFileSync(`${home}/1.conf`, 'Host gate\nPort 2201\nHost nobody');
   writeFileSync(`${home}/wrong`, 'Host gate\nPort 1');
