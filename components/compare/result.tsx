@@ -34,22 +34,26 @@ export interface ResultProps {
   readonly valueChange: ComponentType<ValueChangeProps>;
 }
 
+/** Up to this many znodes on both sides, comparing is too quick for intermediate results. */
+const quickNodesMax = 50_000;
+
 export function Result({ cluster, view, onStop, ...props }: ResultProps) {
   // The last result stays on screen while new rules are applied, so that nothing jumps.
   const [lastCounts, setLastCounts] = useState(view.counts);
   if (view.counts !== null && view.counts !== lastCounts) setLastCounts(view.counts);
-  const counts = view.counts ?? (view.state === 'running' ? lastCounts : null);
+  const isQuick = view.state === 'running' && view.left.read + view.right.read <= quickNodesMax;
+  const counts = view.counts ?? (isQuick ? lastCounts : null);
   return (
     <div className="mt-3">
       {counts === null ? (
         <>
           <Progress view={view} onStop={onStop} />
-          {view.partial !== null && (
+          {view.partial !== null && !isQuick && (
             <PartialResult cluster={cluster} view={view} counts={view.partial.counts} {...props} />
           )}
         </>
       ) : (
-        <Lists cluster={cluster} view={view} counts={counts} {...props} />
+        <Lists cluster={cluster} view={{ ...view, partial: null }} counts={counts} {...props} />
       )}
     </div>
   );
