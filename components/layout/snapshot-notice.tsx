@@ -23,7 +23,7 @@ export function SnapshotNotice({ id, snapshot }: { readonly id: string; readonly
         {text}
       </span>
       {mode === 'readOnly' && failure === null && note !== undefined && (
-        <Link href={pagePaths.overview(id)} className="shrink-0 underline">
+        <Link href={pagePaths.overview(id)} className="link shrink-0">
           {t('details')}
         </Link>
       )}

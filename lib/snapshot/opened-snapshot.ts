@@ -25,7 +25,15 @@ const historyNiceness = 10;
 export const snapshotsFolder = (dataDir: string): string => path.join(dataDir, 'console', 'opened-snapshots');
 
 const slot = () =>
-  processSingleton('openedSnapshot', (): { current: OpenedSnapshot | null } => ({ current: null }));
+  processSingleton('openedSnapshot', () => ({
+    current: null as OpenedSnapshot | null,
+    isDataTemporary: false,
+  }));
+
+/** If the console is killed, a snapshot's process then deletes the whole data folder, and not only its own. */
+export function markDataTemporary(): void {
+  slot().isDataTemporary = true;
+}
 
 /** Returns null for any other cluster. */
 export function openedSnapshot(cluster?: ClusterSettings): OpenedSnapshot | null {
@@ -46,12 +54,11 @@ export class OpenedSnapshot {
   private historyProcess: TaskProcess | null = null;
   private socket: PrivateSocket | null = null;
   private isClosed = false;
+  private readonly leftover = slot().isDataTemporary ? consoleHost().settings.dataDir : this.folder;
 
   constructor(
     readonly origin: 'command' | 'upload',
     readonly name: string,
-    /** The folder to delete if the console is killed, if that is more than the snapshot's own. */
-    private readonly leftover?: string,
   ) {
     mkdirSync(this.folder, { recursive: true, mode: 0o700 });
   }
@@ -87,7 +94,7 @@ export class OpenedSnapshot {
     onProgress: (progress: LoadProgress) => void = () => {},
   ): Promise<ClusterSettings> {
     const token = randomBytes(32).toString('hex');
-    const { folder, leftover = folder } = this;
+    const { folder, leftover } = this;
     const copySocket = (this.socket = privateSocket('snapshot')).path;
     const port = await this.load({ type: 'serve', source, token, copySocket, leftover }, onProgress);
     void this.server!.exited.then((reason) => (this.failure = this.isClosed ? null : reason));
@@ -107,7 +114,7 @@ export class OpenedSnapshot {
     servers: { readonly dataDirs: readonly string[]; readonly connect: string },
     onProgress: (progress: LoadProgress) => void,
   ): Promise<ClusterSettings> {
-    const { folder, leftover = folder } = this;
+    const { folder, leftover } = this;
     await this.load({ type: 'seed', source, dataDirs: servers.dataDirs, leftover }, onProgress);
     const cluster = this.clusterAt(servers.connect);
     const restart = { ...cluster.restart, way: 'bundled' } as const;

@@ -45,7 +45,7 @@ function tokenGate(token: string): ConnectionGate {
   return { admit, close() {} };
 }
 
-/** Whoever has the file can read all of it, so ACLs are shown but not enforced. */
+/** Anyone who has the file can read all of it, so ACLs are shown but not enforced. */
 function frozenConfig(folder: string): ServerConfig {
   const settings = new Map(
     Object.entries({

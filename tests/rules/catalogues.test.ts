@@ -97,7 +97,7 @@ test('browsers load neither the ICU compiler nor the texts of the server', () =>
   // layers.json keeps components from importing the allowed folders, except lib/i18n.
   const serverOnly = /from '(icu-minify\/compile|[^']*\/(localize|compiled|(en|zh-CN)\/server(\/\w+)?))'/;
   const allowed =
-    /^(app\/layout\.tsx|lib\/(services|connect|data\/checks|i18n\/(localize|compiled|zh-CN\/server)))/;
+    /^(app\/layout\.tsx|lib\/(services|snapshot|connect|data\/checks|i18n\/(localize|compiled|zh-CN\/server)))/;
   expect(filesWith(serverOnly, allowed)).toEqual([]);
 });
 

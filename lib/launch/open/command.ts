@@ -5,7 +5,7 @@ import { snapshotClusterId } from '@/lib/api/snapshots';
 import type { BundledPlan } from '@/lib/config/bundled';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import type { SourceRequest } from '@/lib/snapshot/messages';
-import { OpenedSnapshot } from '@/lib/snapshot/opened-snapshot';
+import { markDataTemporary, OpenedSnapshot } from '@/lib/snapshot/opened-snapshot';
 import { SnapshotRefused } from '@/lib/snapshot/task';
 import { consoleUrl, printLine } from '../announce';
 import type { OpenOptions, StartOptions } from '../options';
@@ -86,11 +86,8 @@ export class OpenCommand {
     const { source } = this;
     const { sandbox } = this.options.open;
     const name = path.basename(source.path.replace(/[/\\]version-2$/, '')) || source.path;
-    const snapshot = new OpenedSnapshot(
-      'command',
-      sandbox ? `Sandbox: ${name}` : name,
-      this.temporary ?? undefined,
-    );
+    if (this.temporary !== null) markDataTemporary();
+    const snapshot = new OpenedSnapshot('command', sandbox ? `Sandbox: ${name}` : name);
     this.snapshot = snapshot;
     const cancel = (): void => void snapshot.server?.kill();
     stop.addEventListener('abort', cancel);
