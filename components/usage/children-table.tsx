@@ -144,7 +144,7 @@ function useColumns({ cluster, url, root, result, snapshotAt }: ChildrenTablePro
       head: t('table.modified'),
       numeric: true,
       phone: 'hidden',
-      className: 'w-28 text-xs text-ink-2',
+      className: 'w-28 text-xs text-ink-2 sm:!pl-5',
       sortKey: ({ modifiedAt }) => modifiedAt || null,
       cell: ({ modifiedAt }) => <WriteTime at={modifiedAt} snapshotAt={snapshotAt} />,
     },

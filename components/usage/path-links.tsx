@@ -3,6 +3,7 @@
 import { Eraser, FolderTree, History, type LucideIcon } from 'lucide-react';
 import type { ComponentProps } from 'react';
 import { useTranslations } from 'use-intl';
+import { buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Tooltip } from '@/components/ui/tooltip';
 import { visibleName } from '@/lib/base/visible-name';
@@ -31,6 +32,24 @@ export function DrillLink({ url, path, ...rest }: DrillLinkProps) {
   );
 }
 
+function useCleanup(cluster: string, path: string) {
+  const isWritable = useCluster(cluster)?.refusesChanges === null;
+  const mayClean = usePermissions(cluster).below('delete', path) && path !== '/' && !isSystem(path);
+  return { isWritable, mayClean };
+}
+
+export function CleanupButton({ cluster, path }: Omit<PathLinksProps, 'hasChildren'>) {
+  const t = useTranslations('usage.links');
+  const { isWritable, mayClean } = useCleanup(cluster, path);
+  if (!isWritable || !mayClean) return null;
+  return (
+    <Link href={pagePaths.cleanup(cluster, path)} className={buttonClass()}>
+      <Eraser aria-hidden size={14} />
+      {t('cleanup')}
+    </Link>
+  );
+}
+
 export interface PathLinksProps {
   readonly cluster: string;
   readonly path: string;
@@ -40,8 +59,8 @@ export interface PathLinksProps {
 /** Links a znode to the tree, to its changes and to a plan that deletes its old children. */
 export function PathLinks({ cluster, path, hasChildren }: PathLinksProps) {
   const t = useTranslations('usage.links');
-  const isWritable = useCluster(cluster)?.refusesChanges === null;
-  const mayClean = usePermissions(cluster).below('delete', path) && path !== '/' && !isSystem(path);
+  const { isWritable, mayClean } = useCleanup(cluster, path);
+
   const link = (name: 'tree' | 'changes' | 'cleanup', Icon: LucideIcon, href: string) => (
     <Tooltip content={t(name)}>
       <Link

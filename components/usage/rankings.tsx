@@ -65,7 +65,7 @@ function LargestValues({ cluster, url, view, result: { values } }: RankingsProps
     figure: <Bytes value={bytes} />,
     detail: (
       <>
-        <span>
+        <span className="max-sm:hidden">
           {t.rich('written', { time: () => <WriteTime at={modifiedAt} snapshotAt={view.snapshotAt} /> })}
         </span>
         <LimitBadge bytes={bytes} limit={view.listBytesMax} />

@@ -47,6 +47,8 @@ function Answer({ url, root }: Pick<TotalsProps, 'url' | 'root'>) {
   const { share } = useFigures();
   const [most, heaviest] = [mainSubtree(root, 'znodes'), mainSubtree(root, 'bytes')];
   if (most === null) return t(root.children > 0 || root.znodes > 1 ? 'small' : 'leaf');
+  const isSpread = (node: UsageNode | null, by: UsageMeasure) => node === null || node[by] < root[by] / 100;
+  if (isSpread(most, 'znodes') && isSpread(heaviest, 'bytes')) return t('spread', { count: root.children });
   const sentence = (key: 'both' | 'znodes' | 'bytes', node: UsageNode) =>
     t.rich(key, {
       znodes: share(node.znodes, root.znodes),

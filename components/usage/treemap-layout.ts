@@ -84,7 +84,7 @@ export function tilesOf(
   const nodes = largestFirst(parent.known, by).filter(
     (node) => (node[by] / total) * box.width * box.height >= areaMinPx,
   );
-  if (parent.children === 0 || (nodes.length === 0 && depth > 1)) return [];
+  if (nodes.length === 0) return [];
   // The parent counts as one znode, which needs no tile.
   const rest = nodes.reduce((left, node) => left - node[by], total - (by === 'znodes' ? 1 : 0));
   const values = [...nodes.map((node) => node[by]), ...(rest > 0 ? [rest] : [])];

@@ -64,7 +64,7 @@ export function Treemap({ root, by, onOpen, empty }: TreemapProps & { readonly e
   );
   const onKey = (event: KeyboardEvent): void => {
     const shortcut = shortcutOf(event, 'treemap');
-    if (shortcut === null) return;
+    if (shortcut === null || event.target !== event.currentTarget) return;
     event.preventDefault();
     setPointed(null);
     setHasKeyFocus(true);

@@ -1,12 +1,13 @@
 'use client';
 
+import { Grid3x3 } from 'lucide-react';
 import { useMemo } from 'react';
 import { useTranslations } from 'use-intl';
 import { Segmented } from '@/components/ui/segmented';
 import { EmptyState } from '@/components/ui/states';
 
 import { ChildrenTable } from './children-table';
-import { PathLinks } from './path-links';
+import { CleanupButton, PathLinks } from './path-links';
 import { Rankings, type RankingsProps } from './rankings';
 import { Totals } from './totals';
 import { Treemap } from './treemap';
@@ -41,7 +42,18 @@ export function UsageReport(props: RankingsProps) {
           root={root}
           by={url.by}
           onOpen={url.open}
-          empty={<EmptyState className="h-full justify-center" title={t(emptyKey)} />}
+          empty={
+            hasChildren && root[url.by] > 0 ? (
+              <EmptyState
+                icon={Grid3x3}
+                className="h-full justify-center"
+                title={t('map.tooSmall', { count: root.children })}
+                actions={<CleanupButton {...{ cluster, path }} />}
+              />
+            ) : (
+              <EmptyState className="h-full justify-center" title={t(emptyKey)} />
+            )
+          }
         />
       </section>
       {hasChildren && <ChildrenTable key={path} {...{ cluster, url, root, result, snapshotAt }} />}

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { UsageView } from '@/lib/api/usage';
 import { minuteMs } from '@/lib/base/duration';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -25,7 +25,7 @@ beforeAll(async () => {
     config: `clusters: [{ id: main, connect: '${member.address}', history: { recorder: true } }]\n`,
     env: { ZOODECK_SAMPLE_SECONDS: '60' },
   });
-  await expect.poll(() => get('recorder'), patience).toMatchObject({ state: 'level' });
+  await vi.waitFor(async () => expect(await get('recorder')).toMatchObject({ state: 'level' }), patience);
   client = otherClient(member.port, 30_000);
   const queue = Array.from({ length: 30 }, (_, index) => `/app/queue/item-${index}`);
   for (const path of [

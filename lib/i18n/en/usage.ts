@@ -11,6 +11,8 @@ export const usage = {
     znodes: '<path></path> holds <b>{znodes}</b> of the znodes.',
     bytes: '<path></path> holds <b>{bytes}</b> of the data.',
     small: 'The last measurement kept only the total of this subtree.',
+    spread:
+      'This znode has {count, plural, one {# child} other {# children}}, and none holds even 1% of the total.',
     leaf: 'No children were found.',
   },
   growth: {
@@ -42,6 +44,7 @@ export const usage = {
   map: {
     label: 'Treemap',
     by: 'Size by',
+    tooSmall: '{count, plural, one {The child is} other {Each of the # children is}} too small to draw.',
     hint: 'Area shows size. Select a tile to drill down.',
     children: '{count, plural, one {# child} other {# children}}',
     rest: 'Smaller subtrees',
@@ -64,7 +67,7 @@ export const usage = {
     unreadable: 'Incomplete',
     csv: 'Download CSV',
     more: 'Show more',
-    rest: '{count, plural, one {# smaller child is} other {# smaller children are}} not listed: {size}.',
+    rest: '{count, plural, one {# more child is} other {# more children are}} not listed: {size}.',
   },
   links: {
     tree: 'Open in tree',

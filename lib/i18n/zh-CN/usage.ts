@@ -13,6 +13,7 @@ export const usage: Translation<typeof source> = {
     znodes: '<path></path> 占 znode 数的 <b>{znodes}</b>。',
     bytes: '<path></path> 占数据量的 <b>{bytes}</b>。',
     small: '上次统计只保留了此子树的总量。',
+    spread: '此 znode 有 {count, number} 个子 znode，每个的占比都不到 1%。',
     leaf: '未发现子 znode。',
   },
   growth: {
@@ -43,6 +44,7 @@ export const usage: Translation<typeof source> = {
   map: {
     label: '矩形树图',
     by: '面积依据',
+    tooSmall: '{count, number} 个子 znode 都太小，无法绘制。',
     hint: '面积表示大小。选择方块可查看下一层。',
     children: '{count, number} 个子 znode',
     rest: '较小的子树',
@@ -65,7 +67,7 @@ export const usage: Translation<typeof source> = {
     unreadable: '不完整',
     csv: '下载 CSV',
     more: '显示更多',
-    rest: '另有 {count, number} 个较小的子 znode 未列出：{size}。',
+    rest: '另有 {count, number} 个子 znode 未列出：{size}。',
   },
   links: {
     tree: '在数据树中打开',

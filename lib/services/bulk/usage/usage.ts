@@ -1,5 +1,6 @@
 import 'server-only';
 import type { UsageQuery, UsageView } from '@/lib/api/usage';
+import { jutemaxbufferDefault } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -119,7 +120,11 @@ export function readUsage(cluster: ClusterSettings, query: UsageQuery): UsageVie
     result: measured && usageResult(context, measured),
     run: runView(run),
     cost: costOf(context, measured, run),
-    listBytesMax: cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id),
+    // A snapshot's server has no practical limit, unlike the clients of its data.
+    listBytesMax:
+      cluster.snapshot === undefined
+        ? (cluster.juteMaxBuffer ?? knownRequestLimit(cluster.id))
+        : jutemaxbufferDefault,
     snapshotAt: context.snapshotAt,
   };
 }
