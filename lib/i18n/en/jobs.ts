@@ -367,6 +367,6 @@ export const jobs = {
   menu: {
     copy: 'Copy or move',
     acl: 'Apply ACL to subtree',
-    cleanup: 'Delete children',
+    cleanup: 'Clean up children',
   },
 } as const;

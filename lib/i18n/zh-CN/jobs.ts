@@ -354,5 +354,5 @@ export const jobs: Translation<typeof source> = {
     recent: '保留的较新子 znode',
     nothing: '没有需要删除的子 znode。',
   },
-  menu: { copy: '复制或移动', acl: '将 ACL 应用到子树', cleanup: '删除子 znode' },
+  menu: { copy: '复制或移动', acl: '将 ACL 应用到子树', cleanup: '清理子 znode' },
 };

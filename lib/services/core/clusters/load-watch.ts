@@ -8,7 +8,6 @@ import { PaceControl, type Pace } from '@/lib/data/subtree/pace-control';
 import type { LoadGauge } from '@/lib/data/subtree/walk';
 import { parseSrvr } from '../command-output/state';
 import { sendFourLetterWord, WordError } from '../four-letter/send';
-import { shortVersion } from '../probes/reading';
 import { clusterDialer } from './dialer';
 import { memberVersion, noteMemberVersion } from './member-versions';
 import { clusterSession } from './sessions';
@@ -95,8 +94,7 @@ class LoadWatch implements LoadGauge {
     if (received === null) return;
     this.askableAt.delete(name);
     // Work that starts before the first probe needs the version to use multiRead.
-    if (memberVersion(this.cluster.id, name) === null)
-      noteMemberVersion(this.cluster.id, name, shortVersion(version));
+    if (memberVersion(this.cluster.id, name) === null) noteMemberVersion(this.cluster.id, name, version);
     this.control.noteReport(name, {
       atMs: performance.now(),
       received,
