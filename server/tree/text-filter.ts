@@ -1,4 +1,3 @@
-import { isUtf8 } from 'node:buffer';
 import { isWholeBlock } from '@/lib/base/snappy-block';
 import type { TextFilter } from '@/lib/protocol/tree-copy';
 
@@ -38,6 +37,18 @@ function kindOf(value: Uint8Array): number {
     kind |= kinds[value[at]!]! | kinds[value[at + 1]!]! | kinds[value[at + 2]!]! | kinds[value[at + 3]!]!;
   for (; at < length; at += 1) kind |= kinds[value[at]!]!;
   return kind;
+}
+
+/** Checks only that each character has its number of continuation bytes. */
+function mayBeUtf8(bytes: Uint8Array): boolean {
+  let missing = 0;
+  for (let at = 0; at < bytes.length; at += 1) {
+    const byte = bytes[at]!;
+    const continues = (byte & 0xc0) === 0x80;
+    if (continues !== missing > 0) return false;
+    missing = continues ? missing - 1 : Math.max(0, Math.clz32(~byte << 24) - 1);
+  }
+  return missing === 0;
 }
 
 export class ZnodeFilter {
@@ -114,6 +125,6 @@ export class ZnodeFilter {
     }
     const start = (decoded[0]! << 8) | decoded[1]!;
     const isZlib = (start & 0x8f00) === 0x0800 && start % 31 === 0;
-    return isZlib || packings.has(start) || (hasControl === 0 && isUtf8(decoded)) || isWholeBlock(decoded);
+    return isZlib || packings.has(start) || (hasControl === 0 && mayBeUtf8(decoded)) || isWholeBlock(decoded);
   }
 }

@@ -44,12 +44,18 @@ export function shownAcl(acl: readonly Acl[], access: ZnodeAccess): readonly Acl
 
 const userOf = (digest: string): string => digest.split(':')[0]!;
 
-class ChangedSince extends Error {}
+class ChangedSince extends Error {
+  /** `isRefused` if members have just refused its value. */
+  constructor(readonly isRefused: boolean) {
+    super();
+  }
+}
 
 /** Returns null if the member refuses. Throws if its answer is about another znode or ACL than the copy's. */
 async function answerOf<Value extends { readonly stat: Stat | null }>(
   { stat }: Sample,
   read: Promise<{ value: Value }>,
+  isRefused = false,
 ): Promise<Value | null> {
   try {
     const { value } = await read;
@@ -58,7 +64,7 @@ async function answerOf<Value extends { readonly stat: Stat | null }>(
     if (isKeeperError(error, 'NOAUTH')) return null;
     if (!isKeeperError(error, 'NONODE')) throw error;
   }
-  throw new ChangedSince();
+  throw new ChangedSince(isRefused);
 }
 
 export class CopyAccess {
@@ -104,10 +110,13 @@ export class CopyAccess {
     await this.reader.reads.wait(wantsAcl ? 2 : 1);
     return this.reader.run(async (client) => {
       const access = await this.question(acl, wantsAcl, sample, client).catch((error: unknown) => {
-        if (error instanceof ChangedSince) return null;
+        if (error instanceof ChangedSince) return error;
         throw error;
       });
-      if (access === null) return this.expected(acl, wantsAcl, client);
+      if (access instanceof ChangedSince)
+        return access.isRefused
+          ? { canRead: false, showsStat: false, acl: null }
+          : this.expected(acl, wantsAcl, client);
       if (!access.canRead || (wantsAcl && access.acl === null)) {
         // A refusal has no Stat. One that is a surprise may be due to a newer ACL, so it counts only for this znode.
         const expected = await this.expected(acl, wantsAcl, client);
@@ -143,13 +152,13 @@ export class CopyAccess {
     client: ZooKeeperClient,
   ): Promise<ZnodeAccess> {
     const { path } = sample;
-    const [canRead, listed] = await Promise.all([
-      admitsAll(acl, READ) || answerOf(sample, client.getData(path)).then((read) => read !== null),
-      wantsAcl ? answerOf(sample, client.getACL(path)) : null,
-    ]);
+    const canRead = admitsAll(acl, READ) || (await answerOf(sample, client.getData(path))) !== null;
+    const answer = <Value extends { readonly stat: Stat | null }>(read: Promise<{ value: Value }>) =>
+      answerOf(sample, read, !canRead);
+    const listed = wantsAcl ? await answer(client.getACL(path)) : null;
     const exists = async () => ({ value: { stat: (await client.exists(path)).value } });
     // Older members answer `exists` even if the value may not be read.
-    const showsStat = canRead || listed !== null || (await answerOf(sample, exists())) !== null;
+    const showsStat = canRead || listed !== null || (await answer(exists())) !== null;
     return {
       canRead,
       showsStat,
