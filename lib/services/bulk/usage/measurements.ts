@@ -21,8 +21,10 @@ import { storeSummary } from './summaries';
 const runningPerClusterMax = 3;
 /** To count a subtree, a member scans its whole tree while other requests wait. Larger trees are spared that. */
 const countedTreeMax = 500_000;
-/** The children that all finished measurements together keep in memory, besides those of the newest. */
-const keptChildrenMax = 210_000;
+/** The children that all finished measurements together keep in memory. */
+const keptChildrenMax = 250_000;
+/** A result is not dropped for its size before its caller had time to read it. */
+const readWithinMs = 5_000;
 
 /** Returns the number of znodes that the members last reported, including those outside a chroot. */
 export function reportedZnodes(cluster: ClusterSettings): number | null {
@@ -111,11 +113,12 @@ export const measurements = new Runner<Measurement>(
 );
 
 function dropOlder(newest: Measurement): void {
-  let kept = 0;
+  let kept = newest.usage.root.children.length;
   for (const one of measurements.retained().reverse()) {
     if (one === newest || one.isRunning) continue;
     const { length } = one.usage.root.children;
-    if (kept + length > keptChildrenMax) measurements.drop(one.id);
+    const isRead = clock.now() > one.startedAt + one.tookMs + readWithinMs;
+    if (isRead && kept + length > keptChildrenMax) measurements.drop(one.id);
     else kept += length;
   }
 }

@@ -30,7 +30,13 @@ export async function sizesResponse(measurement: Measurement): Promise<Response>
   const { root } = measurement.usage;
   const listed = measurement.isRunning ? largest(root.children, runningChildren).kept : root.children;
   const head = sizesView.omit({ children: true }).parse({
-    ...{ id, path, state, startedAt, expected, error, ...origin },
+    id,
+    path,
+    state,
+    startedAt,
+    expected,
+    error,
+    ...origin,
     unreadable: root.unreadable,
     total: sizeOf(root),
     rest: restOf(root, fold.rootZnode, listed),

@@ -30,13 +30,20 @@ export async function usageAnswer(
   if (result === null) return { data: { path }, next };
   const { at, source, isComplete, total, growthSince } = result;
   const rowOf = ({ name, znodes, bytes, ephemerals, unreadable, growth }: UsageSubtree) => ({
-    ...{ name, znodes, bytes, ephemerals },
+    name,
+    znodes,
+    bytes,
+    ephemerals,
     ...(unreadable > 0 && { unreadable }),
     ...((growth.day ?? growth.week) !== null && { growth }),
   });
   return {
     data: {
-      ...{ path, at, source, isComplete, growthSince },
+      path,
+      at,
+      source,
+      isComplete,
+      growthSince,
       total: { ...rowOf(total), children: total.children },
       childrenWithMostZnodes: result.children.slice(0, limit).map(rowOf),
       largestValues: result.values.items.slice(0, listedMax),
