@@ -83,7 +83,12 @@ function verdictOfBoth(path: string, left: StoredNode, right: StoredNode, rules:
 /** How far a comparison has come. */
 export class Tally {
   readonly counts: Required<ComparisonCounts> = {
-    ...{ left: 0, right: 0, different: 0, unread: 0, equal: 0, sequential: 0 },
+    left: 0,
+    right: 0,
+    different: 0,
+    unread: 0,
+    equal: 0,
+    sequential: 0,
   };
   /** The znodes of both sides that were looked at. */
   compared = 0;

@@ -1,4 +1,5 @@
 import 'server-only';
+import { z } from 'zod';
 import {
   comparisonLists,
   type ComparisonList,
@@ -6,6 +7,7 @@ import {
   type DifferencesQuery,
 } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
+import { parseStored } from '@/lib/base/stored-json';
 import type { ScratchFile } from '@/lib/data/backup/scratch-file';
 import { differencePart, type DifferencePart } from '@/lib/data/compare/contents';
 import { keyOf, StoredNode } from '@/lib/data/compare/store/records';
@@ -20,6 +22,9 @@ const blockChars = 262_144;
 /** Where the left and the right znode are stored. */
 export type Positions = readonly [left: number | null, right: number | null];
 type Row = readonly [path: string, list: number, parts: number, ...Positions];
+
+/** This process wrote the rows, and checking each would slow down a filter over millions. */
+const storedRows = z.custom<Row[]>(Array.isArray);
 
 interface Block {
   readonly firstSeq: number;
@@ -139,7 +144,7 @@ export class FoundList {
     if (this.cached?.block !== block)
       this.cached = {
         block,
-        rows: JSON.parse(this.file.read(block.position, block.length).toString()) as Row[],
+        rows: parseStored(storedRows, this.file.read(block.position, block.length).toString(), 'differences'),
       };
     return this.cached.rows;
   }
