@@ -5,7 +5,6 @@ import { useTranslations } from 'use-intl';
 import { Dialog } from '@/components/ui/dialog';
 import { ErrorNote } from '@/components/ui/states';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import { useDownloads } from '@/lib/queries/download';
@@ -49,11 +48,7 @@ export function JobWindow(props: JobWindowProps) {
       size="large"
       cluster={cluster}
       onOpenChange={(open) => !open && onClose()}
-      title={
-        <span className="wrap-anywhere">
-          <VisibleText text={title} />
-        </span>
-      }
+      title={<span className="wrap-anywhere">{title}</span>}
       initialFocus={cancel}
       footer={
         <JobFooter

@@ -6,6 +6,7 @@ import { useChangeAction, type ChangeAction } from '@/components/ui/change-kinds
 import { useDisplay } from '@/components/ui/display';
 import { useNow } from '@/components/ui/now';
 import { formatTime } from '@/lib/base/format';
+import { visibleName } from '@/lib/base/visible-name';
 import { isAhead, purposeOf, type JobSubject } from './job-subject';
 
 /** Names a job. Only one that has completed is named in the past tense, like the change that it made. */
@@ -46,12 +47,12 @@ export function useJobTitle(subject: JobSubject | undefined): string {
   const { zone } = useDisplay();
   const now = useNow();
   if (subject === undefined) return t('one');
-  if (!isAhead(subject)) return `${action(subject).label} · ${subject.path}`;
+  if (!isAhead(subject)) return `${action(subject).label} · ${visibleName(subject.path)}`;
   const { roots, restoredTo, copy } = subject;
   const purpose = purposeOf(subject);
   if (purpose === 'undoChanges' || purpose === 'undoChange' || purpose === 'restore')
-    return t('titles.undo', { what: undoneText(subject) });
-  const path = roots > 1 ? t('subtrees', { count: roots }) : (copy?.from.path ?? subject.path);
+    return t('titles.undo', { what: visibleName(undoneText(subject)) });
+  const path = roots > 1 ? t('subtrees', { count: roots }) : visibleName(copy?.from.path ?? subject.path);
   return t(`titles.${purpose}`, {
     path,
     time: restoredTo === undefined ? '' : formatTime(restoredTo, now, zone),

@@ -3,11 +3,11 @@ const lookAlike = '[аеорсухіјѕАВЕКМНОРСТХІЈЅοΑΒΕΖΗ
 
 /**
  * Characters that can make one name look like another: invisible ones, unusual spaces, bidirectional overrides, spaces
- * at either end of a name, and foreign letters in a Latin word. Scripts and emoji need joiners, tags and variation
+ * in a row or at either end of a name, and foreign letters in a Latin word. Scripts and emoji need joiners, tags and variation
  * selectors, so these count only after Latin text.
  */
 const hiddenCharacters = [
-  /^ +| +$|[\p{Cc}\p{Zl}\p{Zp}]|(?! )\p{Zs}|(?!\u200c|\u200d|[\u{e0020}-\u{e007f}])\p{Cf}/u.source,
+  /^ +| +$| {2,}|[\p{Cc}\p{Zl}\p{Zp}]|(?! )\p{Zs}|(?!\u200c|\u200d|[\u{e0020}-\u{e007f}])\p{Cf}/u.source,
   /(?<=^|[a-zA-Z/_.-])\p{Default_Ignorable_Code_Point}/u.source,
   `(?<=[a-zA-Z])${lookAlike}|${lookAlike}(?=[a-zA-Z])`,
 ].join('|');

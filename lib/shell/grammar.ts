@@ -1,3 +1,4 @@
+import { visibleName } from '@/lib/base/visible-name';
 import { CommandError, CommandNotFound, readArguments, type Arguments } from './words';
 
 /** The commands of Apache's shell that contact a server. `zkCli` and the console's terminal share them. */
@@ -81,7 +82,7 @@ export function readCommand([first = '', ...rest]: readonly string[]): Command {
   }
   const syntax = commands.get(first);
   if (syntax === undefined)
-    throw new CommandNotFound(`Command not found: ${first} (help lists the commands)`);
+    throw new CommandNotFound(`Command not found: ${visibleName(first)} (help lists the commands)`);
   const name = first as CommandName;
   const given = readArguments(rest, syntax.options ?? '', usageOf(name), syntax.valued);
   const [least, most] = syntax.operands;

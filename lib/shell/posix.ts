@@ -21,12 +21,12 @@ export class NeedsShell extends CommandError {
   }
 }
 
-const blanks = /(?:[^\S\n]|\\\n)*(?:#.*)?/y;
+const blanks = /(?:[\t ]|\\\n)*(?:#.*)?/y;
 const ending = /&&|[;\n]|$/y;
 const hereDocumentStart = /<<-?[ \t]*(['"\\]?)(\w+)['"]?/y;
 /** Redirections that change nothing but the noise. */
 const silencing = /2>(?:&1| *\/dev\/null)/y;
-const wordPart = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|\\([^])|([^\s'"\\;&|<>()]+)/y;
+const wordPart = /'([^']*)'|"((?:[^"\\]|\\[^])*)"|\\([^])|([^\t\n '"\\;&|<>()]+)/y;
 
 export function requireNoExpansion(text: string): void {
   const [found] = /\$(?:\{[^}]{0,60}\}?|\w{1,60}|[(@*#?!$-])|`/.exec(text.replace(/\\[^]/g, ' ')) ?? [];

@@ -1,6 +1,6 @@
 import { commands } from './grammar';
 import { NeedsShell, readShellCommand, requireNoExpansion } from './posix';
-import { wordsIn } from './words';
+import { trimLine, wordsIn } from './words';
 
 /** Finds the commands in pasted text: zkCli's own lines, transcripts of its sessions, and shell lines that start it. */
 
@@ -143,10 +143,7 @@ class Reader {
   private readShell(): RunbookLine {
     const start = this.at + (this.peek(shellLine)?.[1]?.length ?? 0);
     const { programs, hereDocument, end, isJoined } = readShellCommand(this.text, start);
-    const text = this.text
-      .slice(this.at, end)
-      .replace(/(?:&&|;)$/, '')
-      .trim();
+    const text = trimLine(this.text.slice(this.at, end).replace(/(?:&&|;)$/, ''));
     this.at = end;
     this.hereDocument = hereDocument;
     this.isJoined = isJoined && this.peek(/[^\S\n]*[^\s#]/y) !== null;
@@ -161,7 +158,7 @@ class Reader {
     for (const { word, to } of wordsIn(this.text, start)) {
       words.push(word);
       this.at = to;
-      if (this.peek(/[^\S\n]*(?:\n|$)/y) !== null || this.isAtComment(words)) break;
+      if (this.peek(/[\t\v\f ]*(?:\n|$)/y) !== null || this.isAtComment(words)) break;
     }
     const text = this.text.slice(start, this.at);
     this.take(restOfLine);
@@ -174,7 +171,7 @@ class Reader {
 
   /** zkCli has no comments, so `#fff`, a final `#` and a `#` before an ACL are values. */
   private isAtComment([name]: readonly string[]): boolean {
-    const [, remark] = this.peek(/[^\S\n]+#[^\S\n]+(\S[^\n]*)/y) ?? [];
+    const [, remark] = this.peek(/[\t ]+#[^\S\n]+(\S[^\n]*)/y) ?? [];
     return remark !== undefined && !(name === 'create' && /^\w+:\S*:[cdrwa]*\s*$/.test(remark));
   }
 }

@@ -1,5 +1,21 @@
-/** In order: double-quoted with escapes, double-quoted literally, single-quoted, and unquoted with literal quotes. */
-const wordForms = [/"((?:[^"\\]|\\[^])*)"(?!\S)/y, /"([^"]*)"(?!\S)/y, /'([^']*)'(?!\S)/y, /([^"'\s]\S*)/y];
+/**
+ * In order: double-quoted with escapes, double-quoted literally, single-quoted, and unquoted with literal quotes. As in
+ * Java, only ASCII white space (`[\t-\r ]`) separates words. A no-break space can be part of a znode's name.
+ */
+const wordForms = [
+  /"((?:[^"\\]|\\[^])*)"(?![^\t-\r ])/y,
+  /"([^"]*)"(?![^\t-\r ])/y,
+  /'([^']*)'(?![^\t-\r ])/y,
+  /([^"'\t-\r ][^\t-\r ]*)/y,
+];
+const wordStart = /[^\t-\r ]|$/;
+
+/** Like `trim`, but keeps the spaces that belong to a word. */
+export function trimLine(line: string): string {
+  let end = line.length;
+  while (end > 0 && /[\t-\r ]/.test(line[end - 1]!)) end -= 1;
+  return line.slice(line.search(wordStart), end);
+}
 
 /**
  * Splits at white space. As in Apache's shell, quotes are only special at the start of a word, so `{"a":1}` needs none.
@@ -10,7 +26,7 @@ export function splitWords(line: string): string[] {
 }
 
 export function* wordsIn(line: string, start = 0): Generator<{ word: string; from: number; to: number }> {
-  let at = start + line.slice(start).search(/\S|$/);
+  let at = start + line.slice(start).search(wordStart);
   while (at < line.length) {
     const from = at;
     let word: string | undefined;
@@ -26,7 +42,7 @@ export function* wordsIn(line: string, start = 0): Generator<{ word: string; fro
     if (word === undefined)
       throw new CommandError(`a quote is left open, or no blank follows it, in: ${line.slice(at)}`);
     yield { word, from, to: at };
-    at += line.slice(at).search(/\S|$/);
+    at += line.slice(at).search(wordStart);
   }
 }
 

@@ -50,7 +50,7 @@ test.each([
     '<a><b>s3cret </b><c> </c><d>\u00a0x</d></a>',
     '<a>\n  <b>s3cret </b>\n  <c> </c>\n  <d>\u00a0x</d>\n</a>',
   ],
-  ['<p>Hello <b>you</b> two</p>', '<p>Hello <b>you</b> two\n</p>'],
+  ['<a><p>Hello <b>you</b> two</p></a>', '<a>\n  <p>Hello <b>you</b> two</p>\n</a>'],
   ['<a> <b/> <!-- c --> <b/> </a>', '<a>\n  <b/>\n  <!-- c -->\n  <b/>\n</a>'],
   ['<a><b><![CDATA[ x ]]> </b></a>', '<a>\n  <b><![CDATA[ x ]]> </b>\n</a>'],
 ])('indented XML keeps each space of a text: %j', (text, shown) => {

@@ -178,6 +178,40 @@ describe('formatting and checking', () => {
     expect(formatted.replace(/\s/g, '')).toBe(text);
   });
 
+  test('formatting XML changes no text, and nothing but the spaces between elements', async () => {
+    const text = fc.constantFrom(
+      '',
+      ' ',
+      '\n  x\n',
+      ' a ',
+      '\u00a0',
+      '&amp;',
+      '<![CDATA[ <b> ]]>',
+      'x <i>y</i> ',
+    );
+    const gap = fc.constantFrom('', ' ', '\n\t');
+    // Each element is its source, and its source without the spaces between elements.
+    const { element } = fc.letrec<{ element: [string, string] }>((tie) => ({
+      element: fc.oneof(
+        { maxDepth: 3 },
+        text.map((content): [string, string] => [`<t k='>'>${content}</t>`, `<t k='>'>${content}</t>`]),
+        fc
+          .tuple(gap, fc.array(tie('element'), { minLength: 1, maxLength: 3 }))
+          .map(([space, children]) => [
+            `<p>${space}${children.map(([source]) => source).join(space)}${space}</p>`,
+            `<p>${children.map(([, dense]) => dense).join('')}</p>`,
+          ]),
+      ),
+    }));
+    const property = fc.asyncProperty(element, async ([source, dense]) => {
+      const formatted = await formatText('xml', source, '\r\n');
+      expect(formatted.replace(/\r\n */g, '')).toBe(dense);
+      expect(await formatText('xml', formatted, '\r\n')).toBe(formatted);
+    });
+    await fc.assert(property, { seed: 48, numRuns: 200 });
+    await expect(formatText('xml', '<a><b></a>', '\n')).rejects.toThrow('</a> closes no element');
+  });
+
   test('a fault names its line', async () => {
     expect(await checkText('json', '{\n"a": 1,\n}')).toMatchObject({ line: 3 });
     expect(await checkText('yaml', 'a: 1\nb: [1\n')).not.toBeNull();

@@ -8,12 +8,12 @@ import { netcatLine, terminalLines, wordsOf, zkCliLines } from '@/lib/shell/line
 import { NeedsShell } from '@/lib/shell/posix';
 import { matchServer, readRunbook } from '@/lib/shell/runbook';
 import { encodedValue } from '@/lib/shell/values';
-import { CommandError, splitWords } from '@/lib/shell/words';
+import { CommandError, splitWords, trimLine } from '@/lib/shell/words';
 import { usages } from '@/components/terminal/commands/help';
 import { parseHistory, storedHistory } from '@/components/terminal/commands/history';
 import { runToEnd } from '../support/child';
 
-const awkward = fc.string({ unit: fc.constantFrom(...'\'"\\ \n-a#$`;*~中') });
+const awkward = fc.string({ unit: fc.constantFrom(...'\'"\\ \n-a#$`;*~中\u00a0\u3000') });
 
 const command = fc.array(awkward).map((words) => ['set', ...words]);
 const wordsIn = (text: string) => readRunbook(text).lines.map(({ words }) => words);
@@ -166,3 +166,19 @@ test('get -x has the layout of Apache’s shell', () => {
     '+--------+-------------------------------------------------+----------------+',
   ]);
 });
+
+test.each(['\u00a0', '\u3000', '\u2003', '\u2028', '\ufeff'])(
+  '%j is part of a word, as in Apache’s shell',
+  (space) => {
+    const words = ['set', `/a${space}`, `${space}x${space}y${space}`];
+    const line = words.join(' ');
+    expect(splitWords(line)).toEqual(words);
+    expect(splitWords(trimLine(` ${line} \r`))).toEqual(words);
+    expect(wordsIn(`${line}\nzkCli.sh ${line}\n[zk: a:1(CONNECTED) 0] ${line}`)).toEqual([
+      words,
+      words,
+      words,
+    ]);
+    expect(() => readCommand(splitWords(`get${space}/a`))).toThrow(/^Command not found: getU\+/);
+  },
+);

@@ -216,5 +216,8 @@ describe('trust', () => {
     await expect.poll(() => sshd.output(), { timeout: 60_000 }).toContain('from 127.0.0.9');
     expect(await withKey(known, 'HostKeyAlgorithms *-cert-*')).toContain('HostKeyAlgorithms at config:2');
     expect(await withKey(known, 'Ciphers aes128-cbc')).toContain('Ciphers at config:2');
+    expect(await withKey(known, 'KexAlgorithms sntrup761x25519-sha512@openssh.com')).toContain(
+      'post-quantum',
+    );
   });
 });

@@ -1,4 +1,5 @@
 import { layOutJson } from '@/lib/data/values/layout';
+import { formatXml } from './format-xml';
 import { isJson, type Shape } from './open-value';
 
 export interface TextSyntaxError {
@@ -22,13 +23,7 @@ export async function formatText(shape: Shape, text: string, lineSeparator: stri
     const edits = format(body, undefined, { tabSize: 2, insertSpaces: true, eol: lineSeparator });
     return bom + applyEdits(body, edits);
   }
-  if (shape === 'xml') {
-    const { default: formatXml } = await import('xml-formatter');
-    return (
-      bom + formatXml(body, { indentation: '  ', collapseContent: true, lineSeparator, throwOnFailure: true })
-    );
-  }
-  return text;
+  return shape === 'xml' ? bom + formatXml(body, lineSeparator) : text;
 }
 
 /** Returns the first syntax error, or null if there is none. Only JSON and YAML are checked. */

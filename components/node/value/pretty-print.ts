@@ -1,6 +1,6 @@
-import { layOutJson, layOutXml, showEscaped, type XmlPart } from '@/lib/data/values/layout';
+import { layOutJson, showEscaped } from '@/lib/data/values/layout';
+import { formatXml } from './format-xml';
 import { isJson, type Shape } from './open-value';
-import { xmlTags } from './reader/tokens';
 
 const lengthMax = 1_048_576;
 
@@ -22,7 +22,7 @@ function layOut(shape: Shape, text: string): string | null {
       return showEscaped((isOneLine && isJson(body) ? layOutJson(body) : null) ?? text);
     }
     case 'xml':
-      return isOneLine ? layOutXml(xmlParts(text)) : null;
+      return isOneLine ? indentedXml(text) : null;
     case 'properties':
       return showEscaped(text);
     default:
@@ -30,25 +30,10 @@ function layOut(shape: Shape, text: string): string | null {
   }
 }
 
-/** Declarations and comments are not part of any element's text. */
-const withoutText = /^(?:<!--(?:(?!-->)[^])*-->|<\?(?:(?!\?>)[^])*\?>|<!DOCTYPE[^>]*>|[ \t\r\n\uFEFF])*$/;
-
-function* xmlParts(text: string): Generator<XmlPart> {
-  let at = 0;
-  let before: XmlPart['kind'] | null = null;
-  // Spaces are dropped only between elements. Inside a text, or as an element's whole content, they are data.
-  const between = (to: number, next: XmlPart['kind'] | null): XmlPart[] => {
-    const raw = text.slice(at, to);
-    const isWholeContent = before === 'open' && next === 'close';
-    const content = !isWholeContent && withoutText.test(raw) ? raw.trim() : raw;
-    return content === '' ? [] : [{ text: content, kind: 'text' }];
-  };
-  for (const { from, to } of xmlTags(text)) {
-    const tag = text.slice(from, to);
-    const kind = tag.startsWith('</') ? 'close' : tag.endsWith('/>') ? 'whole' : 'open';
-    yield* between(from, kind);
-    yield { text: tag, kind };
-    [at, before] = [to, kind];
+function indentedXml(text: string): string | null {
+  try {
+    return formatXml(text.replace(/^\uFEFF/, ''));
+  } catch {
+    return null;
   }
-  yield* between(text.length, null);
 }

@@ -4,7 +4,7 @@ import { readCommand, type CommandName } from '@/lib/shell/grammar';
 import { apacheWords, netcatLine, terminalLines, zkCliLines } from '@/lib/shell/lines';
 import { NeedsShell } from '@/lib/shell/posix';
 import { readRunbook, type Runbook } from '@/lib/shell/runbook';
-import { CommandError } from '@/lib/shell/words';
+import { CommandError, trimLine } from '@/lib/shell/words';
 import {
   TerminalRefusal,
   type TerminalContext,
@@ -137,9 +137,9 @@ export class Terminal {
     }
     // The text and the error may both contain the password.
     const isSecret = /\baddauth\b/i.test(text);
-    if (!isSecret && text.length <= inputLengthMax) this.remember(text.trim());
+    if (!isSecret && text.length <= inputLengthMax) this.remember(trimLine(text));
     this.print(
-      this.addEntry(isSecret ? hiddenLine : shownLine(text.trim())),
+      this.addEntry(isSecret ? hiddenLine : shownLine(trimLine(text))),
       isSecret ? { note: 'shared' } : output,
     );
     return { lines: [], outputLines: 0 };

@@ -76,6 +76,11 @@ function keysOfAddress(hop: Hop, stream: Duplex): KnownKey[] {
   return readKeys(hop, () => keysListedAs(hop, knownName(stream.remoteAddress ?? '', hop.port)));
 }
 
+const withHint = (message: string): string =>
+  message.includes('no matching key exchange')
+    ? `${message}; the console does not support the post-quantum sntrup761 and mlkem768`
+    : message;
+
 export interface SshLogin {
   readonly client: Client;
   /** Carries the connection. Destroying it ends the login at once. */
@@ -109,7 +114,7 @@ export async function sshLogIn(
       if (level === 'agent') return void offers.faults.push(message);
       const isRefused = level === 'client-authentication' || /authentication failures/.test(message);
       // The message may quote the peer, and the form must not be a way to read other services.
-      const why = hop.pasted === undefined ? message.slice(0, 200) : 'the SSH handshake failed';
+      const why = hop.pasted === undefined ? withHint(message.slice(0, 200)) : 'the SSH handshake failed';
       if (/no matching/.test(message) && hop.algorithmDirectives.length > 0)
         reject(hopError(hop, 'configuration', { why: `${why}; see ${hop.algorithmDirectives.join(', ')}` }));
       else reject(isRefused ? authError(hop, offers) : hopError(hop, 'closed', { why }));

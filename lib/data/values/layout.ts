@@ -31,35 +31,6 @@ export function layOutJson(text: string, lineSeparator = '\n'): string | null {
   return written.join('');
 }
 
-export interface XmlPart {
-  readonly text: string;
-  readonly kind: 'open' | 'close' | 'whole' | 'text';
-}
-
-/** Puts each XML element on a line, with text-only content inline. Returns null if the result would be too long. */
-export function layOutXml(parts: Iterable<XmlPart>): string | null {
-  let written = '';
-  let depth = 0;
-  let before: XmlPart['kind'] | null = null;
-  let isInline = false;
-  let endsInSpace = false;
-  for (const { text, kind } of parts) {
-    if (kind === 'close') depth = Math.max(0, depth - 1);
-    // A space at the start or the end of a line could not be seen.
-    const hasSpace = endsInSpace || /^\s/.test(text);
-    const sameLine =
-      hasSpace || (kind === 'text' ? before === 'open' : kind === 'close' && (isInline || before === 'open'));
-    if (before !== null && !sameLine) written += `\n${'  '.repeat(Math.min(depth, indentMax))}`;
-    written += text;
-    if (kind === 'open') depth += 1;
-    isInline = kind === 'text' && before === 'open';
-    endsInSpace = /\s/.test(text.slice(-1));
-    before = kind;
-    if (written.length > charactersMax) return null;
-  }
-  return written;
-}
-
 const escape = /\\(?:u(d[89ab][0-9a-f]{2})\\u(d[c-f][0-9a-f]{2})|u([0-9a-f]{4})|[^])/gi;
 
 /** Replaces escapes such as `\u7ef4` with their characters, if those are visible. */

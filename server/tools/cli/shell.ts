@@ -2,7 +2,7 @@ import { createInterface, type Interface } from 'node:readline';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { joinPath } from '@/lib/protocol/path';
 import { failureText } from '@/lib/shell/text';
-import { CommandError, splitWords } from '@/lib/shell/words';
+import { CommandError, splitWords, trimLine } from '@/lib/shell/words';
 import { commands } from '@/lib/shell/grammar';
 import { formatCliResult, type Output } from './answer';
 import { runCommand } from './commands';
@@ -110,7 +110,7 @@ export class Shell {
     for await (const line of lines) {
       await this.runLine(line);
       if (isTerminal && historyFile !== null && isKept(line)) {
-        before.push(line.trim());
+        before.push(trimLine(line));
         saveHistory(historyFile, before);
       }
       if (this.isOver) break;
@@ -161,7 +161,7 @@ export class Shell {
   }
 
   private remember(line: string): void {
-    this.history.push(line.trim());
+    this.history.push(trimLine(line));
     if (this.history.length > historyMax) this.history.shift();
   }
 

@@ -7,6 +7,7 @@ import { visibleName } from '@/lib/base/visible-name';
 test.each([
   ['orders ', 'orders␣'],
   ['/a /b/  c', '/a␣/b/␣␣c'],
+  ['a  b', 'a␣␣b'],
   ['orders\u00a0', 'ordersU+00A0'],
   ['ord\u200ders', 'ordU+200Ders'],
   ['\u043erders', 'U+043Erders'],

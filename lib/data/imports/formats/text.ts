@@ -24,7 +24,7 @@ const zkuiLine = /^(-\s*\/|\/[^=]*=[^=]*=)/;
 const exported = /^export\s+\w+=/;
 const variable = /^(export\s+)?[A-Z_][A-Z0-9_]*=/;
 const section = /^\[[A-Za-z][^\]]*\]$/;
-const inQuotes = /^[^\s=:]+\s*[=:]\s*(["']).*\1$/;
+const inQuotes = /^[^\s=:]+\s*[=:]\s*(["']).*\1(?:\s+#.*)?$/;
 
 const isYamlNamed = /\.ya?ml$/i;
 const isTableNamed = /\.[ct]sv(\.gz)?$/i;
@@ -54,8 +54,8 @@ function parsePlain(text: string): ParsedImport {
     if (!continues && !propertyLine.test(content) && !section.test(content))
       throw storeInsteadError('it is not of the form key=value', index + 1);
     if (inQuotes.test(content))
-      throw importError(
-        'in .properties the quotes belong to the value, and in .env they do not; give the file one of these names',
+      throw storeInsteadError(
+        'in .properties the quotes belong to the value, and in .env they do not; give the file one of these names. TOML is not supported',
         index + 1,
       );
     continues = isContinued(line);

@@ -15,7 +15,7 @@ function isToml(text: string, name: string): boolean {
   const [first = ''] = lines;
   if (!assignment.test(first) && !(table.test(first) && lines.some((line) => assignment.test(line))))
     return false;
-  if (/\.toml(?:\.gz)?$/i.test(name)) return !lines.every((line) => simple.test(line));
+  if (/\.toml(?:\.gz|\.txt)?$/i.test(name)) return !lines.every((line) => simple.test(line));
   if (/\.(?:properties|env|ini)\b/i.test(name)) return false;
   return lines.some((line) => table.test(line)) && lines.some((line) => structured.test(line));
 }

@@ -160,7 +160,7 @@ test('a file with the other format’s name is read by what is in it', async () 
   for (const text of [yaml, properties, '{"web": {"port": 80}, "db": {"url": "jdbc:x?a=b"}}'])
     for (const name of ['a.yml', 'a.properties', 'a.txt'])
       expect(await read(text, name), name).toEqual(wanted);
-  expect(await faultOf('title = "x"\n', 'a.conf')).toMatch(
+  expect(await faultOf('title = "x" # c\n', 'a.conf')).toMatch(
     'line 1: in .properties the quotes belong to the value',
   );
   expect(await faultOf('/a=b=c\n', 'a.properties')).toMatch(
@@ -227,6 +227,7 @@ LAST='x'`;
 
 test.each([
   ['a.toml', 'title = "x"\n'],
+  ['A.TOML.txt', 'title = "x"\n'],
   ['a.toml', 'port = 1_000 # comment\n'],
   ['a.toml', '# c\n[[servers]]\nport = 1\n'],
   ['settings', 'title = "x"\n\n[db]\nhost = "a"\n[cache]\nhost = "b"\n'],
