@@ -1,9 +1,9 @@
-/** Next calls this once when the console's process starts, before it serves any request. */
+/** Next calls this once when the console's process starts. Requests wait for it, but the launcher does not. */
 export async function register(): Promise<void> {
   if (process.env.NEXT_RUNTIME !== 'nodejs') return;
   const { consoleHost } = await import('@/lib/config/host');
   const { startBackgroundWork } = await import('@/lib/services/start');
   const { loadFormClusters } = await import('@/lib/services/entry/managed-clusters/activation');
   await loadFormClusters();
-  consoleHost().onStart.push(startBackgroundWork);
+  consoleHost().onStart(startBackgroundWork);
 }

@@ -20,7 +20,7 @@ export function TreeOriginNote({ origin: { source, zxid }, className }: TreeOrig
   const copy = isSnapshot ? (zxid === '0x0' ? 'backup' : 'snapshot') : 'recorder';
   return (
     <p className={cx('tnum text-xs text-ink-3', className)}>
-      {source === 'recorder' && zxid !== null ? t(copy, { zxid }) : t('members')}
+      {source === 'members' ? t('members') : zxid === null ? t('copy') : t(copy, { zxid })}
     </p>
   );
 }

@@ -8,6 +8,8 @@ export const treeOrigin = z.object({
     .describe("Whether the znodes were read from the recorder's copy or from the members"),
   zxid: hexId
     .nullable()
-    .describe('The zxid that the whole result reflects. Null if it was read from the members'),
+    .describe(
+      'The zxid that the whole result reflects. Null if it was read from the members, or for a user with partial access',
+    ),
 });
 export type TreeOriginView = z.infer<typeof treeOrigin>;

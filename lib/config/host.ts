@@ -26,8 +26,8 @@ export interface ConsoleHost {
     serialization?: SerializationType,
   ) => ChildProcess;
   readonly log: Log;
-  /** Called once when the console starts listening. The bundled members are ready by then. */
-  readonly onStart: (() => void)[];
+  /** Calls `start` when the console starts serving, or at once if it does. The bundled members are ready by then. */
+  readonly onStart: (start: () => void) => void;
   /** Called concurrently when the console stops. Each must settle within a second or two. */
   readonly onStop: (() => void | Promise<void>)[];
 }

@@ -76,7 +76,6 @@ export class ConsoleServer {
     }
     await this.listen(nextHandler(app, root, dev, host.settings.basePath));
     this.app = app;
-    for (const start of host.onStart) start();
   }
 
   /** Stops accepting connections, runs the stop hooks, gives pending responses a second, and then closes the rest. */

@@ -19,6 +19,7 @@ import { type Installation, parseOptions, type StartOptions } from './options';
 import { requireFreePorts } from './ports';
 import { startProgram } from './program';
 import { readConfig } from './read-config';
+import { StartHooks } from './start-hooks';
 import { StartProgress } from './start-progress';
 import { stopSignal } from './stop-signal';
 import { refuseEnsembleData } from './upgrade-data';
@@ -79,7 +80,8 @@ async function run(
   const release = lockDataFolder(settings.dataDir);
   refuseInterruptedRestore(settings.dataDir, builder.start);
   rmSync(snapshotsFolder(settings.dataDir), { recursive: true, force: true });
-  const server = new ConsoleServer(hostOf(version, builder.root, settings, log), options.dev);
+  const hooks = new StartHooks();
+  const server = new ConsoleServer(hostOf(version, builder.root, settings, log, hooks), options.dev);
   if (reloader !== null) installReloader(reloader);
   const needsBuild = !options.dev && !builder.isConsoleBuilt();
   const steps = [
@@ -118,6 +120,7 @@ async function run(
       if (servers !== undefined) installBundledControl(servers.control);
       progress.begin('console');
       await serving;
+      hooks.run();
       isServing = true;
       reloader?.watch();
       progress.end('ready');
@@ -155,14 +158,20 @@ function calledFrom(env: NodeJS.ProcessEnv): string {
   return (calledByNpm ? env.INIT_CWD : undefined) ?? process.cwd();
 }
 
-function hostOf(version: string, root: string, settings: ConsoleSettings, log: ConsoleLog): ConsoleHost {
+function hostOf(
+  version: string,
+  root: string,
+  settings: ConsoleSettings,
+  log: ConsoleLog,
+  hooks: StartHooks,
+): ConsoleHost {
   const host: ConsoleHost = {
     version,
     root,
     settings,
     log,
     startProgram: (...args) => startProgram(root, ...args),
-    onStart: [],
+    onStart: hooks.add,
     onStop: [],
   };
   installHost(host);

@@ -154,7 +154,8 @@ export function parsed<Schema extends z.ZodType>(
 const jsonCache = new WeakMap<object, string>();
 
 /** A member's newest zxid would reveal to a user with partial access when others write. */
-function withoutZxid(key: string, value: unknown): unknown {
+function withoutZxid(this: { readonly source?: unknown }, key: string, value: unknown): unknown {
+  if (key === 'zxid' && this.source === 'recorder') return null;
   return key === 'provenance' && typeof value === 'object' && value !== null
     ? { ...value, zxid: '0x0' }
     : value;

@@ -197,7 +197,7 @@ describe('formatting and checking', () => {
         text.map((content): [string, string] => [`<t k='>'>${content}</t>`, `<t k='>'>${content}</t>`]),
         fc
           .tuple(gap, fc.array(tie('element'), { minLength: 1, maxLength: 3 }))
-          .map(([space, children]) => [
+          .map(([space, children]): [string, string] => [
             `<p>${space}${children.map(([source]) => source).join(space)}${space}</p>`,
             `<p>${children.map(([, dense]) => dense).join('')}</p>`,
           ]),

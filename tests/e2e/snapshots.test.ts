@@ -77,6 +77,10 @@ test('a damaged data folder opens read-only, a subtree is copied from it to a sa
   const { child, url } = await open('--connect', `127.0.0.1:${sandbox.serverPort}`);
   expect(child.output()).toContain(`It ends at zxid ${zxid}.`);
   const api = new ConsoleApi(url);
+  expect(await api.send('POST', '/clusters/snapshot/sizes', { path: '/' })).toMatchObject({
+    source: 'recorder',
+    zxid,
+  });
 
   const { page, faults } = await openPage(await sharedBrowser(), {
     extraHTTPHeaders: { 'accept-encoding': 'identity' },

@@ -106,7 +106,7 @@ export function startServices(
       clusters,
     },
     log,
-    onStart: [],
+    onStart: () => {},
     onStop,
   });
   return {

@@ -43,6 +43,7 @@ export const common = {
   zxid: 'zxid',
   treeOrigin: {
     recorder: 'Read from the recorder’s copy at zxid {zxid}',
+    copy: 'Read from a copy of the tree',
     members: 'Read from the members',
     snapshot: 'Read from the snapshot at zxid {zxid}',
     backup: 'Read from the opened file',

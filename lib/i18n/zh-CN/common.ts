@@ -46,6 +46,7 @@ export const common: Translation<typeof source> = {
   zxid: ' zxid',
   treeOrigin: {
     recorder: '读取自记录器的副本，截至 zxid {zxid}',
+    copy: '读取自数据树的副本',
     members: '读取自成员',
     snapshot: '读取自快照，截至 zxid {zxid}',
     backup: '读取自打开的文件',

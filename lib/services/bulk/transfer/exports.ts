@@ -102,7 +102,7 @@ export class ExportRun extends Run {
       const content: ExportContent = {
         cluster: this.cluster.id,
         root: this.path,
-        zxid: tree.origin.zxid,
+        zxid: this.seen.sight.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants),
         describeFailure: (error) => this.failureOf(error).message,
       };

@@ -13,6 +13,7 @@ import { listAllChanges } from '@/lib/services/history/changes/all-changes';
 import { readComparison, startComparison, stopComparison } from '@/lib/services/bulk/compare/comparisons';
 import { listDifferences } from '@/lib/services/bulk/compare/difference';
 import { parsed } from '@/lib/services/http';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 import { schemasByPath } from '@/lib/services/tree/protobuf/schemas';
 import { readSearch, startSearch, stopSearch } from '@/lib/services/tree/search/searches';
@@ -130,7 +131,7 @@ const search = clusterTool(
         found: view.results.length,
         isComplete,
         source: view.source,
-        zxid: view.zxid,
+        zxid: currentPermissions(cluster.id).hasAll('read') ? view.zxid : null,
         results,
       },
       next: isComplete ? undefined : 'There may be more. Search a deeper path or a longer text.',

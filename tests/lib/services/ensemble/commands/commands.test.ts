@@ -86,7 +86,7 @@ beforeEach(async () => {
       clusters: [cluster],
     },
     log: { info: log, warn: log, error: log },
-    onStart: [],
+    onStart: () => {},
     onStop: [],
   });
   logged.length = 0;

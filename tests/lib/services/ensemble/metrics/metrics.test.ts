@@ -209,7 +209,15 @@ describe('what is kept', () => {
       },
       dataDir: folder,
     };
-    installHost({ version: '0', root: '', startProgram: () => null!, settings, log, onStart: [], onStop });
+    installHost({
+      version: '0',
+      root: '',
+      startProgram: () => null!,
+      settings,
+      log,
+      onStart: () => {},
+      onStop,
+    });
     const store = new SampleStore(metricsDatabase());
     store.add('main', [row(0, { znodes: 5 })]);
     expect(store.samples('main', start, start)).toHaveLength(1);

@@ -36,8 +36,8 @@ test('a long list that changes all the time is not fetched at each change, and e
   });
   const made: string[] = [];
   const asked: Promise<void>[] = [];
-  const until = Date.now() + 1_500;
-  while (Date.now() < until) {
+  const began = Date.now();
+  while (made.length < 100) {
     const name = `n${made.length}`;
     await client.create(`/busy/${name}`, null, openAcl, 'persistent');
     made.push(name);
@@ -51,6 +51,6 @@ test('a long list that changes all the time is not fetched at each change, and e
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
   await Promise.all(asked);
-  expect(made.length).toBeGreaterThan(30);
-  expect(fetches).toBeLessThan(12);
-}, 20_000);
+  // A fetch and the pause after it take five times as long as the list.
+  expect(fetches).toBeLessThanOrEqual(2 + (Date.now() - began) / 250);
+});
