@@ -7,9 +7,9 @@ import { Dialog } from '@/components/ui/dialog';
 import { Field, Input } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
-import { VisibleText } from '@/components/ui/visible-text';
 import type { JobRequest } from '@/lib/api/jobs';
 import { cleanupDaysMax } from '@/lib/api/limits';
+import { visibleName } from '@/lib/base/visible-name';
 
 export interface CleanupDialogProps {
   readonly path: string;
@@ -38,11 +38,7 @@ export function CleanupDialog({ path, days = 30, onClose, onPlan }: CleanupDialo
     <Dialog
       open
       onOpenChange={(open) => !open && onClose()}
-      title={
-        <span className="wrap-anywhere">
-          <VisibleText text={t('title', { path })} />
-        </span>
-      }
+      title={<span className="wrap-anywhere">{t('title', { path: visibleName(path) })}</span>}
       initialFocus={input}
       footer={
         <>

@@ -12,18 +12,23 @@ import { useDoneToast } from './use-done-toast';
 
 const warnedMax = 3;
 
+type CleanupRequest = Extract<JobRequest, { kind: 'deleteChildren' }>;
+
 export interface JobDialogProps {
   readonly cluster: ClusterView;
   readonly request: JobRequest;
   /** The time of the backup that the request restores, for the title until the plan arrives. */
   readonly backupAt?: number;
   readonly onClose: () => void;
+  /** Returns to the form of a cleanup. */
+  readonly onBack?: (request: CleanupRequest) => void;
   readonly valueChange: ComponentType<ValueChangeProps>;
   readonly onDone: (view: JobView) => void;
 }
 
 /** Shows the plan first. Nothing changes until the user confirms. */
-export function JobDialog({ cluster, request, backupAt, onClose, onDone, valueChange }: JobDialogProps) {
+export function JobDialog(props: JobDialogProps) {
+  const { cluster, request, backupAt, onClose, onBack, onDone, valueChange } = props;
   const showDoneToast = useDoneToast();
   const { view, step, error, plan, drop } = usePlannedJob(cluster.id, request, (done) => {
     showDoneToast(done);
@@ -32,6 +37,10 @@ export function JobDialog({ cluster, request, backupAt, onClose, onDone, valueCh
   const close = () => {
     drop();
     onClose();
+  };
+  const back = (cleanup: CleanupRequest) => () => {
+    drop();
+    onBack?.(cleanup);
   };
   return (
     <JobWindow
@@ -42,6 +51,7 @@ export function JobDialog({ cluster, request, backupAt, onClose, onDone, valueCh
       error={error}
       onRetry={() => plan(request)}
       onClose={close}
+      onBack={onBack !== undefined && request.kind === 'deleteChildren' ? back(request) : undefined}
       onPlan={() => plan(request)}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
       onUndo={null}

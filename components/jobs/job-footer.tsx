@@ -15,6 +15,8 @@ import type { JobForm } from './use-job-form';
 
 export interface JobActions {
   readonly onClose: () => void;
+  /** Returns to the form that made the request. */
+  readonly onBack?: (() => void) | undefined;
   /** Plans again. Null if the original request is no longer known. */
   readonly onPlan: (() => void) | null;
   /** Plans to store a file that cannot be imported as the value of one znode. Null if the file is not available. */
@@ -61,6 +63,9 @@ export function JobFooter(props: JobFooterProps) {
         <Button disabled={busy} onClick={form.stop}>
           {t(view.state === 'waiting' ? 'approval.withdraw' : 'giveUp')}
         </Button>
+      )}
+      {view?.state === 'planned' && props.onBack !== undefined && (
+        <Button onClick={props.onBack}>{t('cleanup.back')}</Button>
       )}
       <Button key={cancelKey} ref={cancelRef} onClick={onClose}>
         {common(view === undefined || (view.state === 'planned' && view.items > 0) ? 'cancel' : 'close')}

@@ -29,6 +29,8 @@ export function ToneIcon({ tone }: { readonly tone: keyof typeof toneStyles }) {
 
 export function SinceTime({ at }: { readonly at: number }) {
   const t = useTranslations('lenses');
+  // An opened backup has no creation times.
+  if (at === 0) return null;
   return (
     <span className="block text-xs text-ink-2">
       {t('since')} <Time at={at} />

@@ -148,7 +148,7 @@ function ReportCell({ cluster, cell }: { readonly cluster: string; readonly cell
       ) : (
         <ZnodeLink cluster={cluster} path={path} text={text} />
       )}
-      {at !== undefined && <Time at={at} />}
+      {at !== undefined && at > 0 && <Time at={at} />}
       {session !== undefined && (
         <span className="ml-2 text-xs">
           <ClientName cluster={cluster} session={session} />

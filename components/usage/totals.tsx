@@ -24,7 +24,7 @@ export function Totals({ url, root, result, isSnapshot }: TotalsProps) {
     <section className="grid rounded-base border border-line bg-surface lg:grid-cols-2">
       <div className="flex min-w-0 flex-col justify-center gap-1 border-line px-4 py-3 max-lg:border-b">
         <p className="text-md leading-6 wrap-anywhere">
-          <Answer url={url} root={root} />
+          <Answer url={url} root={root} result={result} />
         </p>
         {!result.isComplete && <p className="text-xs font-medium text-warn-text">{t('partial')}</p>}
         {result.total.unreadable > 0 && (
@@ -42,10 +42,12 @@ export function Totals({ url, root, result, isSnapshot }: TotalsProps) {
   );
 }
 
-function Answer({ url, root }: Pick<TotalsProps, 'url' | 'root'>) {
+function Answer({ url, root, result }: Omit<TotalsProps, 'isSnapshot'>) {
+  const isIncomplete = result.total.unreadable > 0;
   const t = useTranslations('usage.answer');
   const { share } = useFigures();
   const [most, heaviest] = [mainSubtree(root, 'znodes'), mainSubtree(root, 'bytes')];
+  if (root.znodes === 1 && isIncomplete) return t('unreadable');
   if (most === null) return t(root.children > 0 || root.znodes > 1 ? 'small' : 'leaf');
   const isSpread = (node: UsageNode | null, by: UsageMeasure) => node === null || node[by] < root[by] / 100;
   if (isSpread(most, 'znodes') && isSpread(heaviest, 'bytes')) return t('spread', { count: root.children });

@@ -1,9 +1,8 @@
-import { appliesToCluster } from '@/lib/access/roles';
-import type { AccessSettings } from './access-settings';
 import { consoleHost, dropSingleton, processSingleton } from './host';
 import { endCluster, forgetCluster } from './per-cluster';
 import { isSameSetting } from './same-setting';
 import type { ClusterSettings, ConsoleSettings } from './settings';
+import { withSnapshotMasks } from './snapshot-masks';
 
 /** Replaces the settings of the running console, and notifies the services. */
 
@@ -81,14 +80,6 @@ function enqueue(change: () => Promise<SettingsChange>): Promise<SettingsChange>
   return applied;
 }
 
-/** A snapshot may come from any cluster, so all masks apply to it. */
-function masking(access: AccessSettings, id: string): AccessSettings {
-  const masked = access.masked.map((rule) =>
-    appliesToCluster(rule, id) ? rule : { ...rule, clusters: [...rule.clusters!, id] },
-  );
-  return { ...access, masked };
-}
-
 /** Adds the clusters that the configuration does not have. It overrides those with the same id. */
 function withOtherClusters(settings: ConsoleSettings): ConsoleSettings {
   const { formClusters, snapshot } = live();
@@ -99,7 +90,11 @@ function withOtherClusters(settings: ConsoleSettings): ConsoleSettings {
   };
   const clusters = [...configured, ...formClusters.filter(isFree(configured))];
   if (snapshot === null || !isFree(clusters)(snapshot)) return { ...settings, clusters };
-  return { ...settings, access: masking(settings.access, snapshot.id), clusters: [...clusters, snapshot] };
+  return {
+    ...settings,
+    access: withSnapshotMasks(settings.access, snapshot.id, clusters),
+    clusters: [...clusters, snapshot],
+  };
 }
 
 /** Applies the settings from the command line, the environment and the file. Clusters from the form stay. */

@@ -34,20 +34,13 @@ import {
 
 /** Loads one of the console's backups, at the paths where its znodes were. Stats that it lacks are 0. */
 
-/** A backup does not name the owners of ephemerals. No server assigns this id. */
-const unknownSession = 1n;
-
-function ownerOf({ ephemeral, container, ttlMs }: BackupNode): bigint {
-  if (ttlMs !== undefined && isTtlMs(BigInt(ttlMs))) return ttlOwner(BigInt(ttlMs));
-  return container === true ? containerOwner : ephemeral === true ? unknownSession : 0n;
-}
-
 class BackupTree {
   readonly database = newDatabase(false);
   count = 0;
   lastPath = '/';
   private hasStats = false;
   private unknownAcls = 0;
+  private ephemerals = 0n;
   private unread: { readonly path: string; count: number } | null = null;
 
   constructor(
@@ -79,6 +72,13 @@ class BackupTree {
     return slot;
   }
 
+  private ownerOf({ ephemeral, container, ttlMs }: BackupNode): bigint {
+    if (ttlMs !== undefined && isTtlMs(BigInt(ttlMs))) return ttlOwner(BigInt(ttlMs));
+    if (container === true) return containerOwner;
+    // A backup names no owners. One id for all would say that they belong to one client. No server assigns such small ids.
+    return ephemeral === true ? (this.ephemerals += 1n) : 0n;
+  }
+
   add(node: BackupNode): void {
     const { tree } = this.database;
     const { nodes } = tree;
@@ -90,7 +90,7 @@ class BackupTree {
     nodes.set(slot, column.cversion, cversion);
     nodes.set(slot, column.mtime, highInt(mtime));
     nodes.set(slot, column.mtime + 1, mtime | 0);
-    const owner = ownerOf(node);
+    const owner = this.ownerOf(node);
     if (owner !== 0n) {
       nodes.set(slot, column.ephemeralOwner, highHalf(owner));
       nodes.set(slot, column.ephemeralOwner + 1, lowHalf(owner));

@@ -93,6 +93,8 @@ test('a cleanup link plans only old children, and the tree’s menu deletes all 
   expect(await form.getByLabel('Older than (days)').inputValue()).toBe('7');
   await form.getByRole('button', { name: 'Review changes' }).click();
   await job.getByText('There are no children to delete.').waitFor();
+  await job.getByRole('button', { name: 'Change the age' }).click();
+  expect(await form.getByLabel('Older than (days)').inputValue()).toBe('7');
   await choose(page, '/queue', /^Clean up children/);
   await form.getByRole('button', { name: 'All children' }).click();
   await form.getByRole('button', { name: 'Review changes' }).click();

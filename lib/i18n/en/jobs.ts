@@ -344,6 +344,7 @@ export const jobs = {
     model: 'Same as {path}',
   },
   cleanup: {
+    back: 'Change the age',
     title: 'Delete children of {path}',
     scope: 'Children to delete',
     old: 'Old children',

@@ -1,18 +1,19 @@
 export const usage = {
   title: 'Usage',
-  measures: { znodes: 'Znodes', bytes: 'Data', ephemerals: 'Ephemerals' },
+  measures: { znodes: 'Znodes', bytes: 'Values', ephemerals: 'Ephemerals' },
   size: '{znodes, plural, one {# znode} other {# znodes}}, {bytes}',
   beforeSnapshot: '({age} before the snapshot)',
   partial: 'These figures are partial, because not all znodes have been read.',
   unreadable:
     'The children of {count, plural, one {# znode} other {# znodes}} are not counted: an ACL denies access, or the list is too long.',
   answer: {
-    both: '<path></path> holds <b>{znodes}</b> of the znodes and <b>{bytes}</b> of the data.',
+    both: '<path></path> holds <b>{znodes}</b> of the znodes and <b>{bytes}</b> of the bytes in values.',
     znodes: '<path></path> holds <b>{znodes}</b> of the znodes.',
-    bytes: '<path></path> holds <b>{bytes}</b> of the data.',
+    bytes: '<path></path> holds <b>{bytes}</b> of the bytes in values.',
     small: 'The last measurement kept only the total of this subtree.',
     spread:
       'This znode has {count, plural, one {# child} other {# children}}, and none holds even 1% of the total.',
+    unreadable: 'The children of this znode could not be read.',
     leaf: 'No children were found.',
   },
   growth: {

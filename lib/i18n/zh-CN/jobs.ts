@@ -334,6 +334,7 @@ export const jobs: Translation<typeof source> = {
     model: '与 {path} 相同',
   },
   cleanup: {
+    back: '修改时间范围',
     title: '删除 {path} 的子 znode',
     scope: '要删除的子 znode',
     old: '旧的子 znode',

@@ -3,17 +3,18 @@ import type { Translation } from '../shape';
 
 export const usage: Translation<typeof source> = {
   title: '用量',
-  measures: { znodes: 'znode 数', bytes: '数据量', ephemerals: '临时 znode' },
+  measures: { znodes: 'znode 数', bytes: '值大小', ephemerals: '临时 znode' },
   size: '{znodes, number} 个 znode，{bytes}',
   beforeSnapshot: '(快照前 {age})',
   partial: '尚未读完所有 znode，这些数字只是部分结果。',
   unreadable: '有 {count, number} 个 znode 的子 znode 未计入：ACL 拒绝访问，或列表过长。',
   answer: {
-    both: '<path></path> 占 znode 数的 <b>{znodes}</b>、数据量的 <b>{bytes}</b>。',
+    both: '<path></path> 占 znode 数的 <b>{znodes}</b>、值总大小的 <b>{bytes}</b>。',
     znodes: '<path></path> 占 znode 数的 <b>{znodes}</b>。',
-    bytes: '<path></path> 占数据量的 <b>{bytes}</b>。',
+    bytes: '<path></path> 占值总大小的 <b>{bytes}</b>。',
     small: '上次统计只保留了此子树的总量。',
     spread: '此 znode 有 {count, number} 个子 znode，每个的占比都不到 1%。',
+    unreadable: '无法读取此 znode 的子 znode。',
     leaf: '未发现子 znode。',
   },
   growth: {

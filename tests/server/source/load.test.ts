@@ -142,7 +142,8 @@ test('a backup keeps its paths and the Stats that it has, also if it is cut off'
       { path: '', data: null, acl, ...stat },
       { path: '/a', data: 'aGk=', acl, ephemeral: true },
       { path: '/b', data: '', acl: null, ttlMs: 5 },
-      { end: true, nodes: 3 },
+      { path: '/c', data: '', acl, ephemeral: true },
+      { end: true, nodes: 4 },
     ].map((line) => `${JSON.stringify(line)}\n`);
   const stat = { version: 3, cversion: 8, mtime: 1_769_860_800_000 };
   const backup = await open(saved('backup', gzipSync(lines(2, stat).join(''))));
@@ -152,6 +153,7 @@ test('a backup keeps its paths and the Stats that it has, also if it is cut off'
     stat: { ...stat, mtime: BigInt(stat.mtime) },
   });
   expect(backup.state.get('/apps/shop/a')).toMatchObject({ value: 'hi', owner: 1n, acl: [{ perms: 1 }] });
+  expect(backup.state.get('/apps/shop/c')).toMatchObject({ owner: 2n });
   expect([[...tree.ttls], backup.kinds]).toEqual([['/apps/shop/b'], ['someStats', 'unknownAcls']]);
   const cut = await open(saved('export', lines(1, {}).slice(0, 4).join('').slice(0, -9)));
   expect(cut.facts.notes).toMatchObject([

@@ -59,6 +59,10 @@ export function JobsWithDialogs({ cluster }: { readonly cluster: string }) {
           request={request}
           valueChange={ValueChange}
           onClose={closeRequest}
+          onBack={({ path, olderThanDays = null }) => {
+            closeRequest();
+            void setCleanup({ cleanup: path, days: olderThanDays });
+          }}
           onDone={closeRequest}
         />
       )}

@@ -145,6 +145,7 @@ export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsPr
       request={request}
       valueChange={ValueChange}
       onClose={close}
+      onBack={({ path: parent }) => onDialog({ kind: 'cleanup', path: parent })}
       onDone={(view) => {
         close();
         onDone(request, view);

@@ -17,9 +17,9 @@ export const snapshot = {
   unknownAcls:
     'The ACL of {count, plural, one {# znode} other {# znodes}} is unknown, and is shown without any permission.',
   someStats:
-    'A backup has version, cversion and mtime. The other fields of each Stat are unknown and show as 0. The owners of ephemerals are unknown and show as 0x1.',
+    'A backup has version, cversion and mtime. The other fields of each Stat are unknown and show as 0. The owners of ephemerals are unknown; each shows a serial number as its session.',
   noStats:
-    'This export has no Stats. Versions, times and zxids are unknown and show as 0. The owners of ephemerals are unknown and show as 0x1.',
+    'This export has no Stats. Versions, times and zxids are unknown and show as 0. The owners of ephemerals are unknown; each shows a serial number as its session.',
   unread:
     'The backup lacks {count, plural, one {# subtree} other {# subtrees}} that the console could not read, such as {path}.',
 } as const;

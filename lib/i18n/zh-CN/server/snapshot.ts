@@ -16,7 +16,8 @@ export const snapshot: Translation<typeof english> = {
   endsEarlier: '文件在指定时间之前就已结束，这里显示的是其最后的状态。',
   unknownAcls: '{count, plural, other {# 个 znode}} 的 ACL 未知，显示为没有任何权限。',
   someStats:
-    '备份包含 version、cversion 和 mtime。Stat 的其他字段未知，显示为 0。临时 znode 的所有者未知，显示为 0x1。',
-  noStats: '此导出文件不含 Stat。版本、时间和 zxid 未知，显示为 0。临时 znode 的所有者未知，显示为 0x1。',
+    '备份包含 version、cversion 和 mtime。Stat 的其他字段未知，显示为 0。临时 znode 的所有者未知，各自以一个序号代替会话 ID。',
+  noStats:
+    '此导出文件不含 Stat。版本、时间和 zxid 未知，显示为 0。临时 znode 的所有者未知，各自以一个序号代替会话 ID。',
   unread: '备份缺少 {count, plural, other {# 棵}}控制台无法读取的子树，例如 {path}。',
 };

@@ -21,12 +21,18 @@ let host: ServicesHost;
 let file: Buffer;
 
 beforeAll(async () => {
-  const rules = rulesWith(roles, { masked: [{ clusters: ['prod'], paths: ['/shop/key'] }] });
-  host = startServices([cluster('prod', [1])], undefined, rules);
+  const rules = rulesWith(roles, {
+    masked: [
+      { clusters: ['prod'], paths: ['/shop/key'] },
+      { clusters: ['inner'], paths: ['/token/**'] },
+    ],
+  });
+  host = startServices([cluster('prod', [1]), cluster('inner', [1], { chroot: '/shop' })], undefined, rules);
   const member = new MemberFolder(`${host.dataDir}/member`);
   const session = member.openSession();
   member.create('/shop', 'protected', session, false, annAcl);
   member.create('/shop/key', 'secret', session);
+  member.create('/shop/token', 'secret', session);
   member.create('/hidden', '', session, true);
   member.create('/last', '', session);
   file = readFileSync(await member.snapshot());
@@ -55,15 +61,16 @@ test('a snapshot that is uploaded in parts opens with masks but without ACLs, an
   const whole = { name: 'prod.bin', size: file.length };
   expect(await put(file.subarray(0, 100), whole)).toEqual({ bytes: 100, snapshot: null });
   const { snapshot } = await put(file.subarray(100), { ...whole, at: 100 });
-  expect(snapshot.facts).toMatchObject({ file: 'prod.bin', zxid: '0x100000005', sessions: 1, ephemerals: 1 });
+  expect(snapshot.facts).toMatchObject({ file: 'prod.bin', zxid: '0x100000006', sessions: 1, ephemerals: 1 });
   expect((await read('/shop')).data).toBe(Buffer.from('protected').toString('base64'));
   expect((await read('/shop/key')).dataOmitted).toBe('masked');
+  expect((await read('/shop/token')).dataOmitted).toBe('masked');
   const settings = consoleHost().settings.clusters.at(-1)!;
   const client = clusterSession(settings).use();
   const writes = [client.delete('/last', -1), client.create('/new', null, openAcl, 'ephemeral')];
   for (const write of await Promise.allSettled(writes))
     expect(write).toMatchObject({ reason: { code: 'NOTREADONLY' } });
-  expect(client.lastZxid).toBe(0x100000005n);
+  expect(client.lastZxid).toBe(0x100000006n);
   const stranger = net.connect(settings.members[0]!).end('dump'.repeat(16));
   expect(await stranger.toArray()).toEqual([]);
 });
