@@ -1,9 +1,6 @@
-import { createReadStream, createWriteStream } from 'node:fs';
-import { stat } from 'node:fs/promises';
+import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
-import type { ReadableStream } from 'node:stream/web';
 import type { JobView } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
 import { apiPaths } from '@/lib/queries/paths';
@@ -14,15 +11,15 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { backupOf } from './backups';
 import type { Line } from './console-line';
-import { apacheHeapMb, fill } from './memory';
+import { apacheHeapMb } from './memory';
 import { peakResidentMb } from './proc';
 
-/** A backup of any size, exported and brought back through the console: how long it takes, and the most memory it has meanwhile. */
+/** A backup of any size, restored through the console: how long it takes, and the most memory it has meanwhile. */
 
 const cluster = 'bench';
 const memoryMaxMb = 512;
 
-export async function onConsole(
+async function onConsole(
   kind: MemberKind,
   work: (running: RunningConsole, member: Member) => Promise<Line[]>,
 ): Promise<Line[]> {
@@ -67,24 +64,6 @@ function lineOf(what: string, ms: number, running: RunningConsole): Line {
 }
 
 const named = (nodes: number): string => `${nodes.toLocaleString('en')} znodes`;
-
-export async function benchExport(nodes: number): Promise<Line[]> {
-  return onConsole('zoodeck', async (running, member) => {
-    process.stderr.write(`making ${named(nodes)} …\n`);
-    await fill(member.port, nodes);
-    const dir = await tempDir('bench-export');
-    const file = path.join(dir, 'backup.jsonl.gz');
-    process.stderr.write('exporting …\n');
-    const began = performance.now();
-    const url = `${running.url}${apiPaths.of(cluster, 'export', { path: '/m', format: 'backup' })}`;
-    const { body } = await fetch(url);
-    await pipeline(Readable.fromWeb(body as ReadableStream), createWriteStream(file));
-    const line = lineOf(`export of ${named(nodes)}: time, peak memory`, performance.now() - began, running);
-    const { size } = await stat(file);
-    await removeDir(dir);
-    return [{ ...line, what: `${line.what} (file of ${(size / 1e6).toFixed(0)} MB)` }];
-  });
-}
 
 /** A backup of each server is imported into the other one. */
 export async function benchRestore(nodes: number, kinds: readonly MemberKind[]): Promise<Line[]> {

@@ -7,7 +7,7 @@ import { startMember, type Member, type MemberKind } from '../support/member';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { benchAnswers } from './console-answers';
-import { benchExport, benchRestore } from './console-backups';
+import { benchRestore } from './console-backups';
 import { benchFeed } from './console-feed';
 import { benchFleet } from './console-fleet';
 import { benchHarm } from './console-harm';
@@ -238,9 +238,7 @@ export const consoleFigures = [
   'feed',
   'jobs',
   'harm',
-  'export',
   'restore',
-  'compare',
   'rest',
   'fleet',
   'access',
@@ -251,16 +249,13 @@ export type ConsoleFigure = (typeof consoleFigures)[number];
 export async function benchConsole(options: ConsoleBenchOptions): Promise<string> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
-  const own: readonly ConsoleFigure[] = ['harm', 'export', 'restore', 'compare', 'rest', 'fleet', 'access'];
+  const own: readonly ConsoleFigure[] = ['harm', 'restore', 'rest', 'fleet', 'access'];
   if (options.figures.some((figure) => !own.includes(figure))) lines.push(...(await benchOverOurs(options)));
   if (wants('harm')) {
     const { pairs, browsers } = options;
     lines.push(...(await benchHarm({ pairs, browsers })));
   }
-  if (wants('export')) lines.push(...(await benchExport(options.nodes)));
   if (wants('restore')) lines.push(...(await benchRestore(options.nodes, options.kinds)));
-  if (wants('compare'))
-    lines.push(...(await (await import('./console-compare')).benchCompare(options.nodes)));
   if (wants('rest')) lines.push(...(await benchRest()));
   if (wants('fleet')) lines.push(...(await benchFleet()));
   if (wants('access')) lines.push(...(await (await import('./console-access')).benchAccess()));

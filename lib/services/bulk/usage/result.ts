@@ -118,14 +118,12 @@ export function usageResult(context: ResultContext, measured: Measured): UsageRe
     total: { ...rowOf(subtree, 'total'), valueBytes: subtree.valueBytes ?? 0 },
     children,
     rest: restOf(subtree, children),
-    descendants: rows
-      .slice(children.length)
-      .map(({ parent, subtree: one }) => ({
-        parent,
-        name: one.name,
-        children: one.childCount,
-        ...sizeOf(one),
-      })),
+    descendants: rows.slice(children.length).map(({ parent, subtree: one }) => ({
+      parent,
+      name: one.name,
+      children: one.childCount,
+      ...sizeOf(one),
+    })),
     growthSince: { day: day?.at ?? null, week: week?.at ?? null },
     values,
     parents: {

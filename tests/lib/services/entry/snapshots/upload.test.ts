@@ -8,6 +8,7 @@ import { snapshotUploadBytesMax } from '@/lib/api/limits';
 import { consoleHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { annAcl, MemberFolder } from '../../../../server/source/histories';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -73,6 +74,14 @@ test('a snapshot that is uploaded in parts opens with masks but without ACLs, an
   expect(client.lastZxid).toBe(0x100000006n);
   const stranger = net.connect(settings.members[0]!).end('dump'.repeat(16));
   expect(await stranger.toArray()).toEqual([]);
+});
+
+test('a snapshot is scanned as a copy, whose zxid only a user with full access learns', async () => {
+  scanSnapshotsDirectly();
+  const measure = async (user: string, path: string) =>
+    (await callRoute(sizes.POST, 'POST', 'snapshot', { body: { path }, headers: asUser(user) })).body;
+  expect(await measure('ann', '/')).toMatchObject({ source: 'recorder', zxid: '0x100000006' });
+  expect(await measure('bob', '/shop')).toMatchObject({ source: 'recorder', zxid: null });
 });
 
 test('a bad file leaves the open snapshot, and a damaged one replaces it and shows no hidden path', async () => {
