@@ -66,7 +66,7 @@ test('what roles do not grant says why, in its menu and on the way down', async 
   await page.getByRole('tooltip').waitFor();
   expect(await axeFaults(page)).toEqual([]);
   await page.getByRole('button', { name: 'More actions' }).click();
-  const remove = page.getByRole('menuitem', { name: 'Delete' });
+  const remove = page.getByRole('menuitem', { name: /^Delete/ });
   await remove.waitFor();
   expect(await remove.getAttribute('aria-disabled')).toBe('true');
   expect(await remove.innerText()).toContain('“delete”');

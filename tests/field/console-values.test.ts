@@ -49,8 +49,12 @@ async function found(text: string, place: 'name' | 'value', below = '/'): Promis
   return view.results.map((result) => result.path);
 }
 
-async function inTree(at: string, work: (page: Page) => Promise<void>): Promise<void> {
-  const { page, faults, close } = await openPage(browser);
+async function inTree(
+  at: string,
+  work: (page: Page) => Promise<void>,
+  expected: RegExp[] = [],
+): Promise<void> {
+  const { page, faults, close } = await openPage(browser, {}, expected);
   await page.goto(pageUrl(running.url, cluster, 'tree', at));
   await work(page);
   expect(faults).toEqual([]);
@@ -256,17 +260,22 @@ test('names-that-look-alike', async () => {
   });
 });
 
+// The open page reloads the deleted znode, which is a 404.
 test('delete-name-with-blanks', async () => {
   await fill('delete-name-with-blanks');
   for (const name of ['orders ', ' orders', 'orders\u00a0'])
-    await inTree(`/blanks/${name}`, async (page) => {
-      await page.getByRole('button', { name: 'More actions' }).click();
-      await page.getByRole('menuitem', { name: /^Delete/ }).click();
-      const dialog = page.getByRole('dialog');
-      await dialog.getByLabel('Type orders to confirm').fill('orders');
-      await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
-      await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
-    });
+    await inTree(
+      `/blanks/${name}`,
+      async (page) => {
+        await page.getByRole('button', { name: 'More actions' }).click();
+        await page.getByRole('menuitem', { name: /^Delete/ }).click();
+        const dialog = page.getByRole('dialog');
+        await dialog.getByLabel('Type orders to confirm').fill('orders');
+        await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+        await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
+      },
+      [/404/],
+    );
 });
 
 test('names-hiveserver2', async () => {

@@ -291,14 +291,11 @@ describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
     }
   });
 
-  test.runIf(kind === 'zoodeck')(
-    'a frozen recorder is not used, and one that ends fails the reading',
-    async () => {
-      const copy = await copyOf(clusters.whole);
-      recorders[0]!.kill('SIGSTOP');
-      expect((await openTree(clusters.whole, never)).origin).toEqual({ source: 'members', zxid: null });
-      recorders[0]!.kill('SIGKILL');
-      await expect(walked(copy, ['/'], {})).rejects.toMatchObject({ code: 'SCAN_INTERRUPTED' });
-    },
-  );
+  test('a frozen recorder is not used, and one that ends fails the reading', async () => {
+    const copy = await copyOf(clusters.whole);
+    recorders[0]!.kill('SIGSTOP');
+    expect((await openTree(clusters.whole, never)).origin).toEqual({ source: 'members', zxid: null });
+    recorders[0]!.kill('SIGKILL');
+    await expect(walked(copy, ['/'], {})).rejects.toMatchObject({ code: 'SCAN_INTERRUPTED' });
+  });
 });

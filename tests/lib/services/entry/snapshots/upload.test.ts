@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import net from 'node:net';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { GET as node } from '@/app/api/clusters/[cluster]/node/route';
+import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import { GET as clusters } from '@/app/api/clusters/route';
 import { DELETE, PUT } from '@/app/api/settings/snapshot/route';
 import { snapshotUploadBytesMax } from '@/lib/api/limits';
