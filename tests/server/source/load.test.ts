@@ -145,7 +145,7 @@ test('a backup keeps its paths and the Stats that it has, also if it is cut off'
       { path: '/c', data: '', acl, ephemeral: true },
       { end: true, nodes: 4 },
     ].map((line) => `${JSON.stringify(line)}\n`);
-  const stat = { version: 3, cversion: 8, mtime: 1_769_860_800_000 };
+  const stat = { version: 3, cversion: 9, mtime: 1_769_860_800_000 };
   const backup = await open(saved('backup', gzipSync(lines(2, stat).join(''))));
   const { tree } = backup.database;
   expect(imageAt(tree, '/apps/shop')).toMatchObject({

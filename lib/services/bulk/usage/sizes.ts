@@ -2,6 +2,7 @@ import 'server-only';
 import { sizesView, type SizesView, type SubtreeSize } from '@/lib/api/sizes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { largest, type Subtree } from '@/lib/data/subtree/usage/subtree';
+import { currentPermissions } from '@/lib/services/core/access/decide';
 import type { Measurement } from './measurements';
 
 /** A running measurement is polled, so it returns only this many of the largest children in each measure. */
@@ -36,7 +37,9 @@ export async function sizesResponse(measurement: Measurement): Promise<Response>
     startedAt,
     expected,
     error,
-    ...origin,
+    source: origin.source,
+    // As in all replies, a user with partial access does not learn when others write.
+    zxid: currentPermissions(measurement.cluster.id).hasAll('read') ? origin.zxid : null,
     unreadable: root.unreadable,
     total: sizeOf(root),
     rest: restOf(root, fold.rootZnode, listed),
