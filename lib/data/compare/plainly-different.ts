@@ -1,3 +1,5 @@
+import { hasControlCharacter } from './value-text';
+
 /**
  * Proves without a parser that two values differ. Layout and the order of fields do not change the words of a text, so
  * values with other words differ in every format. Pure.
@@ -10,8 +12,7 @@ const classes = Uint8Array.from({ length: 256 }, (_, byte) => {
   const character = String.fromCharCode(byte);
   if (/[A-Za-z0-9]/.test(character)) return letter;
   if (specials.includes(character)) return special;
-  // eslint-disable-next-line no-control-regex -- text does not have these characters
-  return /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(character) ? control : separator;
+  return hasControlCharacter(character) ? control : separator;
 });
 const [slash, backslash, quote] = [...'/\\"'].map((character) => character.charCodeAt(0));
 

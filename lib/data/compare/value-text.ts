@@ -11,11 +11,15 @@ export interface ValueText {
   readonly text: string;
 }
 
+export function hasControlCharacter(text: string): boolean {
+  // eslint-disable-next-line no-control-regex -- text does not have these characters
+  return /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(text);
+}
+
 /** Null for null data and for binary data, in which a replacement would break lengths and checksums. */
 export function valueText(data: Uint8Array | null): ValueText | null {
   const whole = data === null ? null : textOf(data);
-  // eslint-disable-next-line no-control-regex -- text does not have these characters
-  if (whole === null || /[\0-\x08\x0e-\x1a\x1c-\x1f]/.test(whole)) return null;
+  if (whole === null || hasControlCharacter(whole)) return null;
   const mark = whole.startsWith('\ufeff') ? '\ufeff' : '';
   return { mark, text: whole.slice(mark.length) };
 }
