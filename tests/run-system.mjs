@@ -11,7 +11,7 @@ import {
   reportMissing,
 } from './runner/needs.mjs';
 import { Run } from './runner/run.mjs';
-import { buildStep, vitestStep } from './runner/steps.mjs';
+import { buildStep, classArchivesStep, vitestStep } from './runner/steps.mjs';
 import { fieldCases } from './support/field-cases.mjs';
 import { steps } from './tiers.mjs';
 
@@ -92,10 +92,16 @@ async function sideBySide(lanes, isPossible = true) {
 }
 
 if (await run.inTurn([buildStep])) {
+  // The archives take as long as fifty JVMs gain from them.
+  if (files.filter((one) => one.needs.some((need) => need.releases)).length >= 10)
+    await run.inTurn([classArchivesStep]);
+  // They fill the gaps of all other steps.
+  const seeds = run.inTurn(chosen('seeds'));
   // Some tests of servers and of the image make networks, so no browser may run beside them.
   await sideBySide([['servers'], ['image']]);
   await sideBySide([['browser'], ['field', 'background']], canUnshare);
   await sideBySide([['heavy'], ['outages']], canUnshare);
   await run.inTurn(chosen('alone'));
+  await seeds;
 }
 run.finish();

@@ -47,7 +47,7 @@ export const projects = [
   },
   { name: 'api', step: 'node', include: ['tests/api/**/*.test.ts'], timeoutMs: 120_000 },
 
-  { name: 'sim-more', step: 'background', include: [moreSeeds], timeoutMs: 900_000 },
+  { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
   { name: 'process', step: 'servers', include: ['tests/process/**/*.test.ts'], timeoutMs: hangMs },
   {
     name: 'interop',
@@ -107,8 +107,9 @@ const cores = availableParallelism();
 export const steps = {
   node: { tier: 'fast', workers: Math.min(cores + 2, 8) },
   servers: { tier: 'system', workers: Math.min(cores + 1, 10) },
-  // These two compute for minutes without a deadline. They do so at the lowest priority, while the tests beside them wait.
+  // These three compute for minutes without a deadline. They do so at the lowest priority, while the tests beside them wait.
   image: { tier: 'system', workers: 1 },
+  seeds: { tier: 'system', workers: 1 },
   background: { tier: 'system', workers: 1 },
   // `field` and then `background` run beside it.
   browser: { tier: 'system', workers: Math.min(cores, 6) },

@@ -18,6 +18,7 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import { fixtureFolder, loginConfig, password, type Feature, type Fixture } from '../releases/fixture';
 import { startConsole, type RunningConsole } from '../support/console';
 import { base64, ConsoleApi, zoodeck } from '../support/console-api';
+import { consoleEnv } from '../support/console-env';
 import { root } from '../support/member';
 import { until } from '../support/wait';
 
@@ -43,7 +44,7 @@ describe.each(releases)('the data of release %s', (release) => {
       ensemble: has('recorder'),
       config: has('tokens') ? loginConfig : undefined,
       env: {
-        NODE_OPTIONS: `--import=${pathToFileURL(path.join(root, 'tests/support/shifted-date.mjs')).href}`,
+        NODE_OPTIONS: `${consoleEnv.NODE_OPTIONS ?? ''} --import=${pathToFileURL(path.join(root, 'tests/support/shifted-date.mjs')).href}`,
         ZOODECK_TEST_DATE_SHIFT_MS: String(fixture.at + 60_000 - Date.now()),
       },
     });

@@ -9,6 +9,7 @@ import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startChild, type Child } from '../support/child';
 import { connectTo } from '../support/connect';
 import { ConsoleApi } from '../support/console-api';
+import { consoleEnv } from '../support/console-env';
 import { root } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -43,12 +44,7 @@ afterAll(async () => {
 async function open(...args: string[]) {
   const [port, serverPort] = (await freePorts(2)) as [number, number];
   const ports = ['--port', String(port), '--server-port', String(serverPort)];
-  const env = {
-    NODE_ENV: undefined,
-    VITEST: undefined,
-    NODE_OPTIONS: undefined,
-    TMPDIR: path.join(home, 'tmp'),
-  };
+  const env = { ...consoleEnv, TMPDIR: path.join(home, 'tmp') };
   const child = startChild(path.join(root, 'server/bin/zoodeck'), ['open', 'zk1', ...ports, ...args], {
     cwd: home,
     env,

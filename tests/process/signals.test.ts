@@ -7,6 +7,7 @@ import { portErrorOf } from '@/lib/launch/ports';
 import { serverCommand, ServerProcess } from '@/lib/launch/server-process';
 import { zooCfg } from '@/lib/launch/zoo-cfg';
 import { type Child, runToEnd, startChild } from '../support/child';
+import { consoleEnv } from '../support/console-env';
 import { root } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -52,7 +53,7 @@ async function start(command: string, ...before: string[]): Promise<Processes> {
   const [port, serverPort] = ports.map(String) as [string, string];
   const args = [...before, '--single', '--port', port, '--server-port', serverPort, '--data', data];
   // The tests may run under nohup themselves, which `_` would tell.
-  const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, _: undefined };
+  const env = { ...consoleEnv, _: undefined };
   const child = startChild(command, args, { cwd: root, env });
   await until('the console serves', () => {
     if (!child.running()) throw new Error(child.output());

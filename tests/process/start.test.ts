@@ -7,6 +7,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import type { MetricsResponse } from '@/lib/api/metrics';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { type Child, runToEnd, startChild } from '../support/child';
+import { consoleEnv } from '../support/console-env';
 import { fourLetter } from '../support/four-letter';
 import { root } from '../support/member';
 import { ensemblePorts, freePort, freePorts } from '../support/ports';
@@ -17,7 +18,7 @@ import { Writer } from '../support/writer';
 /** `npm start` as people run it: its addresses, its end, its one-line refusals, and what its HTTP server lets through. */
 
 const startFile = path.join(root, 'lib/launch/start.mjs');
-const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ZOODECK_SAMPLE_SECONDS: '2' };
+const env = { ...consoleEnv, ZOODECK_SAMPLE_SECONDS: '2' };
 const running: Child[] = [];
 let home: string;
 

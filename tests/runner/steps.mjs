@@ -10,8 +10,9 @@ import { excerpt, failuresOf } from './failures.mjs';
  * @typedef {{ name: string, run: () => Promise<Result> }} Step
  */
 
-/** Reports and compiled modules. Each run has its own, so that nothing in it is out of date. */
+/** Reports, and what the tests' processes compiled. Each run has its own folder, so that nothing in it is out of date. */
 const scratch = `${root}/tests/.tmp/run-${process.pid}`;
+process.env.TEST_RUN_FOLDER = scratch;
 process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 
 export const bin = (name) => `${root}/node_modules/.bin/${name}`;
@@ -40,6 +41,11 @@ export function commandStep(name, command) {
 }
 
 export const buildStep = commandStep('build', [process.execPath, 'lib/launch/build.mjs']);
+
+export const classArchivesStep = commandStep('class archives', [
+  process.execPath,
+  'tests/support/class-archives.mjs',
+]);
 
 /**
  * A skipped test counts as failed, and so does an error outside of tests. `wrap` has words to put before the command.

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Ask } from './change-kinds';
 import { startChild, type Child } from './child';
+import { consoleEnv } from './console-env';
 import { root } from './member';
 import { ensemblePorts, freePorts } from './ports';
 import { removeDir, tempDir } from './temp';
@@ -67,7 +68,7 @@ export async function startConsole(options: ConsoleOptions = {}): Promise<Runnin
       '--import=./tests/support/test-clock-server.mjs',
       path.join(options.checkout ?? root, 'lib/launch/start.mjs'),
     ];
-    const env = { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...options.env };
+    const env = { ...consoleEnv, ...options.env };
     const started = startChild(process.execPath, [...program, ...args], {
       cwd: options.checkout ?? root,
       // Tests must not query the machine's name servers.

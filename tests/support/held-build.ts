@@ -1,6 +1,7 @@
 import path from 'node:path';
 import { onTestFinished } from 'vitest';
 import { startChild, type Child } from './child';
+import { consoleEnv } from './console-env';
 import { root } from './member';
 import { freePorts } from './ports';
 import { removeDir, tempDir } from './temp';
@@ -24,7 +25,7 @@ export async function startHeldBuild(env: Record<string, string> = {}, port?: nu
     [path.join(root, 'tests/support/held-build-main.mjs'), ...args],
     {
       cwd: root,
-      env: { NODE_ENV: undefined, VITEST: undefined, NODE_OPTIONS: undefined, ...env },
+      env: { ...consoleEnv, ...env },
     },
   );
   onTestFinished(async () => {

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -15,7 +16,8 @@ import { until } from './wait';
 export type MemberKind = 'apache' | 'zoodeck';
 export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
 /** One of Apache's releases, whatever the project names: the newest of each line (releases.mjs), and Debian's 3.8.0. */
-type Release = 'apache 3.9' | 'apache 3.8' | 'apache 3.8.0';
+export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;
+type Release = (typeof apacheReleases)[number];
 export type ServerKind = MemberKind | Release;
 
 export interface MemberOptions {
@@ -87,26 +89,42 @@ export const shortLived = [
   ...['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'],
 ];
 
+/** Where a long run keeps the loaded classes of a release (class-archives-main.ts). */
+export function classArchiveOf(release: Release | 'apache'): string | null {
+  const folder = process.env.TEST_RUN_FOLDER;
+  const name = (release === 'apache' ? usual : release).replace(' ', '-');
+  return folder === undefined ? null : path.join(folder, `${name}.jsa`);
+}
+
+/** The flags of a short-lived JVM with the class path of this release. */
+function shortLivedWith(release: Release | 'apache' = 'apache'): string[] {
+  const archive = classArchiveOf(release);
+  return archive !== null && existsSync(archive)
+    ? [...shortLived, `-XX:SharedArchiveFile=${archive}`]
+    : shortLived;
+}
+
 /** The command that serves a configuration file with Apache's server. */
 export function apacheCommand(
   configFile: string,
   options: Pick<MemberOptions, 'flags' | 'heapMb'> & { readonly release?: Release | 'apache' } = {},
 ): [string, ...string[]] {
   const { heapMb, flags = [] } = options;
-  const machine = heapMb === undefined ? ['-Xmx512m', ...shortLived] : [`-Xmx${heapMb}m`];
+  const machine =
+    heapMb === undefined ? ['-Xmx512m', ...shortLivedWith(options.release)] : [`-Xmx${heapMb}m`];
   const main = 'org.apache.zookeeper.server.quorum.QuorumPeerMain';
   return ['java', ...machine, ...flags, '-cp', classPathOf(options.release), main, configFile];
 }
 
 /** The command that runs one of Apache's tools by its class. */
 export function apacheToolCommand(main: string, args: readonly string[]): [string, string[]] {
-  return ['java', ['-Xmx128m', ...shortLived, '-cp', classPathOf(), main, ...args]];
+  return ['java', ['-Xmx128m', ...shortLivedWith(), '-cp', classPathOf(), main, ...args]];
 }
 
 /** The command that runs one command of Apache's client shell. */
 export function apacheCliCommand(address: string, words: readonly string[]): [string, ...string[]] {
   const main = 'org.apache.zookeeper.ZooKeeperMain';
-  return ['java', '-Xmx128m', ...shortLived, '-cp', classPathOf(), main, '-server', address, ...words];
+  return ['java', '-Xmx128m', ...shortLivedWith(), '-cp', classPathOf(), main, '-server', address, ...words];
 }
 
 function launch(kind: ServerKind, configFile: string, options: MemberOptions): Child {

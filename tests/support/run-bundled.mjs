@@ -1,6 +1,6 @@
 // Bundles a TypeScript entry of the tests and runs it with Node: for commands that are not vitest's.
 import { spawn } from 'node:child_process';
-import { rmSync } from 'node:fs';
+import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -24,9 +24,33 @@ const serverOnly = {
  * are given
  */
 export async function runBundled(entry, { args = process.argv.slice(2), plugins = [] } = {}) {
+  const name = entry.replaceAll('/', '-');
   // Several of these commands may run at once.
-  const name = `${entry.replaceAll('/', '-')}-${process.pid}.mjs`;
-  const outfile = path.join(root, 'tests/.tmp/bundles', name);
+  const own = path.join(root, 'tests/.tmp/bundles', `${name}-${process.pid}.mjs`);
+  // The sources do not change during a test run, so its commands share their bundle.
+  const runFolder = plugins.length === 0 ? process.env.TEST_RUN_FOLDER : undefined;
+  const outfile = runFolder === undefined ? own : path.join(runFolder, `${name}.mjs`);
+  if (outfile === own || !existsSync(outfile)) {
+    await bundle(entry, own, plugins);
+    mkdirSync(path.dirname(outfile), { recursive: true });
+    renameSync(own, outfile);
+  }
+  const child = spawn(process.execPath, ['--enable-source-maps', outfile, ...args], {
+    cwd: root,
+    stdio: 'inherit',
+  });
+  child.once('close', (code) => {
+    rmSync(own, { force: true });
+    process.exitCode = code ?? 1;
+  });
+}
+
+/**
+ * @param {string} entry
+ * @param {string} outfile
+ * @param {import('esbuild').Plugin[]} plugins
+ */
+async function bundle(entry, outfile, plugins) {
   await buildBundles();
   await build({
     absWorkingDir: root,
@@ -42,13 +66,5 @@ export async function runBundled(entry, { args = process.argv.slice(2), plugins 
     logLevel: 'warning',
     // Helpers find the checkout from where they are; bundled, that is where they stood.
     define: { 'import.meta.url': JSON.stringify(new URL('./member.ts', import.meta.url).href) },
-  });
-  const child = spawn(process.execPath, ['--enable-source-maps', outfile, ...args], {
-    cwd: root,
-    stdio: 'inherit',
-  });
-  child.once('close', (code) => {
-    rmSync(outfile, { force: true });
-    process.exitCode = code ?? 1;
   });
 }

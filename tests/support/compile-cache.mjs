@@ -1,0 +1,59 @@
+// Loaded into the consoles of a run through NODE_OPTIONS. Each of them compiles 25 MB of Next and its build, which is two fifths of
+// its start. The first one saves V8's bytecode for the others. Node 22 has `NODE_COMPILE_CACHE` for this, but Node 20 does not.
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import Module from 'node:module';
+import path from 'node:path';
+import { cachedDataVersionTag, setFlagsFromString } from 'node:v8';
+import { Script } from 'node:vm';
+
+const smallestChars = 3_000;
+/** `import()` does not work in a cached script. The exceptions are types in comments. */
+const dynamicImport = /\bimport\((?!\)|'[^']*'\)(?:[}[]|\.(?!then|catch)))/;
+
+/** @param {string} folder */
+function cacheIn(folder) {
+  // V8 rejects bytecode from other flags, and the console sets this one when it first scans a tree.
+  setFlagsFromString('--heap-growing-percent=50');
+  const flags = cachedDataVersionTag();
+  const compile = Module.prototype._compile;
+  /** @type {Map<string, Script>} */
+  const unsaved = new Map();
+
+  /** The module's function, or null if Node must compile it. */
+  function functionOf(/** @type {string} */ code, /** @type {string} */ filename) {
+    const key = `${filename} ${statSync(filename).mtimeMs} ${flags}`;
+    const file = path.join(folder, createHash('sha1').update(key).digest('hex'));
+    const cachedData = existsSync(file) ? readFileSync(file) : undefined;
+    if (cachedData === undefined && dynamicImport.test(code)) return null;
+    try {
+      const script = new Script(Module.wrap(code), { filename, cachedData });
+      if (cachedData === undefined) unsaved.set(file, script);
+      return script.runInThisContext();
+    } catch {
+      // An ES module, or a script with a shebang.
+      return null;
+    }
+  }
+
+  Module.prototype._compile = function (code, filename, ...rest) {
+    this.compiled = code.length < smallestChars ? null : functionOf(code, filename);
+    // Node still supplies `require` and the other arguments.
+    const body = this.compiled === null ? code : 'return module.compiled.apply(this, arguments);';
+    return compile.call(this, body, filename, ...rest);
+  };
+
+  // By now, the bytecode also has the functions that were compiled at their first call.
+  process.once('exit', () => {
+    mkdirSync(folder, { recursive: true });
+    for (const [file, script] of unsaved) {
+      if (existsSync(file)) continue;
+      writeFileSync(`${file}.${process.pid}`, script.createCachedData());
+      renameSync(`${file}.${process.pid}`, file);
+    }
+  });
+}
+
+// Members, recorders and npm inherit NODE_OPTIONS.
+const isConsole = /\/(start|held-build-main)\.mjs$/.test(process.argv[1] ?? '');
+if (isConsole) cacheIn(path.join(process.env.TEST_RUN_FOLDER, 'bytecode'));
