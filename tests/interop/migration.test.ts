@@ -22,6 +22,9 @@ afterEach(async () => {
   ensemble = rolling = null;
 });
 
+/** Without it, the clients would take all processor time from the members that are starting. */
+const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
+
 /** Creates nodes one after the other; one whose fate is unknown is tried again until it is known. */
 class Load {
   readonly acknowledged: string[] = [];
@@ -39,6 +42,7 @@ class Load {
     for (let index = 0; !this.stopped; index += 1) {
       const node = `/load/${this.name}-${index}`;
       if (await this.create(node)) this.acknowledged.push(node);
+      await pause();
     }
   }
 
@@ -49,7 +53,7 @@ class Load {
         return true;
       } catch (error) {
         if (isKeeperError(error, 'NODEEXISTS')) return true;
-        await new Promise((resolve) => setTimeout(resolve, 20));
+        await pause();
       }
     }
     return false;
