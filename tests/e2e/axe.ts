@@ -1,5 +1,9 @@
-import axe from 'axe-core';
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import type axe from 'axe-core';
 import type { Page } from 'playwright-core';
+
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
 /** A page that is still loading, and colours on their way from one state to another, are no states of their own. */
 async function settled(page: Page): Promise<void> {
@@ -49,7 +53,7 @@ interface AxeOptions {
  * reading and describes every element that passed: four to six times the work, for frames that the console has none of.
  */
 async function violations(page: Page, rules: readonly string[] | null): Promise<string[]> {
-  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axe.source);
+  if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axeSource);
   const options: AxeOptions = { resultTypes: ['violations'], ...(rules && { runOnly: [...rules] }) };
   const given = { options, regionMatcher };
   return page.evaluate(async ({ options: said, regionMatcher: matcher }) => {

@@ -6,7 +6,8 @@ import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
-import { loadSample, pageNames, pageUrl } from './pages';
+import { sharedPage } from './navigation';
+import { loadSample, overflowOf, pageNames, pageUrl } from './pages';
 
 // What `npm start` brings up: our own ensemble of three voters and an observer, seen through its console.
 const cluster = 'local';
@@ -96,39 +97,38 @@ test('the leader is killed: the election is seen live, and the member comes back
   await close();
 });
 
-describe.each(pageNames)('%s', (name) => {
-  test('works over the ensemble, and is accessible in light and dark', async () => {
-    const { page, faults, close } = await openPage(browser);
-    await page.goto(pageUrl(console.url, cluster, name));
-    await page.getByRole('main').waitFor();
-    if (name === 'overview') await page.getByText('4 of 4 up').waitFor();
-    if (name === 'tree')
-      await page
-        .getByRole('treeitem')
-        .filter({ hasText: /^zoodeck-sample/ })
-        .waitFor();
-    if (name === 'commands') await page.getByRole('button', { name: 'Run again', disabled: false }).waitFor();
-    if (name === 'members') await page.getByText('All members have the same settings').waitFor();
-    // A line of one value has no height, and is drawn all the same.
-    if (name === 'metrics') await page.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
-    expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    expect(faults).toEqual([]);
-    await close();
-  });
+describe('each page works over the ensemble, and is accessible in light and dark', () => {
+  const visit = sharedPage(() => openPage(browser));
 
-  test('fits 390 pixels, in Chinese too', async () => {
-    const { page, faults, close } = await openPage(browser, {
-      viewport: { width: 390, height: 844 },
-      locale: 'zh-CN',
-    });
-    await page.goto(pageUrl(console.url, cluster, name));
-    await page.getByRole('main').waitFor();
-    if (name === 'overview') await page.getByRole('region', { name: '集群拓扑' }).waitFor();
-    expect(
-      await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth),
-    ).toBeLessThanOrEqual(0);
-    expect(await axeFaults(page)).toEqual([]);
-    expect(faults).toEqual([]);
-    await close();
-  });
+  test.each(pageNames)('%s', (name) =>
+    visit(pageUrl(console.url, cluster, name), async (page) => {
+      if (name === 'overview') await page.getByText('4 of 4 up').waitFor();
+      if (name === 'tree')
+        await page
+          .getByRole('treeitem')
+          .filter({ hasText: /^zoodeck-sample/ })
+          .waitFor();
+      if (name === 'commands')
+        await page.getByRole('button', { name: 'Run again', disabled: false }).waitFor();
+      if (name === 'members') await page.getByText('All members have the same settings').waitFor();
+      // A line of one value has no height, and is drawn all the same.
+      if (name === 'metrics')
+        await page.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
+      expect(await axeFaultsLightAndDark(page)).toEqual([]);
+    }),
+  );
+});
+
+describe('each page fits 390 pixels, in Chinese too', () => {
+  const visit = sharedPage(() =>
+    openPage(browser, { viewport: { width: 390, height: 844 }, locale: 'zh-CN' }),
+  );
+
+  test.each(pageNames)('%s', (name) =>
+    visit(pageUrl(console.url, cluster, name), async (page) => {
+      if (name === 'overview') await page.getByRole('region', { name: '集群拓扑' }).waitFor();
+      expect(await axeFaults(page)).toEqual([]);
+      expect(await overflowOf(page)).toBe(0);
+    }),
+  );
 });

@@ -15,6 +15,7 @@ import { createChildren, otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { removeDir, tempDir } from '../support/temp';
 import * as certificates from '../support/tls-certificates';
+import { navigate } from './navigation';
 import { fleetRow, problemsOn } from './pages';
 
 // What a member may do to the console, and what a tree may hold, as it is told on the pages: which member, and what to do.
@@ -104,7 +105,7 @@ async function inPage(
   }
 }
 
-const go = (page: Page, address: string) => page.goto(`${console.url}${address}`);
+const go = (page: Page, address: string) => navigate(page, `${console.url}${address}`);
 const blind = (page: Page) => page.locator('section').filter({ hasText: 'What the console cannot read' });
 
 describe('what listens where a member should', () => {
@@ -276,7 +277,7 @@ test('a list of children above what the connection carries is explained, and not
       await go(page, pagePaths.tree('narrow', '/'));
       await page.getByRole('treeitem').filter({ hasText: /^wide/ }).waitFor();
       narrow.cutAboveBytes(100_000);
-      await go(page, pagePaths.tree('narrow', '/wide'));
+      await page.goto(`${console.url}${pagePaths.tree('narrow', '/wide')}`);
       await page.getByRole('tab', { name: /Children/ }).click();
       await page
         .getByText(/20000 children of \/wide .*jute\.maxbuffer.*not requested again/)

@@ -8,8 +8,8 @@ import { startMember, type Member } from '../support/member';
 import { reconfigurable, superAuth, untilMembers } from '../support/reconfig';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { Writer } from '../support/writer';
-import { axeFaults } from './axe';
-import { pageUrl } from './pages';
+import { axeFaults, axeFaultsLightAndDark } from './axe';
+import { pageUrl, screens } from './pages';
 
 // Forms that depend on what members have enabled: a server of ours with everything, one of Apache's as it comes.
 let members: readonly Member[] = [];
@@ -46,21 +46,15 @@ afterAll(async () => {
   await Promise.all(members.map((member) => member.stop()));
 });
 
-const ways = [
-  { colorScheme: 'light', locale: 'en-GB' },
-  { colorScheme: 'dark', locale: 'en-GB' },
-  { colorScheme: 'light', locale: 'zh-CN', viewport: { width: 390, height: 844 } },
-] as const;
-
 /** What is open after `open` is accessible in light and dark, and in Chinese on a phone, where nothing is cut off. */
 async function isForEveryone(
   open: (page: Page) => Promise<void>,
   expected: readonly RegExp[] = [],
 ): Promise<void> {
-  for (const way of ways) {
-    const { page, faults, close } = await openPage(browser, { ...way }, expected);
+  for (const screen of screens) {
+    const { page, faults, close } = await openPage(browser, screen, expected);
     await open(page);
-    expect(await axeFaults(page)).toEqual([]);
+    expect(await axeFaultsLightAndDark(page)).toEqual([]);
     const cut = await page
       .getByRole('dialog')
       .evaluate(

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { axeFaults } from './axe';
-import { pageUrl } from './pages';
+import { axeFaultsLightAndDark } from './axe';
+import { overflowOf, pageUrl, screens } from './pages';
 import { setScene, type Scene } from './scene';
 
 // Binary values, edited as bytes.
@@ -121,26 +121,18 @@ test.each([
   await close();
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280, locale: 'en-GB' },
-  { colorScheme: 'dark', width: 1280, locale: 'zh-CN' },
-  { colorScheme: 'light', width: 390, locale: 'zh-CN' },
-] as const)('it is accessible, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
+test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
   await makeBytes(
     'zoodeck',
-    `/axe-${look.colorScheme}-${width}`,
+    `/axe-${screen.locale}`,
     Uint8Array.from({ length: 300 }, (_, n) => n),
   );
-  const { page, faults, close } = await scene.open({
-    ...look,
-    viewport: { width, height: 800 },
-  });
-  await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', `/axe-${look.colorScheme}-${width}`));
+  const { page, faults, close } = await scene.open(screen);
+  await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', `/axe-${screen.locale}`));
   await page.getByRole('grid').focus();
   await page.keyboard.press('Shift+ArrowRight');
-  expect(await axeFaults(page)).toEqual([]);
-  const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(overflow).toBeLessThanOrEqual(0);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  expect(await overflowOf(page)).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });

@@ -4,6 +4,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import { memberKinds } from '../support/member';
 import { harmless, hostileImage, setHostileScene, type HostileScene } from './hostile-scene';
 import { hostileNames, hostileValues } from './hostile-znodes';
+import { navigate } from './navigation';
 
 // Znodes whose names and values try to break the console, shown as what they are on each of its pages and in what leaves it as a file.
 let hostile: HostileScene;
@@ -22,11 +23,13 @@ describe.each(memberKinds)('over %s', (kind) => {
   test('each value is shown as what it is, and none runs or fills the browser', async () => {
     await hostile.inPage(async (page) => {
       for (const name of own) {
-        await hostile.go(page, pagePaths.tree(kind, `/values/${name}`));
-        const shown = page
+        const path = `/values/${name}`;
+        await navigate(page, hostile.scene.console.url + pagePaths.tree(kind, path));
+        const pane = page.getByRole('region', { name: path, exact: true });
+        const shown = pane
           .getByRole('textbox', { name: /^Value of/ })
-          .or(page.getByRole('grid', { name: /^Value of/ }))
-          .or(page.getByRole('button', { name: /^Load \d/ }));
+          .or(pane.getByRole('grid', { name: /^Value of/ }))
+          .or(pane.getByRole('button', { name: /^Load \d/ }));
         await shown.first().waitFor();
         await harmless(page);
       }

@@ -4,7 +4,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { MemberKind } from '../support/member';
 import { until } from '../support/wait';
-import { axeFaults } from './axe';
+import { axeFaultsLightAndDark } from './axe';
+import { screens, overflowOf } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
 
 // Many znodes selected in the tree, by pointer and by keyboard, and one thing done with all of them.
@@ -158,15 +159,8 @@ test('a cluster set read-only offers export and no change', async () => {
   });
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280, locale: 'en-GB' },
-  { colorScheme: 'dark', width: 1280, locale: 'zh-CN' },
-  { colorScheme: 'dark', width: 390, locale: 'zh-CN' },
-] as const)('it is accessible, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
-  const { page, faults, close } = await scene.open({
-    ...look,
-    viewport: { width, height: 800 },
-  });
+test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
+  const { page, faults, close } = await scene.open(screen);
   await page.goto(`${scene.console.url}/c/zoodeck/tree`);
   // A row of words (reading, no children) is no znode.
   await page
@@ -174,9 +168,8 @@ test.each([
     .first()
     .click({ modifiers: ['Control'] });
   await page.getByRole('toolbar').waitFor();
-  expect(await axeFaults(page)).toEqual([]);
-  const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(overflow).toBeLessThanOrEqual(0);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  expect(await overflowOf(page)).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });

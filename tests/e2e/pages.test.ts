@@ -2,7 +2,8 @@ import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
-import { loadSample, pageNames, pageUrl } from './pages';
+import { sharedPage } from './navigation';
+import { loadSample, overflowOf, pageNames, pageUrl } from './pages';
 import { readOnlyCluster, setScene, type Scene } from './scene';
 
 // Every page, over Apache's server and over ours: reachable by everyone, at every width, in both languages.
@@ -55,87 +56,78 @@ test.each([
   ]);
 });
 
-describe.each(memberKinds)('over %s', (kind) => {
-  test.each(pageNames)('%s has what it asked for, and breaks no policy', async (name) => {
+test.each(pageNames)(
+  '%s loads over Apache’s server, is accessible, fits 390 pixels and speaks Chinese',
+  async (name) => {
     const { page, faults, close } = await scene.open();
-    await page.goto(pageUrl(scene.console.url, kind, name));
+    const url = pageUrl(scene.console.url, 'apache', name);
+    await page.goto(url);
     await landmarks[name](page).first().waitFor();
-    // Over ours, bundled.test.ts reads them.
-    if (kind === 'apache') expect(await axeFaultsLightAndDark(page)).toEqual([]);
+    expect(await axeFaultsLightAndDark(page)).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(() => overflowOf(page)).toBe(0);
     expect(faults).toEqual([]);
     await close();
-  });
+    const chinese = await fetch(url, { headers: { 'accept-language': 'zh-CN' } });
+    expect(await chinese.text()).toMatch(/<html[^>]* lang="zh-CN"[^]*<nav[^]*?\p{Script=Han}/u);
+  },
+);
 
-  test('the overview tells the member’s state', async () => {
-    const { page, faults, close } = await scene.open();
-    await page.goto(pageUrl(scene.console.url, kind, 'overview'));
-    await page.getByText('The server is up').waitFor();
-    await page.getByText(scene.members[kind].address).first().waitFor();
-    await page.getByText('standalone').first().waitFor();
-    await page
-      .getByText(kind === 'apache' ? '3.8.' : '3.9.')
-      .first()
-      .waitFor();
-    expect(faults).toEqual([]);
-    await close();
-  });
+// Their accessibility over our server is in bundled.test.ts.
+describe('over our server, each page has what it asked for', () => {
+  const visit = sharedPage(() => scene.open());
 
-  test('metrics are drawn and move', async () => {
-    const { page, faults, close } = await scene.open();
-    await page.goto(pageUrl(scene.console.url, kind, 'metrics'));
-    const lines = page.locator('svg.recharts-surface path.recharts-curve');
-    await lines.first().waitFor({ state: 'attached' });
-    const range = page.getByRole('group', { name: 'Range' });
-    expect(await range.locator('[tabindex="0"]').allInnerTexts()).toEqual(['15 min']);
-    const before = await lines.first().getAttribute('d');
-    await expect.poll(() => lines.first().getAttribute('d'), { timeout: 30_000 }).not.toBe(before);
-    expect(faults).toEqual([]);
-    await close();
-  });
-
-  test('a time under the pointer or the keyboard’s cursor stands on every chart', async () => {
-    const { page, faults, close } = await scene.open();
-    await page.goto(pageUrl(scene.console.url, kind, 'metrics'));
-    const charts = page.locator('svg.recharts-surface');
-    await charts.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
-    const cursors = charts.locator('line[stroke="var(--ink-3)"]');
-    const onEvery = () => expect.poll(async () => (await charts.count()) - (await cursors.count())).toBe(0);
-    await charts.nth(0).hover();
-    await onEvery();
-    await page.getByRole('heading', { name: 'Metrics' }).hover();
-    await expect.poll(() => cursors.count()).toBe(0);
-    await charts.nth(1).focus();
-    await page.keyboard.press('ArrowRight');
-    await onEvery();
-    expect(faults).toEqual([]);
-    await close();
-  });
-
-  test('a four-letter word is run and read, parsed and raw', async () => {
-    const { page, faults, close } = await scene.open();
-    await page.goto(`${pageUrl(scene.console.url, kind, 'commands')}?word=srvr`);
-    await page.getByRole('button', { name: /^Run/ }).first().click();
-    await page.getByText('Node count').first().waitFor();
-    await page.getByText('Raw', { exact: true }).first().click();
-    await page.getByText('Mode: standalone').waitFor();
-    expect(faults).toEqual([]);
-    await close();
-  });
+  test.each(pageNames)('%s', (name) =>
+    visit(pageUrl(scene.console.url, 'zoodeck', name), (page) => landmarks[name](page).first().waitFor()),
+  );
 });
 
-test.each(pageNames)('%s fits 390 pixels, and speaks Chinese to a Chinese browser', async (name) => {
-  const { page, faults, close } = await scene.open({ viewport: { width: 390, height: 844 } });
-  await page.goto(pageUrl(scene.console.url, 'zoodeck', name));
-  await page.getByRole('main').waitFor();
-  await page.waitForLoadState('load');
-  const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(overflow).toBeLessThanOrEqual(0);
-  expect(faults).toEqual([]);
-  await close();
-  const chinese = await fetch(pageUrl(scene.console.url, 'zoodeck', name), {
-    headers: { 'accept-language': 'zh-CN' },
-  });
-  expect(await chinese.text()).toMatch(/<html[^>]* lang="zh-CN"[^]*<nav[^]*?\p{Script=Han}/u);
+describe.each(memberKinds)('over %s', (kind) => {
+  const visit = sharedPage(() => scene.open());
+
+  test('the overview tells the member’s state', () =>
+    visit(pageUrl(scene.console.url, kind, 'overview'), async (page) => {
+      await page.getByText('The server is up').waitFor();
+      await page.getByText(scene.members[kind].address).first().waitFor();
+      await page.getByText('standalone').first().waitFor();
+      await page
+        .getByText(kind === 'apache' ? '3.8.' : '3.9.')
+        .first()
+        .waitFor();
+    }));
+
+  test('metrics are drawn and move', () =>
+    visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
+      const lines = page.locator('svg.recharts-surface path.recharts-curve');
+      await lines.first().waitFor({ state: 'attached' });
+      const range = page.getByRole('group', { name: 'Range' });
+      expect(await range.locator('[tabindex="0"]').allInnerTexts()).toEqual(['15 min']);
+      const before = await lines.first().getAttribute('d');
+      await expect.poll(() => lines.first().getAttribute('d'), { timeout: 30_000 }).not.toBe(before);
+    }));
+
+  test('a time under the pointer or the keyboard’s cursor stands on every chart', () =>
+    visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
+      const charts = page.locator('svg.recharts-surface');
+      await charts.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
+      const cursors = charts.locator('line[stroke="var(--ink-3)"]');
+      const onEvery = () => expect.poll(async () => (await charts.count()) - (await cursors.count())).toBe(0);
+      await charts.nth(0).hover();
+      await onEvery();
+      await page.getByRole('heading', { name: 'Metrics' }).hover();
+      await expect.poll(() => cursors.count()).toBe(0);
+      await charts.nth(1).focus();
+      await page.keyboard.press('ArrowRight');
+      await onEvery();
+    }));
+
+  test('a four-letter word is run and read, parsed and raw', () =>
+    visit(`${pageUrl(scene.console.url, kind, 'commands')}?word=srvr`, async (page) => {
+      await page.getByRole('button', { name: /^Run/ }).first().click();
+      await page.getByText('Node count').first().waitFor();
+      await page.getByText('Raw', { exact: true }).first().click();
+      await page.getByText('Mode: standalone').waitFor();
+    }));
 });
 
 describe('a cluster set read-only', () => {

@@ -58,3 +58,13 @@ export const problemsOn = (page: Page): Locator => page.locator('[data-problem]'
 /** A cluster's row on the fleet page. */
 export const fleetRow = (page: Page, label: string): Locator =>
   page.getByRole('row').filter({ has: page.getByRole('link', { name: label, exact: true }) });
+
+/** Where a feature must be accessible and fit. */
+export const screens = [
+  { locale: 'en-GB', viewport: { width: 1280, height: 800 } },
+  { locale: 'zh-CN', viewport: { width: 390, height: 800 } },
+] as const;
+
+/** The pixels by which the page is wider than its window. */
+export const overflowOf = (page: Page): Promise<number> =>
+  page.evaluate(() => Math.max(0, document.documentElement.scrollWidth - window.innerWidth));

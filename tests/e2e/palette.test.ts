@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { until } from '../support/wait';
-import { axeFaults } from './axe';
+import { axeFaultsLightAndDark } from './axe';
 import { pageUrl } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
 
@@ -269,19 +269,12 @@ test('what is refused says why, and Enter leaves it', async () => {
   });
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280 },
-  { colorScheme: 'dark', width: 1280 },
-  { colorScheme: 'light', width: 390 },
-] as const)('it is accessible, $colorScheme at $width pixels, and fits', async ({ colorScheme, width }) => {
-  const { page, faults, close } = await scene.open({
-    colorScheme,
-    viewport: { width, height: 800 },
-  });
+test.each([1280, 390])('it is accessible at %i pixels, and fits', async (width) => {
+  const { page, faults, close } = await scene.open({ viewport: { width, height: 800 } });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
   await page.getByRole('region', { name: '/' }).waitFor();
   await find(page, '', 'Create child');
-  expect(await axeFaults(page)).toEqual([]);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const overflow = await palette(page).evaluate((element) => element.scrollWidth - element.clientWidth);
   expect(overflow).toBeLessThanOrEqual(0);
   expect(faults).toEqual([]);

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { bookmarksMax } from '@/lib/base/saved-paths';
-import { axeFaults } from './axe';
-import { pageUrl } from './pages';
+import { axeFaultsLightAndDark } from './axe';
+import { overflowOf, pageUrl, screens } from './pages';
 import { setScene, type Scene } from './scene';
 
 // Bookmarks and recent paths, kept in the browser.
@@ -115,27 +115,17 @@ test('one too many is refused with the reason, and the list says that it is full
   await close();
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280, locale: 'en-GB', title: 'Bookmarks and recent paths' },
-  { colorScheme: 'dark', width: 1280, locale: 'zh-CN', title: '书签与最近路径' },
-  { colorScheme: 'light', width: 390, locale: 'zh-CN', title: '书签与最近路径' },
-] as const)(
-  'they are accessible, $colorScheme, $locale, $width pixels',
-  async ({ width, title, ...look }) => {
-    const { page, faults, close } = await scene.open({
-      ...look,
-      viewport: { width, height: 800 },
-    });
-    await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
-    await page.getByRole('region', { name: '/', exact: true }).waitFor();
-    await page.keyboard.press('Control+b');
-    await page.goto(treeUrl('zoodeck'));
-    await page.getByRole('button', { name: title }).click();
-    await page.getByRole('dialog', { name: title }).getByRole('listitem').first().waitFor();
-    expect(await axeFaults(page)).toEqual([]);
-    const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-    expect(overflow).toBeLessThanOrEqual(0);
-    expect(faults).toEqual([]);
-    await close();
-  },
-);
+test.each(screens)('they are accessible, $locale, $viewport.width pixels', async (screen) => {
+  const title = screen.locale === 'zh-CN' ? '书签与最近路径' : 'Bookmarks and recent paths';
+  const { page, faults, close } = await scene.open(screen);
+  await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
+  await page.getByRole('region', { name: '/', exact: true }).waitFor();
+  await page.keyboard.press('Control+b');
+  await page.goto(treeUrl('zoodeck'));
+  await page.getByRole('button', { name: title }).click();
+  await page.getByRole('dialog', { name: title }).getByRole('listitem').first().waitFor();
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  expect(await overflowOf(page)).toBe(0);
+  expect(faults).toEqual([]);
+  await close();
+});

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { axeFaults } from './axe';
-import { beginEdit, pageUrl, valueText } from './pages';
+import { axeFaultsLightAndDark } from './axe';
+import { beginEdit, overflowOf, pageUrl, screens, valueText } from './pages';
 import { inTree, readOnlyCluster, setScene, type Scene } from './scene';
 
 // Values that are only looked at, and how an edit begins from there.
@@ -262,23 +262,15 @@ test('what may not be changed is looked at only', async () => {
   });
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280, locale: 'en-GB' },
-  { colorScheme: 'dark', width: 1280, locale: 'zh-CN' },
-  { colorScheme: 'light', width: 390, locale: 'zh-CN' },
-] as const)('it is accessible, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
-  const path = `/axe-${look.colorScheme}-${width}`;
+test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
+  const path = `/axe-${screen.locale}`;
   const text = '<!-- note -->\n<a b="c">&amp;</a>\n';
   await scene.writers.zoodeck.create(path, text);
-  const { page, faults, close } = await scene.open({
-    ...look,
-    viewport: { width, height: 800 },
-  });
+  const { page, faults, close } = await scene.open(screen);
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', path));
   await page.getByText('note').waitFor();
-  expect(await axeFaults(page)).toEqual([]);
-  const overflow = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
-  expect(overflow).toBeLessThanOrEqual(0);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
+  expect(await overflowOf(page)).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });

@@ -6,6 +6,7 @@ import { costOf, fourLetterWords } from '@/lib/api/four-letter-words';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { memberKinds, startMember, type Member } from '../support/member';
+import { navigate } from './navigation';
 import { loadSample, pageNames, pageUrl } from './pages';
 
 // Whatever the console and its members hold as secret stays with them: no answer, page, cookie, file or line of log has it.
@@ -101,7 +102,9 @@ test('D6: no password of the console or of a member reaches a browser, a file or
   for (const { kind, address } of members) {
     await loadSample(console.url, kind);
     for (const name of pageNames) {
-      await page.goto(pageUrl(console.url, kind, name));
+      const url = pageUrl(console.url, kind, name);
+      search(`${kind} ${name} as sent`, await (await fetch(url)).text());
+      await navigate(page, url);
       await page.getByRole('main').waitFor();
       search(`${kind} ${name} as drawn`, await page.content());
     }

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pages } from '@/components/layout/pages';
 import { shortcutTable } from '@/components/ui/shortcuts';
-import { axeFaults } from './axe';
-import { pageUrl } from './pages';
+import { axeFaultsLightAndDark } from './axe';
+import { pageUrl, screens } from './pages';
 import { setScene, type Scene } from './scene';
 
 // The sheet of shortcuts.
@@ -14,15 +14,8 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-test.each([
-  { colorScheme: 'light', width: 1280, locale: 'en-GB' },
-  { colorScheme: 'dark', width: 1280, locale: 'zh-CN' },
-  { colorScheme: 'light', width: 390, locale: 'zh-CN' },
-] as const)('it has all of the table, $colorScheme, $locale, $width pixels', async ({ width, ...look }) => {
-  const { page, faults, close } = await scene.open({
-    ...look,
-    viewport: { width, height: 800 },
-  });
+test.each(screens)('it has all of the table, $locale, $viewport.width pixels', async (screen) => {
+  const { page, faults, close } = await scene.open(screen);
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'overview'));
   await page.getByRole('region').first().waitFor();
   await page.keyboard.press('?');
@@ -30,7 +23,7 @@ test.each([
   await sheet.waitFor();
   const shortcuts = Object.values(shortcutTable).flatMap((group) => Object.keys(group));
   expect(await sheet.locator('dt').count()).toBe(shortcuts.length + pages.length);
-  expect(await axeFaults(page)).toEqual([]);
+  expect(await axeFaultsLightAndDark(page)).toEqual([]);
   const overflow = await sheet.evaluate((element) => element.scrollWidth - element.clientWidth);
   expect(overflow).toBeLessThanOrEqual(0);
   await page.keyboard.press('Escape');

@@ -122,6 +122,88 @@ describe.each(memberKinds)('over %s', (kind) => {
     });
   });
 
+  test('row menu, list of formats and review open by keyboard, and focus stands where one goes on', async () => {
+    await writer().create('/keys', '{"a":1}');
+    await inPage(async (page) => {
+      await open(page, kind, '/keys');
+      await valueText(page, '/keys').waitFor();
+      const tree = page.getByRole('tree');
+      await tree.focus();
+      await page.keyboard.press('Shift+F10');
+      await page.getByRole('menuitem', { name: 'Copy path' }).waitFor();
+      await page.keyboard.press('Escape');
+      await until('focus in the tree', async () =>
+        (await tree.evaluate((element) => element === document.activeElement)) ? true : undefined,
+      );
+      const formats = page.getByRole('combobox', { name: 'Show as' });
+      await formats.focus();
+      await page.keyboard.press('ArrowDown');
+      await page.getByRole('option', { name: 'Hex' }).waitFor();
+      await page.keyboard.press('Escape');
+      await until('focus on the list', async () =>
+        (await formats.evaluate((element) => element === document.activeElement)) ? true : undefined,
+      );
+      await beginEdit(page, '/keys');
+      await page.keyboard.press('Control+End');
+      await page.keyboard.type(' ');
+      await page.keyboard.press('Control+s');
+      const save = page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true });
+      await until('focus on saving', async () =>
+        (await save.evaluate((element) => element === document.activeElement)) ? true : undefined,
+      );
+      await page.keyboard.press('Enter');
+      await page.getByText('Saved as version 1').waitFor();
+    });
+    expect(await writer().data('/keys')).toEqual({ text: '{"a":1} ', version: 1 });
+  });
+
+  test('an ACL is changed, and a change that locks the console out is held back', async () => {
+    await writer().create('/acl', 'x');
+    await inPage(
+      async (page) => {
+        await open(page, kind, '/acl');
+        await page.getByRole('tab', { name: 'ACL' }).click();
+        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Write/ }).click();
+        await page.getByRole('button', { name: 'Review and save' }).click();
+        await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+        await until('the ACL', async () =>
+          (await writer().acl('/acl'))[0]?.perms === 29 ? true : undefined,
+        );
+        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Admin/ }).click();
+        await page.getByRole('button', { name: 'Review and save' }).click();
+        await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
+        await page.getByText('This would lock the console out').waitFor();
+      },
+      [/4\d\d/],
+    );
+    expect((await writer().acl('/acl'))[0]?.perms).toBe(29);
+  });
+
+  test('what others change appears without a reload', async () => {
+    await writer().create('/live', 'before');
+    await inPage(
+      async (page) => {
+        await open(page, kind, '/live');
+        await page.getByText('before', { exact: true }).waitFor();
+        await writer().set('/live', 'after');
+        await page.getByText('after', { exact: true }).waitFor();
+        await writer().create('/live/newcomer');
+        await page.getByRole('tab', { name: /Children/ }).click();
+        await page.getByText('newcomer').first().waitFor();
+        await writer().remove('/live/newcomer');
+        await writer().remove('/live');
+        await page.getByText('This znode no longer exists').waitFor();
+      },
+      [/404/],
+    );
+  });
+});
+
+// tests/interop/console-znodes.test.ts proves their routes on both servers.
+describe('over Apache’s server', () => {
+  const kind = 'apache';
+  const writer = () => scene.writers[kind];
+
   test('a value is edited, compared and saved with its version checked', async () => {
     await writer().create('/edit', 'first text');
     await inPage(async (page) => {
@@ -161,41 +243,6 @@ describe.each(memberKinds)('over %s', (kind) => {
     expect(await writer().data('/conflict')).toEqual({ text: 'my text', version: 2 });
   });
 
-  test('row menu, list of formats and review open by keyboard, and focus stands where one goes on', async () => {
-    await writer().create('/keys', '{"a":1}');
-    await inPage(async (page) => {
-      await open(page, kind, '/keys');
-      await valueText(page, '/keys').waitFor();
-      const tree = page.getByRole('tree');
-      await tree.focus();
-      await page.keyboard.press('Shift+F10');
-      await page.getByRole('menuitem', { name: 'Copy path' }).waitFor();
-      await page.keyboard.press('Escape');
-      await until('focus in the tree', async () =>
-        (await tree.evaluate((element) => element === document.activeElement)) ? true : undefined,
-      );
-      const formats = page.getByRole('combobox', { name: 'Show as' });
-      await formats.focus();
-      await page.keyboard.press('ArrowDown');
-      await page.getByRole('option', { name: 'Hex' }).waitFor();
-      await page.keyboard.press('Escape');
-      await until('focus on the list', async () =>
-        (await formats.evaluate((element) => element === document.activeElement)) ? true : undefined,
-      );
-      await beginEdit(page, '/keys');
-      await page.keyboard.press('Control+End');
-      await page.keyboard.type(' ');
-      await page.keyboard.press('Control+s');
-      const save = page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true });
-      await until('focus on saving', async () =>
-        (await save.evaluate((element) => element === document.activeElement)) ? true : undefined,
-      );
-      await page.keyboard.press('Enter');
-      await page.getByText('Saved as version 1').waitFor();
-    });
-    expect(await writer().data('/keys')).toEqual({ text: '{"a":1} ', version: 1 });
-  });
-
   test('a znode is created and a subtree deleted', async () => {
     await writer().create('/parent');
     await inPage(
@@ -215,47 +262,6 @@ describe.each(memberKinds)('over %s', (kind) => {
         await page.getByLabel('Type parent to confirm').fill('parent');
         await page.getByRole('button', { name: 'Delete 2 znodes' }).click();
         await until('deleted', async () => ((await writer().exists('/parent')) ? undefined : true));
-      },
-      [/404/],
-    );
-  });
-
-  test('an ACL is changed, and a change that locks the console out is held back', async () => {
-    await writer().create('/acl', 'x');
-    await inPage(
-      async (page) => {
-        await open(page, kind, '/acl');
-        await page.getByRole('tab', { name: 'ACL' }).click();
-        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Write/ }).click();
-        await page.getByRole('button', { name: 'Review and save' }).click();
-        await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
-        await until('the ACL', async () =>
-          (await writer().acl('/acl'))[0]?.perms === 29 ? true : undefined,
-        );
-        await page.getByRole('group', { name: 'Permissions' }).getByRole('button', { name: /Admin/ }).click();
-        await page.getByRole('button', { name: 'Review and save' }).click();
-        await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
-        await page.getByText('This would lock the console out').waitFor();
-      },
-      [/4\d\d/],
-    );
-    expect((await writer().acl('/acl'))[0]?.perms).toBe(29);
-  });
-
-  test('what others change appears without a reload', async () => {
-    await writer().create('/live', 'before');
-    await inPage(
-      async (page) => {
-        await open(page, kind, '/live');
-        await page.getByText('before', { exact: true }).waitFor();
-        await writer().set('/live', 'after');
-        await page.getByText('after', { exact: true }).waitFor();
-        await writer().create('/live/newcomer');
-        await page.getByRole('tab', { name: /Children/ }).click();
-        await page.getByText('newcomer').first().waitFor();
-        await writer().remove('/live/newcomer');
-        await writer().remove('/live');
-        await page.getByText('This znode no longer exists').waitFor();
       },
       [/404/],
     );

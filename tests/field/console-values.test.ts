@@ -6,6 +6,7 @@ import { newDraft, storedOf } from '@/components/node/value/draft';
 import { openValue } from '@/components/node/value/open-value';
 import type { LocksResponse } from '@/lib/api/locks';
 import type { SearchView } from '@/lib/api/searches';
+import { sharedPage } from '../e2e/navigation';
 import { bundledCluster, pageUrl, valueText } from '../e2e/pages';
 import { launchBrowser, openPage } from '../support/browser';
 import { runToEnd } from '../support/child';
@@ -59,6 +60,16 @@ async function inTree(
   await work(page);
   expect(faults).toEqual([]);
   await close();
+}
+
+const visit = sharedPage(() => openPage(browser));
+const read = (at: string, look: (page: Page) => Promise<void>) =>
+  visit(pageUrl(running.url, cluster, 'tree', at), look);
+
+async function expectShown(page: Page, at: string, parts: readonly string[]): Promise<void> {
+  const text = valueText(page, at);
+  await text.waitFor();
+  for (const part of parts) await expect.poll(() => text.innerText(), slow).toContain(part);
 }
 
 const stored = (name: string): Buffer => {
@@ -141,16 +152,10 @@ const kept: Readonly<Record<string, readonly (readonly [string, string, readonly
 
 test.each(Object.entries(kept))('%s', async (name, files) => {
   for (const [file, at] of files) await createWithParents(at, readFileSync(path.join(folder, name, file)));
-  const { page, faults, close } = await openPage(browser);
   for (const [, at, shown, sought] of files) {
-    await page.goto(pageUrl(running.url, cluster, 'tree', at));
-    const text = valueText(page, at);
-    await text.waitFor();
-    for (const part of shown) await expect.poll(() => text.innerText(), slow).toContain(part);
+    await read(at, (page) => expectShown(page, at, shown));
     expect(await found(sought, 'value', at)).toContain(at);
   }
-  expect(faults).toEqual([]);
-  await close();
 });
 
 async function createWithParents(at: string, data: Buffer): Promise<void> {
@@ -183,10 +188,8 @@ const values: Readonly<Record<string, readonly [shown: readonly string[], sought
 
 test.each(Object.entries(values))('%s', async (name, [shown, sought]) => {
   await create(`/${name}`, stored(name));
-  await inTree(`/${name}`, async (page) => {
-    const text = valueText(page, `/${name}`);
-    await text.waitFor();
-    for (const part of shown) await expect.poll(() => text.innerText(), slow).toContain(part);
+  await read(`/${name}`, async (page) => {
+    await expectShown(page, `/${name}`, shown);
     if (name === 'value-trailing-space')
       expect(await page.getByTitle('Blank characters: U+0020').textContent()).toBe(' ');
   });

@@ -2,6 +2,7 @@ import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js'
 import { chmod, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
+import { navigate } from '../e2e/navigation';
 import { pageNames, pageUrl } from '../e2e/pages';
 import { assistantOn } from '../support/assistant';
 import { launchBrowser, openPage } from '../support/browser';
@@ -57,7 +58,10 @@ test('Chromium opens every page of the installed console', async () => {
   try {
     const { page, faults } = await openPage(browser);
     for (const name of pageNames) {
-      await page.goto(pageUrl(consoleUrl, 'local', name, '/zookeeper'));
+      const url = pageUrl(consoleUrl, 'local', name, '/zookeeper');
+      const html = await fetch(url);
+      expect([html.status, await html.text()]).toEqual([200, expect.stringContaining('<main')]);
+      await navigate(page, url);
       await page.getByRole('heading', { level: 1 }).first().waitFor();
     }
     await page.goto(pageUrl(consoleUrl, 'local', 'overview'));
