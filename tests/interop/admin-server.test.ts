@@ -56,7 +56,11 @@ async function askAll(member: EnsembleMember, adminPort: number): Promise<Answer
 type Shape = string | readonly Shape[];
 
 /** Jackson takes the order of these fields from reflection and hash tables; it differs between Apache's own starts. */
-const unordered = new Set(['server_stats', 'monitor']);
+const unordered = new Set(['server_stats', 'monitor', 'quorum_address', 'election_address']);
+
+/** Sorts the lines of both addresses, for the same reason. */
+const withSortedAddresses = (text: string): string =>
+  text.replace(/(?<=_address" : \{\n)[^}]*(?=\n *\})/g, (fields) => fields.split(/,\n/).sort().join(',\n'));
 
 /** Names and types, in order: `double` for what Java writes with a fraction. Of a list, its first item's. */
 function shapeOf(value: unknown, name: string): Shape {
@@ -106,7 +110,8 @@ function compare(apache: Answers, ours: Answers): void {
   for (const command of apache.keys()) {
     const [theirs, own] = [apache.get(command)!, ours.get(command)!];
     expect([own.status, own.type], command).toEqual([theirs.status, theirs.type]);
-    if (same.has(command)) expect(own.text, command).toBe(theirs.text);
+    if (same.has(command))
+      expect(withSortedAddresses(own.text), command).toBe(withSortedAddresses(theirs.text));
     const name = command === 'monitor' || command === 'mntr' ? 'monitor' : '';
     const [theirFields, ownFields] = [theirs, own].map(({ text }) => comparable(text));
     expect(shapeOf(ownFields, name), command).toEqual(shapeOf(theirFields, name));

@@ -138,13 +138,15 @@ function piped(command: readonly string[]): Promise<string> {
   });
 }
 
-/** Without events, times, zxids and what only a JVM says. */
+/** Without events, times, zxids and what only a JVM says. Another thread prints the events, so other lines can come between an event's two. */
 function comparable(printed: string): string[] {
   return printed
-    .replaceAll(/\nWATCHER::\n\nWatchedEvent .*\n/g, '')
     .replaceAll(/ = (0x[0-9a-f]+|\w{3} \w{3} \d\d .*)$/gm, ' = …')
     .split('\n')
-    .filter((line) => !/^(log4j|SLF4J|Connecting to|Welcome to|JLine)/.test(line) && line !== '');
+    .filter(
+      (line) =>
+        !/^(log4j|SLF4J|Connecting to|Welcome to|JLine|WATCHER::$|WatchedEvent )/.test(line) && line !== '',
+    );
 }
 
 test('zkCli prints what zkCli.sh prints, line for line', async () => {
