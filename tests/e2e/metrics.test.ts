@@ -34,8 +34,7 @@ afterAll(async () => {
   await Promise.all((members ?? []).map((member) => member.stop()));
 });
 
-const open = async (name: string) =>
-  openPageAs(await sharedBrowser(), running, name, { extraHTTPHeaders: { 'accept-encoding': 'identity' } });
+const open = async (name: string) => openPageAs(await sharedBrowser(), running, name);
 const panelOf = (page: Page, name: string) =>
   page.locator('section').filter({ has: page.getByRole('heading', { level: 3, name, exact: true }) });
 const linesOf = (panel: Locator) => panel.locator('path.recharts-line-curve');

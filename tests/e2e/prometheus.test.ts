@@ -43,7 +43,9 @@ async function backfill(tsdb: string): Promise<void> {
   const lines = [...series(apacheInstance, weeksBefore.apache), ...series(scraped, weeksBefore.zoodeck)];
   const file = path.join(home, 'before.txt');
   await writeFile(file, ['# TYPE znode_count gauge', ...lines, '# EOF', ''].join('\n'));
-  await runToEnd('/usr/bin/promtool', ['tsdb', 'create-blocks-from', 'openmetrics', file, tsdb]);
+  // By default, it would read the file again for each block of two hours.
+  const blocks = ['create-blocks-from', '--max-block-duration=720h', 'openmetrics'];
+  await runToEnd('/usr/bin/promtool', ['tsdb', ...blocks, file, tsdb]);
 }
 
 async function startPrometheus(): Promise<void> {

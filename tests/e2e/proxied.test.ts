@@ -24,6 +24,7 @@ test.each(webProxyKinds)(
     const [username, password] = proxyLogin.split(':') as [string, string];
     const site = await startWebProxy(kind, { target: running.port, subPath: true });
     const { page, faults, close } = await openPage(browser, {
+      isCompressed: true,
       ignoreHTTPSErrors: true,
       httpCredentials: { username, password },
     });

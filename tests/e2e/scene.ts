@@ -19,11 +19,7 @@ export async function setStage(members: readonly Member[], options: ConsoleOptio
   const [running, browser] = await Promise.all([startConsole(options), sharedBrowser()]);
   return {
     console: running,
-    open(context, expected) {
-      // Each console would spend a second or two on compressing its scripts. Pages that other files open directly cover that.
-      const extraHTTPHeaders = { 'accept-encoding': 'identity', ...context?.extraHTTPHeaders };
-      return openPage(browser, { ...context, extraHTTPHeaders }, expected);
-    },
+    open: (context, expected) => openPage(browser, context, expected),
     async stop() {
       await closePages();
       await running.stop();

@@ -78,9 +78,7 @@ test('a damaged data folder opens read-only, a subtree is copied from it to a sa
     zxid,
   });
 
-  const { page, faults } = await openPage(await sharedBrowser(), {
-    extraHTTPHeaders: { 'accept-encoding': 'identity' },
-  });
+  const { page, faults } = await openPage(await sharedBrowser());
   const rail = page.getByRole('navigation', { name: 'Pages' });
   await page.goto(url + pagePaths.overview('snapshot'));
   await page.getByRole('heading', { name: 'A read-only copy of zk1' }).waitFor();

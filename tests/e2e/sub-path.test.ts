@@ -41,7 +41,7 @@ describe.each(ways)('behind $name', (way) => {
     const proxy = await startHttpProxy({ target: running.port, ...way });
     const path = `/behind-${way.prefix.length}-${String(way.strips)}`;
     await writer.create(path, 'value 0');
-    const { page, faults, close } = await openPage(browser);
+    const { page, faults, close } = await openPage(browser, { isCompressed: true });
     const asked: string[] = [];
     page.on('request', (request) => asked.push(request.url()));
     try {

@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { runToEnd } from '../support/child';
 import { fieldCases } from '../support/field-cases.mjs';
-import { root } from '../support/member';
+import { runPythonCase } from './python-case';
 
 /** Programs that do ordinary work through the console's routes while something goes wrong. */
 
@@ -11,7 +10,6 @@ const folder = path.join(fieldCases, 'backend');
 const programs = readdirSync(folder).filter((name) => /^\d.*\.py$/.test(name));
 
 test.each(programs)('%s', async (name) => {
-  const env = { PYTHONDONTWRITEBYTECODE: '1' };
-  const output = await runToEnd('/usr/bin/python3', [path.join(folder, name)], { cwd: root, env });
+  const output = await runPythonCase(path.join(folder, name));
   expect(output).toMatch(/^right: /m);
 });

@@ -1,9 +1,8 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { runToEnd } from '../support/child';
 import { fieldCases } from '../support/field-cases.mjs';
-import { root } from '../support/member';
+import { runPythonCase } from './python-case';
 
 /** Programs that ask a real console about the past, undo changes, compare and sync values, and try permissions and limits. */
 
@@ -15,7 +14,6 @@ const programs = Object.entries(chosen).flatMap(([folder, pattern]) =>
 );
 
 test.each(programs)('%s', async (name) => {
-  const env = { PYTHONDONTWRITEBYTECODE: '1', PATIENCE: '3' };
-  const output = await runToEnd('/usr/bin/python3', [path.join(fieldCases, name)], { cwd: root, env });
+  const output = await runPythonCase(path.join(fieldCases, name), { PATIENCE: '3' });
   expect(output).toMatch(/^right: /m);
 });

@@ -49,7 +49,7 @@ export interface WatchedPage {
 
 export async function openPage(
   browser: Browser,
-  options: BrowserContextOptions = {},
+  { isCompressed = false, ...options }: BrowserContextOptions & { readonly isCompressed?: boolean } = {},
   expected: readonly RegExp[] = [],
 ): Promise<WatchedPage> {
   const context = await browser.newContext({
@@ -58,6 +58,11 @@ export async function openPage(
     // Without a GPU, each spinner costs 60 frames a second for as long as a test waits.
     reducedMotion: 'reduce',
     ...options,
+    // Each console would spend a second or two on compressing its scripts. sub-path.test.ts and proxied.test.ts cover that.
+    extraHTTPHeaders: {
+      ...(isCompressed ? {} : { 'accept-encoding': 'identity' }),
+      ...options.extraHTTPHeaders,
+    },
   });
   const page = await context.newPage();
   // Only ends what hangs: a busy machine is no fault of a page.

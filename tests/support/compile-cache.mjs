@@ -1,4 +1,4 @@
-// Loaded into the consoles of a run through NODE_OPTIONS. Each of them compiles 25 MB of Next and its build, which is two fifths of
+// Loaded into the consoles of a run through NODE_OPTIONS. Each of them compiles 25 MB of Next and its build, which is a third of
 // its start. The first one saves V8's bytecode for the others. Node 22 has `NODE_COMPILE_CACHE` for this, but Node 20 does not.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
@@ -9,12 +9,22 @@ import { Script } from 'node:vm';
 
 const smallestChars = 3_000;
 /** `import()` does not work in a cached script. The exceptions are types in comments. */
-const dynamicImport = /\bimport\((?!\)|'[^']*'\)(?:[}[]|\.(?!then|catch)))/;
+const dynamicImport = /\bimport\((?!\)|'[^']*'\)[}[]|['"][^'"]*['"]\)\.(?!then|catch))/;
+
+/** V8 rejects bytecode from other flags, and the console changes this one (lib/services/core/meter/large-fleet.ts). */
+function withFirstFlags(/** @type {number} */ firstTag, /** @type {() => any} */ work) {
+  if (cachedDataVersionTag() === firstTag) return work();
+  setFlagsFromString('--heap-growing-percent=0');
+  try {
+    return work();
+  } finally {
+    setFlagsFromString('--heap-growing-percent=50');
+  }
+}
 
 /** @param {string} folder */
 function cacheIn(folder) {
-  // V8 rejects bytecode from other flags, and the console sets this one when it first scans a tree.
-  setFlagsFromString('--heap-growing-percent=50');
+  setFlagsFromString('--no-flush-bytecode');
   const flags = cachedDataVersionTag();
   const compile = Module.prototype._compile;
   /** @type {Map<string, Script>} */
@@ -27,7 +37,7 @@ function cacheIn(folder) {
     const cachedData = existsSync(file) ? readFileSync(file) : undefined;
     if (cachedData === undefined && dynamicImport.test(code)) return null;
     try {
-      const script = new Script(Module.wrap(code), { filename, cachedData });
+      const script = withFirstFlags(flags, () => new Script(Module.wrap(code), { filename, cachedData }));
       if (cachedData === undefined) unsaved.set(file, script);
       return script.runInThisContext();
     } catch {
@@ -47,8 +57,8 @@ function cacheIn(folder) {
   process.once('exit', () => {
     mkdirSync(folder, { recursive: true });
     for (const [file, script] of unsaved) {
-      if (existsSync(file)) continue;
-      writeFileSync(`${file}.${process.pid}`, script.createCachedData());
+      const bytecode = withFirstFlags(flags, () => script.createCachedData());
+      writeFileSync(`${file}.${process.pid}`, bytecode);
       renameSync(`${file}.${process.pid}`, file);
     }
   });
