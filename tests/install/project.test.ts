@@ -28,7 +28,9 @@ async function commitCheckout(repository: string): Promise<void> {
   await git('init', '--quiet', '--bare');
   for (const compression of ['core.compression', 'pack.window']) await git('config', compression, '0');
   await git('--work-tree=.', 'add', '--all');
-  await git('--work-tree=.', 'add', '--force', '.next', 'dist/console.fingerprint');
+  // The package takes these from .next/standalone.
+  const copies = [':!.next/server/chunks', ':!.next/server/app'];
+  await git('--work-tree=.', 'add', '--force', '.next', 'dist/console.fingerprint', ...copies);
   await git(
     '--work-tree=.',
     '-c',
