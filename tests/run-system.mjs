@@ -92,7 +92,7 @@ async function sideBySide(lanes, isPossible = true) {
 }
 
 if (await run.inTurn([buildStep])) {
-  // The archives take as long as fifty JVMs gain from them.
+  // The archives only pay off in a run with dozens of JVMs.
   if (files.filter((one) => one.needs.some((need) => need.releases)).length >= 10)
     await run.inTurn([classArchivesStep]);
   // They fill the gaps of all other steps.

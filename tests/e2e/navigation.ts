@@ -11,6 +11,8 @@ type NextWindow = Window & { next: { router: { push(url: string): void } } };
  */
 export async function navigate(page: Page, url: string): Promise<void> {
   if (page.url() === 'about:blank') return void (await page.goto(url));
+  // Nothing would show when the router is done.
+  if (page.url() === url) return;
   // The router writes this when it has started.
   await page.waitForFunction(() => history.state !== null);
   await page.evaluate((to) => (window as unknown as NextWindow).next.router.push(to), url);
