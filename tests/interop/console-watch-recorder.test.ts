@@ -65,6 +65,8 @@ describe.each(memberKinds)('a single server of %s', (kind) => {
 
   test('the tree at a moment is known too', async () => {
     await other.create('/then', Buffer.from('a'), openAcl, 'persistent');
+    // A watch carries no value. If the next write came before the console's read, it would rightly refuse to tell the past.
+    await untilRows('/then', ['create']);
     const { ctime } = (await other.getData('/then')).value.stat;
     const at = Number(ctime) + 1;
     await until('the moment is over', () => (Date.now() > at + 1 ? true : undefined), undefined, 1);
