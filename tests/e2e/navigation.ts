@@ -6,7 +6,7 @@ import type { WatchedPage } from '../support/browser';
 type NextWindow = Window & { next: { router: { push(url: string): void } } };
 
 /**
- * Opens an address of the same console as its links do, which takes a quarter of the time of `page.goto`. Caches, toasts and
+ * Opens an address of the same console as its links do, without loading the scripts again. Caches, toasts and
  * dialogs of the frame stay. Use `goto` where the server's HTML or an empty cache matters.
  */
 export async function navigate(page: Page, url: string): Promise<void> {

@@ -389,7 +389,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     expect(first.body.names).toHaveLength(20_000);
     const last = await get(children.GET, '/many', { offset: 80_000 });
     expect(last.body.names.at(-1)).toBe('child-000099999');
-    // The plan reads what the list read, so one server is enough.
+    // The size only tests the planner. The smaller plans above run on both servers.
     if (kind === 'apache')
       expect(await planned(['/many'])).toMatchObject({ state: 'planned', ops: { delete: 100_001 } });
   });

@@ -47,9 +47,12 @@ export interface WatchedPage {
   close(): Promise<void>;
 }
 
+/** Benchmarks open pages too, and must get what users get. */
+const isTest = process.env.VITEST !== undefined;
+
 export async function openPage(
   browser: Browser,
-  { isCompressed = false, ...options }: BrowserContextOptions & { readonly isCompressed?: boolean } = {},
+  { isCompressed = !isTest, ...options }: BrowserContextOptions & { readonly isCompressed?: boolean } = {},
   expected: readonly RegExp[] = [],
 ): Promise<WatchedPage> {
   const context = await browser.newContext({
