@@ -83,7 +83,8 @@ describe.each(memberKinds)('with a recorder behind %s', (kind) => {
     await until('watches took over', async () => ((await watchesAtMembers()) > 0 ? true : undefined));
     await changeAll();
     await toldAll(3);
-    expect(await watchesAtMembers()).toBeLessThanOrEqual(500);
+    // Every znode is watched by now. The single watches are removed only after the recursive one that replaces them is set.
+    await expect.poll(watchesAtMembers).toBeLessThanOrEqual(500);
 
     await Promise.all([turn(true), changeAll()]);
     await toldAll(4);

@@ -67,7 +67,9 @@ export class MemberWatches {
     const client = this.session.use();
     const { path } = upstream;
     try {
-      if (await this.isCovered(upstream)) {
+      // Nothing is awaited between checking the limit and counting the watch, or concurrent callers would all pass it.
+      const cover = this.coverFor(upstream);
+      if (cover !== null && (await this.activate(cover))) {
         upstream.watchKind = 'covered';
         upstream.stat = await statOf(client, path);
       } else {
@@ -127,14 +129,19 @@ export class MemberWatches {
 
   // --- covers -----------------------------------------------------------------------------------------------------
 
-  private async isCovered(upstream: Upstream): Promise<boolean> {
-    if (!this.persistent || upstream.isCover) return false;
+  /** Returns the cover to use instead of a single watch. Adds one if the limit is reached. */
+  private coverFor(upstream: Upstream): Upstream | null {
+    if (!this.persistent || upstream.isCover) return null;
     if (this.coverAbove(upstream.path) === null && !upstream.hasOwnWatch) {
-      if (this.ownCount < upstreamWatchesMax) return false;
+      if (this.ownCount < upstreamWatchesMax) return null;
       this.addCover(upstream.path);
     }
     const cover = this.coverAbove(upstream.path);
-    if (cover === null || cover === upstream) return false;
+    return cover === upstream ? null : cover;
+  }
+
+  /** Returns false if the member rejected the cover. */
+  private async activate(cover: Upstream): Promise<boolean> {
     await this.arm(cover);
     return cover.watchKind === 'persistentRecursive';
   }

@@ -1,0 +1,42 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openAcl } from '@/lib/protocol/data';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { upstreamWatchesMax } from '@/lib/services/tree/live/member-watches';
+import { UpstreamWatches } from '@/lib/services/tree/live/upstream-watches';
+import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
+import { mntr } from '../../../../support/four-letter';
+import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { removeDir, tempDir } from '../../../../support/temp';
+import { until } from '../../../../support/wait';
+
+let dir: string;
+let server: InProcessServer;
+let host: ServicesHost;
+beforeAll(async () => {
+  dir = await tempDir('member-watches');
+  server = await startInProcess(dir);
+  host = startServices([cluster('c', [server.port])]);
+});
+afterAll(async () => {
+  await host?.stop();
+  await server?.close();
+  await removeDir(dir);
+});
+
+test('subscriptions that arrive at once stay within the limit of watches, and each gets its event', async () => {
+  const session = clusterSession(cluster('c', [server.port]));
+  const reported = new Set<string>();
+  const watches = new UpstreamWatches(session, {
+    onEvent: ({ path }) => reported.add(path),
+    onGap: () => undefined,
+    onStates: () => undefined,
+  });
+  const paths = Array.from({ length: upstreamWatchesMax + 100 }, (_, index) => `/znode-${index}`);
+  const states = await Promise.all(paths.map((path) => watches.subscribe({ path, mode: 'node' }).state));
+  expect(states.filter(({ active }) => !active)).toEqual([]);
+
+  // The single watches are removed only after the recursive one that replaces them is set.
+  await expect.poll(async () => (await mntr(server.port)).get('watch_count')).toBe('1');
+  await Promise.all(paths.map((path) => session.use().create(path, null, openAcl, 'persistent')));
+  await until('each znode is reported', () => paths.every((path) => reported.has(path)) || undefined);
+});
