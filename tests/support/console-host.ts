@@ -72,6 +72,17 @@ export function cluster(id: string, ports: readonly number[], options: HostOptio
   };
 }
 
+let hasStopped = false;
+
+/**
+ * Services register their stop hooks with the host that is installed when they are first used. One that outlived its
+ * host would therefore never be stopped again.
+ */
+function forgetStoppedServices(): void {
+  if (hasStopped) Reflect.get(globalThis, Symbol.for('zoodeck.shared')).singletons.clear();
+  hasStopped = false;
+}
+
 /**
  * Installs the host with these clusters; `stop` ends their sessions. One at a time in a process. `access` says who may do what
  * (tests/support/people.ts).
@@ -81,6 +92,7 @@ export function startServices(
   dataDir = mkdtempSync(path.join(os.tmpdir(), 'zoodeck-services-')),
   access: AccessSettings = openAccess,
 ): ServicesHost {
+  forgetStoppedServices();
   const warnings: string[] = [];
   const note = (fields: object) => void warnings.push(String((fields as { event?: unknown }).event));
   const log: Log = { info: () => undefined, warn: note, error: note };
@@ -114,6 +126,7 @@ export function startServices(
     dataDir,
     async stop() {
       await Promise.all(onStop.map((stop) => stop()));
+      hasStopped = true;
       rmSync(dataDir, { recursive: true, force: true });
     },
   };
