@@ -14,7 +14,9 @@ import { until } from '../support/wait';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
 // Members that fail, of Apache and ours, and a client that dies with a lock: the page that opens says what happened.
-const smallId = 2;
+
+// Apache exits if it is elected with a full disk. Of members with the same zxid, the one with the lowest id is never elected.
+const smallId = 1;
 let home: string;
 let smallDisk: SmallDisk;
 let network: MemberNetwork;
@@ -28,7 +30,7 @@ beforeAll(async () => {
   smallDisk = mountSmallDisk(path.join(home, `data${smallId}`), 160);
   network = new MemberNetwork(3);
   ensemble = await MixedEnsemble.start({
-    ...{ home, kinds: ['zoodeck', 'apache', 'apache'] },
+    ...{ home, kinds: ['apache', 'zoodeck', 'apache'] },
     ...{ hostOf: (id) => network.address(id), wrap: (id) => network.wrap(id) },
     config: { maxSessionTimeout: 120_000 },
   });
@@ -127,7 +129,6 @@ test('a member with a full disk is named, and with the quorum lost the page says
   const { page, end } = await open('overview');
   await ensemble.allServing();
   const small = ensemble.member(smallId);
-  // A leader of Apache with a full disk may be elected again, and then exits instead.
   if ((await ensemble.leader()) === small) {
     small.suspend();
     await until('another member leads', async () => {
@@ -137,7 +138,7 @@ test('a member with a full disk is named, and with the quorum lost the page says
     small.resume();
     await until('it follows', async () => (await small.role()) === 'follower' || undefined);
   }
-  const client = ensemble.client([1, 3]);
+  const client = ensemble.client([2, 3]);
   await client.create('/filler', null, openAcl, 'persistent');
   smallDisk.fill();
   // What it reserved for its log is still free.
