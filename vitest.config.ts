@@ -46,6 +46,7 @@ const longest = [
   'fuzz/fuzz',
   'process/signals',
   'process/faults',
+  'process/releases',
   'process/start',
   'process/many-connections',
   'process/proxies-configured',
