@@ -63,6 +63,11 @@ export function consoleHost(): ConsoleHost {
   return shared.host;
 }
 
+/** Closes a database when the console stops, after the other stop hooks have been called. They store their last state in it. */
+export function closeOnStop(close: () => void): void {
+  consoleHost().onStop.push(() => Promise.resolve().then(close));
+}
+
 /** Removes a closed instance, so that the next call creates a new one. */
 export function dropSingleton(name: string): void {
   shared.singletons.delete(name);

@@ -4,15 +4,15 @@ import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import { SharedWal } from '@/lib/store/sqlite/shared-wal';
 
 const opened = () =>
   processSingleton('accounts', () => {
-    const { settings, onStop } = consoleHost();
+    const { settings } = consoleHost();
     const db = openAccounts(settings.dataDir);
     const wal = new SharedWal(db, accountsFile(settings.dataDir));
-    onStop.push(() => {
+    closeOnStop(() => {
       dropSingleton('accounts');
       wal.close();
       db.close();

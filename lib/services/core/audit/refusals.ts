@@ -65,8 +65,7 @@ export class DeniedRequestLog {
 export function deniedRequestLog(): DeniedRequestLog {
   return processSingleton('auditRefusals', () => {
     const log = new DeniedRequestLog(recordAuditEvent);
-    // Must run before the accounts database closes.
-    consoleHost().onStop.unshift(() => {
+    consoleHost().onStop.push(() => {
       dropSingleton('auditRefusals');
       log.flush();
     });

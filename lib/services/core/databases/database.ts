@@ -1,6 +1,6 @@
 import 'server-only';
 import path from 'node:path';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost, processSingleton } from '@/lib/config/host';
 import { openDatabase as openAny, type Db } from '@/lib/store/sqlite/open';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
@@ -30,7 +30,7 @@ export function metricsAreDurable(): boolean {
 export function metricsDatabase(): Db {
   const opened = durability();
   return processSingleton('database', () => {
-    const { settings, onStop, log } = consoleHost();
+    const { settings, log } = consoleHost();
     const file = path.join(settings.dataDir, 'console', 'metrics.db');
     let db: Db;
     try {
@@ -41,7 +41,7 @@ export function metricsDatabase(): Db {
       log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');
       db = openDatabase(':memory:');
     }
-    onStop.push(() => {
+    closeOnStop(() => {
       flushWrites(db);
       db.close();
     });

@@ -1,6 +1,6 @@
 import 'server-only';
 import path from 'node:path';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
 import { openDatabase } from './database';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
@@ -18,7 +18,7 @@ interface Opened {
 }
 
 function open(): Opened {
-  const { settings, onStop, log } = consoleHost();
+  const { settings, log } = consoleHost();
   const file = path.join(settings.dataDir, 'console', 'changes.db');
   const openFile = (name: string) => {
     const opened = openDatabase(name, journalMigrations);
@@ -36,7 +36,7 @@ function open(): Opened {
     db = openFile(':memory:');
     durable = false;
   }
-  onStop.push(() => {
+  closeOnStop(() => {
     flushWrites(db);
     dropSingleton('journalDatabase');
     dropSingleton('journal');
