@@ -31,7 +31,7 @@ ZOODECK_SAMPLE_SECONDS (how often metrics are sampled), ZOODECK_REVERSE_DNS (1 o
 The command open shows a snapshot, a data folder or a backup as a cluster (${start} open --help).
 Commands for a console with a login, also while it runs: user, token, access, audit (${start} user --help).
 The commands backup and restore save and restore the console's own data (${start} backup --help).
-The command kerberos tests a Kerberos login, and mcp connects an assistant to a console (${start} kerberos --help).
+The command kerberos tests a Kerberos login (${start} kerberos --help).
 The command mcp connects an assistant to a running console (${start} mcp --help).
 
 Examples:

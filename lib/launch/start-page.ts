@@ -74,8 +74,9 @@ stream.addEventListener('error', () => {
 });`;
 
 const logo =
-  '<svg xmlns="http://www.w3.org/2000/svg" width="32" height="32" viewBox="0 0 32 32"><rect width="32" height="32" rx="7" fill="#3350c4"/>' +
-  '<path d="M6 12.5 16 7l10 5.5L16 18zM6 18l10 5.5L26 18" fill="none" stroke="#fff" stroke-width="2.4" stroke-linejoin="round" stroke-linecap="round"/></svg>';
+  '<svg xmlns="http://www.w3.org/2000/svg" width="32" height="32" viewBox="0 0 32 32"><rect width="32" height="32" rx="8" fill="#3350c4"/>' +
+  '<path d="M9.5 10h13l-13 12h13" fill="none" stroke="#fff" stroke-width="2.4" stroke-linejoin="round"/>' +
+  '<g fill="#fff"><circle cx="9.5" cy="10" r="2.9"/><circle cx="16" cy="16" r="2.9"/><circle cx="22.5" cy="22" r="2.9"/></g></svg>';
 
 /** Minutes and seconds, such as `0:07`. */
 export function elapsedText(ms: number): string {

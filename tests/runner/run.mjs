@@ -40,8 +40,8 @@ export class Run {
   finish() {
     const results = this.#results;
     const slowest = results.flatMap(({ times }) => times).sort((a, b) => b.seconds - a.seconds);
-    if (slowest.length > 1) console.log('\nSlowest files:');
-    for (const { file, seconds } of slowest.length > 1 ? slowest.slice(0, slowestShown) : [])
+    if (slowest.length > 0) console.log('\nSlowest files:');
+    for (const { file, seconds } of slowest.slice(0, slowestShown))
       console.log(`${seconds.toFixed(0).padStart(5)} s  ${file}`);
     for (const { step, failures } of results)
       for (const { name, lines } of failures)

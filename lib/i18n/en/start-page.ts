@@ -2,7 +2,7 @@
 export const startPage = {
   title: 'Zoodeck is starting',
   intro:
-    'The console is built at the first start and after each update. That usually takes less than a minute. This page then opens it.',
+    'The console is built at the first start and after each update. That takes about a minute. This page then opens it.',
   openIntro: 'A million znodes load in a few seconds. This page then opens the console.',
   steps: {
     snapshot: 'Load the snapshot',
