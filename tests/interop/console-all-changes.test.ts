@@ -102,6 +102,8 @@ describe.each(memberKinds)('changes on %s', (kind) => {
     const other = scene.ensemble.client();
     for (const name of ['e1', 'e2']) await other.create(`/${name}`, null, openAcl, 'ephemeral');
     const session = formatSessionId(other.status.sessionId!);
+    // On a member that lags, they would seem gone before they were created.
+    await scene.client.sync('/');
     other.close();
     await until('they are gone', async () =>
       (await scene.client.exists('/e2')).value === null ? true : undefined,

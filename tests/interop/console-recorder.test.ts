@@ -114,7 +114,9 @@ describe.each(memberKinds)('with a recorder behind %s', (kind) => {
     expect((await ask()).body.before).toEqual(expect.any(Number));
     const at = Date.now();
     await client.setData(path, Buffer.from('new'), -1);
-    await quick.getData(path, true);
+    // Its member may not have applied the change yet. It would then read the old value, and lose its watch afterwards.
+    await quick.sync(path);
+    expect((await quick.getData(path, true)).value.data?.toString()).toBe('new');
     const told = await until('the watches are read again', async () => {
       const { body } = await ask(at);
       return body.after === null ? undefined : body;

@@ -179,6 +179,8 @@ describe('large undoings', () => {
     );
     const from = (await newest('/large/0')).at;
     const owner = sessionOf(session);
+    // On a member that lags, they would seem gone before they were created.
+    await client.sync('/');
     session.close();
     await until('they are gone', async () =>
       (await client.exists('/large/e0')).value === null ? true : undefined,
