@@ -5,10 +5,12 @@ import { useTranslations } from 'use-intl';
 import { ClientName } from '@/components/clients/client-name';
 import { Badge, type Tone } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
+import { ReadingNotes } from '@/components/ui/reading-notes';
 import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
+import { readingEveryMs } from '@/lib/base/readings';
 import { useReaders } from '@/lib/queries/readers';
 import { usePermissions } from '@/lib/queries/permissions';
 
@@ -48,11 +50,19 @@ export function Readers({ cluster, change }: ReadersProps) {
   );
 }
 
-function ReadersReport({ cluster, data }: { readonly cluster: string; readonly data: ReadersResponse }) {
+export function ReadersReport({
+  cluster,
+  data,
+}: {
+  readonly cluster: string;
+  readonly data: ReadersResponse;
+}) {
   const t = useTranslations('journal.readers');
-  const { before, counts, readers } = data;
+  const { before, after, counts, readers } = data;
+  if (after === null) return <p role="status">{t('notLoaded', { seconds: readingEveryMs / 1000 })}</p>;
   return (
     <div role="status" className="flex flex-col gap-1">
+      <ReadingNotes sources={after.sources} />
       <p>
         {before === null
           ? t('unknown')

@@ -37,6 +37,8 @@ export const journal = {
       '{again} of {of, plural, one {# notified session} other {# notified sessions}} read the znode again.{gone, plural, =0 {} one { # session has ended.} other { # sessions have ended.}}',
     unknown:
       'The watches were not loaded before this change, so it is unknown who was notified. These sessions watch the znode now:',
+    notLoaded:
+      'The watches have not been loaded since this change. They are loaded at most once every {seconds, number} seconds, and not from here if there are very many.',
     compared: 'Compared with the watches at',
     states: {
       again: 'Has the new value',

@@ -39,6 +39,8 @@ export const journal: Translation<typeof source> = {
     answer:
       '{of, plural, other {#}} 个收到通知的会话中，{again} 个已重新读取该 znode。{gone, plural, =0 {} other {# 个会话已结束。}}',
     unknown: '此变更之前未读取过监听，无法确定通知了哪些会话。以下会话正在监听该 znode：',
+    notLoaded:
+      '此变更之后尚未读取监听。监听每 {seconds, number} 秒最多读取一次；数量过多时，不会在此处读取。',
     compared: '用于对比的监听读取于',
     states: {
       again: '已读到新值',
