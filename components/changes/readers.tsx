@@ -58,11 +58,12 @@ export function ReadersReport({
   readonly data: ReadersResponse;
 }) {
   const t = useTranslations('journal.readers');
-  const { before, after, counts, readers } = data;
+  const { before, beforeSources, after, counts, readers } = data;
   if (after === null) return <p role="status">{t('notLoaded', { seconds: readingEveryMs / 1000 })}</p>;
+  if (after.sources.every(({ fault }) => fault !== null)) return <ReadingNotes sources={after.sources} />;
   return (
     <div role="status" className="flex flex-col gap-1">
-      <ReadingNotes sources={after.sources} />
+      <ReadingNotes sources={[...beforeSources, ...after.sources]} />
       <p>
         {before === null
           ? t('unknown')

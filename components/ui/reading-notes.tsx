@@ -10,10 +10,12 @@ export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSo
   const t = useTranslations('common.readingNotes');
   const common = useTranslations('common');
   const failed = sources.filter(({ fault }) => fault !== null);
-  const cut = sources.filter(({ truncated }) => truncated);
-  if (failed.length + cut.length === 0) return null;
+  const truncations = sources.flatMap(({ truncated, member, asked }) =>
+    truncated ? [t('truncated', { member, asked })] : [],
+  );
+  if (failed.length + truncations.length === 0) return null;
   // An unreachable member fails every query with the same message.
-  const faults = [...new Set(failed.map(({ fault }) => fault))];
+  const notes = [...new Set([...failed.map(({ fault }) => fault), ...truncations])];
   const failedCount = new Set(failed.map(({ member }) => member)).size;
   const lines = [...new Set(failed.flatMap(({ enableWith }) => (enableWith === null ? [] : [enableWith])))];
   return (
@@ -24,11 +26,8 @@ export function ReadingNotes({ sources }: { readonly sources: readonly ReadingSo
           <p className="font-medium text-warn-text">{t('failed', { count: failedCount })}</p>
         )}
         <ul className="text-xs text-ink-2">
-          {faults.map((fault) => (
-            <li key={fault}>{fault}</li>
-          ))}
-          {cut.map(({ member, asked }) => (
-            <li key={`${member} ${asked}`}>{t('truncated', { member, asked })}</li>
+          {notes.map((note) => (
+            <li key={note}>{note}</li>
           ))}
         </ul>
         {lines.map((line) => (

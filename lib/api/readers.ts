@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { epochMs, hexId, znodePath } from './common';
-import { readingHead } from './reading';
+import { readingHead, readingSource } from './reading';
 
 /**
  * Finds the clients that have read a znode's new value. A watch fires only once, so a session that watches the znode
@@ -32,10 +32,12 @@ export const readersResponse = z.object({
   path: z.string(),
   /** When the watches were read before the change. If null, it is unknown who was notified. */
   before: epochMs.nullable(),
+  /** The result for each member in that reading. The sessions of a member that failed are missing from it. */
+  beforeSources: z.array(readingSource),
   /** The newest reading, with the result for each member. Null if there is none after the change. */
   after: readingHead.nullable(),
   counts: z.record(z.enum(readerStates), z.int()),
-  /** At most `readersShownMax`. Sessions that have not read the value come first. */
+  /** At most `readersShownMax`. Sessions that have not read the value come first. Empty if no member answered in `after`. */
   readers: z.array(
     z.object({
       session: hexId,

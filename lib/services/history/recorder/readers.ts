@@ -55,12 +55,19 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   const changedAt = at ?? Infinity;
   const watchersIn = (reading: WatchReading | null): ReadonlySet<bigint> =>
     new Set(reading?.byPath.get(fromChroot(cluster, path)) ?? []);
-  const before = kept.findLast((reading) => reading.at <= changedAt) ?? null;
+  const before = kept.findLast((reading) => reading.at <= changedAt && hasAnswer(reading)) ?? null;
   const newest = kept.at(-1) ?? null;
   const after = newest !== null && newest.at > changedAt ? newest : null;
   const counts = Object.fromEntries(readerStates.map((state) => [state, 0])) as Record<ReaderState, number>;
-  const response = { path, before: before?.at ?? null, counts, readers: [] };
-  if (after === null) return { ...response, after: null };
+  const response = {
+    path,
+    before: before?.at ?? null,
+    beforeSources: [...(before?.sources ?? [])],
+    after: after && { at: after.at, sources: [...after.sources] },
+    counts,
+    readers: [],
+  };
+  if (after === null || !hasAnswer(after)) return response;
   const connected = clusterConnections(cluster).current();
   const [old, now] = [before && watchersIn(before), watchersIn(after)];
   const readers = [...new Set([...(old ?? []), ...now])].map((id) => {
@@ -69,12 +76,10 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
     return { session: formatSessionId(id), client: addressOf(cluster, connected, id), state };
   });
   readers.sort((one, other) => order.indexOf(one.state) - order.indexOf(other.state));
-  return {
-    ...response,
-    after: { at: after.at, sources: [...after.sources] },
-    readers: readers.slice(0, readersShownMax),
-  };
+  return { ...response, readers: readers.slice(0, readersShownMax) };
 }
+
+const hasAnswer = ({ sources }: WatchReading): boolean => sources.some(({ fault }) => fault === null);
 
 const isGone = (connected: ConnectionReading | null, id: bigint, changedAt: number): boolean =>
   connected !== null && connected.isWhole && connected.at > changedAt && !connected.connections.has(id);
