@@ -304,7 +304,8 @@ export class MixedEnsemble {
     const client = new ZooKeeperClient({
       connection: { members, chroot: '' },
       sessionTimeoutMs,
-      requestTimeoutMs: 15_000,
+      // Apache 3.8.0 can hold a commit until its next request (ZOOKEEPER-4537). A ping follows within half of the session timeout.
+      requestTimeoutMs: Math.max(15_000, sessionTimeoutMs),
       readOnly,
     });
     this.clients.push(client);
