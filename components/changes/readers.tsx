@@ -19,6 +19,7 @@ const tones: Readonly<Record<ReaderState, Tone>> = {
   notified: 'warn',
   since: 'neutral',
   gone: 'neutral',
+  unknown: 'neutral',
 };
 
 export interface ReadersProps {
@@ -71,6 +72,7 @@ export function ReadersReport({
               again: String(counts.again),
               of: counts.again + counts.notified,
               gone: counts.gone,
+              unknown: counts.unknown,
             })}
         {before !== null && (
           <span className="text-xs text-ink-3">
@@ -82,7 +84,7 @@ export function ReadersReport({
       {readers.length > 0 && (
         <ul className="max-h-48 divide-y divide-line overflow-y-auto rounded-base border border-line">
           {readers.map(({ session, client, state }) => (
-            <li key={session} className="flex min-h-7 flex-wrap items-center gap-x-3 px-2 text-xs">
+            <li key={session} className="flex min-h-7 flex-wrap items-center gap-x-3 px-2 py-1 text-xs">
               <ClientName cluster={cluster} session={session} address={client} />
               <span className="grow font-mono text-ink-3">{session}</span>
               <Badge tone={tones[state]}>{t(`states.${state}`)}</Badge>
@@ -90,6 +92,7 @@ export function ReadersReport({
           ))}
         </ul>
       )}
+      <p className="text-xs text-ink-3">{t('inferred')}</p>
     </div>
   );
 }

@@ -20,6 +20,8 @@ export const readerStates = [
   'since',
   /** Watched before, and its session has ended. */
   'gone',
+  /** A reading is missing or incomplete, so the state cannot be determined. */
+  'unknown',
 ] as const;
 export type ReaderState = (typeof readerStates)[number];
 
@@ -32,7 +34,7 @@ export const readersResponse = z.object({
   path: z.string(),
   /** When the watches were read before the change. If null, it is unknown who was notified. */
   before: epochMs.nullable(),
-  /** The result for each member in that reading. The sessions of a member that failed are missing from it. */
+  /** The result for each member in the last reading before the change. The sessions of a member that failed are missing from it. */
   beforeSources: z.array(readingSource),
   /** The newest reading, with the result for each member. Null if there is none after the change. */
   after: readingHead.nullable(),

@@ -5,7 +5,7 @@ import { ReadersReport } from '@/components/changes/readers';
 import type { ReadingSource } from '@/lib/api/reading';
 import { messagesFor } from '@/lib/i18n/messages';
 
-const counts = { again: 0, notified: 0, since: 0, gone: 0 };
+const counts = { again: 0, notified: 0, since: 0, gone: 0, unknown: 2 };
 
 const source = { asked: 'wchp', tookMs: 1, bytes: 0, truncated: false, enableWith: null };
 const answered = { ...source, member: 'zk1:2181', fault: null };
@@ -39,6 +39,7 @@ test('the count is marked as incomplete if a member did not list its watches, be
     expect(report).toContain('One member did not report everything');
     expect(report.match(/zk2:2181 refused wchp/g)).toHaveLength(1);
     expect(report).toContain('0 of 0 notified sessions');
+    expect(report).toContain('The state of 2 other sessions is unknown.');
   }
   expect(reportOf([answered])).not.toContain('did not report');
   const truncated = [{ ...answered, truncated: true }];

@@ -34,17 +34,20 @@ export const journal = {
     askAgain: 'Check again',
     cost: 'This loads the watches of every member, at most once every 10 seconds.',
     answer:
-      '{again} of {of, plural, one {# notified session} other {# notified sessions}} read the znode again.{gone, plural, =0 {} one { # session has ended.} other { # sessions have ended.}}',
+      '{again} of {of, plural, one {# notified session} other {# notified sessions}} read the znode again.{gone, plural, =0 {} one { # session has ended.} other { # sessions have ended.}}{unknown, plural, =0 {} one { The state of # other session is unknown.} other { The state of # other sessions is unknown.}}',
     unknown:
-      'The watches were not loaded before this change, so it is unknown who was notified. These sessions watch the znode now:',
+      'No list of watches from before this change is available, so it is unknown who was notified. These sessions watch the znode now:',
     notLoaded:
-      'The watches have not been loaded since this change. They are loaded at most once every {seconds, number} seconds, and not from here if there are very many.',
+      'The watches have not been loaded since this change. They are loaded at most once every {seconds, number} seconds, and not from here if there are very many. Check again in a few seconds.',
     compared: 'Compared with the watches at',
+    inferred:
+      'This is inferred from watches. A read without a watch is not seen, and any new watch counts as a read.',
     states: {
       again: 'Has the new value',
       notified: 'Has not read it yet',
       since: 'Started watching later',
       gone: 'Session ended',
+      unknown: 'Unknown',
     },
   },
   recorded: {

@@ -34,19 +34,21 @@ export const journal: Translation<typeof source> = {
   moreBytes: '… 另有 {count, plural, other {#}} 字节',
   readers: {
     ask: '查看谁已读到新值',
-    askAgain: '再次查询',
+    askAgain: '再次查看',
     cost: '会读取每个成员上的监听，每 10 秒最多一次。',
     answer:
-      '{of, plural, other {#}} 个收到通知的会话中，{again} 个已重新读取该 znode。{gone, plural, =0 {} other {# 个会话已结束。}}',
-    unknown: '此变更之前未读取过监听，无法确定通知了哪些会话。以下会话正在监听该 znode：',
+      '{of, plural, other {#}} 个收到通知的会话中，{again} 个已重新读取该 znode。{gone, plural, =0 {} other {# 个会话已结束。}}{unknown, plural, =0 {} other {另有 # 个会话的状态未知。}}',
+    unknown: '没有此变更之前的监听列表，无法确定通知了哪些会话。以下会话正在监听该 znode：',
     notLoaded:
-      '此变更之后尚未读取监听。监听每 {seconds, number} 秒最多读取一次；数量过多时，不会在此处读取。',
+      '此变更之后尚未读取监听。监听每 {seconds, number} 秒最多读取一次；数量过多时，不会在此处读取。请几秒后再次查看。',
     compared: '用于对比的监听读取于',
+    inferred: '此结果根据监听推断：不带监听的读取无法发现，任何新的监听都视为一次读取。',
     states: {
       again: '已读到新值',
       notified: '尚未读取',
       since: '变更后才开始监听',
       gone: '会话已结束',
+      unknown: '未知',
     },
   },
   recorded: {

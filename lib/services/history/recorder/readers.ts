@@ -37,31 +37,42 @@ function keep(cluster: ClusterSettings): readonly WatchReading[] {
 }
 
 /** Clients that may still have the old value come first. */
-const order: readonly ReaderState[] = ['notified', 'gone', 'again', 'since'];
+const order: readonly ReaderState[] = ['notified', 'unknown', 'gone', 'again', 'since'];
 
-/** `before` is null if there is no reading from before the change. */
+interface Watchers {
+  readonly sessions: ReadonlySet<bigint>;
+  /** Every member listed all its watches, so a session that is missing had none. */
+  readonly isComplete: boolean;
+}
+
 export function readerState(
-  before: ReadonlySet<bigint> | null,
-  after: ReadonlySet<bigint>,
+  before: Watchers,
+  after: Watchers,
   session: bigint,
   isGone: boolean,
 ): ReaderState {
-  if (after.has(session)) return before?.has(session) === true ? 'again' : 'since';
-  return isGone ? 'gone' : 'notified';
+  if (!after.sessions.has(session)) {
+    if (isGone) return 'gone';
+    return after.isComplete ? 'notified' : 'unknown';
+  }
+  if (before.sessions.has(session)) return 'again';
+  return before.isComplete ? 'since' : 'unknown';
 }
 
 export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery): ReadersResponse {
   const kept = keep(cluster);
   const changedAt = at ?? Infinity;
-  const watchersIn = (reading: WatchReading | null): ReadonlySet<bigint> =>
-    new Set(reading?.byPath.get(fromChroot(cluster, path)) ?? []);
-  const before = kept.findLast((reading) => reading.at <= changedAt && hasAnswer(reading)) ?? null;
+  const watchersIn = (reading: WatchReading | null): Watchers => ({
+    sessions: new Set(reading?.byPath.get(fromChroot(cluster, path)) ?? []),
+    isComplete: reading?.sources.every(({ fault, truncated }) => fault === null && !truncated) ?? false,
+  });
+  const before = kept.findLast((reading) => reading.at <= changedAt) ?? null;
   const newest = kept.at(-1) ?? null;
   const after = newest !== null && newest.at > changedAt ? newest : null;
   const counts = Object.fromEntries(readerStates.map((state) => [state, 0])) as Record<ReaderState, number>;
   const response = {
     path,
-    before: before?.at ?? null,
+    before: before !== null && hasAnswer(before) ? before.at : null,
     beforeSources: [...(before?.sources ?? [])],
     after: after && { at: after.at, sources: [...after.sources] },
     counts,
@@ -69,8 +80,8 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   };
   if (after === null || !hasAnswer(after)) return response;
   const connected = clusterConnections(cluster).current();
-  const [old, now] = [before && watchersIn(before), watchersIn(after)];
-  const readers = [...new Set([...(old ?? []), ...now])].map((id) => {
+  const [old, now] = [watchersIn(before), watchersIn(after)];
+  const readers = [...new Set([...old.sessions, ...now.sessions])].map((id) => {
     const state = readerState(old, now, id, isGone(connected, id, changedAt));
     counts[state] += 1;
     return { session: formatSessionId(id), client: addressOf(cluster, connected, id), state };

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readersResponse } from '@/lib/api/readers';
+import type { ReadingSource } from '@/lib/api/reading';
 import { readingEveryMs } from '@/lib/base/readings';
 import { readReaders } from '@/lib/services/history/recorder/readers';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
@@ -12,12 +13,15 @@ let members: FakeMember[];
 let host: ServicesHost;
 let refusing: readonly number[];
 let serial = 0;
+let hasChanged: boolean;
 
-/** The session of each member watches /a. */
+/** A session's id is its member's number, and then its true state. */
+const trueStates = { a: 'again', b: 'notified', c: 'since' };
+const watchesOf = (id: number) => `/a\n\t0x${id}a\n\t0x${id}${hasChanged ? 'c' : 'b'}\n\n`;
 const startMember = (id: number) =>
   startFakeMember((word) =>
     word === 'wchp' && !refusing.includes(id)
-      ? `/a\n\t0x${id}\n\n`
+      ? watchesOf(id)
       : `${word} is not executed because it is not in the whitelist.\n`,
   );
 
@@ -31,30 +35,32 @@ async function readersWhenRefusing(before: readonly number[], after: readonly nu
   const ports = members.map(({ member }) => member.port);
   const settings = cluster(`readers${(serial += 1)}`, ports);
   host = startServices([settings]);
-  refusing = before;
-  await readReaders(settings, { path: '/a' });
-  const at = clock.now();
-  await clock.advance(readingEveryMs + 1);
-  refusing = after;
-  return readersResponse.parse(await readReaders(settings, { path: '/a', at }));
+  const read = async (refusers: readonly number[], at?: number) => {
+    await clock.advance(readingEveryMs + 1);
+    refusing = refusers;
+    hasChanged = at !== undefined;
+    return readersResponse.parse(await readReaders(settings, { path: '/a', at }));
+  };
+  // An older complete reading must not replace the last one before the change.
+  await read([]);
+  await read(before);
+  return read(after, clock.now());
 }
 
-test('a member that failed only before the change is reported', async () => {
-  const { beforeSources, after, counts } = await readersWhenRefusing([2], []);
-  expect(beforeSources.map(({ fault }) => fault)).toEqual([null, expect.stringContaining('does not allow')]);
-  expect(after!.sources.map(({ fault }) => fault)).toEqual([null, null]);
-  expect(counts).toMatchObject({ again: 1, notified: 0 });
-});
+const subsets = [[], [1], [2], [1, 2]];
+const failedIn = (sources: readonly ReadingSource[]) =>
+  sources.flatMap(({ fault }, index) => (fault === null ? [] : [index + 1]));
 
-test('if no member answered before the change, it is unknown who was notified', async () => {
-  const { before, readers } = await readersWhenRefusing([1, 2], []);
-  expect(before).toBeNull();
-  expect(readers).toHaveLength(2);
-});
-
-test('if no member answers after the change, no session is said to lack the new value', async () => {
-  const { after, counts, readers } = await readersWhenRefusing([], [1, 2]);
-  expect(after!.sources.filter(({ fault }) => fault !== null)).toHaveLength(2);
-  expect(readers).toEqual([]);
-  expect(counts.notified).toBe(0);
-});
+test.each(subsets.flatMap((before) => subsets.map((after) => ({ before, after }))))(
+  'each state is true or unknown if $before refuse before the change and $after after it',
+  async ({ before, after }) => {
+    const result = await readersWhenRefusing(before, after);
+    expect([failedIn(result.beforeSources), failedIn(result.after!.sources)]).toEqual([before, after]);
+    expect(result.before === null).toBe(before.length === 2);
+    expect(result.readers.length === 0).toBe(after.length === 2);
+    for (const { session, state } of result.readers)
+      expect([trueStates[session.at(-1) as keyof typeof trueStates], 'unknown']).toContain(state);
+    if (before.length + after.length === 0)
+      expect(result.counts).toEqual({ again: 2, notified: 2, since: 2, gone: 0, unknown: 0 });
+  },
+);

@@ -62,8 +62,8 @@ describe('clients of sessions', () => {
 });
 
 test('who watched before a change and watches again has read the new value', () => {
-  const before = new Set([1n, 2n, 3n]);
-  const after = new Set([1n, 4n]);
+  const before = { sessions: new Set([1n, 2n, 3n]), isComplete: true };
+  const after = { sessions: new Set([1n, 4n]), isComplete: true };
   const stateOf = (session: bigint, isGone = false) => readerState(before, after, session, isGone);
   expect([stateOf(1n), stateOf(2n), stateOf(3n, true), stateOf(4n)]).toEqual([
     'again',
