@@ -22,6 +22,9 @@ const tones: Readonly<Record<ReaderState, Tone>> = {
   unknown: 'neutral',
 };
 
+/** The result appears at the end of a long dialog. */
+const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+
 export interface ReadersProps {
   readonly cluster: string;
   readonly change: ChangeRow;
@@ -46,7 +49,11 @@ export function Readers({ cluster, change }: ReadersProps) {
         {t(read.data === undefined ? 'ask' : 'askAgain')}
       </Button>
       {read.error !== null && <ErrorNote error={read.error} />}
-      {read.data !== undefined && <ReadersReport cluster={cluster} data={read.data} />}
+      {read.data !== undefined && (
+        <div ref={scrollIntoView}>
+          <ReadersReport cluster={cluster} data={read.data} />
+        </div>
+      )}
     </section>
   );
 }
