@@ -10,7 +10,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ReadersResponse, ReaderState } from '@/lib/api/readers';
-import { readingEveryMs } from '@/lib/base/readings';
+import { hasAnswer, readingEveryMs } from '@/lib/base/readings';
 import { useReaders } from '@/lib/queries/readers';
 import { usePermissions } from '@/lib/queries/permissions';
 
@@ -23,7 +23,8 @@ const tones: Readonly<Record<ReaderState, Tone>> = {
 };
 
 /** The result appears at the end of a long dialog. */
-const scrollIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
+const scrollIntoView = (element: HTMLElement | null): void =>
+  void element?.scrollIntoView({ block: 'nearest' });
 
 export interface ReadersProps {
   readonly cluster: string;
@@ -68,7 +69,7 @@ export function ReadersReport({
   const t = useTranslations('journal.readers');
   const { before, beforeSources, after, counts, readers } = data;
   if (after === null) return <p role="status">{t('notLoaded', { seconds: readingEveryMs / 1000 })}</p>;
-  if (after.sources.every(({ fault }) => fault !== null)) return <ReadingNotes sources={after.sources} />;
+  if (!hasAnswer(after)) return <ReadingNotes sources={after.sources} />;
   return (
     <div role="status" className="flex flex-col gap-1">
       <ReadingNotes sources={[...beforeSources, ...after.sources]} />

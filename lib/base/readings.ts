@@ -39,3 +39,8 @@ export function mayWarn(readAt: number, now: number): boolean {
 
 /** The minimum interval between expensive readings, across all users. */
 export const readingEveryMs = 10_000;
+
+/** Whether any member answered. A reading without an answer says nothing about the cluster. */
+export const hasAnswer = (reading: {
+  readonly sources: readonly { readonly fault: string | null }[];
+}): boolean => reading.sources.some(({ fault }) => fault === null);

@@ -7,7 +7,7 @@ import {
   readerStates,
 } from '@/lib/api/readers';
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import { ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
+import { hasAnswer, ownReadBytesMax, watchesBytes } from '@/lib/base/readings';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -89,8 +89,6 @@ export function readersOf(cluster: ClusterSettings, { path, at }: ReadersQuery):
   readers.sort((one, other) => order.indexOf(one.state) - order.indexOf(other.state));
   return { ...response, readers: readers.slice(0, readersShownMax) };
 }
-
-const hasAnswer = ({ sources }: WatchReading): boolean => sources.some(({ fault }) => fault === null);
 
 const isGone = (connected: ConnectionReading | null, id: bigint, changedAt: number): boolean =>
   connected !== null && connected.isWhole && connected.at > changedAt && !connected.connections.has(id);
