@@ -6,9 +6,10 @@ import path from 'node:path';
 /**
  * Ports for servers under test. A port that the system itself gives out (from 32768 on) may become the near end of
  * anybody's connection before the server binds it, so they are taken from below, and each is claimed by a file with the
- * process id of the claimant: test files run side by side, and each must get others.
+ * process id of the claimant: test files run side by side, and each must get others. Browsers and `fetch`
+ * refuse to connect to certain ports, the highest of which is 10080.
  */
-const [lowest, highest] = [10_000, 31_000];
+export const testPorts = { lowest: 10_081, highest: 31_000 };
 /** One folder for each user, who cannot write in another's. */
 const claims = path.join(tmpdir(), `zoodeck-test-ports-${process.getuid?.()}`);
 const claimed = new Set<number>();
@@ -64,6 +65,7 @@ function isFree(port: number): Promise<boolean> {
 }
 
 function anyPort(room: number): number {
+  const { lowest, highest } = testPorts;
   return lowest + Math.floor(Math.random() * (highest - lowest - room));
 }
 
