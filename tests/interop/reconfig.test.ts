@@ -8,6 +8,7 @@ import { ops } from '@/lib/protocol/ops';
 import { runToEnd } from '../support/child';
 import { ConnectionFault } from '@/lib/client/faults';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
+import { mntr } from '../support/four-letter';
 import { apacheCliCommand, memberKinds, root, startMember, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { runKazoo } from '../support/python';
@@ -35,6 +36,11 @@ async function change(ensemble: MixedEnsemble, asked: Change, lines: readonly st
     client.close();
   }
   return untilMembers(ensemble, lines);
+}
+
+async function suspendAll(members: readonly EnsembleMember[]): Promise<void> {
+  for (const member of members) member.suspend();
+  await until('all threads have stopped', () => members.every((member) => member.isSuspended) || undefined);
 }
 
 const serverLine = (member: EnsembleMember, line = member.line()): string => `server.${member.id}=${line}`;
@@ -297,16 +303,15 @@ test.each(memberKinds)('one reconfig at a time (%s)', async (kind) => {
   const ensemble = await startReconfigurable([kind, kind, kind]);
   const client = superClient(ensemble, [3]);
   await client.getConfig();
-  // Followers that stand still do not acknowledge: the first reconfig is under way until they go on.
-  ensemble.member(1).suspend();
-  ensemble.member(2).suspend();
+  const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
+  const before = await proposals();
+  // Suspended followers do not acknowledge, so the first reconfig stays in progress.
+  await suspendAll([ensemble.member(1), ensemble.member(2)]);
   const first = client.reconfig({ leaving: '1' });
   const second = client.reconfig({ leaving: '2' });
   const refused = expect(second).rejects.toThrow('RECONFIGINPROGRESS');
-  await until('both are at the leader', async () => {
-    const outstanding = /^Outstanding: (\d+)$/m.exec(await ensemble.member(3).word('srvr'))?.[1];
-    return Number(outstanding) >= 2 || undefined;
-  });
+  // A request is outstanding before it is checked. Only the proposal of its error shows that it was refused.
+  await until('both are proposed', async () => (await proposals()) >= before + 2 || undefined);
   ensemble.member(1).resume();
   ensemble.member(2).resume();
   await first;
@@ -326,8 +331,7 @@ test.each([
   const client = superClient(ensemble, [3]);
   await client.getConfig();
   const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
-  one.suspend();
-  two.suspend();
+  await suspendAll([one, two]);
   const [port] = await freePorts(1);
   const moved = [serverLine(one), serverLine(two), serverLine(three, three.line('participant', port))];
   const lost = client.reconfig({ joining: moved[2]! }).catch(() => undefined);

@@ -1,3 +1,4 @@
+import { readdirSync, readFileSync } from 'node:fs';
 import { appendFile, mkdir, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -150,6 +151,20 @@ export class EnsembleMember {
   /** SIGSTOP: the process is there, holds its connections and does nothing. */
   suspend(): void {
     this.signal('SIGSTOP');
+  }
+
+  /** The threads of a process stop some time after the signal is sent, and can still answer until then. */
+  get isSuspended(): boolean {
+    const threads = `/proc/${this.child!.pid}/task`;
+    try {
+      return readdirSync(threads).every((id) =>
+        /^State:\s+T/m.test(readFileSync(`${threads}/${id}/status`, 'utf8')),
+      );
+    } catch (error) {
+      // A thread has ended in between.
+      if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code!)) return false;
+      throw error;
+    }
   }
 
   resume(): void {
