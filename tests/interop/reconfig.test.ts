@@ -300,7 +300,7 @@ test.each(memberKinds)('without reconfigEnabled, and on a server of its own (%s)
 });
 
 test.each(memberKinds)('one reconfig at a time (%s)', async (kind) => {
-  const ensemble = await startReconfigurable([kind, kind, kind]);
+  const ensemble = await startReconfigurable([kind, kind, kind], { isSteady: true });
   const client = superClient(ensemble, [3]);
   await client.getConfig();
   const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
