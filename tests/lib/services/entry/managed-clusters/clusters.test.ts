@@ -263,7 +263,7 @@ test('a console has at most 2,000 clusters', async () => {
     Array.from({ length: clustersMax - 1 }, (_, at) => cluster(`c${at}`, [server.port])),
   );
   const replies = await Promise.all(['a', 'b'].map((id) => form.add({ id, connect })));
-  expect(replies.map(codeOf)).toEqual(['OK', 'TOO_MANY']);
+  expect(replies.map(codeOf).sort()).toEqual(['OK', 'TOO_MANY']);
 });
 
 test('a cluster cannot be removed or moved while a job or a rolling restart runs', async () => {

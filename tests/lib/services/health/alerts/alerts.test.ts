@@ -153,9 +153,8 @@ test('users see and test only the targets of their clusters, and nobody sees a s
   expect(await codes(['reader', 'slack'], ['app', 'slack'], ['team', 'of-b'], ['admin', 'none'])).toEqual([
     ...['FORBIDDEN', 'FORBIDDEN', 'UNKNOWN_TARGET', 'UNKNOWN_TARGET'],
   ]);
-  expect(await codes(['team', 'slack'], ['team', 'slack'], ['admin', 'of-b'])).toEqual([
-    ...[undefined, 'TOO_MANY', undefined],
-  ]);
+  const [other, ...twice] = await codes(['admin', 'of-b'], ['team', 'slack'], ['team', 'slack']);
+  expect([other, twice.sort()]).toEqual([undefined, ['TOO_MANY', undefined]]);
   await rounds(0);
   const seen = async (user: string) => {
     const [{ targets }, { problems }] = [await pageOf(user), await overviewOf('a', user)];
