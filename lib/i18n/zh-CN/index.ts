@@ -16,6 +16,8 @@ import { compare } from './compare';
 import { console } from './console';
 import { common } from './common';
 import { members } from './members';
+import { editing } from './editing';
+import { editor } from './editor';
 import { errors } from './errors';
 import { fleet } from './fleet';
 import { frame } from './frame';
@@ -67,6 +69,8 @@ export const zhCN: Translation<typeof en> = {
   tree,
   places,
   node,
+  editing,
+  editor,
   lenses,
   journal,
   changes,

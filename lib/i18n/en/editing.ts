@@ -1,0 +1,3 @@
+export const editing = {
+  discard: 'Discard',
+} as const;

@@ -1,0 +1,3 @@
+export const editor = {
+  find: 'Find',
+} as const;
