@@ -1,4 +1,5 @@
 import { NavigationGuard } from '@/components/layout/navigation-guard';
+import { hideCompositionKeys } from '@/components/ui/composition';
 import { basePath } from '@/lib/queries/paths';
 
 /** Normalizes a URL. Links and the router omit the base path, while `location` includes it and encodes differently. */
@@ -7,6 +8,8 @@ function addressOf(url: string): string {
   const page = pathname.startsWith(`${basePath}/`) ? pathname.slice(basePath.length) : pathname;
   return `${page}?${searchParams}${hash}`;
 }
+
+hideCompositionKeys();
 
 const navigationGuard = new NavigationGuard(window.history, () => location.href, addressOf);
 for (const event of ['click', 'keydown'])

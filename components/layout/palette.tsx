@@ -61,6 +61,7 @@ export function Palette({ cluster, open, onOpenChange, onSheet, returnTo }: Pale
   };
   return (
     <Dialog
+      losesInput={false}
       open={open}
       onOpenChange={onOpenChange}
       title={t('title')}

@@ -29,6 +29,7 @@ export function KeyPicker({ open, ...props }: PickerProps & { readonly open: boo
   const common = useTranslations('common');
   return (
     <Dialog
+      losesInput={false}
       open={open}
       onOpenChange={props.onClose}
       title={t('add')}
@@ -54,7 +55,7 @@ function KeyList({ cluster, state, onClose }: PickerProps) {
   const remove = ({ name }: ReportedKey) => state.setKeys(state.keys.filter((key) => key.name !== name));
   const addFirst = (event: KeyboardEvent) => {
     const [first] = listed;
-    if (event.key !== 'Enter' || event.nativeEvent.isComposing || first === undefined || isFull) return;
+    if (event.key !== 'Enter' || first === undefined || isFull) return;
     event.preventDefault();
     if (!isCharted(first)) add(first);
     onClose();

@@ -19,6 +19,7 @@ export function TokenCreatedDialog({ created: { text, token }, onClose }: TokenC
   return (
     <Dialog
       open
+      staysOpen
       onOpenChange={(open) => !open && onClose()}
       title={t('title', { name: token.name })}
       description={t('note')}

@@ -16,7 +16,12 @@ export function ConfirmButton({ cluster, danger = false, children, ...rest }: Co
   const t = useTranslations('common');
   const isProduction = cluster?.production === true;
   return (
-    <Button {...rest} tone={danger || isProduction ? 'danger' : 'primary'} className="max-w-full">
+    <Button
+      {...rest}
+      data-confirm
+      tone={danger || isProduction ? 'danger' : 'primary'}
+      className="max-w-full"
+    >
       <span className="truncate">
         {isProduction ? t('onCluster', { action: children, cluster: cluster.label }) : children}
       </span>

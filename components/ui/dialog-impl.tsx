@@ -3,12 +3,15 @@
 import { AlertDialog as BaseAlert } from '@base-ui/react/alert-dialog';
 import { Dialog as Base } from '@base-ui/react/dialog';
 import { X } from 'lucide-react';
-import { useEffect, useRef, type RefObject, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type MouseEvent, type RefObject, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from './button';
+import { ChoiceContext } from './choice-context';
 import { ClusterName, type ClusterNameProps } from './cluster-name';
+import { isComposing } from './composition';
 import { ConfirmButton } from './confirm-button';
 import { cx } from './cx';
+import { submitOnKey, useInputTracker } from './dialog-input';
 
 type DialogCluster = ClusterNameProps['cluster'];
 
@@ -27,6 +30,12 @@ export interface DialogProps {
   readonly finalFocus?: () => HTMLElement | null | false;
   /** Called after the closing animation. */
   readonly onClosed?: () => void;
+  /** Called on Ctrl+S, Ctrl+Enter, and Enter in a one-line field. A dialog with a `<form>` does not need it. */
+  readonly onSubmit?: () => void;
+  /** Whether closing would lose input, so that Escape asks first. By default, any changed control counts. */
+  readonly losesInput?: boolean;
+  /** Ignores clicks outside. Dialogs with a form or with input always do. */
+  readonly staysOpen?: boolean;
   readonly children?: ReactNode;
 }
 
@@ -38,6 +47,7 @@ export interface AlertDialogProps {
   readonly children?: ReactNode;
   /** The cluster that the confirmation changes. */
   readonly cluster?: DialogCluster;
+  readonly cancel?: string;
   readonly confirm: string;
   readonly onConfirm: () => void;
   readonly danger?: boolean;
@@ -60,18 +70,57 @@ const widths = {
 /** Without `initialFocus`, the first control in the body gets the focus, not the close button above it. */
 const controls = 'a[href], button:enabled, input:enabled, select:enabled, textarea:enabled, [tabindex="0"]';
 
+const keepFocus = (event: MouseEvent): void => event.preventDefault();
+
+/** Protects a dialog's input: a click outside does nothing, and Escape and the close icon ask first. */
+function useCloseGuard(props: Omit<DialogProps, 'title'>, askedOn: readonly string[]) {
+  const t = useTranslations('common.discardInput');
+  const input = useInputTracker();
+  const [isAsking, setAsking] = useState(false);
+  if (isAsking && !props.open) setAsking(false);
+  const onOpenChange = (open: boolean, details: Base.Root.ChangeEventDetails): void => {
+    if (details.reason === 'escape-key' && isComposing(details.event)) return details.cancel();
+    const losesInput = props.losesInput ?? input.hasInput();
+    if (details.reason === 'outside-press' && (losesInput || props.staysOpen === true || input.hasForm()))
+      return details.cancel();
+    if (!losesInput || !askedOn.includes(details.reason)) return props.onOpenChange(open);
+    details.cancel();
+    setAsking(true);
+  };
+  const question = isAsking && (
+    <AlertDialog
+      open
+      danger
+      onOpenChange={setAsking}
+      title={t('title')}
+      cancel={t('keep')}
+      confirm={t('discard')}
+      onConfirm={() => {
+        setAsking(false);
+        props.onOpenChange(false);
+      }}
+    >
+      {t('body')}
+    </AlertDialog>
+  );
+  return { input, onOpenChange, question };
+}
+
 export function Dialog(props: DialogProps) {
   const t = useTranslations('common');
   const body = useRef<HTMLDivElement>(null);
+  const { input, onOpenChange, question } = useCloseGuard(props, ['escape-key', 'close-press']);
   return (
     <Base.Root
       open={props.open}
-      onOpenChange={props.onOpenChange}
+      onOpenChange={onOpenChange}
       onOpenChangeComplete={(open) => !open && props.onClosed?.()}
     >
       <Base.Portal>
-        <Base.Backdrop className={backdrop} />
+        <Base.Backdrop className={backdrop} onMouseDown={keepFocus} />
         <Base.Popup
+          {...input.popupProps}
+          onKeyDown={(event) => submitOnKey(event, props.onSubmit)}
           initialFocus={
             props.initialFocus ?? (() => body.current?.querySelector<HTMLElement>(controls) ?? true)
           }
@@ -96,9 +145,10 @@ export function Dialog(props: DialogProps) {
             </Base.Close>
           </header>
           <div ref={body} className="min-h-0 overflow-y-auto px-4 py-3">
-            {props.children}
+            <ChoiceContext value={input.noteChoice}>{props.children}</ChoiceContext>
           </div>
           {props.footer !== undefined && <Footer body={body}>{props.footer}</Footer>}
+          {question}
         </Base.Popup>
       </Base.Portal>
     </Base.Root>
@@ -108,11 +158,16 @@ export function Dialog(props: DialogProps) {
 export function AlertDialog(props: AlertDialogProps) {
   const t = useTranslations('common');
   const body = useRef<HTMLDivElement>(null);
+  const { input, onOpenChange, question } = useCloseGuard(props, ['escape-key']);
   return (
-    <BaseAlert.Root open={props.open} onOpenChange={props.onOpenChange}>
+    <BaseAlert.Root open={props.open} onOpenChange={onOpenChange}>
       <BaseAlert.Portal>
-        <BaseAlert.Backdrop className={backdrop} />
-        <BaseAlert.Popup className={cx('pop', position, sheet, widths.small)}>
+        <BaseAlert.Backdrop forceRender className={backdrop} onMouseDown={keepFocus} />
+        <BaseAlert.Popup
+          {...input.popupProps}
+          onKeyDown={(event) => submitOnKey(event, undefined)}
+          className={cx('pop', position, sheet, widths.small)}
+        >
           <FocusFallback />
           <ClusterBand cluster={props.cluster} />
           <div ref={body} className="min-h-0 overflow-y-auto px-4 pt-4 pb-3">
@@ -122,7 +177,7 @@ export function AlertDialog(props: AlertDialogProps) {
             </BaseAlert.Description>
           </div>
           <Footer body={body}>
-            <BaseAlert.Close render={<Button />}>{t('cancel')}</BaseAlert.Close>
+            <BaseAlert.Close render={<Button />}>{props.cancel ?? t('cancel')}</BaseAlert.Close>
             <ConfirmButton
               cluster={props.cluster}
               danger={props.danger}
@@ -133,6 +188,7 @@ export function AlertDialog(props: AlertDialogProps) {
               {props.confirm}
             </ConfirmButton>
           </Footer>
+          {question}
         </BaseAlert.Popup>
       </BaseAlert.Portal>
     </BaseAlert.Root>

@@ -50,7 +50,7 @@ export function FilterList({ label, filterLabel, options, value, onChoose }: Fil
   }, [active, filter, options.length]);
   const onKey = (event: KeyboardEvent): void => {
     const step = keySteps[event.key];
-    if (event.nativeEvent.isComposing || (step === undefined && event.key !== 'Enter')) return;
+    if (step === undefined && event.key !== 'Enter') return;
     event.preventDefault();
     const option = shown[Math.max(0, Math.min(shown.length - 1, active + (step ?? 0)))];
     if (option !== undefined) (step === undefined ? onChoose : setHighlighted)(option.value);

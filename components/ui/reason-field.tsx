@@ -16,6 +16,7 @@ export function ReasonField({ required, value, onChange }: ReasonFieldProps) {
   return (
     <Field label={t(required ? 'reason' : 'reasonOptional')} help={required ? t('reasonHelp') : undefined}>
       <Input
+        data-reason
         required={required}
         maxLength={reasonLengthMax}
         value={value}

@@ -1,7 +1,8 @@
 'use client';
 
 import { ChevronsUpDown } from 'lucide-react';
-import { useState } from 'react';
+import { useContext, useState } from 'react';
+import { ChoiceContext } from './choice-context';
 import { cx } from './cx';
 import { selectClass } from './select-class';
 import { onDemand, useOnDemand } from './on-demand';
@@ -14,7 +15,12 @@ export function Select<Value extends string>(props: SelectProps<Value>) {
   const { value, options, label, placeholder, disabled = false, mono = false } = props;
   const [wanted, setWanted] = useState(false);
   const impl = useOnDemand(selects, wanted);
-  if (wanted && impl !== null) return <impl.Select {...props} />;
+  const noteChoice = useContext(ChoiceContext);
+  const onChange = (next: Value): void => {
+    if (next !== value) noteChoice?.();
+    props.onChange(next);
+  };
+  if (wanted && impl !== null) return <impl.Select {...props} onChange={onChange} />;
   return (
     <button
       type="button"

@@ -1,3 +1,5 @@
+import { isComposing, type CompositionState } from './composition';
+
 /**
  * All keyboard shortcuts of the console. Both the key handlers and the shortcut sheet use this table, so they always
  * agree.
@@ -15,6 +17,9 @@ export const shortcutTable = {
     palettePrevious: ['ArrowUp'],
     paletteComplete: ['Tab'],
     paletteChoose: ['Enter'],
+  },
+  dialog: {
+    submit: ['mod+s', 'mod+Enter'],
   },
   znode: {
     bookmark: ['mod+b'],
@@ -76,7 +81,7 @@ export type ShortcutGroup = keyof typeof shortcutTable;
 export type ShortcutOf<Group extends ShortcutGroup> = keyof (typeof shortcutTable)[Group];
 export type ShortcutId = { [Group in ShortcutGroup]: ShortcutOf<Group> }[ShortcutGroup];
 
-export interface KeyPress {
+export interface KeyPress extends CompositionState {
   readonly key: string;
   readonly ctrlKey?: boolean;
   readonly metaKey?: boolean;
@@ -89,6 +94,7 @@ export function shortcutOf<Group extends ShortcutGroup>(
   press: KeyPress,
   group: Group,
 ): ShortcutOf<Group> | null {
+  if (isComposing(press)) return null;
   const table: Readonly<Record<string, readonly string[]>> = shortcutTable[group];
   const found = Object.entries(table).find(([, chords]) => chords.some((chord) => matches(press, chord)));
   return found === undefined ? null : (found[0] as string as ShortcutOf<Group>);

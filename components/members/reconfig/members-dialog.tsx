@@ -72,6 +72,7 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
   const required = view?.requireReason ?? false;
   const locked = config.grouped || config.enabled === 'off' || view?.refusesChanges !== null;
   const request = reconfigRequestOf(config, edits);
+  const isReady = request !== null && !locked && !reasonMissing(required, reason);
   return (
     <>
       <Dialog
@@ -81,12 +82,14 @@ function Editor({ cluster, config, onClose }: MembersDialogProps & { readonly co
         onOpenChange={(open) => !open && !change.isPending && onClose()}
         title={t('title')}
         cluster={view}
+        losesInput={request !== null || edits.newcomer !== null || reason !== ''}
+        onSubmit={() => setConfirming(isReady)}
         description={t('description', { version: config.version ?? '' })}
         footer={
           <Footer
             close={close}
             busy={change.isPending}
-            disabled={request === null || locked || reasonMissing(required, reason)}
+            disabled={!isReady}
             onClose={onClose}
             onReview={() => setConfirming(true)}
           />

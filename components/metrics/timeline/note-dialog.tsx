@@ -62,9 +62,6 @@ export function NoteDialog({ cluster, note, onClose }: NoteDialogProps) {
           event.preventDefault();
           save();
         }}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) save();
-        }}
       >
         <Field label={t('text')}>
           <Textarea

@@ -7,6 +7,12 @@ export const common = {
   reasonHelp: 'This cluster requires a reason. The history shows it with the change.',
   close: 'Close',
   cancel: 'Cancel',
+  discardInput: {
+    title: 'Discard your input?',
+    body: 'Your changes in this form are not saved.',
+    keep: 'Keep editing',
+    discard: 'Discard input',
+  },
   to: 'to',
   retry: 'Try again',
   planForApproval: 'Request approval',

@@ -177,6 +177,7 @@ export const frame = {
     groups: {
       everywhere: 'Everywhere',
       palette: 'In the command palette',
+      dialog: 'In a dialog',
       znode: 'On a znode',
       tree: 'In the tree',
       value: 'In a value',
@@ -185,6 +186,7 @@ export const frame = {
     },
     palette: 'Command palette',
     sheet: 'Show this list',
+    submit: 'Submit the form',
     paletteNext: 'Next entry',
     palettePrevious: 'Previous entry',
     paletteComplete: 'Complete the path',

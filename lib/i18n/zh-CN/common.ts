@@ -10,6 +10,12 @@ export const common: Translation<typeof source> = {
   reasonHelp: '该集群要求说明原因，变更历史会一并保存。',
   close: '关闭',
   cancel: '取消',
+  discardInput: {
+    title: '放弃已输入的内容？',
+    body: '此表单中的修改尚未保存。',
+    keep: '继续编辑',
+    discard: '放弃输入',
+  },
   to: '至',
   retry: '重试',
   planForApproval: '申请审批',

@@ -181,6 +181,7 @@ export const frame: Translation<typeof source> = {
     groups: {
       everywhere: '任意位置',
       palette: '在命令面板中',
+      dialog: '在对话框中',
       znode: '对当前 znode',
       tree: '在数据树中',
       value: '在值编辑器中',
@@ -189,6 +190,7 @@ export const frame: Translation<typeof source> = {
     },
     palette: '命令面板',
     sheet: '显示此列表',
+    submit: '提交表单',
     paletteNext: '下一项',
     palettePrevious: '上一项',
     paletteComplete: '补全路径',
