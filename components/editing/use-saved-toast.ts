@@ -1,0 +1,38 @@
+'use client';
+
+import { useTranslations } from 'use-intl';
+import { useToast } from '@/components/ui/toast';
+import { ApiError } from '@/lib/api/errors';
+import { useUndo } from '@/lib/queries/changes';
+
+export interface SavedChange {
+  readonly title: string;
+  readonly path: string;
+  /** The id of the journal entry. Null if the change cannot be undone. */
+  readonly change: number | null;
+  /** The undo refers to it, because a cluster may require a reason. */
+  readonly reason: string;
+}
+
+/** Returns a function that reports a saved change, and offers to undo it. */
+export function useSavedToast(cluster: string): (saved: SavedChange) => void {
+  const t = useTranslations('editing.undo');
+  const errors = useTranslations('errors');
+  const toast = useToast();
+  const { mutateAsync } = useUndo(cluster);
+  const undo = async (id: number, { path, reason }: SavedChange): Promise<void> => {
+    try {
+      await mutateAsync({ id, path, reason });
+      toast({ tone: 'good', title: t('done'), detail: path });
+    } catch (error) {
+      const cause = error instanceof ApiError ? errors(`${error.code}.title`) : (error as Error).message;
+      toast({ tone: 'danger', title: cause, detail: t('failed', { path }) });
+    }
+  };
+  return (saved) => {
+    const { title, path, change } = saved;
+    const action =
+      change === null ? undefined : { label: t('action'), onClick: () => void undo(change, saved) };
+    toast({ tone: 'good', title, detail: title.includes(path) ? undefined : path, action });
+  };
+}

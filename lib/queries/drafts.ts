@@ -1,0 +1,33 @@
+import { useSyncExternalStore } from 'react';
+import { DraftStore, type DraftKey } from './draft-store';
+import { basePath } from './paths';
+
+const typingPauseMs = 300;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** The drafts of this browser. */
+export const drafts: DraftStore = new DraftStore(
+  () => window.localStorage,
+  `zoodeck.draft${basePath}:`,
+  () => {
+    clearTimeout(timer);
+    timer = setTimeout(() => drafts.flush(), typingPauseMs);
+  },
+);
+
+if (typeof window !== 'undefined') {
+  window.addEventListener('storage', ({ key }) => drafts.noteChange(key));
+  // A page in the back-forward cache gets no storage events.
+  window.addEventListener('pageshow', ({ persisted }) => persisted && drafts.noteChange(null));
+  window.addEventListener('beforeunload', (event) => {
+    if (!drafts.flush()) event.preventDefault();
+  });
+  for (const type of ['blur', 'pagehide', 'visibilitychange'])
+    window.addEventListener(type, () => drafts.flush());
+}
+
+const noKeys: readonly DraftKey[] = [];
+
+/** Lists the drafts of all users and clusters. */
+export const useDraftKeys = (): readonly DraftKey[] =>
+  useSyncExternalStore(drafts.subscribe, drafts.list, () => noKeys);
