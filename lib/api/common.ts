@@ -10,6 +10,13 @@ export const epochMs = z.number().describe('Milliseconds since 1970');
 export const base64 = z.base64().describe('Bytes in base64');
 export const znodePath = z.string().min(1).max(1_000_000).describe('The absolute path of a znode');
 export const version = z.int().min(-1).max(2_147_483_647).describe('The expected version, or -1 for any');
+export const expectedCzxid = hexId
+  .optional()
+  .describe('The czxid that was read. The request fails if the znode was deleted and created again since');
+export const undoableChange = z
+  .int()
+  .nullable()
+  .describe('The id for POST changes/{id}/undo, or null if the caller cannot undo the change there');
 
 /** A Stat as clients of ZooKeeper see it. */
 export const statView = z.object({

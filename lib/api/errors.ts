@@ -56,6 +56,8 @@ export const errorStatus = {
   NOT_EMPTY: 409,
   NO_CHILDREN_FOR_EPHEMERALS: 409,
   VERSION_CONFLICT: 409,
+  /** The znode was recreated between the check of its czxid and the write. The write was applied to the new znode. */
+  RECREATED_DURING_WRITE: 409,
   CANNOT_UNDO: 409,
   /** The time is outside the recorded history. details.oldest is the oldest available time, or null. */
   MOMENT_UNKNOWN: 410,

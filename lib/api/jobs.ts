@@ -3,7 +3,7 @@ import { certainty } from './certainty';
 import { settingState } from './quotas';
 import { readingHead } from './reading';
 import { changeKinds, changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
-import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
+import { aclEntry, base64, epochMs, expectedCzxid, hexId, znodePath } from './common';
 import { comparisonLists, substitution } from './comparisons';
 import { cleanupDaysMax, syncPathsMax, jobRootsMax } from './limits';
 import { treeOrigin } from './tree-origin';
@@ -46,12 +46,19 @@ const copyFields = {
 };
 /** A change of one znode, conditional on the version that the user saw. */
 const plannedChange = z.discriminatedUnion('op', [
-  z.object({ op: z.literal('set'), path: znodePath, data: base64.nullable(), version: z.int() }),
+  z.object({
+    op: z.literal('set'),
+    path: znodePath,
+    data: base64.nullable(),
+    version: z.int(),
+    czxid: expectedCzxid,
+  }),
   z.object({
     op: z.literal('acl'),
     path: znodePath,
     acl: z.array(aclEntry).min(1).max(1000),
     aversion: z.int(),
+    czxid: expectedCzxid,
   }),
   /** Undoes the journal entry with this id. */
   z.object({ op: z.literal('undo'), path: znodePath, id: z.int().positive() }),
@@ -70,7 +77,8 @@ const childAge = z.enum(['subtree', 'creation']);
 
 export const jobRequest = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('change'), change: plannedChange }),
-  z.object({ kind: z.literal('deleteTree'), paths }),
+  /** `czxid` needs a single path. */
+  z.object({ kind: z.literal('deleteTree'), paths, czxid: expectedCzxid }),
   /** Deletes children with their subtrees, and keeps the znode. A mistyped key must not select all children. */
   z.strictObject({
     kind: z.literal('deleteChildren'),

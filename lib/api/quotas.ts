@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { provenance, znodePath } from './common';
+import { expectedCzxid, hexId, provenance, undoableChange, znodePath } from './common';
 
 /**
  * A quota limits the number of znodes and the bytes of data in a subtree. Members only log when a soft limit is
@@ -34,6 +34,7 @@ export const quotaResponse = z.object({
   limits: quotaLimits.nullable(),
   /** The version of the znode that stores the limits. Updates are conditional on it. */
   version: z.int().nullable(),
+  czxid: hexId.nullable().describe('The czxid of the znode that stores the limits, or null without a quota'),
   /** The usage that the members counted. Null without a quota. */
   used: z.object({ count: z.int(), bytes: z.int() }).nullable(),
   /** Members only count for the deepest quota, so quotas must not be nested. */
@@ -51,7 +52,12 @@ export const setQuotaRequest = z.object({
   path: znodePath,
   limits: quotaLimits.nullable(),
   version: z.int().min(0).nullable(),
+  czxid: expectedCzxid.nullable(),
 });
 export type SetQuotaRequest = z.infer<typeof setQuotaRequest>;
-export const setQuotaResponse = z.object({ path: z.string(), limits: quotaLimits.nullable() });
+export const setQuotaResponse = z.object({
+  path: z.string(),
+  limits: quotaLimits.nullable(),
+  change: undoableChange,
+});
 export type SetQuotaResponse = z.infer<typeof setQuotaResponse>;

@@ -1,6 +1,17 @@
 import { z } from 'zod';
 import { certainty } from './certainty';
-import { aclEntry, base64, epochMs, partError, provenance, statView, version, znodePath } from './common';
+import {
+  aclEntry,
+  base64,
+  epochMs,
+  expectedCzxid,
+  partError,
+  provenance,
+  statView,
+  undoableChange,
+  version,
+  znodePath,
+} from './common';
 import { childrenPageMax, statsPageMax, ttlMsMax } from './limits';
 import { protobufHint } from './protobuf';
 
@@ -14,6 +25,8 @@ export const valueBytesEager = 262_144;
  */
 const pointInTime = epochMs.positive();
 const pointInTimeParam = z.coerce.number().pipe(pointInTime).optional();
+
+const masked = z.boolean().describe('Whether a mask covers the value, even if it is revealed or empty');
 
 /** GET /node?path=&full=0|1&sync=0|1&at= */
 export const nodeQuery = z.object({
@@ -30,6 +43,7 @@ export const nodeResponse = z.object({
   /** ZooKeeper distinguishes null data from empty data. This is also null if `dataOmitted` is set. */
   data: base64.nullable(),
   dataOmitted: z.enum(['tooLarge', 'noAuth', 'masked']).nullable(),
+  masked,
   acl: z.array(aclEntry).nullable(),
   aclFault: partError.nullable(),
   /** A system znode such as /zookeeper, which cannot be deleted. */
@@ -112,12 +126,17 @@ export const createNodeRequest = z.object({
   parents: z.boolean().default(false),
 });
 export type CreateNodeRequest = z.input<typeof createNodeRequest>;
-export const createNodeResponse = z.object({ path: z.string(), stat: statView.nullable(), provenance });
+export const createNodeResponse = z.object({
+  path: z.string(),
+  stat: statView.nullable(),
+  change: undoableChange,
+  provenance,
+});
 export type CreateNodeResponse = z.infer<typeof createNodeResponse>;
 
 /** GET /missing-parents?path= : the ancestors that creating this path would also create, from the top down. */
 export const missingParentsQuery = z.object({ path: znodePath });
-export const missingParentsResponse = z.object({ missing: z.array(z.string()) });
+export const missingParentsResponse = z.object({ missing: z.array(z.string()), masked });
 export type MissingParentsResponse = z.infer<typeof missingParentsResponse>;
 
 /** GET /create-modes?path= , the path of the parent. */
@@ -166,9 +185,19 @@ export const outcomeCheck = z.object({
 export type OutcomeCheck = z.infer<typeof outcomeCheck>;
 
 /** PUT /data. `version` is the one that the editor loaded. -1 (any version) is rejected. */
-export const setDataRequest = z.object({ path: znodePath, data: base64.nullable(), version: version.min(0) });
+export const setDataRequest = z.object({
+  path: znodePath,
+  data: base64.nullable(),
+  version: version.min(0),
+  czxid: expectedCzxid,
+});
 export type SetDataRequest = z.infer<typeof setDataRequest>;
-export const setDataResponse = z.object({ path: z.string(), stat: statView, provenance });
+export const setDataResponse = z.object({
+  path: z.string(),
+  stat: statView,
+  change: undoableChange,
+  provenance,
+});
 export type SetDataResponse = z.infer<typeof setDataResponse>;
 
 /** The details of VERSION_CONFLICT: the znode's current state, for a three-way diff. */
@@ -177,6 +206,8 @@ export const conflictDetails = z.object({
   expectedVersion: z.int(),
   stat: statView.nullable(),
   data: base64.nullable(),
+  /** Set if `data` is null because the value is not shown. */
+  dataOmitted: z.enum(['noAuth', 'masked']).optional(),
   acl: z.array(aclEntry).nullable(),
 });
 export type ConflictDetails = z.infer<typeof conflictDetails>;
@@ -186,6 +217,7 @@ export const setAclRequest = z.object({
   path: znodePath,
   acl: z.array(aclEntry).min(1).max(1000),
   aversion: version.min(0),
+  czxid: expectedCzxid,
   allowLockout: z.boolean().default(false),
 });
 export type SetAclRequest = z.input<typeof setAclRequest>;
@@ -193,6 +225,7 @@ export const setAclResponse = z.object({
   path: z.string(),
   stat: statView,
   acl: z.array(aclEntry),
+  change: undoableChange,
   provenance,
 });
 export type SetAclResponse = z.infer<typeof setAclResponse>;

@@ -5,7 +5,7 @@ import { sources } from '../support/sources';
 // why none leaves. tests/lib/services/core/access/hidden-names.test.ts checks the answers themselves.
 const reads = new RegExp(
   [
-    /\.getData\(|\breadParts\(|\bpreviewItem\(|\bdata: true\b/, // From members
+    /\.getData\(|\bread(Parts|Latest)\(|\bpreviewItem\(|\bdata: true\b/, // From members
     /\.images\(\)|\bkeptChangeOf\(/, // From a recorder
     /journal\(\)\s*\.(get|findItem|jobItems)\(|\bitems\.(all|get|next)\(/, // From the journal and from plans
     /\bcreateReadStream\(|\bopenFileSide\(/, // From files
@@ -18,7 +18,7 @@ const passesGate = /\b(ValueGate|JobGate|isMaskedByUser|requireRevealed)\b/;
 const withoutGate: Readonly<Record<string, readonly string[]>> = {
   'They write znodes, and store what was there in the journal': [
     'tree/edit/acl',
-    'tree/edit/create-parents',
+    'tree/edit/data',
     'tree/edit/delete-node',
     'bulk/jobs/apply',
     'bulk/jobs/job-run',

@@ -151,6 +151,10 @@ export const errors = {
     title: 'Someone changed the znode in the meantime',
     next: 'Nothing was saved. Compare their change with yours, then save again.',
   },
+  RECREATED_DURING_WRITE: {
+    title: 'Your change was applied to a new znode',
+    next: 'Another client deleted the znode and created it again while you saved. Your change overwrote theirs, and cannot be undone. Check the znode.',
+  },
   CANNOT_UNDO: {
     title: 'This change cannot be undone',
     next: 'Nothing was changed. The znode was changed since, or the history does not have its old state.',

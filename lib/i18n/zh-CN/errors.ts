@@ -132,6 +132,10 @@ export const errors: Translation<typeof source> = {
     title: '该 znode 在此期间已被他人修改',
     next: '未保存任何内容。请对比双方的修改后再次保存。',
   },
+  RECREATED_DURING_WRITE: {
+    title: '修改已写入新的 znode',
+    next: '保存期间，另一个客户端删除并重新创建了该 znode。此次修改覆盖了对方的内容，且无法撤销。请检查该 znode。',
+  },
   CANNOT_UNDO: {
     title: '此变更无法撤销',
     next: '未做任何更改。现状与该变更之后的状态不同，或变更之前的内容未保留。',

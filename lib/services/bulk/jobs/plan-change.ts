@@ -15,6 +15,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { isRecreated, recreatedError } from '@/lib/services/core/journal/recreated';
 import { visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { undoesEntry } from './job-origin';
@@ -81,6 +82,7 @@ export async function planChange(
   const { czxid } = zxidsOf(stat);
   const seen = change.op === 'set' ? change.version : change.aversion;
   const now = change.op === 'set' ? stat.version : stat.aversion;
+  if (isRecreated(change.czxid, stat)) throw recreatedError(path);
   if (seen !== now) throw new KeeperError('BADVERSION', { path });
   if (change.op === 'acl') {
     const identities = await identitiesOf(cluster, clusterSession(cluster).use());

@@ -11,6 +11,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { aclHash } from '@/lib/services/core/journal/image';
+import { isRecreated, recreatedError } from '@/lib/services/core/journal/recreated';
 import { aclLoss } from './losses';
 import { NewKinds } from './new-kinds';
 import { zxidsOf, type PlanBuilder } from './plan';
@@ -22,10 +23,12 @@ export async function planDelete(
   cluster: ClusterSettings,
   roots: readonly string[],
   plan: PlanBuilder,
+  rootCzxid?: string,
 ): Promise<void> {
   const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, await plan.treeOf(cluster)), plan);
   await plan.visit(cluster, roots, { acl: true }, (node) => {
     plan.facts.read += 1;
+    if (node.path === roots[0] && isRecreated(rootCzxid, node.stat)) throw recreatedError(node.path);
     return deletes.addOrKeep(node);
   });
 }

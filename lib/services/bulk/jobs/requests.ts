@@ -16,6 +16,7 @@ import type { JobFacts, Touched } from './job-store';
 import { type PlanBuilder } from './plan';
 import { withStaged, type ImportFile } from '../transfer/stage';
 import { uploadedFile } from '../transfer/uploads';
+import { readLatest, requireSameZnode, type ExpectedZnode } from '@/lib/services/tree/edit/conflicts';
 import { countOf } from '@/lib/services/tree/edit/count';
 import { isPointInTimeRestore } from './chosen-changes';
 import { planSync, requireTarget } from './plan-sync';
@@ -131,6 +132,16 @@ async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
     );
 }
 
+/** Requires that the znode exists, and that it is the one that the caller saw. */
+function requireExpected(cluster: ClusterSettings, expected: ExpectedZnode): Promise<void> {
+  const { path, czxid } = expected;
+  if (czxid === undefined) return requireExists(cluster, path);
+  const session = clusterSession(cluster);
+  return withApiErrors(session, path, async () =>
+    requireSameZnode(session, expected, await readLatest(session, path)),
+  );
+}
+
 export async function checkRequest(cluster: ClusterSettings, request: JobRequest): Promise<void> {
   switch (request.kind) {
     case 'deleteTree':
@@ -139,7 +150,13 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       roots.forEach(requirePath);
       if (request.kind === 'deleteTree' || roots.some((path) => isSystem(cluster, path)))
         for (const path of roots) requireNotSystem(cluster, path);
-      return requireExists(cluster, roots[0] as string);
+      const czxid = request.kind === 'deleteTree' ? request.czxid : undefined;
+      if (czxid !== undefined && request.paths.length > 1)
+        throw new ApiError(
+          'BAD_REQUEST',
+          `czxid needs a single path, but there are ${request.paths.length}.`,
+        );
+      return requireExpected(cluster, { path: roots[0]!, czxid });
     }
     case 'deleteChildren':
       requirePath(request.path);
@@ -157,7 +174,8 @@ export async function checkRequest(cluster: ClusterSettings, request: JobRequest
       requirePath(request.change.path);
       if (request.change.op === 'create') return requireAbsent(cluster, request.change.path);
       if (request.change.op === 'undo') return;
-      return requireExists(cluster, request.change.path);
+      const { change } = request;
+      return requireExpected(cluster, change.op === 'set' ? change : { ...change, version: change.aversion });
     }
     case 'undoChanges':
       requirePath(request.path);
@@ -244,7 +262,7 @@ export async function planOf(
     case 'aclTree': {
       const roots = rootsOf(request);
       plan.facts.expected = await expectedOf(cluster, roots, plan);
-      if (request.kind === 'deleteTree') return planDelete(cluster, roots, plan);
+      if (request.kind === 'deleteTree') return planDelete(cluster, roots, plan, request.czxid);
       return planAcl(cluster, roots, request.acl, plan);
     }
     case 'copyTree':

@@ -56,6 +56,8 @@ export interface Settlement {
   readonly message?: string | null;
   readonly path?: string;
   readonly after?: NodeImage | null;
+  /** Removes the stored `before`, because it belongs to another znode than the one that was written. */
+  readonly dropsBefore?: boolean;
   readonly items?: number | null;
   /** The write's session and zxid. */
   readonly sent?: JournaledWrite;
@@ -218,17 +220,10 @@ export class JournalStore {
     );
     const heads: number[] = [];
     this.db.transaction(() => {
-      for (const {
-        id,
-        outcome,
-        code = null,
-        message = null,
-        path = null,
-        items = null,
-        after = null,
-        sent,
-      } of settled) {
-        const stored = storedImage(after);
+      for (const one of settled) {
+        const { id, outcome, code = null, message = null, path = null, items = null, sent } = one;
+        if (one.dropsBefore) this.db.prepare('UPDATE changes SET before = NULL WHERE id = ?').run(id);
+        const stored = storedImage(one.after ?? null);
         const length = stored?.length ?? 0;
         const session = (sent?.session ?? null) === null ? null : formatSessionId(sent!.session!);
         const zxid = (sent?.zxid ?? null) === null ? null : formatZxid(sent!.zxid!);

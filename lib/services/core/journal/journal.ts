@@ -115,7 +115,7 @@ export const pendingChangeIds = () => processSingleton('changesUnderWay', () => 
 export async function withJournalEntry<T>(
   cluster: ClusterSettings,
   change: Change,
-  work: () => Promise<T>,
+  work: (id: number) => Promise<T>,
   after: (result: T) => Omit<Settlement, 'outcome'>,
 ): Promise<T> {
   // The other kinds do not change a znode.
@@ -128,7 +128,7 @@ export async function withJournalEntry<T>(
     journalSafely((store) => store.settle(id, { ...settlement, sent }));
   pendingChangeIds().add(id);
   try {
-    const result = await asJournaled(sent, work);
+    const result = await asJournaled(sent, () => work(id));
     settle({ outcome: 'done', ...after(result) });
     return result;
   } catch (error) {

@@ -108,12 +108,16 @@ export class ValueGate {
     return !reads(recordedAcl) && (await laterAcls(this.cluster, path)).every(reads);
   }
 
+  /** Whether a mask covers the path, whatever the caller may reveal. */
+  async isMasked(path: string): Promise<boolean> {
+    return isMaskedByUser(this.cluster.id, path) || this.mayBeSecret(path);
+  }
+
   /** Writes to the audit log if the value is shown only because the caller asked to reveal it. */
   async noteRevealed(path: string): Promise<void> {
     const { id } = this.cluster;
     if (this.options.reveals !== 'all') return;
-    if (isMaskedByUser(id, path) || (await this.mayBeSecret(path)))
-      recordAuditEvent({ act: 'reveal', cluster: id, paths: [path] });
+    if (await this.isMasked(path)) recordAuditEvent({ act: 'reveal', cluster: id, paths: [path] });
   }
 
   /** Call this to make `isKnownMasked` accurate for the path. */

@@ -148,6 +148,7 @@ async function pastValue(
   return {
     data: isTooLarge ? null : image.data,
     dataOmitted: isTooLarge ? 'tooLarge' : image.dataOmitted,
+    masked: await gate.isMasked(path),
     ...aclOfPast(image, whole),
     protobuf: await protobufAt(cluster, path),
     system: client.isSystem(path),

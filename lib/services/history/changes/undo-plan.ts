@@ -68,7 +68,8 @@ export function planUndo(change: JournalEntry, found: UndoTargetState | 'noParen
 }
 
 /** `now` describes the znode that holds the limits. It and the images are null if there is no quota. */
-function undoQuota({ before, after }: JournalEntry, now: UndoTargetState | null): UndoView {
+function undoQuota({ row, before, after }: JournalEntry, now: UndoTargetState | null): UndoView {
+  if (row.code === 'RECREATED_DURING_WRITE') return blocked('quota', 'valueNotKept');
   if (before !== null && !keepsValue(before)) return blocked('quota', 'valueNotKept');
   if (after === null && now !== null) return blocked('quota', 'exists');
   if (after !== null && now === null) return blocked('quota', 'gone');

@@ -107,7 +107,7 @@ export async function wouldDisclose(
   return new ValueGate(cluster).wouldDisclose(row.path, before.acl && aclOf(before.acl));
 }
 
-async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
+async function checkUndo(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
   const offline = planUndo(change, null);
   if (offline.block !== null && permanentBlocks.has(offline.block)) return offline;
   const { kind, path } = change.row;
@@ -120,10 +120,28 @@ async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise
   if (now === 'hidden') return { ...offline, block: 'hidden' };
   const undo = planUndo(change, now);
   if (undo.block === null && (await wouldDisclose(cluster, change))) return { ...undo, block: 'valueHidden' };
+  return undo;
+}
+
+async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise<UndoView> {
+  const { path } = change.row;
+  const undo = await checkUndo(cluster, change);
   const isBusy = undo.block === null && (await busyPaths(cluster, path, 'own')).has(path);
   const lacksAcl = undo.block === null && doubtsOfChange(cluster, change).includes('acl');
   const more = [...(lacksAcl ? (['acl'] as const) : []), ...(isBusy ? (['busy'] as const) : [])];
   return { ...undo, loses: [...more, ...undo.loses] };
+}
+
+/** Keeps `change` in the response to a write only if the caller can undo it now. */
+export async function withUndoOffer<Response extends { readonly change: number | null }>(
+  cluster: ClusterSettings,
+  write: Promise<Response>,
+): Promise<Response> {
+  const response = await write;
+  const entry = response.change === null ? null : journal().get(cluster.id, response.change);
+  // The write succeeded, so a failed check must not turn the response into an error.
+  const undo = entry && (await checkUndo(cluster, entry).catch(() => null));
+  return undo?.block === null ? response : { ...response, change: null };
 }
 
 /** Whether its images may contain data that only a recorder can see. */
@@ -197,8 +215,8 @@ export async function undoChange(cluster: ClusterSettings, id: number): Promise<
 }
 
 /** Returns the same undo as a job request, which can wait for approval. */
-function planFor({ row: { id, path } }: JournalEntry, { does }: UndoView): JobRequest {
-  if (does === 'delete') return { kind: 'deleteTree', paths: [path] };
+function planFor({ row: { id, path }, after }: JournalEntry, { does }: UndoView): JobRequest {
+  if (does === 'delete') return { kind: 'deleteTree', paths: [path], czxid: after?.czxid ?? undefined };
   // Refer to the change by id, because the requester may not be allowed to see the value.
   return { kind: 'change', change: { op: 'undo', path, id } };
 }
@@ -213,16 +231,21 @@ async function perform(
   undo: UndoView,
 ): Promise<void> {
   const { path, id } = row;
+  const czxid = after?.czxid ?? undefined;
   if (undo.does === 'set') {
-    await writeData(cluster, { path, data: before?.data ?? null, version: after?.version ?? 0 }, id);
+    await writeData(cluster, { path, data: before?.data ?? null, version: after?.version ?? 0, czxid }, id);
   } else if (undo.does === 'acl') {
-    await writeAcl(cluster, { path, acl: [...(before?.acl ?? [])], aversion: after?.aversion ?? 0 }, id);
+    await writeAcl(
+      cluster,
+      { path, acl: [...(before?.acl ?? [])], aversion: after?.aversion ?? 0, czxid },
+      id,
+    );
   } else if (undo.does === 'quota') {
     const text = before === null ? null : Buffer.from(before.data ?? '', 'base64').toString('utf8');
     const limits = text === null ? null : limitsView(parseLimits(text));
-    await writeQuota(cluster, { path, limits, version: after?.version ?? null }, id);
+    await writeQuota(cluster, { path, limits, version: after?.version ?? null, czxid }, id);
   } else if (undo.does === 'delete') {
-    const left = { version: after?.version ?? 0, aversion: after?.aversion ?? 0, czxid: after?.czxid ?? '' };
+    const left = { version: after?.version ?? 0, aversion: after?.aversion ?? 0, czxid: czxid ?? '' };
     await deleteNode(cluster, { path, ...left, undoes: id });
   } else {
     const { data = null, acl = null } = before ?? {};

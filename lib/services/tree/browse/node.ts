@@ -86,11 +86,12 @@ export function readNode(
   return withApiErrors(session, path, async () => {
     const client = session.use();
     if (options.sync) await client.sync(path);
-    const [value, acl, protobuf] = await Promise.all([
+    const [value, acl, protobuf, masked] = await Promise.all([
       readValue(cluster, client, options),
       readAcl(client, path),
       protobufAt(cluster, path),
+      new ValueGate(cluster).isMasked(path),
     ]);
-    return { path, ...value, ...acl, protobuf, system: client.isSystem(path) };
+    return { path, ...value, masked, ...acl, protobuf, system: client.isSystem(path) };
   });
 }

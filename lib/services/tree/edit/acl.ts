@@ -8,31 +8,33 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { forgetChildren } from '../browse/children';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { provenanceOf, requirePath } from '@/lib/services/core/clusters/views';
-import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
+import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { publishAclChange } from '../live/feeds';
-import { conflict } from './data';
+import { conflict, readLatest, requireSameZnode } from './conflicts';
+import { isRecreated, lostRaceError, writeResult } from '@/lib/services/core/journal/recreated';
 import { refuseHiddenDigests } from '@/lib/services/core/acls/hidden-digests';
 import { ownIdentities, reportedIdentities } from '@/lib/services/core/acls/identities';
 import { permissionsLostUnder } from '@/lib/services/core/acls/lockout';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
 
-/** Rejects an ACL under which this console could no longer administer or read the znode. */
-async function guardLockout(
+/** Returns which of ADMIN and READ this console would lack under the ACL. */
+async function lostPermissions(
   cluster: ClusterSettings,
   client: ZooKeeperClient,
-  path: string,
   acl: readonly Acl[],
-): Promise<void> {
+): Promise<readonly string[]> {
   const own = ownIdentities(cluster, client);
-  if (permissionsLostUnder(acl, own).length === 0) return;
+  if (permissionsLostUnder(acl, own).length === 0) return [];
   // Query the member only now. It may see another address, a certificate or the superuser.
-  const lost = permissionsLostUnder(acl, [...own, ...(await reportedIdentities(client))]);
-  if (lost.length === 0) return;
-  throw new ApiError(
+  return permissionsLostUnder(acl, [...own, ...(await reportedIdentities(client))]);
+}
+
+function lockoutError(path: string, lost: readonly string[]): ApiError {
+  return new ApiError(
     'LOCKOUT',
     `With this ACL the console itself would have no ${lost.join(' and no ')} on ${path}.`,
     { path, missing: lost },
@@ -53,43 +55,47 @@ async function aclAfterChange(
   }
 }
 
-/** Replaces a znode's ACL if its aversion is unchanged. `undoes` is the id of the journal entry being undone. */
+/** Replaces a znode's ACL if its aversion and czxid are unchanged. `undoes` is the id of the journal entry being undone. */
 export function writeAcl(
   cluster: ClusterSettings,
   request: SetAclRequest,
   undoes?: number,
 ): Promise<SetAclResponse> {
-  const { path, aversion } = request;
+  const { path, aversion, czxid } = request;
+  const expected = { path, version: aversion, czxid };
   requirePath(path);
   refuseHiddenDigests(path, request.acl);
   const acl = aclOf(request.acl);
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
     const client = session.use();
-    if (request.allowLockout !== true) await guardLockout(cluster, client, path, acl);
-    const parts = await readParts(client, path);
+    const lost = await lostPermissions(cluster, client, acl);
+    if (lost.length > 0 && request.allowLockout !== true) throw lockoutError(path, lost);
+    const parts = await readLatest(session, path);
     const before = parts && imageOf(parts);
     const intended = intendedOf(null, acl);
     try {
       const written = await withJournalEntry(
         cluster,
         { kind: 'acl', path, before, undoes, intended },
-        () =>
-          withOutcome(
-            session,
-            { kind: 'acl', path, before: before && { ...before, aversion }, intended },
-            (current) => current.setACL(path, acl, aversion),
-          ),
-        ({ value }) => ({ after: imageOf({ stat: value, data: parts?.data ?? null, acl }) }),
+        async (change) => {
+          await requireSameZnode(session, expected, parts);
+          const sent = { kind: 'acl', path, before: before && { ...before, aversion }, intended } as const;
+          const reply = await withOutcome(session, sent, (current) => current.setACL(path, acl, aversion));
+          return { ...reply, change };
+        },
+        ({ value }) => writeResult(parts, { stat: value, acl }),
       );
       forgetChildren(cluster, path);
       publishAclChange(cluster, path, written.value, written.zxid);
-      const now = await aclAfterChange(client, path, acl);
       const stat = await visibleStat(cluster.id, client, path, written.value);
-      return { path, stat, acl: aclView(now), provenance: provenanceOf(written) };
+      if (isRecreated(czxid, written.value)) throw lostRaceError(path, stat);
+      const now = await aclAfterChange(client, path, acl);
+      const change = lost.includes('ADMIN') ? null : written.change;
+      return { path, stat, acl: aclView(now), change, provenance: provenanceOf(written) };
     } catch (error) {
       if (!isKeeperError(error, 'BADVERSION')) throw error;
-      throw await conflict(session, path, aversion);
+      throw await conflict(session, expected);
     }
   });
 }

@@ -33,6 +33,7 @@ import {
 } from '@/lib/services/core/journal/observe';
 import { LostReplyError, withOutcome } from '@/lib/services/core/journal/outcome';
 import type { CreateContext, ObservedState, SentChange } from '@/lib/services/core/journal/outcome-of';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { parentsMax } from '@/lib/api/limits';
 
 /**
@@ -59,7 +60,10 @@ async function missingAbove(client: ZooKeeperClient, path: string): Promise<stri
 export function readMissingParents(cluster: ClusterSettings, path: string): Promise<MissingParentsResponse> {
   requirePath(path);
   const session = clusterSession(cluster);
-  return withApiErrors(session, path, async () => ({ missing: await missingAbove(session.use(), path) }));
+  return withApiErrors(session, path, async () => ({
+    missing: await missingAbove(session.use(), path),
+    masked: await new ValueGate(cluster).isMasked(path),
+  }));
 }
 
 export interface CreatedWithParents {
@@ -140,7 +144,7 @@ function settleAll(ids: readonly number[], settlements: readonly Settlement[], s
 export async function createNodeWithParents(
   cluster: ClusterSettings,
   wanted: NewNode,
-): Promise<Answered<CreatedWithParents>> {
+): Promise<Answered<CreatedWithParents> & { readonly change: number | null }> {
   const { path, birthplace } = wanted;
   const session = clusterSession(cluster);
   const parents = await parentsToMake(cluster, path);
@@ -209,10 +213,9 @@ export async function createNodeWithParents(
         },
       },
     );
-    return {
-      ...answer,
-      value: { path: settleMade(answer), stat: answer.value.births.at(-1) ?? null },
-    };
+    const value = { path: settleMade(answer), stat: answer.value.births.at(-1) ?? null };
+    // Undoing only the znode's own entry would leave its parents behind.
+    return { ...answer, value, change: parents.length === 0 ? ids.at(-1)! : null };
   } catch (error) {
     const head = settlementOf(error);
     const left = error instanceof LostReplyError ? error.left : null;

@@ -65,16 +65,19 @@ export function createNode(
           : await withJournalEntry(
               cluster,
               { kind: 'create', path, before: null, undoes, intended },
-              () =>
-                withOutcome(session, { kind: 'create', path, before: null, intended }, (client) =>
+              async (change) => ({
+                change,
+                ...(await withOutcome(session, { kind: 'create', path, before: null, intended }, (client) =>
                   client.create(path, data, acl, mode, ttlMs ?? 0),
-                ),
+                )),
+              }),
               ({ value }) => ({ path: value.path, after: imageOf({ stat: value.stat, data, acl }) }),
             );
       const { path: made, stat } = created.value;
       return {
         path: made,
         stat: stat === null ? null : await visibleStat(cluster.id, session.use(), made, stat),
+        change: created.change,
         provenance: provenanceOf(created),
       };
     } catch (error) {

@@ -2,14 +2,14 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { KeeperError } from '@/lib/protocol/errors';
-import { formatZxid } from '@/lib/protocol/zxid';
 import { requirePath } from '@/lib/services/core/clusters/views';
-import { imageOf, intendedOf, readParts } from '@/lib/services/core/journal/image';
+import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { visibleStat } from '@/lib/services/core/clusters/visible-children';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withOutcome } from '@/lib/services/core/journal/outcome';
+import { readLatest, requireSameZnode } from './conflicts';
 
 export interface NodeDeletion {
   readonly path: string;
@@ -26,12 +26,11 @@ export function deleteNode(cluster: ClusterSettings, deletion: NodeDeletion): Pr
   requirePath(path);
   const session = clusterSession(cluster);
   return withApiErrors(session, path, async () => {
-    const parts = await readParts(session.use(), path);
+    const parts = await readLatest(session, path);
     if (parts === null) throw new KeeperError('NONODE', { path });
-    const isOther = parts.stat !== null && formatZxid(parts.stat.czxid) !== czxid;
-    if (parts.stat !== null && (isOther || (aversion ?? parts.stat.aversion) !== parts.stat.aversion)) {
-      const what = isOther ? 'was deleted and created again' : 'got another ACL';
-      throw new ApiError('VERSION_CONFLICT', `${path} ${what} since.`, {
+    await requireSameZnode(session, deletion, parts);
+    if (parts.stat !== null && (aversion ?? parts.stat.aversion) !== parts.stat.aversion) {
+      throw new ApiError('VERSION_CONFLICT', `${path} got another ACL since.`, {
         path,
         expectedVersion: version,
         stat: await visibleStat(cluster.id, session.use(), path, parts.stat),

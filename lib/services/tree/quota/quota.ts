@@ -9,9 +9,10 @@ import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, limitsText, parseLimits, statsPath, unusedText } from '@/lib/protocol/quota';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { provenanceOf } from '@/lib/services/core/clusters/views';
-import { imageOf, intendedOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { imageOf, intendedOf, type ImageParts } from '@/lib/services/core/journal/image';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -20,6 +21,8 @@ import { withOutcome } from '@/lib/services/core/journal/outcome';
 import type { SentChange } from '@/lib/services/core/journal/outcome-of';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { withTree } from '@/lib/services/core/trees/source';
+import { isRecreated, lostRaceError, writeResult } from '@/lib/services/core/journal/recreated';
+import { readLatest } from '../edit/conflicts';
 import {
   limitsOf,
   limitsView,
@@ -66,6 +69,7 @@ export function readQuota(cluster: ClusterSettings, path: string): Promise<Quota
       path,
       limits: limits === null ? null : limitsView(parseLimits(limits.text)),
       version: limits?.stat.version ?? null,
+      czxid: limits && formatZxid(limits.stat.czxid),
       used: used === null ? null : { count: Math.max(used.count, 0), bytes: Math.max(used.bytes, 0) },
       above,
       below,
@@ -92,8 +96,8 @@ async function requireNotNested(
   });
 }
 
-function changedSince(path: string): ApiError {
-  return new ApiError('VERSION_CONFLICT', `The quota of ${path} was changed since it was read.`, { path });
+function changedSince(path: string, what = 'changed'): ApiError {
+  return new ApiError('VERSION_CONFLICT', `The quota of ${path} was ${what} since it was read.`, { path });
 }
 
 /** Creates the parents, the limits and the usage znode, which the member fills in when it is created. */
@@ -179,24 +183,30 @@ export function writeQuota(
       if ((await client.exists(path)).value === null) throw new KeeperError('NONODE', { path });
       await requireNotNested(cluster, client, path);
     }
-    const parts = await readParts(client, limitsPath(path));
+    const parts = await readLatest(session, limitsPath(path));
+    if (isRecreated(request.czxid, parts?.stat ?? null))
+      throw changedSince(path, 'deleted and created again');
     if ((parts?.stat?.version ?? null) !== version) throw changedSince(path);
     const before = parts && imageOf(parts);
     const sent = await sentOf(client, request, before);
-    try {
-      await withJournalEntry(
-        cluster,
-        { kind: 'quota', path, before, undoes, intended: sent.intended },
-        () => withOutcome(session, sent, (current) => write(current, request), { about: path }),
-        (stat) => ({ after: limits === null ? null : imageOf(writtenParts(stat, limits)) }),
-      );
-    } catch (error) {
-      if (!isKeeperError(error) || !['BADVERSION', 'NODEEXISTS'].includes(error.code)) throw error;
-      throw changedSince(path);
-    }
+    const written = await withJournalEntry(
+      cluster,
+      { kind: 'quota', path, before, undoes, intended: sent.intended },
+      async (change) => ({
+        change,
+        stat: await withOutcome(session, sent, (current) => write(current, request), { about: path }),
+      }),
+      ({ stat }) => (limits === null ? { after: null } : writeResult(parts, writtenParts(stat, limits))),
+    ).catch((error: unknown) => {
+      throw isKeeperError(error) && ['BADVERSION', 'NODEEXISTS'].includes(error.code)
+        ? changedSince(path)
+        : error;
+    });
+    if (version !== null && isRecreated(request.czxid, written.stat))
+      throw lostRaceError(limitsPath(path), null);
     // Ignore a failure: the quota is gone, and leftover empty znodes are harmless.
     if (limits === null) await trimParents(session.use(), path).catch(() => undefined);
-    return { path, limits };
+    return { path, limits, change: written.change };
   });
 }
 

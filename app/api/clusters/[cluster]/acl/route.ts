@@ -1,6 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { setAclRequest, setAclResponse } from '@/lib/api/znodes';
 import { writeAcl } from '@/lib/services/tree/edit/acl';
+import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -13,5 +14,5 @@ export const PUT = clusterRoute(
     body: setAclRequest,
     reply: setAclResponse,
   },
-  (cluster, { body }) => writeAcl(cluster, body),
+  (cluster, { body }) => withUndoOffer(cluster, writeAcl(cluster, body)),
 );

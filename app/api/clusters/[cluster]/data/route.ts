@@ -1,6 +1,7 @@
 import { clusterRoute } from '@/lib/services/http';
 import { setDataRequest, setDataResponse } from '@/lib/api/znodes';
 import { writeData } from '@/lib/services/tree/edit/data';
+import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -13,5 +14,5 @@ export const PUT = clusterRoute(
     body: setDataRequest,
     reply: setDataResponse,
   },
-  (cluster, { body }) => writeData(cluster, body),
+  (cluster, { body }) => withUndoOffer(cluster, writeData(cluster, body)),
 );

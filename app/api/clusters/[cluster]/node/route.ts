@@ -3,6 +3,7 @@ import { createNodeRequest, createNodeResponse, nodeOrAncestorResponse, nodeQuer
 import { readNode } from '@/lib/services/tree/browse/node';
 import { createNode } from '@/lib/services/tree/edit/create';
 import { nodeAt } from '@/lib/services/history/changes/past';
+import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -25,5 +26,5 @@ export const POST = clusterRoute(
     body: createNodeRequest,
     reply: createNodeResponse,
   },
-  (cluster, { body }) => createNode(cluster, body),
+  (cluster, { body }) => withUndoOffer(cluster, createNode(cluster, body)),
 );

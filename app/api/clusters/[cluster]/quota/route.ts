@@ -1,6 +1,7 @@
 import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { quotaQuery, quotaResponse, setQuotaRequest, setQuotaResponse } from '@/lib/api/quotas';
 import { readQuota, writeQuota } from '@/lib/services/tree/quota/quota';
+import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
 export const runtime = 'nodejs';
 export const dynamic = 'force-dynamic';
@@ -18,5 +19,5 @@ export const PUT = clusterRoute(
     body: setQuotaRequest,
     reply: setQuotaResponse,
   },
-  (cluster, { body }) => writeQuota(cluster, body),
+  (cluster, { body }) => withUndoOffer(cluster, writeQuota(cluster, body)),
 );
