@@ -1,8 +1,9 @@
 'use client';
 
 import { CircleAlert, CircleCheck, LoaderCircle, X } from 'lucide-react';
-import { useEffect, useRef, type ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { avoidControls } from '@/components/ui/avoid-controls';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
@@ -20,24 +21,13 @@ import {
 /** A complete export is dismissed after this time. */
 const doneShownMs = 8_000;
 
-/** Shows this tab's exports in the same corner as the toasts, which move above the panel. */
+/** Shows this tab's exports in the same corner as the toasts, which avoid the panel. */
 export function ExportsPanel({ exports }: { readonly exports: readonly FollowedExport[] }) {
   const t = useTranslations('transfer.exports');
-  const panel = useRef<HTMLElement>(null);
-  useEffect(() => {
-    const { style } = document.documentElement;
-    const observer = new ResizeObserver(([entry]) =>
-      style.setProperty('--corner', `${Math.ceil(entry?.borderBoxSize[0]?.blockSize ?? 0) + 8}px`),
-    );
-    observer.observe(panel.current!);
-    return () => {
-      observer.disconnect();
-      style.removeProperty('--corner');
-    };
-  }, []);
   return (
     <section
-      ref={panel}
+      ref={avoidControls}
+      data-floating
       aria-label={t('label')}
       className="pop fixed right-3 bottom-3 z-40 max-h-[50dvh] w-[calc(100vw-24px)] max-w-96 overflow-auto rounded-base bg-surface shadow-lift"
     >

@@ -11,6 +11,8 @@ export const shortcutTable = {
   everywhere: {
     palette: ['mod+k'],
     sheet: ['?'],
+    // Base UI handles this key.
+    toasts: ['F6'],
   },
   palette: {
     paletteNext: ['ArrowDown'],

@@ -4,8 +4,10 @@ import { Toast as Base } from '@base-ui/react/toast';
 import { CircleAlert, CircleCheck, Info, X } from 'lucide-react';
 import { useEffect, useRef, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { avoidControls } from './avoid-controls';
 import { buttonClass } from './button';
 import { cx } from './cx';
+import { usePhone } from './use-phone';
 
 export type ToastTone = 'info' | 'good' | 'danger';
 
@@ -21,24 +23,36 @@ export interface ToastOptions {
 const icons = { info: Info, good: CircleCheck, danger: CircleAlert } as const;
 const colors = { info: 'text-accent-text', good: 'text-good-text', danger: 'text-danger-text' } as const;
 const shownMs = 6_000;
-const toastsMax = 4;
+const shownWithActionMs = 15_000;
+const toastsMax = 3;
+const toastsOnPhoneMax = 2;
 
 const manager = Base.createToastManager();
 
 export function show({ id, tone = 'info', title, detail, action }: ToastOptions): void {
-  manager.add({
+  let isUsed = false;
+  const act = (): void => {
+    // The second click of a double click arrives while the toast fades out.
+    if (isUsed) return;
+    isUsed = true;
+    manager.close(shown);
+    action?.onClick();
+  };
+  const shown = manager.add({
     id,
     title,
     description: detail,
     type: tone,
-    timeout: tone === 'danger' ? 0 : shownMs,
+    timeout: tone === 'danger' ? 0 : action === undefined ? shownMs : shownWithActionMs,
     priority: tone === 'danger' ? 'high' : 'low',
-    actionProps: action && { children: action.label, onClick: action.onClick },
+    actionProps: action && { children: action.label, onClick: act },
   });
 }
 
 /** `queued` holds the toasts that were added while this code was loading. */
 export function Toaster({ queued }: { readonly queued: readonly ToastOptions[] }) {
+  const t = useTranslations('common');
+  const isPhone = usePhone();
   const shown = useRef(false);
   useEffect(() => {
     if (shown.current) return;
@@ -46,9 +60,15 @@ export function Toaster({ queued }: { readonly queued: readonly ToastOptions[] }
     queued.forEach(show);
   }, [queued]);
   return (
-    <Base.Provider toastManager={manager} limit={toastsMax}>
+    <Base.Provider toastManager={manager} limit={isPhone ? toastsOnPhoneMax : toastsMax}>
       <Base.Portal>
-        <Base.Viewport className="fixed right-3 bottom-[calc(12px+var(--corner,0px))] z-50 flex w-[calc(100vw-24px)] max-w-96 flex-col gap-2">
+        <Base.Viewport
+          ref={avoidControls}
+          data-toasts
+          aria-label={t('notifications')}
+          aria-keyshortcuts="F6"
+          className="fixed right-3 bottom-3 z-50 flex w-[calc(100vw-24px)] max-w-96 flex-col gap-2"
+        >
           <ToastList />
         </Base.Viewport>
       </Base.Portal>
@@ -63,7 +83,11 @@ function ToastList() {
     const tone = (toast.type ?? 'info') as ToastTone;
     const Icon = icons[tone];
     return (
-      <Base.Root key={toast.id} toast={toast} className="pop rounded-base bg-surface p-3 shadow-lift">
+      <Base.Root
+        key={toast.id}
+        toast={toast}
+        className="pop rounded-base bg-surface p-3 shadow-lift data-limited:hidden"
+      >
         <Base.Content className="flex items-start gap-2.5">
           <Icon aria-hidden size={16} className={`mt-0.5 shrink-0 ${colors[tone]}`} />
           <div className="min-w-0 grow">

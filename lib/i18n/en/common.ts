@@ -13,6 +13,8 @@ export const common = {
     keep: 'Keep editing',
     discard: 'Discard input',
   },
+  restored: { title: 'Your unsaved input was restored.', discard: 'Start over' },
+  notifications: 'Notifications',
   to: 'to',
   retry: 'Try again',
   planForApproval: 'Request approval',

@@ -187,6 +187,7 @@ export const frame = {
     palette: 'Command palette',
     sheet: 'Show this list',
     submit: 'Submit the form',
+    toasts: 'Go to the notifications',
     paletteNext: 'Next entry',
     palettePrevious: 'Previous entry',
     paletteComplete: 'Complete the path',

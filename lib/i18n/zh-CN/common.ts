@@ -16,6 +16,8 @@ export const common: Translation<typeof source> = {
     keep: '继续编辑',
     discard: '放弃输入',
   },
+  restored: { title: '已恢复您未保存的输入。', discard: '重新填写' },
+  notifications: '通知',
   to: '至',
   retry: '重试',
   planForApproval: '申请审批',

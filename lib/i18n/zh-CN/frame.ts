@@ -191,6 +191,7 @@ export const frame: Translation<typeof source> = {
     palette: '命令面板',
     sheet: '显示此列表',
     submit: '提交表单',
+    toasts: '转到通知',
     paletteNext: '下一项',
     palettePrevious: '上一项',
     paletteComplete: '补全路径',
