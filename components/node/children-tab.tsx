@@ -5,6 +5,7 @@ import { useVirtualizer } from '@tanstack/react-virtual';
 import { EyeOff, ListTree, Zap } from 'lucide-react';
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { NoAccess } from '@/components/editing/no-access';
 import { Badge } from '@/components/ui/badge';
 import { Button } from '@/components/ui/button';
 import { CertaintyMark } from '@/components/ui/certainty-note';
@@ -21,6 +22,7 @@ import { Time } from '@/components/ui/time';
 import { usePhone } from '@/components/ui/use-phone';
 import { Bytes, Num } from '@/components/ui/values';
 import type { StatView } from '@/lib/api/common';
+import { isApiError } from '@/lib/api/errors';
 import type { SizesView, SubtreeSize } from '@/lib/api/sizes';
 import { nameHas } from '@/lib/base/readable-names';
 import { joinPath } from '@/lib/protocol/path';
@@ -59,6 +61,7 @@ export function ChildrenTab(props: ChildrenTabProps) {
   const measured = sizes.view?.state === 'done' ? sizes.view.children : null;
   const needle = useDeferredValue(filter.trim().toLowerCase());
   const { names, deleted } = useShownNames(path, data, needle);
+  if (isApiError(error, 'NO_AUTH')) return <NoAccess cluster={{ id: cluster }} />;
   if (data === undefined && error !== null) {
     return <ErrorState error={error} subject={path} onRetry={() => void refetch()} />;
   }

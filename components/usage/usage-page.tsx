@@ -2,9 +2,11 @@
 
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
+import { NoAccess } from '@/components/editing/no-access';
 import { Page, Skeleton } from '@/components/ui/panel';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
+import { isApiError } from '@/lib/api/errors';
 import { useUsage } from '@/lib/queries/usage';
 import { Breadcrumbs } from './breadcrumbs';
 import { Offer, Progress } from './measuring';
@@ -63,7 +65,9 @@ export function UsagePage({ cluster }: { readonly cluster: string }) {
         )}
         {isOffered && <Offer cluster={cluster} view={view} isStarting={start.isPending} onStart={measure} />}
         {view === undefined || result === null ? (
-          error !== null ? (
+          isApiError(error, 'NO_AUTH') ? (
+            <NoAccess cluster={{ id: cluster }} />
+          ) : error !== null ? (
             <ErrorState error={error} subject={path} onRetry={measure} />
           ) : (
             !isOffered && (run === null || isRunning) && loading()

@@ -40,6 +40,8 @@ export const pagePaths = {
   clusterSettings: () => '/settings/clusters',
   addCluster: () => '/settings/add-cluster',
   editCluster: (cluster: string) => `/settings/clusters/${encode(cluster)}`,
+  addCredentials: (cluster: string, path: string) =>
+    withQuery(`/settings/clusters/${encode(cluster)}`, { credentials: path }),
   users: () => '/settings/users',
   roles: () => '/settings/roles',
   password: () => '/account/password',

@@ -24,6 +24,11 @@ export async function refetchClusters(client: QueryClient): Promise<void> {
   ]);
 }
 
+/** Drops what was read from a cluster with its earlier credentials. */
+export function forgetReads(client: QueryClient, cluster: string): void {
+  client.removeQueries({ type: 'inactive', predicate: ({ queryKey }) => queryKey[1] === cluster });
+}
+
 export const useManagedClusters = () =>
   useQuery({
     queryKey: ['settings', 'clusters'],

@@ -8,28 +8,30 @@ import { useTranslations } from 'use-intl';
 import { Button, buttonClass } from '@/components/ui/button';
 import { Link } from '@/components/ui/link';
 import { Panel } from '@/components/ui/panel';
+import { RestoredNote } from '@/components/ui/restored-note';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
 import { formatConnectionString, parseConnectionString } from '@/lib/base/connection-string';
 import { pagePaths } from '@/lib/queries/paths';
-import { preloadCluster } from '@/lib/queries/settings';
+import { forgetReads, preloadCluster } from '@/lib/queries/settings';
 import { DetailFields } from './detail-fields';
 import { defaultLabel, labelLengthMax } from './draft';
 import { TextField, type FieldsProps } from './fields';
 import { SecurityFields } from './security-fields';
 import { needsAttention } from './test-outcome';
 import { TestResult, TestSummary } from './test-result';
-import { useClusterForm } from './use-cluster-form';
+import { useClusterForm, type Unlock } from './use-cluster-form';
 
 interface ClusterFormProps {
   /** Null adds a cluster. */
   readonly cluster: ManagedCluster | null;
   /** The patterns of the allowed hosts, or null. */
   readonly hosts: readonly string[] | null;
+  readonly unlock?: Unlock;
 }
 
-export function ClusterForm({ cluster, hosts }: ClusterFormProps) {
+export function ClusterForm({ cluster, hosts, unlock }: ClusterFormProps) {
   const t = useTranslations('settings.form');
   const common = useTranslations('common');
   const router = useRouter();
@@ -38,7 +40,7 @@ export function ClusterForm({ cluster, hosts }: ClusterFormProps) {
   const element = useRef<HTMLFormElement>(null);
   const [isLeaving, setLeaving] = useState(false);
   const mode = cluster === null ? 'add' : 'edit';
-  const form = useClusterForm(cluster, async ({ id, label }, otherMembers) => {
+  const form = useClusterForm(cluster, unlock, async ({ id, label }, otherMembers) => {
     setLeaving(true);
     toast({
       tone: 'good',
@@ -48,14 +50,23 @@ export function ClusterForm({ cluster, hosts }: ClusterFormProps) {
         action: { label: t('edit.title'), onClick: () => router.push(pagePaths.editCluster(id)) },
       }),
     });
-    const opens = cluster === null && (await preloadCluster(client, id));
-    router.push(opens ? pagePaths.overview(id) : pagePaths.clusterSettings());
+    forgetReads(client, id);
+    const opens = (cluster === null || unlock !== undefined) && (await preloadCluster(client, id));
+    const target = unlock === undefined ? pagePaths.overview(id) : pagePaths.tree(id, unlock.path);
+    router.push(opens ? target : pagePaths.clusterSettings());
   });
   const { fields, busy, result, rejections } = form;
   useEffect(
     () => element.current?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
     [rejections],
   );
+  const addsCredentials = unlock !== undefined;
+  useEffect(() => {
+    if (addsCredentials)
+      [...element.current!.querySelectorAll<HTMLElement>('[data-digest-user]')].at(-1)?.focus();
+  }, [addsCredentials]);
+  const back =
+    unlock === undefined ? pagePaths.clusterSettings() : pagePaths.tree(unlock.cluster, unlock.path);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
     if (!isLeaving) form.save();
@@ -63,14 +74,15 @@ export function ClusterForm({ cluster, hosts }: ClusterFormProps) {
   const hasFailed = form.isResultCurrent && result !== null && needsAttention(result);
   return (
     <div className="grid grid-cols-1 items-start gap-3 xl:grid-cols-2">
-      <form ref={element} method="post" noValidate onSubmit={submit}>
+      <form ref={element} method="post" noValidate onSubmit={submit} className="flex flex-col gap-3">
+        {form.input.isRestored && <RestoredNote onDiscard={form.input.discard} />}
         <Panel flush>
           <AddressFields form={fields} hosts={hosts} />
           <SecurityFields form={fields} />
           <DetailFields form={fields} />
           <div className="sticky bottom-0 flex flex-wrap justify-end gap-2 border-t border-line bg-surface px-3 py-2.5">
             {form.error !== null && <ErrorNote error={form.error} className="w-full" />}
-            <Link href={pagePaths.clusterSettings()} className={buttonClass('quiet')}>
+            <Link href={back} onNavigate={form.input.forget} className={buttonClass('quiet')}>
               {common('cancel')}
             </Link>
             <Button icon={PlugZap} aria-disabled={busy !== null || undefined} onClick={() => form.test()}>

@@ -1,6 +1,7 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
 import { Field, Input } from '@/components/ui/input';
 import { emptyCredential, type CredentialDraft } from './draft';
 import { Option, secretInput, TextField, twoColumns, useFieldError, type FieldsProps } from './fields';
@@ -10,6 +11,7 @@ const certificateStart = '-----BEGIN CERTIFICATE-----';
 /** The credentials and the transport. */
 export function SecurityFields({ form }: FieldsProps) {
   const t = useTranslations('settings.form');
+  const credentials = useTranslations('settings.credentials');
   const { draft, change } = form;
   return (
     <>
@@ -21,6 +23,12 @@ export function SecurityFields({ form }: FieldsProps) {
         {draft.auth.map((credential, index) => (
           <CredentialFields key={index} form={form} credential={credential} index={index} />
         ))}
+        {/* Stored secrets are matched by position, so only the last entry can be removed. */}
+        {draft.auth.length > 1 && (
+          <Button className="self-start" onClick={() => change({ auth: draft.auth.slice(0, -1) })}>
+            {credentials('remove')}
+          </Button>
+        )}
       </Option>
       <Option title={t('sasl.title')} isOn={draft.sasl} onChange={(sasl) => change({ sasl })}>
         <div className={twoColumns}>
@@ -111,7 +119,7 @@ function CredentialFields({ form, credential, index }: CredentialFieldsProps) {
   const field = (key: 'user' | 'secret', label: string) => (
     <Field label={label} error={errorText(form.errors[`auth.${index}.${key}`])} className="min-w-0">
       <Input
-        {...(key === 'secret' && secretInput)}
+        {...(key === 'secret' ? secretInput : { 'data-digest-user': true })}
         autoCapitalize="none"
         placeholder={placeholder}
         value={credential[key]}

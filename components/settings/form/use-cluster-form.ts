@@ -6,6 +6,14 @@ import { useClusterSave, useConnectionTest } from '@/lib/queries/settings';
 import { connectionOf, draftOf, emptyDraft, requestOf, type Draft } from './draft';
 import { draftErrors, serverErrors, withoutFields, type FieldErrors } from './field-errors';
 import { needsAttention } from './test-outcome';
+import { useKeptInput } from './use-kept-input';
+
+/** The znode for which the form adds credentials, and the values that the form starts with. */
+export interface Unlock {
+  readonly cluster: string;
+  readonly path: string;
+  readonly start: Draft;
+}
 
 export interface FieldsState {
   readonly draft: Draft;
@@ -37,10 +45,11 @@ function keptSecrets(stored: readonly string[], draft: Draft): readonly string[]
 /** The state of the form. Saving tests a new connection first, and stops once if that finds a problem. */
 export function useClusterForm(
   cluster: ManagedCluster | null,
+  unlock: Unlock | undefined,
   onSaved: (saved: ManagedCluster, otherMembers: number) => Promise<void>,
 ) {
-  const [initial] = useState(() => (cluster === null ? emptyDraft : draftOf(cluster)));
-  const [draft, setDraft] = useState(initial);
+  const [initial] = useState(() => unlock?.start ?? (cluster === null ? emptyDraft : draftOf(cluster)));
+  const { draft, setDraft, ...input } = useKeptInput(`${cluster?.id} ${unlock?.cluster}`, initial);
   const [failure, setFailure] = useState<Failure | null>(null);
   /** Changes with each rejected attempt, but not when the user fixes a field. */
   const [rejections, setRejections] = useState(0);
@@ -83,8 +92,10 @@ export function useClusterForm(
     const isUntested = current === null && connectionKey(draft) !== connectionKey(initial);
     const result = isUntested ? await runTest(draft) : current;
     if (isUntested && result !== null && needsAttention(result)) return;
+    const saved = await saving.mutateAsync(requestOf(draft));
+    input.forget();
     await onSaved(
-      await saving.mutateAsync(requestOf(draft)),
+      saved,
       isUntested && result !== null ? result.otherMembers.length + result.missingMembers : 0,
     );
   };
@@ -103,6 +114,7 @@ export function useClusterForm(
   };
   return {
     fields,
+    input,
     busy,
     rejections,
     /** An error that belongs to no field. */

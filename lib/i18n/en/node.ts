@@ -345,6 +345,12 @@ export const node = {
       unreadable: '{count, plural, one {# znode} other {# znodes}} could not be read.',
     },
   },
+  noAccess: {
+    title: 'The ACL of this znode does not let the console read it.',
+    askAdministrator:
+      'The console cannot read this znode until an administrator adds credentials for its ACL.',
+    add: 'Add credentials',
+  },
   create: {
     title: 'Create a child of {path}',
     name: 'Name',

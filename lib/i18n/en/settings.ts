@@ -172,6 +172,22 @@ export const settings = {
       bundled: 'It is the bundled ZooKeeper, which starts with the console.',
     },
   },
+  credentials: {
+    title: 'Add credentials for {name}',
+    form: 'Enter credentials that may read {path}.',
+    copy: 'This cluster comes from the console’s start options, so the credentials are saved as a second connection to it.',
+    copyName: '{name} (authenticated)',
+    remove: 'Remove these credentials',
+    secret:
+      'Create the file {file} beside the configuration file. Write the credentials that may read {path} into it, as user:password.',
+    entry:
+      'Add these lines to the cluster “{id}” in the configuration file. If it already has “auth”, add only the list item.',
+    newEntry:
+      'Add a second connection to the configuration file. Include its id in your roles, masks and approval rules.',
+    withServer: 'From now on, start the console with --with-server to keep the bundled ensemble.',
+    reload: 'Reload and open the znode',
+    restart: 'Restart the console with this configuration file.',
+  },
   test: {
     title: 'Connection test',
     about:

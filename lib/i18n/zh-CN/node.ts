@@ -334,6 +334,11 @@ export const node: Translation<typeof source> = {
       unreadable: '{count} 个 znode 无法读取。',
     },
   },
+  noAccess: {
+    title: '此 znode 的 ACL 不允许控制台读取。',
+    askAdministrator: '管理员添加其 ACL 所需的凭据后，控制台才能读取此 znode。',
+    add: '添加凭据',
+  },
   create: {
     title: '在 {path} 下创建子 znode',
     name: '名称',

@@ -168,6 +168,19 @@ export const settings: Translation<typeof source> = {
       bundled: '它是随控制台启动的内置 ZooKeeper。',
     },
   },
+  credentials: {
+    title: '为 {name} 添加凭据',
+    form: '请输入有权读取 {path} 的凭据。',
+    copy: '此集群来自控制台的启动选项，因此凭据将保存为该集群的另一个连接。',
+    copyName: '{name}（已认证）',
+    remove: '移除此凭据',
+    secret: '在配置文件所在目录创建文件 {file}，并以 user:password 的格式写入有权读取 {path} 的凭据。',
+    entry: '在配置文件中为集群“{id}”添加以下内容。如果已有“auth”，只需添加列表项。',
+    newEntry: '在配置文件中添加另一个连接，并将其 ID 加入角色、脱敏和审批规则。',
+    withServer: '此后请使用 --with-server 启动控制台，以保留内置集群。',
+    reload: '重新加载并打开 znode',
+    restart: '使用此配置文件重启控制台。',
+  },
   test: {
     title: '连接测试',
     about:

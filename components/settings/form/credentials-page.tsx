@@ -1,0 +1,104 @@
+'use client';
+
+import { useQueryClient } from '@tanstack/react-query';
+import { useRouter } from 'next/navigation';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { Panel, Skeleton } from '@/components/ui/panel';
+import { EmptyState, ErrorNote } from '@/components/ui/states';
+import type { ManagedCluster } from '@/lib/api/managed-clusters';
+import { pagePaths } from '@/lib/queries/paths';
+import { forgetReads, useConfigurationStatus, useManagedClusters, useReload } from '@/lib/queries/settings';
+import { ConfigurationPanel } from '../clusters/configuration-panel';
+import { SettingsPage } from '../settings-page';
+import { YamlBlock } from '../yaml-block';
+import { ClusterForm } from './cluster-form';
+import { draftOf, emptyCredential, labelLengthMax } from './draft';
+import { ManageOff } from './manage-off';
+
+/** Adds credentials where the cluster is defined, and then returns to the znode that needs them. */
+export function CredentialsPage({ id, path }: { readonly id: string; readonly path: string }) {
+  const t = useTranslations('settings');
+  const query = useManagedClusters();
+  const cluster = query.data?.clusters.find((one) => one.id === id && one.inactive !== 'overridden');
+  return (
+    <SettingsPage title={t('credentials.title', { name: cluster?.label ?? id })} query={query}>
+      {({ block, hosts }) => {
+        if (!query.isFetchedAfterMount) return <Skeleton className="h-48" />;
+        if (cluster === undefined) return <EmptyState title={t('form.unknown')} />;
+        const isEditable = cluster.source === 'form';
+        if (isEditable && block !== null) return <ManageOff block={block} />;
+        if (cluster.source === 'file' || block !== null) return <FileSteps cluster={cluster} path={path} />;
+        const stored = draftOf(cluster);
+        const label = t('credentials.copyName', { name: cluster.label }).slice(0, labelLengthMax);
+        const start = {
+          ...stored,
+          auth: [...stored.auth, emptyCredential],
+          ...(!isEditable && { id: '', label }),
+        };
+        return (
+          <>
+            <p className="max-w-prose wrap-anywhere text-ink-2">
+              {t('credentials.form', { path })} {!isEditable && t('credentials.copy')}
+            </p>
+            <ClusterForm
+              cluster={isEditable ? cluster : null}
+              hosts={hosts}
+              unlock={{ cluster: id, path, start }}
+            />
+          </>
+        );
+      }}
+    </SettingsPage>
+  );
+}
+
+function FileSteps({ cluster, path }: { readonly cluster: ManagedCluster; readonly path: string }) {
+  const t = useTranslations('settings.credentials');
+  const router = useRouter();
+  const client = useQueryClient();
+  const reload = useReload();
+  const hasFile = typeof useConfigurationStatus().data?.file === 'string';
+  const isInFile = cluster.source === 'file';
+  const id = isInFile ? cluster.id : `${cluster.id}-auth`;
+  const file = `${id}-${cluster.auth.length + 1}.secret`;
+  const yaml = [
+    ...(isInFile ? [] : ['clusters:', `  - id: ${id}`, `    connect: '${cluster.connect}'`]),
+    '    auth:',
+    '      - scheme: digest',
+    `        secretFile: ${file}`,
+  ];
+  const open = (): void =>
+    reload.mutate(undefined, {
+      onSuccess: ({ invalid }) => {
+        if (invalid !== null) return;
+        forgetReads(client, id);
+        router.push(pagePaths.tree(id, path));
+      },
+    });
+  return (
+    <>
+      <Panel>
+        <ol className="flex max-w-prose list-decimal flex-col gap-3 pl-5 wrap-anywhere">
+          <li>{t('secret', { file, path })}</li>
+          <li>
+            <p className="mb-1">{isInFile ? t('entry', { id }) : t('newEntry')}</p>
+            <YamlBlock text={yaml.join('\n')} />
+          </li>
+          {cluster.source === 'bundled' && <li>{t('withServer')}</li>}
+          <li>
+            {hasFile || isInFile ? (
+              <Button tone="primary" busy={reload.isPending} onClick={open}>
+                {t('reload')}
+              </Button>
+            ) : (
+              t('restart')
+            )}
+          </li>
+        </ol>
+        {reload.error !== null && <ErrorNote error={reload.error} className="mt-3" />}
+      </Panel>
+      <ConfigurationPanel />
+    </>
+  );
+}
