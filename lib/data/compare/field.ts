@@ -16,6 +16,8 @@ export interface Field {
   readonly children: readonly Field[];
   /** The text of the field with its key. Null if the text is elsewhere, as below a YAML alias. */
   readonly entry: Span | null;
+  /** Where the key ends. It starts with the entry. */
+  readonly keyEnd?: number;
   /** The text of the value alone. */
   readonly value: Span | null;
   /** The text between two children. Without it, children cannot be added. */
@@ -40,6 +42,12 @@ export class AmbiguousText extends Error {
   override readonly name = 'AmbiguousText';
 }
 
+export class DuplicateKey extends AmbiguousText {
+  constructor(readonly key: string) {
+    super();
+  }
+}
+
 export const noChildren: readonly Field[] = [];
 
 export const lineEndOf = (text: string): string => /\r\n|\n|\r/.exec(text)?.[0] ?? '\n';
@@ -53,7 +61,11 @@ export function indentAt(text: string, offset: number): string | null {
 
 /** Some parsers take the first of two equal keys, some the last, and some fail. */
 export function withUniqueNames(children: readonly Field[]): readonly Field[] {
-  if (new Set(children.map(({ name }) => name)).size < children.length) throw new AmbiguousText();
+  const names = new Set<string>();
+  for (const { name } of children) {
+    if (names.has(name)) throw new DuplicateKey(name);
+    names.add(name);
+  }
   return children;
 }
 

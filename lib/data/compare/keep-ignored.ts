@@ -1,5 +1,5 @@
-import { applyEdits, sortEdits, type Edit } from './edits';
-import { canonical, isAttribute, type Field, type Span } from './field';
+import { appendEdit, applyEdits, removalEdits, sortEdits, type Edit } from './edits';
+import { canonical, type Field } from './field';
 import { select, type FieldPattern, type Selection } from './field-pattern';
 import { structureOf } from './structure';
 
@@ -78,7 +78,7 @@ class Merger {
       else this.replace(child, own, twin, other!);
     }
     const added = [...twins.values()].filter((twin) => right.fields.has(twin));
-    this.remove(own, removed);
+    for (const edit of removalEdits(own, removed)) this.edits.push(edit);
     if (added.length > 0) this.append(own, added, other!, removed.size < own.children.length);
     return true;
   }
@@ -128,27 +128,10 @@ class Merger {
     this.edits.push({ span: field.entry, text });
   }
 
-  /** Removes a field with the separator after it, or with the one before it if no field follows. */
-  private remove({ children, kind }: Field, removed: ReadonlySet<Field>): void {
-    if (removed.size === 0 || children.some(({ entry }) => entry === null)) return;
-    const lastKept = children.findLastIndex((child) => !removed.has(child));
-    for (const [index, child] of children.entries()) {
-      if (!removed.has(child)) continue;
-      const [start, end] = child.entry!;
-      let span: Span = [children[index - 1]?.entry![1] ?? start, end];
-      if (kind === 'element') span = [isAttribute(child) ? start - 1 : start, end];
-      else if (index < lastKept) span = [start, children[index + 1]!.entry![0]];
-      this.edits.push({ span, text: '' });
-    }
-  }
-
   private append(parent: Field, fields: readonly Field[], from: Field, hasSiblings: boolean): void {
-    const { separator, children, value } = parent;
-    // Only `{}` and `[]` have no children.
-    const at = children.length > 0 ? children.at(-1)!.entry?.[1] : value === null ? undefined : value[0] + 1;
-    if (separator === undefined || at === undefined) return;
-    const text = fields.map((field) => this.textOf(field, from, parent)).join(separator);
-    this.edits.push({ span: [at, at], text: hasSiblings ? separator + text : text });
+    const entries = fields.map((field) => this.textOf(field, from, parent));
+    const edit = appendEdit(parent, entries, hasSiblings);
+    if (edit !== null) this.edits.push(edit);
   }
 }
 

@@ -3,6 +3,7 @@ import { readJson } from './formats/json';
 import { readProperties } from './formats/properties';
 import { readXml } from './formats/xml';
 import { readYaml } from './formats/yaml';
+import { jsonCharsMax, rootOf, slowCharsMax } from './root';
 
 /** Recognizes the format of a configuration text and reads it. Pure. */
 
@@ -11,15 +12,6 @@ export interface Structure {
   /** The list of documents. */
   readonly root: Field;
 }
-
-/** Longer texts take too long to read, and are compared byte by byte. */
-const slowCharsMax = 131_072;
-const jsonCharsMax = 4_000_000;
-/** Keeps the recursive functions over fields within the stack. */
-const depthMax = 200;
-
-const isWithin = (depth: number, { children }: Field): boolean =>
-  depth > 0 && children.every((child) => isWithin(depth - 1, child));
 
 function read(text: string): Documents | null {
   const json = text.length > jsonCharsMax ? null : readJson(text);
@@ -32,18 +24,8 @@ export function structureOf(text: string): Structure | null {
   try {
     const found = read(text);
     if (found === null) return null;
-    const { dialect, documents: children } = found;
-    const root: Field = {
-      name: '',
-      id: '',
-      kind: 'list',
-      meaning: '',
-      text: '',
-      children,
-      entry: null,
-      value: null,
-    };
-    return isWithin(depthMax, root) ? { dialect, root } : null;
+    const root = rootOf(found);
+    return root === null ? null : { dialect: found.dialect, root };
   } catch {
     // The text is ambiguous, has an invalid escape, or is nested deeper than the stack.
     return null;

@@ -22,24 +22,27 @@ const spanOf = ({ offset, length }: Node): Span => [offset, offset + length];
 
 function documentOf(root: Node, source: string): Field {
   const lineEnd = lineEndOf(source);
-  const fieldOf = (node: Node, name: string, entry: Span): Field => {
+  const fieldOf = (node: Node, name: string, entry: Span, keyEnd?: number): Field => {
     const value = spanOf(node);
     if (node.type !== 'object' && node.type !== 'array') {
       const text = node.type === 'string' ? String(node.value) : source.slice(...value);
       const meaning = node.type === 'string' ? JSON.stringify(text) : text;
-      return { name, id: name, kind: 'scalar', meaning, text, children: noChildren, entry, value };
+      return { name, id: name, kind: 'scalar', meaning, text, children: noChildren, entry, keyEnd, value };
     }
     const items = node.children ?? [];
     const isList = node.type === 'array';
     const children = isList
       ? items.map((item, index) => fieldOf(item, String(index), spanOf(item)))
       : withUniqueNames(
-          items.map((pair) => fieldOf(pair.children![1]!, String(pair.children![0]!.value), spanOf(pair))),
+          items.map((pair) => {
+            const [key, item] = pair.children as [Node, Node];
+            return fieldOf(item, String(key.value), spanOf(pair), key.offset + key.length);
+          }),
         );
     const indent = items.length === 0 ? null : indentAt(source, items.at(-1)!.offset);
     const separator = indent === null ? ', ' : `,${lineEnd}${indent}`;
     const kind = isList ? 'list' : 'map';
-    return { name, id: name, kind, meaning: '', text: '', children, entry, value, separator };
+    return { name, id: name, kind, meaning: '', text: '', children, entry, keyEnd, value, separator };
   };
   return fieldOf(root, '0', spanOf(root));
 }

@@ -1,19 +1,27 @@
 import { isContinued, propertyLines } from '@/lib/base/properties';
 import { lineEndOf, noChildren, withUniqueNames, type Documents, type Field } from '../field';
 
-/** Java's .properties, only with `=` after each key: with other separators, Java would accept any text. Pure. */
+/** Java's .properties. They are recognized only with `=` after each key: with other separators, Java would accept any text. Pure. */
 
-const assignment = /^([ \t\f]*)(?:[\p{L}\p{N}_.\-[\]/@$*%]|\\.)+[ \t\f]*=[ \t\f]*/u;
+const assignment = /^([ \t\f]*)((?:[\p{L}\p{N}_.\-[\]/@$*%]|\\.)+)[ \t\f]*=[ \t\f]*/u;
+/** Matches every entry whose key is on one line. */
+const anyEntry = /^([ \t\f]*)((?:[^\\=:\s]|\\.)*)(?:[ \t\f]*[=:][ \t\f]*|[ \t\f]+|$)/;
 
 /** Null unless each line is a comment, an assignment or its continuation. */
 export function readProperties(source: string): Documents | null {
+  const first = source.split(/[\r\n]/).find((line) => !/^\s*([#!]|$)/.test(line));
+  return first === undefined || !assignment.test(first) ? null : readEntries(source, assignment);
+}
+
+/** Accepts all of Java's separators, for a text that is known to be properties. */
+export const readKnownProperties = (source: string): Documents | null => readEntries(source, anyEntry);
+
+function readEntries(source: string, entryStart: RegExp): Documents | null {
   const lines = [...source.matchAll(/([^\r\n]*)(?:\r\n|\n|\r|$)/g)];
-  const first = lines.find(([, line]) => !/^\s*([#!]|$)/.test(line!));
-  if (first === undefined || !assignment.test(first[1]!)) return null;
   const children: Field[] = [];
   for (const { key, value: text, line } of propertyLines(source)) {
     const head = lines[line - 1]!;
-    const found = assignment.exec(head[1]!);
+    const found = entryStart.exec(head[1]!);
     if (found === null) return null;
     let last = line - 1;
     while (isContinued(lines[last]![1]!) && last + 1 < lines.length) last += 1;
@@ -27,6 +35,7 @@ export function readProperties(source: string): Documents | null {
       text,
       children: noChildren,
       entry: [head.index + found[1]!.length, end],
+      keyEnd: head.index + found[1]!.length + found[2]!.length,
       value: [start, end],
     });
   }

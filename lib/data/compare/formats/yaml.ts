@@ -55,7 +55,13 @@ class YamlReader {
     // The keys `1` and `"1"` differ.
     const id = meaning === JSON.stringify(key.source) ? key.source : `\0${meaning}`;
     const content = this.content(value);
-    const field: Field = { ...content, name: key.source, id, entry: [key.range[0], content.value![1]] };
+    const field: Field = {
+      ...content,
+      name: key.source,
+      id,
+      entry: [key.range[0], content.value![1]],
+      keyEnd: key.range[1],
+    };
     if (meaning !== '<<') return field;
     const children = field.children.map((child) => ({ ...child, isMerge: field.kind === 'list' }));
     return { ...field, isMerge: true, children: field.kind === 'list' ? children : field.children };
