@@ -1,11 +1,18 @@
-import { highlightSelectionMatches, openSearchPanel, searchKeymap } from '@codemirror/search';
-import { StateEffect } from '@codemirror/state';
+import {
+  gotoLine,
+  highlightSelectionMatches,
+  openSearchPanel,
+  search,
+  searchKeymap,
+} from '@codemirror/search';
+import { Prec, StateEffect } from '@codemirror/state';
 import { keymap, type EditorView } from '@codemirror/view';
 
-/** Adds search to an editor and opens the panel. This module is loaded on first use. */
-export function openSearch(view: EditorView): void {
-  view.dispatch({
-    effects: StateEffect.appendConfig.of([keymap.of(searchKeymap), highlightSelectionMatches()]),
-  });
-  openSearchPanel(view);
+/** Its keys replace those that load this module. */
+const searching = [search({ top: true }), Prec.high(keymap.of(searchKeymap)), highlightSelectionMatches()];
+
+/** Adds search to an editor and opens a panel. This module is loaded on first use. */
+export function openPanel(view: EditorView, panel: 'find' | 'line'): void {
+  view.dispatch({ effects: StateEffect.appendConfig.of(searching) });
+  (panel === 'find' ? openSearchPanel : gotoLine)(view);
 }

@@ -11,6 +11,8 @@ import {
 } from '@codemirror/view';
 import { hexGutters } from './editor-hex';
 import { languageOf } from './editor-languages';
+import { panelTheme } from './editor-panels';
+import { syntaxErrors } from './editor-syntax';
 import { lineSeparatorOf } from './line-separator';
 import type { Shape } from './open-value';
 
@@ -40,8 +42,6 @@ const editorTheme = EditorView.theme({
   '.cm-specialChar': { color: 'var(--warn-text)' },
   // Matches the reader.
   '.cm-trailingSpace': { backgroundColor: 'var(--warn-soft)' },
-  '.cm-searchMatch': { backgroundColor: 'var(--warn-soft)' },
-  '.cm-panels': { backgroundColor: 'var(--sunken)', color: 'var(--ink)', borderColor: 'var(--line)' },
   // Keeps the ASCII column next to the hex, however wide the pane is.
   '&:has(.cm-ascii) .cm-content': { flexGrow: '0 !important' },
   '&:has(.cm-ascii) .cm-scroller': { backgroundColor: 'var(--surface)' },
@@ -72,9 +72,9 @@ const editorTheme = EditorView.theme({
 });
 
 /** Loads search on demand. The key does nothing until it has loaded, or if loading fails. */
-function search(view: EditorView): boolean {
+function search(view: EditorView, panel: 'find' | 'line'): boolean {
   import('./editor-search').then(
-    ({ openSearch }) => openSearch(view),
+    ({ openPanel }) => openPanel(view, panel),
     () => undefined,
   );
   return true;
@@ -93,8 +93,12 @@ export function editorExtensions(options: {
     // Pasted line breaks are converted to the document's line ending, so that a CRLF value stays CRLF.
     EditorView.clipboardInputFilter.of((pasted, state) => pasted.replace(/\r\n|\r|\n/g, state.lineBreak)),
     EditorView.contentAttributes.of({ 'aria-label': options.label, spellcheck: 'false', tabindex: '0' }),
+    // Select all in the Find panel needs it.
+    EditorState.allowMultipleSelections.of(true),
     EditorState.tabSize.of(4),
-    options.readOnly ? [EditorState.readOnly.of(true)] : [history(), highlightActiveLine()],
+    options.readOnly
+      ? [EditorState.readOnly.of(true)]
+      : [history(), highlightActiveLine(), syntaxErrors(options.shape)],
     options.shape === 'hex' ? hexGutters : lineNumbers(),
     options.wrapLines ? EditorView.lineWrapping : [],
     highlightSpecialChars(),
@@ -102,6 +106,12 @@ export function editorExtensions(options: {
     drawSelection(),
     languageOf(options.shape),
     editorTheme,
-    keymap.of([{ key: 'Mod-f', run: search }, ...historyKeymap, ...standardKeymap]),
+    panelTheme,
+    keymap.of([
+      { key: 'Mod-f', run: (view) => search(view, 'find') },
+      { key: 'Mod-Alt-g', run: (view) => search(view, 'line') },
+      ...historyKeymap,
+      ...standardKeymap,
+    ]),
   ];
 }
