@@ -36,11 +36,15 @@ interface Level {
 
 const tokens = /"[^"\\]*(?:\\.[^"\\]*)*"|\{\s*\}|\[\s*\]|[{}[\],]|[^\s{}[\],:"]+/g;
 
+/** Names a list item or a key below its parent, as in `routes[40].to`. */
+export const fieldName = (parent: string, step: number | string): string =>
+  typeof step === 'number' ? `${parent}[${step}]` : `${parent}${parent === '' ? '' : '.'}${step}`;
+
 function fieldAt(level: Level | undefined): { key: string; name: string } {
   if (level === undefined) return { key: '', name: '' };
   const { key, name, step } = level;
-  if (typeof step !== 'string') return { key: `${key}[${step}]`, name: `${name}[${step}]` };
-  return { key: key + step, name: `${name}${name === '' ? '' : '.'}${step.slice(1, -1)}` };
+  if (typeof step !== 'string') return { key: `${key}[${step}]`, name: fieldName(name, step ?? 0) };
+  return { key: key + step, name: fieldName(name, step.slice(1, -1)) };
 }
 
 function isJsonTree(text: string): boolean {

@@ -1,0 +1,133 @@
+'use client';
+
+import { FileText, Plus } from 'lucide-react';
+import { useEffect, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { Button } from '@/components/ui/button';
+import { SearchInput } from '@/components/ui/input';
+import { shortcutOf } from '@/components/ui/shortcuts';
+import { EmptyState } from '@/components/ui/states';
+import { Skeleton } from '@/components/ui/panel';
+import {
+  loadFormat,
+  topOf,
+  type FieldShape,
+  type Format,
+  type Unreadable,
+} from '@/lib/data/editing/fields/document';
+import { refusedField } from '@/lib/data/editing/fields/form';
+import { canAddTo } from '@/lib/data/editing/fields/tree-edits';
+import { useSyntaxError } from '../use-syntax-error';
+import { FieldList } from './field-list';
+import { useFields } from './use-fields';
+
+export interface FieldsViewProps {
+  /** Without a byte order mark. */
+  readonly text: string;
+  readonly shape: FieldShape;
+  readonly readOnly: boolean;
+  readonly onChange: (text: string) => void;
+  readonly onSave: () => void;
+  readonly onShowText: () => void;
+}
+
+/** JSON, YAML or properties as a form of keys and values. */
+export default function FieldsView(props: FieldsViewProps) {
+  const { shape } = props;
+  const t = useTranslations('editor.fields');
+  const [format, setFormat] = useState<Format | 'failed'>();
+  useEffect(() => {
+    let isStale = false;
+    void loadFormat(shape)
+      .catch(() => 'failed' as const)
+      .then((loaded) => isStale || setFormat(loaded));
+    return () => {
+      isStale = true;
+    };
+  }, [shape]);
+  if (format === 'failed') return <TextOffer {...props}>{t('unreadable.notLoaded')}</TextOffer>;
+  return format?.shape === shape ? (
+    <Fields {...props} format={format} />
+  ) : (
+    <Skeleton className="m-3 h-3.5 w-2/3" />
+  );
+}
+
+function isSaveKey(event: KeyboardEvent): boolean {
+  // Safari ends a composition before it reports the key that ends it.
+  if (event.nativeEvent.isComposing || event.keyCode === 229) return false;
+  if (shortcutOf(event, 'value') === 'save') return true;
+  return (
+    event.key === 'Enter' && !event.shiftKey && (event.target as Element).matches('li :is(input, textarea)')
+  );
+}
+
+function Fields(props: FieldsViewProps & { readonly format: Format }) {
+  const { readOnly, onShowText } = props;
+  const t = useTranslations('editor.fields');
+  const { state, actions } = useFields(props.format, props.text, props.onChange);
+  if ('reason' in state) return <UnreadableText {...props} unreadable={state} />;
+  const { form, rows, matches, notice } = state;
+  const top = topOf(form.document);
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (!isSaveKey(event)) return;
+    event.preventDefault();
+    if (refusedField(form) !== undefined) actions.showRefused();
+    else if (!readOnly) props.onSave();
+  };
+  return (
+    <div onKeyDown={onKeyDown} className="flex h-full min-h-0 flex-col bg-surface">
+      <div className="flex items-center gap-2 border-b border-line px-2 py-1.5">
+        <SearchInput
+          label={t('filter')}
+          value={state.filter}
+          onChange={(event) => actions.setFilter(event.target.value)}
+          className="max-w-72 min-w-0 flex-1"
+        />
+        <span role="status" className="tnum mr-auto text-xs text-ink-3">
+          {matches === null
+            ? t('count', { count: rows.length })
+            : t('matches', { count: matches.count, total: rows.length })}
+        </span>
+        {!readOnly && canAddTo(top) && (
+          <Button icon={Plus} onClick={() => actions.add(top)}>
+            {t(top.field.kind === 'map' ? 'addField' : 'addItem')}
+          </Button>
+        )}
+      </div>
+      <FieldList state={state} actions={actions} readOnly={readOnly} onShowText={onShowText} />
+      {notice !== undefined && !readOnly && (
+        <div className="flex items-center justify-between gap-2 border-t border-line bg-sunken px-3 py-1 text-xs">
+          <span role="alert" className="min-w-0 break-words">
+            {notice === 'inexact' ? t('inexact') : t('removed', { name: notice.removed })}
+          </span>
+          {notice === 'inexact' ? (
+            <Button onClick={onShowText}>{t('editText')}</Button>
+          ) : (
+            <Button onClick={actions.undo}>{t('restore')}</Button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
+
+function UnreadableText({ unreadable, ...props }: FieldsViewProps & { readonly unreadable: Unreadable }) {
+  const t = useTranslations('editor.fields.unreadable');
+  const error = useSyntaxError(unreadable.reason === 'tooLarge' ? 'text' : props.shape, props.text);
+  const values = { key: '', limit: 0, length: props.text.length, ...unreadable };
+  return <TextOffer {...props}>{error === null ? t(unreadable.reason, values) : error?.message}</TextOffer>;
+}
+
+function TextOffer({ readOnly, onShowText, children }: FieldsViewProps & { readonly children: ReactNode }) {
+  const t = useTranslations('editor.fields');
+  return (
+    <EmptyState
+      icon={FileText}
+      title={t('unreadable.title')}
+      actions={<Button onClick={onShowText}>{t(readOnly ? 'showText' : 'editText')}</Button>}
+    >
+      {children}
+    </EmptyState>
+  );
+}

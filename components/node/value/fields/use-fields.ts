@@ -1,0 +1,147 @@
+'use client';
+
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  readDocument,
+  type Field,
+  type FieldNode,
+  type Format,
+  type Unreadable,
+} from '@/lib/data/editing/fields/document';
+import {
+  addTo,
+  eachTwin,
+  editTree,
+  formOf,
+  refusedField,
+  setKey,
+  setType,
+  setValue,
+  type FieldForm,
+} from '@/lib/data/editing/fields/form';
+import { matchesOf, rowsOf, type Row } from '@/lib/data/editing/fields/rows';
+import type { ScalarType } from '@/lib/data/editing/fields/scalar-type';
+import { makeCollection, removeField } from '@/lib/data/editing/fields/tree-edits';
+
+export interface FieldsState {
+  readonly form: FieldForm;
+  readonly rows: readonly Row[];
+  readonly collapsed: ReadonlySet<Field>;
+  readonly filter: string;
+  /** Found when the filter changes, so that a row does not disappear while it is edited. */
+  readonly matches: ReturnType<typeof matchesOf> | null;
+  /** A request to move the focus. Without a field, it goes to the list. */
+  readonly focus?: { readonly field?: Field };
+  readonly notice?: 'inexact' | { readonly removed: string; readonly before: FieldsState };
+}
+
+const filtered = (state: FieldsState, filter: string): FieldsState => ({
+  ...state,
+  filter,
+  collapsed: new Set(),
+  matches: filter.trim() === '' ? null : matchesOf(state.rows, state.form.inputs, filter),
+});
+
+function opened(format: Format, text: string, filter: string): FieldsState | Unreadable {
+  const document = readDocument(format, text);
+  if ('reason' in document) return document;
+  return filtered(
+    { form: formOf(document), rows: rowsOf(document), collapsed: new Set(), filter, matches: null },
+    filter,
+  );
+}
+
+/** Moves the view to the fields of a changed tree. New fields are shown whatever the filter is. */
+function restructured(state: FieldsState, form: FieldForm, changed: Field): FieldsState {
+  const { filter, matches } = state;
+  const [rows, collapsed] = [rowsOf(form.document), new Set<Field>()];
+  const fields = new Set(matches && rows.map(({ field }) => field));
+  let focused: Field | undefined;
+  eachTwin(state.form.document.root, form.document.root, changed, (old, now) => {
+    if (old !== changed && state.collapsed.has(old)) collapsed.add(now);
+    if (matches?.fields.has(old) === false) fields.delete(now);
+    const index = old.children.indexOf(changed);
+    if (index >= 0) focused = now.children[index] ?? now.children.at(-1) ?? now;
+  });
+  return {
+    form,
+    rows,
+    collapsed,
+    filter,
+    focus: { field: focused },
+    matches: matches && { fields, count: matchesOf(rows, form.inputs, filter).count },
+  };
+}
+
+function actionsOf(update: (change: (state: FieldsState) => FieldsState) => void) {
+  const edit = (change: (form: FieldForm) => FieldForm): void =>
+    update((state) => ({ ...state, form: change(state.form), notice: undefined }));
+  const refused = (state: FieldsState): FieldsState => ({ ...state, notice: 'inexact' });
+  return {
+    setKey: (row: Row, key: string) => edit((form) => setKey(form, row, key)),
+    setValue: (row: Row, value: string) => edit((form) => setValue(form, row, value)),
+    setType(row: Row, type: ScalarType | 'map' | 'list') {
+      if (type !== 'map' && type !== 'list') return edit((form) => setType(form, row, type));
+      update((state) => {
+        const form = editTree(state.form, row, (document, node) => makeCollection(document, node, type));
+        return form === null ? refused(state) : restructured(state, form, row.field);
+      });
+    },
+    add: (parent: FieldNode) =>
+      update((state) => {
+        const result = addTo(state.form, parent);
+        return result === null
+          ? refused(state)
+          : { ...restructured(state, result.form, parent.field), focus: { field: result.added } };
+      }),
+    remove: (row: Row, name: string) =>
+      update((state) => {
+        const form = editTree(state.form, row, removeField);
+        const before = { ...state, notice: undefined, focus: { field: row.field } };
+        return form === null
+          ? refused(state)
+          : { ...restructured(state, form, row.field), notice: { removed: name, before } };
+      }),
+    undo: () => update((state) => (typeof state.notice === 'object' ? state.notice.before : state)),
+    toggle: ({ field }: Row) =>
+      update((state) => {
+        const collapsed = new Set(state.collapsed);
+        if (!collapsed.delete(field)) collapsed.add(field);
+        return { ...state, collapsed };
+      }),
+    setFilter: (filter: string) => update((state) => filtered(state, filter)),
+    showRefused: () =>
+      update((state) => ({ ...filtered(state, ''), focus: { field: refusedField(state.form) } })),
+  };
+}
+
+export type FieldActions = ReturnType<typeof actionsOf>;
+
+/** The text is read again only if it is not the form's own result. The actions are stable, so typing renders one row. */
+export function useFields(format: Format, text: string, onChange: (text: string) => void) {
+  const [state, setState] = useState(() => opened(format, text, ''));
+  const [seen, setSeen] = useState(text);
+  if (seen !== text) {
+    setSeen(text);
+    if ('reason' in state) setState(opened(format, text, ''));
+    else if (state.form.text !== text) setState(opened(format, text, state.filter));
+  }
+  const latest = useRef({ state, onChange });
+  useLayoutEffect(() => {
+    latest.current = { state, onChange };
+  });
+  const actions = useMemo(
+    () =>
+      // oxlint-disable-next-line react/refs -- only events call the actions
+      actionsOf((change) => {
+        const before = latest.current.state;
+        if ('reason' in before) return;
+        const after = change(before);
+        latest.current.state = after;
+        setState(after);
+        if (after.form.text !== before.form.text) latest.current.onChange(after.form.text);
+      }),
+    [],
+  );
+  return { state, actions };
+}
