@@ -11,7 +11,7 @@ export interface LimitFieldsProps {
   readonly first: RefObject<HTMLInputElement | null>;
   readonly form: QuotaForm;
   readonly locked: boolean;
-  readonly onChange: (form: QuotaForm) => void;
+  readonly onChange: (name: LimitName, text: string) => void;
 }
 
 export function LimitFields({ first, form, locked, onChange }: LimitFieldsProps) {
@@ -31,7 +31,7 @@ export function LimitFields({ first, form, locked, onChange }: LimitFieldsProps)
             placeholder={t('none')}
             disabled={locked}
             value={form[name]}
-            onChange={(event) => onChange({ ...form, [name]: event.target.value })}
+            onChange={(event) => onChange(name, event.target.value)}
           />
         </Field>
       ))}

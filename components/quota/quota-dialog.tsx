@@ -1,22 +1,27 @@
 'use client';
 
+import { useMutation } from '@tanstack/react-query';
 import { useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
+import { MergeView } from '@/components/editing/merge-view';
+import { useSavedToast } from '@/components/editing/use-saved-toast';
 import { Button } from '@/components/ui/button';
 import { ConfirmButton } from '@/components/ui/confirm-button';
 import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
+import { RestoredNote } from '@/components/ui/restored-note';
 import { ErrorNote } from '@/components/ui/states';
-import { useToast } from '@/components/ui/toast';
 import type { ClusterView } from '@/lib/api/clusters';
+import { isApiError } from '@/lib/api/errors';
 import type { QuotaLimits, QuotaResponse } from '@/lib/api/quotas';
 import { useQuota, useSetQuota } from '@/lib/queries/quotas';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { quotaCommands } from '@/lib/shell/changes';
 import { LimitFields } from './limit-fields';
 import { Enforcement, OtherQuotas, QuotaChanges, QuotaUsageFacts } from './quota-facts';
-import { formOf, planOf, type QuotaForm } from './quota-form';
+import { formOf, limitNames, planOf, type QuotaForm } from './quota-form';
+import { useQuotaEdit } from './use-quota-edit';
 
 export interface QuotaDialogProps {
   readonly cluster: ClusterView;
@@ -49,39 +54,71 @@ export function QuotaDialog(props: QuotaDialogProps) {
   );
 }
 
-function QuotaEditor(props: QuotaDialogProps & { readonly quota: QuotaResponse }) {
+type EditorProps = QuotaDialogProps & { readonly quota: QuotaResponse };
+
+/** Writes the limits, or deletes the quota, if it is still the one that the form shows. */
+function useSave({ cluster, path, quota }: EditorProps, reason: string, onSaved: () => void) {
+  const t = useTranslations('quota');
+  const report = useSavedToast(cluster.id);
+  const { mutateAsync } = useSetQuota(cluster.id);
+  return useMutation({
+    mutationFn: (limits: QuotaLimits | null) =>
+      mutateAsync({ path, limits, version: quota.version, czxid: quota.czxid, reason }),
+    onSuccess: ({ limits, change }) => {
+      report({ title: t(limits === null ? 'deleted' : 'saved', { path }), path, change, reason });
+      onSaved();
+    },
+  });
+}
+
+function TheirChanges({ base, quota }: { readonly base: QuotaForm; readonly quota: QuotaResponse }) {
+  const t = useTranslations('quota');
+  const theirs = formOf(quota.limits);
+  return (
+    <div role="alert" className="rounded-base bg-warn-soft px-3 py-2 text-sm">
+      <p className="font-medium text-warn-text">{t('drift')}</p>
+      {limitNames
+        .filter((name) => base[name] !== theirs[name])
+        .map((name) => (
+          <p key={name}>
+            {t('change', {
+              limit: t(`limits.${name}`),
+              from: base[name] || t('none'),
+              to: theirs[name] || t('none'),
+            })}
+          </p>
+        ))}
+    </div>
+  );
+}
+
+function QuotaEditor(props: EditorProps) {
   const { cluster, path, quota, refused, onClose } = props;
   const t = useTranslations('quota');
   const common = useTranslations('common');
-  const toast = useToast();
-  const save = useSetQuota(cluster.id);
-  const [form, setForm] = useState<QuotaForm>(() => formOf(quota.limits));
-  const [reason, setReason] = useState('');
+  const edit = useQuotaEdit(cluster.id, path, quota);
+  const { form, reason, merge } = edit;
+  const finish = (): void => {
+    edit.discard();
+    onClose();
+  };
+  const save = useSave(props, reason, finish);
   const [deleting, setDeleting] = useState(false);
   const first = useRef<HTMLInputElement>(null);
   const plan = planOf(form, quota);
   const locked = refused !== null || plan.isNested;
   const needsReason = reasonMissing(cluster.requireReason, reason);
-  const ready = plan.changes.length > 0 && !plan.isEmpty && !locked && !needsReason;
-  const send = (wanted: QuotaLimits | null): void =>
-    save.mutate(
-      { path, limits: wanted, version: quota.version, reason },
-      {
-        onSuccess: () => {
-          toast({ tone: 'good', title: t(wanted === null ? 'deleted' : 'saved', { path }) });
-          onClose();
-        },
-        onSettled: () => setDeleting(false),
-      },
-    );
+  const ready =
+    plan.changes.length > 0 && !plan.isEmpty && !locked && !needsReason && merge.plan.state === 'ready';
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    if (ready) send(plan.limits);
+    if (ready) save.mutate(plan.limits);
   };
   return (
     <>
       <Dialog
         open
+        losesInput={false}
         cluster={cluster}
         onOpenChange={(open) => !open && !save.isPending && onClose()}
         title={t('title', { path })}
@@ -98,7 +135,7 @@ function QuotaEditor(props: QuotaDialogProps & { readonly quota: QuotaResponse }
                 {t('delete')}…
               </Button>
             )}
-            <Button onClick={onClose}>{common('cancel')}</Button>
+            <Button onClick={finish}>{common('cancel')}</Button>
             <ConfirmButton
               type="submit"
               form="quota"
@@ -112,18 +149,24 @@ function QuotaEditor(props: QuotaDialogProps & { readonly quota: QuotaResponse }
         }
       >
         <form id="quota" className="flex flex-col gap-4" onSubmit={submit}>
+          {edit.isRestored && <RestoredNote onDiscard={edit.discard} />}
+          {merge.plan.drift !== 'none' && <TheirChanges base={edit.base} quota={quota} />}
+          <MergeView merge={merge} />
           <QuotaUsageFacts quota={quota} />
           <OtherQuotas quota={quota} />
           {refused !== null && <p className="text-sm text-ink-2">{refused}</p>}
-          <LimitFields first={first} form={form} locked={locked} onChange={setForm} />
+          <LimitFields first={first} form={form} locked={locked} onChange={edit.setLimit} />
           <Enforcement quota={quota} />
           <QuotaChanges plan={plan} quota={quota} />
-          <ReasonField required={cluster.requireReason} value={reason} onChange={setReason} />
+          <ReasonField required={cluster.requireReason} value={reason} onChange={edit.setReason} />
           <EquivalentCommands
             cluster={cluster}
             commands={() => plan.limits && quotaCommands(path, quota.limits, plan.limits)}
           />
-          {save.error !== null && <ErrorNote error={save.error} subject={path} />}
+          {save.error !== null &&
+            !(isApiError(save.error, 'VERSION_CONFLICT') && merge.plan.drift !== 'none') && (
+              <ErrorNote error={save.error} subject={path} />
+            )}
         </form>
       </Dialog>
       <ConfirmDelete
@@ -132,7 +175,7 @@ function QuotaEditor(props: QuotaDialogProps & { readonly quota: QuotaResponse }
         open={deleting}
         busy={save.isPending}
         onClose={() => setDeleting(false)}
-        onConfirm={() => send(null)}
+        onConfirm={() => save.mutate(null, { onSettled: () => setDeleting(false) })}
       />
     </>
   );

@@ -107,7 +107,7 @@ function PlainSelect<Value extends string>(props: SelectProps<Value>) {
       </Base.Trigger>
       <Base.Portal>
         <Base.Positioner sideOffset={4} alignItemWithTrigger={false} className="z-50">
-          <Base.Popup className="pop max-h-(--available-height) min-w-(--anchor-width) overflow-y-auto rounded-base bg-surface p-1 shadow-lift">
+          <Base.Popup className="pop max-h-(--available-height) max-w-(--available-width) min-w-(--anchor-width) overflow-y-auto rounded-base bg-surface p-1 shadow-lift">
             {options.map((option) => (
               <Base.Item
                 key={option.value}
@@ -115,7 +115,7 @@ function PlainSelect<Value extends string>(props: SelectProps<Value>) {
                 disabled={option.disabled}
                 className="flex min-h-7 cursor-default items-center gap-2 rounded-base px-2 text-sm outline-none data-disabled:text-ink-3 data-highlighted:bg-hover"
               >
-                <span className="w-3.5">
+                <span className="w-3.5 shrink-0">
                   <Base.ItemIndicator>
                     <Check aria-hidden size={14} className="text-accent-text" />
                   </Base.ItemIndicator>

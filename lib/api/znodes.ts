@@ -142,11 +142,22 @@ export type MissingParentsResponse = z.infer<typeof missingParentsResponse>;
 /** GET /create-modes?path= , the path of the parent. */
 export const createModesQuery = z.object({ path: znodePath });
 
+const parentAcl = z.object({
+  state: z
+    .enum(['usable', 'lockout', 'unreadable', 'unknown'])
+    .describe(
+      '`lockout`: the console would lack READ or ADMIN. `unreadable`: the member hides the ACL or its digests. `unknown`: the caller’s roles hide it',
+    ),
+  acl: z.array(aclEntry).nullable(),
+});
+export type ParentAcl = z.infer<typeof parentAcl>;
+
 /** The modes that the member supports there, with the configuration line that would enable the others. */
 export const createModesResponse = z.object({
   modes: z.array(
     z.object({ mode: z.enum(createModes), supported: z.boolean(), enableWith: z.string().nullable() }),
   ),
+  parentAcl,
 });
 export type CreateModesResponse = z.infer<typeof createModesResponse>;
 

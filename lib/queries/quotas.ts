@@ -1,4 +1,5 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { isApiError } from '@/lib/api/errors';
 import type { QuotaResponse, SetQuotaRequest, SetQuotaResponse } from '@/lib/api/quotas';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
@@ -10,7 +11,7 @@ export function useQuota(cluster: string, path: string) {
     queryFn: ({ signal }) => request<QuotaResponse>(apiPaths.of(cluster, 'quota', { path }), { signal }),
     staleTime: 0,
     gcTime: 0,
-    // The user's input is compared with the quota as it was when the form opened.
+    // The limits must not change just before the user saves or deletes them.
     refetchOnWindowFocus: false,
   });
 }
@@ -20,6 +21,10 @@ export function useSetQuota(cluster: string) {
   return useMutation({
     mutationFn: ({ reason, ...body }: SetQuotaRequest & WithReason) =>
       request<SetQuotaResponse>(apiPaths.of(cluster, 'quota'), { method: 'PUT', body, reason }),
+    // The form merges its draft with the new state.
+    onError: (error, { path }) =>
+      isApiError(error, 'VERSION_CONFLICT') &&
+      client.invalidateQueries({ queryKey: ['quota', cluster, path] }),
     onSettled: () => client.invalidateQueries({ queryKey: ['changes', cluster] }),
   });
 }

@@ -132,19 +132,20 @@ export function useDigest(cluster: string) {
   });
 }
 
-export function useCreateModes(cluster: string, path: string, enabled: boolean) {
-  return useQuery({
+export function createModesQuery(cluster: string, path: string) {
+  return queryOptions({
     queryKey: ['createModes', cluster, path],
     queryFn: ({ signal }) =>
       request<CreateModesResponse>(apiPaths.of(cluster, 'create-modes', { path }), { signal }),
-    enabled,
-    staleTime: 60_000,
+    // The response has the parent's ACL, which no watch reports.
+    staleTime: 0,
+    gcTime: 0,
   });
 }
 
 /** Returns the ancestors of the path that do not exist. Disabled while `path` is null. */
-export function useMissingParents(cluster: string, path: string | null) {
-  return useQuery({
+export function missingParentsQuery(cluster: string, path: string | null) {
+  return queryOptions({
     queryKey: ['missingParents', cluster, path],
     queryFn:
       path === null
@@ -155,6 +156,9 @@ export function useMissingParents(cluster: string, path: string | null) {
     placeholderData: keepPreviousData,
   });
 }
+
+export const useMissingParents = (cluster: string, path: string | null) =>
+  useQuery(missingParentsQuery(cluster, path));
 
 export function useCreateNode(cluster: string) {
   const client = useQueryClient();

@@ -1,11 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import {
+  aclOf,
+  aclWarningOf,
+  ancestorOf,
+  isCreateForm,
   validateCreateForm,
   emptyForm,
   isValid,
   requestOf,
   targetPath,
 } from '@/components/node/dialogs/create-form';
+import { presets } from '@/lib/api/acl-rules';
 
 describe('the create form', () => {
   test('asks for a name unless ZooKeeper appends one', () => {
@@ -13,6 +18,36 @@ describe('the create form', () => {
     expect(validateCreateForm('/a', { ...emptyForm, mode: 'persistentSequential' }).name).toBeNull();
     expect(validateCreateForm('/', { ...emptyForm, name: 'x/../y' }).name).toBe('path');
     expect(targetPath('/', { ...emptyForm, name: 'x' })).toBe('/x');
+  });
+
+  test('presets the ACL of the parent only if it is usable', () => {
+    const acl = [...presets.readOnly];
+    expect(aclOf(null, { state: 'usable', acl })).toBe(acl);
+    expect(aclOf(null, { state: 'lockout', acl })).toBeNull();
+    expect(aclOf('parent', { state: 'lockout', acl })).toBe(acl);
+    expect(aclOf('parent', { state: 'unreadable', acl: null })).toBeNull();
+    expect(aclOf(null, undefined)).toBeNull();
+  });
+
+  test('warns of a preset that is more public than the parent', () => {
+    expect(aclWarningOf('open', { state: 'usable', acl: [...presets.open] })).toBeNull();
+    expect(aclWarningOf('open', { state: 'usable', acl: [...presets.creatorAllWorldRead] })).toBe('open');
+    expect(aclWarningOf('readOnly', { state: 'unreadable', acl: null })).toBe('readable');
+    expect(aclWarningOf('creatorAll', { state: 'unreadable', acl: null })).toBeNull();
+  });
+
+  test('finds the nearest ancestor that exists', () => {
+    expect(ancestorOf('/a/b/c', [])).toBe('/a/b');
+    expect(ancestorOf('/a/b/c', ['/a', '/a/b'])).toBe('/');
+  });
+
+  test('ignores a stored draft of another shape', () => {
+    expect([emptyForm, { ...emptyForm, mode: 'other' }, {}, 1].map(isCreateForm)).toEqual([
+      true,
+      false,
+      false,
+      false,
+    ]);
   });
 
   test('bounds the TTL as the protocol does, and only where there is one', () => {
@@ -28,17 +63,17 @@ describe('the create form', () => {
 
   test('sends a TTL in milliseconds, whatever the unit', () => {
     const form = { ...emptyForm, name: 'x', mode: 'persistentWithTtl', ttl: '90' } as const;
-    expect(requestOf('/', { ...form, ttlUnit: 'seconds' }, false).ttlMs).toBe(90_000);
-    expect(requestOf('/', { ...form, ttlUnit: 'days' }, false).ttlMs).toBe(90 * 86_400_000);
-    expect(requestOf('/', { ...form, mode: 'container' }, false).ttlMs).toBeNull();
+    expect(requestOf('/', { ...form, ttlUnit: 'seconds' }, false, []).ttlMs).toBe(90_000);
+    expect(requestOf('/', { ...form, ttlUnit: 'days' }, false, []).ttlMs).toBe(90 * 86_400_000);
+    expect(requestOf('/', { ...form, mode: 'container' }, false, []).ttlMs).toBeNull();
   });
 
   test('sends null, empty and bytes as they are', () => {
     const form = { ...emptyForm, name: 'x' };
-    expect(requestOf('/', { ...form, notation: 'null' }, false).data).toBeNull();
-    expect(requestOf('/', form, false).data).toBe('');
-    expect(requestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false).data).toBe('/wA=');
-    expect(requestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false).data).toBe('/wA=');
+    expect(requestOf('/', { ...form, notation: 'null' }, false, []).data).toBeNull();
+    expect(requestOf('/', form, false, []).data).toBe('');
+    expect(requestOf('/', { ...form, notation: 'hex', data: 'ff 00' }, false, []).data).toBe('/wA=');
+    expect(requestOf('/', { ...form, notation: 'base64', data: '/wA=' }, false, []).data).toBe('/wA=');
     expect(isValid(validateCreateForm('/', { ...form, notation: 'hex', data: 'f' }))).toBe(false);
   });
 });

@@ -99,15 +99,15 @@ test('a znode with a time to live is made where members have them', async () => 
   await close();
 });
 
-test('where members have none, the line that enables them stands beside what is not offered', async () => {
+test('where members have none, the disabled option names the line that enables it', async () => {
   await isForEveryone(async (page) => {
     await openCreate(page, 'apache');
-    await page.getByRole('dialog').getByText('extendedTypesEnabled=true').waitFor();
+    await page.getByRole('dialog').getByText('cdrwa world:anyone').waitFor();
   });
   const { page, close } = await openPage(browser);
   await openCreate(page, 'apache');
   await page.getByRole('dialog').getByRole('combobox', { name: 'Mode' }).click();
-  const option = page.getByRole('option', { name: 'Persistent with TTL', exact: true });
+  const option = page.getByRole('option', { name: /^Persistent with TTL.*extendedTypesEnabled=true/ });
   await option.waitFor();
   expect(await option.getAttribute('aria-disabled')).toBe('true');
   expect(await page.getByRole('option', { name: 'Container' }).getAttribute('aria-disabled')).toBeNull();

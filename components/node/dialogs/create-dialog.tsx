@@ -1,40 +1,35 @@
 'use client';
 
-import { useMutation } from '@tanstack/react-query';
-import { useDeferredValue, useRef, useState, type FormEvent } from 'react';
+import { useRef, useState, type FormEvent } from 'react';
+import { flushSync } from 'react-dom';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Field, Input, Textarea } from '@/components/ui/input';
+import { RestoredNote } from '@/components/ui/restored-note';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
-import { SubmitButton, SubmitFields, useSubmittedToast } from '@/components/ui/submit-fields';
+import { SubmitButton, SubmitFields } from '@/components/ui/submit-fields';
 import { MoreAbout } from '@/components/terms/term';
 import { Switch } from '@/components/ui/switch';
-import { useToast } from '@/components/ui/toast';
-import { CopyLine } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import { presetNames, type PresetName } from '@/lib/api/acl-rules';
 import type { ClusterView } from '@/lib/api/clusters';
-import type { CreateNodeRequest } from '@/lib/api/znodes';
-import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import { createModes, type CreateMode } from '@/lib/queries/create-modes';
-import { parentPath, pathError } from '@/lib/protocol/path';
-import { useSubmission } from '@/lib/queries/submission';
-import { useCreateModes, useCreateNode, useMissingParents } from '@/lib/queries/znodes';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
 import { createCommands } from '@/lib/shell/changes';
+import { AclField } from './create-acl-field';
 import {
+  aclOf,
   validateCreateForm,
   dataNotations,
-  emptyForm,
   hasTtl,
   isEphemeral,
   isSequential,
   isValid,
+  lookupPath,
   requestOf,
   targetPath,
   ttlMax,
@@ -43,54 +38,44 @@ import {
   type DataNotation,
   type TtlUnit,
 } from './create-form';
+import { useCreate, type CreateDialogProps } from './use-create';
+import { useCreateForm, type CreateFormState } from './use-create-form';
 
-export interface CreateDialogProps {
-  readonly cluster: ClusterView;
-  readonly parent: string;
-  /** The initial name, when a missing znode is being created. */
-  readonly name?: string;
-  readonly onClose: () => void;
-  readonly onCreated: (path: string) => void;
-}
-
-/** The form for a new znode. It is remounted each time it opens. */
+/** The form for a new znode. Closing it keeps the input as a draft, and Cancel discards it. */
 export function CreateDialog(props: CreateDialogProps) {
   const { cluster, parent, name, onClose } = props;
   const t = useTranslations('node.create');
   const common = useTranslations('common');
-  const [form, setForm] = useState<CreateForm>({ ...emptyForm, name: name ?? '' });
+  const state = useCreateForm(cluster, parent, name ?? '');
+  const { form, set, missing } = state;
   const [tried, setTried] = useState(false);
   const nameInput = useRef<HTMLInputElement>(null);
   const faults = validateCreateForm(parent, form);
-  const missingParents = useMissingParentPaths(cluster.id, parent, form);
-  const [withParents, setWithParents] = useState(false);
-  const nearest = missingParents[0] === undefined ? parent : parentPath(missingParents[0]);
-  // Until the name is complete, `*` represents it: only rules for any child match that.
-  const named = form.name === '' || isSequential(form.mode) ? { ...form, name: `${form.name}*` } : form;
-  const { submission, create } = useCreate(props, [...missingParents, targetPath(parent, named)]);
+  const { submission, create } = useCreate(props, state);
   const isModeRefused = submission.mode !== 'direct' && form.mode !== 'persistent';
-  const blocked = isModeRefused || (missingParents.length > 0 && !withParents);
-  const set = (change: Partial<CreateForm>): void => setForm((prev) => ({ ...prev, ...change }));
-  const commands = () =>
-    isValid(faults)
-      ? createCommands(requestOf(parent, form, false), withParents ? missingParents : [])
-      : null;
+  const blocked = isModeRefused || (missing.length > 0 && !form.withParents);
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    setTried(true);
-    if (!isValid(faults)) return nameInput.current?.focus();
-    create.mutate(requestOf(parent, form, withParents && missingParents.length > 0));
+    flushSync(() => setTried(true));
+    event.currentTarget.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
+    const path = lookupPath(parent, form);
+    if (path !== null && isValid(faults)) create.mutate(path);
+  };
+  const cancel = (): void => {
+    state.discard();
+    onClose();
   };
   return (
     <Dialog
       open
+      losesInput={false}
       cluster={cluster}
       onOpenChange={(open) => !open && !create.isPending && onClose()}
       title={t('title', { path: parent })}
       initialFocus={nameInput}
       footer={
         <>
-          <Button onClick={onClose}>{common('cancel')}</Button>
+          <Button onClick={cancel}>{common('cancel')}</Button>
           <SubmitButton
             type="submit"
             form="create-node"
@@ -104,7 +89,8 @@ export function CreateDialog(props: CreateDialogProps) {
         </>
       }
     >
-      <form id="create-node" onSubmit={submit} className="flex flex-col gap-4">
+      <form id="create-node" onSubmit={submit} className="flex flex-col gap-3">
+        {state.isRestored && <RestoredNote onDiscard={state.discard} />}
         <Field
           label={t('name')}
           help={t('nameHelp')}
@@ -114,81 +100,49 @@ export function CreateDialog(props: CreateDialogProps) {
             ref={nameInput}
             mono
             value={form.name}
+            onFocus={() => state.setNaming(true)}
+            onBlur={() => state.setNaming(false)}
             onChange={(event) => set({ name: event.target.value })}
           />
         </Field>
-        {missingParents.length > 0 && (
-          <MissingParentsField
-            paths={missingParents}
-            preset={form.preset}
-            checked={withParents}
-            onChange={setWithParents}
-          />
-        )}
-        <ModeField cluster={cluster} parent={nearest} form={form} set={set} ttlFault={tried && faults.ttl} />
-        {isModeRefused && (
-          <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
-            {t('persistentOnly')}
-          </p>
-        )}
-        <DataField form={form} set={set} faults={faults.data} />
-        <AclField cluster={cluster} preset={form.preset} onChange={(preset) => set({ preset })} />
+        <DataField {...state} faults={faults.data} />
+        {missing.length > 0 && <MissingParentsField {...state} />}
+        <ModeField {...state} cluster={cluster} ttlFault={tried && faults.ttl} />
+        {isModeRefused && <Warning>{t('persistentOnly')}</Warning>}
+        <AclField
+          cluster={cluster}
+          ancestor={state.ancestor}
+          parentAcl={state.parentAcl}
+          chosen={form.acl}
+          isChecked={tried}
+          onChange={(acl) => set({ acl })}
+        />
+        {create.data === 'aclChanged' && <Warning>{t('aclChanged')}</Warning>}
         <SubmitFields submission={submission} />
         <ResultLine parent={parent} form={form} />
-        <EquivalentCommands cluster={cluster} commands={commands} />
+        <EquivalentCommands cluster={cluster} commands={() => commandsOf(parent, state)} />
         {create.error !== null && <ErrorNote error={create.error} subject={targetPath(parent, form)} />}
       </form>
     </Dialog>
   );
 }
 
-/** Creates the znode, or submits its creation if one of the paths needs approval. Closes the dialog on success. */
-function useCreate({ cluster, onClose, onCreated }: CreateDialogProps, paths: readonly string[]) {
-  const t = useTranslations('node.create');
-  const toast = useToast();
-  const submission = useSubmission(cluster, paths);
-  const announce = useSubmittedToast();
-  const direct = useCreateNode(cluster.id);
-  const finish = (path: string): void => {
-    onClose();
-    if (submission.mode === 'request') return announce('request', path);
-    toast({ tone: 'good', title: t('created', { path }) });
-    onCreated(path);
-  };
-  const create = useMutation({
-    mutationFn: async (request: CreateNodeRequest): Promise<string> => {
-      const { mode, reason, submit } = submission;
-      if (mode === 'direct') return (await direct.mutateAsync({ ...request, reason })).path;
-      const { path, data, acl } = request;
-      await submit({ op: 'create', path, data, acl });
-      return path;
-    },
-    onSuccess: finish,
-    onError: (error) => {
-      // The response was lost, but the console may have found the znode afterwards.
-      const check = outcomeCheckOf(error);
-      if (check?.found === 'applied' && check.path !== null) finish(check.path);
-    },
-  });
-  return { submission, create };
+function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormState) {
+  const acl = aclOf(form.acl, parentAcl);
+  if (acl === null || !isValid(validateCreateForm(parent, form))) return null;
+  return createCommands(requestOf(parent, form, false, acl), form.withParents ? missing : []);
 }
 
-/** Returns the missing parents of the new znode, or none while its path is invalid. */
-function useMissingParentPaths(cluster: string, parent: string, form: CreateForm): readonly string[] {
-  const path = useDeferredValue(targetPath(parent, form));
-  const isPath = form.name !== '' && pathError(path) === null;
-  return useMissingParents(cluster, isPath ? path : null).data?.missing ?? [];
-}
-
-interface MissingParentsFieldProps {
-  readonly paths: readonly string[];
-  readonly preset: PresetName;
-  readonly checked: boolean;
-  readonly onChange: (checked: boolean) => void;
+function Warning({ children }: { readonly children: string }) {
+  return (
+    <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
+      {children}
+    </p>
+  );
 }
 
 /** Lists the missing parents. They are created only if the user agrees. */
-function MissingParentsField({ paths, preset, checked, onChange }: MissingParentsFieldProps) {
+function MissingParentsField({ missing: paths, form, set }: CreateFormState) {
   const t = useTranslations('node.create');
   return (
     <div className="flex flex-col gap-1.5 rounded-base bg-warn-soft px-3 py-2">
@@ -202,10 +156,10 @@ function MissingParentsField({ paths, preset, checked, onChange }: MissingParent
           </li>
         ))}
       </ul>
-      <Switch checked={checked} onChange={onChange}>
+      <Switch checked={form.withParents} onChange={(withParents) => set({ withParents })}>
         {t('withParents')}
       </Switch>
-      <p className="text-xs text-ink-2">{t('parentsHow', { acl: t(`aclPresets.${preset}`) })}</p>
+      <p className="text-xs text-ink-2">{t('parentsHow')}</p>
     </div>
   );
 }
@@ -231,15 +185,17 @@ const modeTerms = {
   persistentSequentialWithTtl: 'ttl',
 } as const satisfies Record<CreateMode, string>;
 
-function ModeField(
-  props: PartProps & { readonly cluster: ClusterView; readonly parent: string; readonly ttlFault: boolean },
-) {
-  const { form, set, cluster, parent } = props;
+function ModeField(props: CreateFormState & { readonly cluster: ClusterView; readonly ttlFault: boolean }) {
+  const { form, set, cluster, modes } = props;
   const t = useTranslations('node.create');
-  const common = useTranslations('common');
-  const modes = useCreateModes(cluster.id, parent, true);
-  const known = new Map(modes.data?.modes.map((entry) => [entry.mode, entry]));
-  const missing = modes.data?.modes.filter((entry) => !entry.supported) ?? [];
+  const unsupported = new Map(
+    modes.data?.modes
+      .filter(({ supported }) => !supported)
+      .map(({ mode, enableWith: line }) => [
+        mode,
+        line === null ? t('unsupportedNoLine') : t('unsupported', { line }),
+      ]),
+  );
   return (
     <div className="flex flex-col gap-2">
       <Field
@@ -256,22 +212,12 @@ function ModeField(
           options={createModes.map((mode) => ({
             value: mode,
             label: t(`modes.${mode}`),
-            disabled: known.get(mode)?.supported === false,
+            disabled: unsupported.has(mode),
+            detail: unsupported.get(mode),
           }))}
         />
       </Field>
       {modes.error !== null && <ErrorNote error={modes.error} />}
-      {[...new Set(missing.map((entry) => entry.enableWith))].map((line) => (
-        <p key={line ?? ''} className="text-xs text-ink-2">
-          {missing
-            .filter((entry) => entry.enableWith === line)
-            .map((entry) => t(`modes.${entry.mode}`))
-            .join(' · ')}
-          {': '}
-          {line === null ? t('unsupportedNoLine') : t('unsupported')}{' '}
-          {line !== null && <CopyLine line={line} what={common('configLine')} />}
-        </p>
-      ))}
       {isEphemeral(form.mode) && (
         <p className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
           {t('ephemeralWarning', { session: cluster.session.sessionId ?? '–' })}
@@ -313,24 +259,19 @@ function DataField({
   form,
   set,
   faults,
-}: PartProps & { readonly faults: ReturnType<typeof validateCreateForm>['data'] }) {
+  memoryOnly,
+}: CreateFormState & { readonly faults: ReturnType<typeof validateCreateForm>['data'] }) {
   const t = useTranslations('node.create');
   const value = useTranslations('node.value');
+  const editing = useTranslations('editing');
   const labels = { null: t('dataNull'), text: t('dataText'), hex: t('dataHex'), base64: t('dataBase64') };
   const at = faults === null ? '' : String(faults.at + 1);
   return (
     <div className="flex flex-col gap-1.5">
-      <p className="text-xs font-medium text-ink-2">{t('dataAs')}</p>
-      <Segmented<DataNotation>
-        label={t('dataAs')}
-        value={form.notation}
-        onChange={(notation) => set({ notation })}
-        options={dataNotations.map((notation) => ({ value: notation, label: labels[notation] }))}
-        className="self-start"
-      />
       {form.notation !== 'null' && (
         <Field
           label={t('data')}
+          help={memoryOnly === null ? undefined : editing(`memoryOnly.${memoryOnly}`)}
           error={
             faults === null
               ? undefined
@@ -339,34 +280,17 @@ function DataField({
                 : value('faults.base64', { at })
           }
         >
-          <Textarea mono rows={5} value={form.data} onChange={(event) => set({ data: event.target.value })} />
+          <Textarea mono rows={4} value={form.data} onChange={(event) => set({ data: event.target.value })} />
         </Field>
       )}
-    </div>
-  );
-}
-
-function AclField(props: {
-  readonly cluster: ClusterView;
-  readonly preset: PresetName;
-  readonly onChange: (preset: PresetName) => void;
-}) {
-  const t = useTranslations('node.create');
-  const { authSchemes } = props.cluster;
-  const needsAuth = props.preset === 'creatorAll' || props.preset === 'creatorAllWorldRead';
-  const help = !needsAuth
-    ? undefined
-    : authSchemes.length === 0
-      ? t('aclAuthNone')
-      : t('aclAuth', { schemes: authSchemes.join(', ') });
-  return (
-    <Field label={t('acl')} help={help}>
-      <Select<PresetName>
-        value={props.preset}
-        onChange={props.onChange}
-        options={presetNames.map((preset) => ({ value: preset, label: t(`aclPresets.${preset}`) }))}
+      <Segmented<DataNotation>
+        label={t('dataAs')}
+        value={form.notation}
+        onChange={(notation) => set({ notation })}
+        options={dataNotations.map((notation) => ({ value: notation, label: labels[notation] }))}
+        className="self-start"
       />
-    </Field>
+    </div>
   );
 }
 

@@ -1,8 +1,10 @@
-import { presets, type PresetName } from '@/lib/api/acl-rules';
-import type { CreateMode, CreateNodeRequest } from '@/lib/api/znodes';
-import { joinPath, pathError } from '@/lib/protocol/path';
+import { presetNames, presets, type PresetName } from '@/lib/api/acl-rules';
+import type { AclEntry } from '@/lib/api/common';
+import type { CreateMode, CreateNodeRequest, ParentAcl } from '@/lib/api/znodes';
+import { joinPath, parentPath, pathError } from '@/lib/protocol/path';
 import { encodeText, noBytes, parseBase64, parseHex, toBase64, type Parsed } from '@/lib/data/values/bytes';
 import { ttlMsMax } from '@/lib/api/limits';
+import { createModes } from '@/lib/queries/create-modes';
 
 export const dataNotations = ['null', 'text', 'hex', 'base64'] as const;
 export type DataNotation = (typeof dataNotations)[number];
@@ -17,6 +19,8 @@ const unitMs = {
 export type TtlUnit = keyof typeof unitMs;
 export const ttlUnits = Object.keys(unitMs) as readonly TtlUnit[];
 
+export type AclChoice = 'parent' | PresetName;
+
 export interface CreateForm {
   readonly name: string;
   readonly mode: CreateMode;
@@ -24,7 +28,12 @@ export interface CreateForm {
   readonly ttlUnit: TtlUnit;
   readonly notation: DataNotation;
   readonly data: string;
-  readonly preset: PresetName;
+  /** Null until the user chooses. */
+  readonly acl: AclChoice | null;
+  readonly withParents: boolean;
+  readonly reason: string;
+  /** The value was typed for a masked path. It stays a secret when the name changes. */
+  readonly wasMasked: boolean;
 }
 
 export const emptyForm: CreateForm = {
@@ -34,8 +43,45 @@ export const emptyForm: CreateForm = {
   ttlUnit: 'minutes',
   notation: 'text',
   data: '',
-  preset: 'open',
+  acl: null,
+  withParents: false,
+  reason: '',
+  wasMasked: false,
 };
+
+export function isCreateForm(stored: unknown): stored is CreateForm {
+  const form = stored as CreateForm;
+  return (
+    [form.name, form.ttl, form.data, form.reason].every((text) => typeof text === 'string') &&
+    createModes.includes(form.mode) &&
+    ttlUnits.includes(form.ttlUnit) &&
+    dataNotations.includes(form.notation) &&
+    [null, 'parent', ...presetNames].includes(form.acl)
+  );
+}
+
+export const unknownAcl: ParentAcl = { state: 'unknown', acl: null };
+
+/** Returns the user's choice or the default. Null means that the user has to choose. */
+export function aclChoiceOf(chosen: AclChoice | null, parent = unknownAcl): AclChoice | null {
+  if (chosen === null) return parent.state === 'usable' ? 'parent' : null;
+  return chosen === 'parent' && parent.acl === null ? null : chosen;
+}
+
+export function aclOf(chosen: AclChoice | null, parent = unknownAcl): readonly AclEntry[] | null {
+  const choice = aclChoiceOf(chosen, parent);
+  return choice === 'parent' ? parent.acl : choice && presets[choice];
+}
+
+export function aclWarningOf(choice: AclChoice | null, parent: ParentAcl | undefined) {
+  if (parent === undefined) return null;
+  if (choice === null || choice === 'parent') return parent.state === 'usable' ? null : parent.state;
+  const publicOf = (acl: readonly AclEntry[]) =>
+    acl.flatMap(({ scheme, permissions }) => (scheme === 'world' ? permissions : []));
+  const allowed = publicOf(parent.acl ?? []);
+  if (publicOf(presets[choice]).every((permission) => allowed.includes(permission))) return null;
+  return choice === 'open' ? 'open' : 'readable';
+}
 
 /** Returns the largest valid TTL as a whole number of `unit`. */
 export function ttlMax(unit: TtlUnit): number {
@@ -59,6 +105,17 @@ export function targetPath(parent: string, form: CreateForm): string {
   return joinPath(parent, form.name);
 }
 
+/** Returns the path with the ten digits that ZooKeeper appends to a sequential name, or null if it is not valid. */
+export function lookupPath(parent: string, form: CreateForm): string | null {
+  const name = `${form.name}${isSequential(form.mode) ? '0000000000' : ''}`;
+  const path = joinPath(parent, name);
+  return name !== '' && pathError(path) === null ? path : null;
+}
+
+/** Returns the nearest ancestor that exists. `missing` lists the others from the top down. */
+export const ancestorOf = (path: string, missing: readonly string[]): string =>
+  parentPath(missing[0] ?? path);
+
 export interface CreateFormErrors {
   readonly name: 'empty' | 'path' | null;
   readonly ttl: boolean;
@@ -67,12 +124,10 @@ export interface CreateFormErrors {
 
 export function validateCreateForm(parent: string, form: CreateForm): CreateFormErrors {
   const sequential = isSequential(form.mode);
-  // ZooKeeper appends ten digits to a sequential name, so validate the path with them.
-  const path = `${targetPath(parent, form)}${sequential ? '0000000000' : ''}`;
   const ttl = Number(form.ttl);
   const parsed = dataOf(form);
   return {
-    name: form.name === '' && !sequential ? 'empty' : pathError(path) === null ? null : 'path',
+    name: form.name === '' && !sequential ? 'empty' : lookupPath(parent, form) === null ? 'path' : null,
     ttl: hasTtl(form.mode) && !(/^\d+$/.test(form.ttl) && ttl >= 1 && ttl <= ttlMax(form.ttlUnit)),
     data:
       parsed !== null && 'faultAt' in parsed
@@ -100,7 +155,12 @@ function dataOf(form: CreateForm): Parsed | null {
 }
 
 /** The form must be valid. */
-export function requestOf(parent: string, form: CreateForm, parents: boolean): CreateNodeRequest {
+export function requestOf(
+  parent: string,
+  form: CreateForm,
+  parents: boolean,
+  acl: readonly AclEntry[],
+): CreateNodeRequest {
   const parsed = dataOf(form);
   const bytes = parsed === null ? null : 'bytes' in parsed ? parsed.bytes : noBytes;
   return {
@@ -108,7 +168,7 @@ export function requestOf(parent: string, form: CreateForm, parents: boolean): C
     data: bytes === null ? null : toBase64(bytes),
     mode: form.mode,
     ttlMs: hasTtl(form.mode) ? Number(form.ttl) * unitMs[form.ttlUnit] : null,
-    acl: presets[form.preset].map((entry) => ({ ...entry, permissions: [...entry.permissions] })),
+    acl: acl.map((entry) => ({ ...entry, permissions: [...entry.permissions] })),
     parents,
   };
 }

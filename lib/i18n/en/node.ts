@@ -351,6 +351,13 @@ export const node = {
       'The console cannot read this znode until an administrator adds credentials for its ACL.',
     add: 'Add credentials',
   },
+  formDrafts: {
+    child: 'A new child is not created yet',
+    quota: 'Changes to the quota are not saved yet',
+    stored: 'Your input is kept in this browser.',
+    inMemory: 'Your input is kept until you reload or close this tab.',
+    continue: 'Continue',
+  },
   create: {
     title: 'Create a child of {path}',
     name: 'Name',
@@ -358,7 +365,7 @@ export const node = {
     lacking: '{count, plural, one {The parent does not exist:} other {# parents do not exist:}}',
     withParents: 'Create them too',
     parentsHow:
-      'The parents are persistent, have no value and get the same ACL ({acl}). All are created in one transaction, and can be undone together.',
+      'The parents are persistent, have no value and get the same ACL. All are created in one transaction, and can be undone together.',
     mode: 'Mode',
     modes: {
       persistent: 'Persistent',
@@ -378,8 +385,7 @@ export const node = {
       persistentWithTtl: 'ZooKeeper deletes it once it has no children and has not changed for the TTL.',
       persistentSequentialWithTtl: 'Expires like a TTL znode. ZooKeeper appends a number to the name.',
     },
-    unsupported:
-      'The members do not support this mode. To enable it, add this line to the zoo.cfg of every member and restart it:',
+    unsupported: 'Needs {line} in zoo.cfg',
     unsupportedNoLine: 'Not available on this cluster.',
     persistentOnly: 'Only a persistent znode can be created at a path that needs approval.',
     ephemeralWarning:
@@ -407,6 +413,18 @@ export const node = {
       readOnly: 'Read-only for everyone',
       creatorAll: 'Creator only',
       creatorAllWorldRead: 'Creator can do everything, everyone can read',
+    },
+    aclParent: 'Same as {path}',
+    aclChoose: 'Choose an ACL',
+    aclMissing: 'The new znode needs an ACL',
+    aclChanged: 'The parent’s ACL has just changed, so nothing was created. Check the ACL and submit again.',
+    aclWarnings: {
+      lockout:
+        'With the ACL of {path}, the console would lack the Read or Admin permission on the new znode.',
+      unreadable: 'The console cannot read the complete ACL of {path}, so it cannot copy it.',
+      unknown: 'The ACL of {path} is not available to you, so it cannot be copied.',
+      open: 'Every client will be able to read and change this znode. The ACL of {path} does not protect it.',
+      readable: 'Every client will be able to read this znode. The ACL of {path} does not protect it.',
     },
     aclAuth: 'Needs an authenticated session. This console authenticates with: {schemes}.',
     aclAuthNone: 'The console has no credentials for this cluster, so ZooKeeper will refuse it.',

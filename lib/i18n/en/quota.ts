@@ -24,6 +24,7 @@ export const quota = {
   above: 'There is a quota above this path:',
   below: 'There are quotas below this path:',
   nested: 'Quotas cannot be nested, so this path cannot have its own.',
+  drift: 'Another client changed the quota while you were editing. Check the limits before you continue.',
   plan: 'Changes:',
   change: '{limit}: {from} → {to}',
   allEmpty: 'Enter at least one limit, or delete the quota.',

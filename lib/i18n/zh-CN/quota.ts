@@ -27,6 +27,7 @@ export const quota: Translation<typeof source> = {
   above: '此路径的上级已有配额：',
   below: '此路径之下已有配额：',
   nested: '配额不能嵌套，因此此路径不能再设配额。',
+  drift: '在您编辑期间，其他客户端修改了配额。请检查各项限制后再继续。',
   plan: '变更：',
   change: '{limit}：{from} → {to}',
   allEmpty: '请至少填写一项限制，或删除配额。',

@@ -15,6 +15,7 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { clusterProber } from '@/lib/services/core/probes/prober';
+import { readParentAcl } from './parent-acl';
 
 /** The zoo.cfg line that enables TTL znodes. Every member needs it, both Apache's and ours. */
 export const enableTtl = 'extendedTypesEnabled=true';
@@ -104,6 +105,7 @@ export function readCreateModes(cluster: ClusterSettings, path: string): Promise
         supported: isSupported[mode],
         enableWith: enableWith(mode),
       })),
+      parentAcl: isSeen ? await readParentAcl(cluster, client, path) : { state: 'unknown', acl: null },
     };
   });
 }
