@@ -4,9 +4,11 @@ import { useEffect, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
+import type { FieldChanges } from '@/lib/data/editing/review/field-changes';
 import { LazyDiffView } from '../value/lazy-editors';
 import { differingSpan, hexText, noBytes, sameBytes } from '@/lib/data/values/bytes';
 import { openValue, type OpenValueOptions, type OpenValue, type Shape } from '../value/open-value';
+import { ChangedFields } from './changed-fields';
 
 const autoDetect: OpenValueOptions = {};
 const spanShownBytes = 128;
@@ -22,7 +24,7 @@ export interface ChangeViewProps {
   readonly how?: OpenValueOptions;
 }
 
-/** Shows a diff if both values are text, otherwise the range of bytes that differs. */
+/** Shows the changed fields and a diff if both values are text, otherwise the range of bytes that differs. */
 export function ChangeView({
   before,
   after,
@@ -33,19 +35,15 @@ export function ChangeView({
 }: ChangeViewProps) {
   const t = useTranslations('node.save');
   const { locale } = useDisplay();
-  const [opened, setOpened] = useState<{ before: OpenValue; after: OpenValue } | null>(null);
+  const [review, setReview] = useState<Review | null>(null);
   useEffect(() => {
     let stale = false;
-    void Promise.all([openValue(before ?? noBytes, how), openValue(after ?? noBytes, how)]).then(
-      ([left, right]) => {
-        if (!stale) setOpened({ before: left, after: right });
-      },
-    );
+    void reviewOf(before ?? noBytes, after ?? noBytes, asked, how).then((found) => stale || setReview(found));
     return () => {
       stale = true;
     };
-  }, [before, after, how]);
-  if (opened === null) return null;
+  }, [before, after, asked, how]);
+  if (review === null) return null;
   const size = (bytes: Uint8Array): string => formatBytes(bytes.length, locale);
   const sizes =
     before !== null && after !== null
@@ -53,10 +51,10 @@ export function ChangeView({
       : t(before === null ? 'bytesNew' : 'bytesRemoved', { size: size(before ?? after ?? noBytes) });
   // A value that is only added or only removed has nothing to be compared with.
   const only = (before === null) === (after === null) ? null : before === null ? 'after' : 'before';
-  const shape = asked ?? shapeOf(opened);
-  const texts = textsOf(opened, shape);
+  const { shape, texts, fields } = review;
   return (
     <div className="flex flex-col gap-2">
+      {fields !== null && <ChangedFields {...fields} />}
       <p className="tnum text-sm text-ink-2">{sameBytes(before, after) ? t('same') : sizes}</p>
       {texts !== null ? (
         <LazyDiffView
@@ -90,6 +88,34 @@ export function ChangeView({
       )}
     </div>
   );
+}
+
+interface Review {
+  readonly shape: Shape;
+  readonly texts: { before: string; after: string } | null;
+  readonly fields: FieldChanges | null;
+}
+
+async function reviewOf(
+  before: Uint8Array,
+  after: Uint8Array,
+  asked: Shape | null,
+  how: OpenValueOptions,
+): Promise<Review> {
+  const [old, now] = await Promise.all([openValue(before, how), openValue(after, how)]);
+  const opened = { before: old, after: now };
+  const shape = asked ?? shapeOf(opened);
+  const texts = textsOf(opened, shape);
+  const hasFields = shape === 'json' || shape === 'yaml' || shape === 'properties';
+  // Java reads any text as properties, so both values must look like them.
+  const areComparable = shape !== 'properties' || old.shape === now.shape;
+  if (!hasFields || !areComparable || texts === null || texts.before === texts.after)
+    return { shape, texts, fields: null };
+  const fields = await import('@/lib/data/editing/review/field-changes')
+    .then(({ fieldChanges }) => fieldChanges(shape, texts.before, texts.after))
+    // The diff is complete without the list.
+    .catch(() => null);
+  return { shape, texts, fields };
 }
 
 /** Returns hex if either value is not text. */

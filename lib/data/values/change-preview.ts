@@ -97,10 +97,14 @@ function excerpt(text: string, from = 0): string {
 }
 
 /** Skips a long common beginning, so that the difference is visible in a narrow cell. */
-function excerpts(before: string | undefined, after: string | undefined): ValuePreview {
+export function excerpts(
+  before: string | undefined,
+  after: string | undefined,
+  shownPrefix = prefixMax,
+): ValuePreview {
   let same = 0;
   while (before?.[same] !== undefined && before[same] === after?.[same]) same += 1;
-  const start = same <= prefixMax ? 0 : same - contextCharacters;
+  const start = same <= shownPrefix ? 0 : same - contextCharacters;
   const from = start > 0 && isLowSurrogate(before ?? '', start) ? start - 1 : start;
   return {
     ...(before !== undefined && { before: excerpt(before, from) }),
