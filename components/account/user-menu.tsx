@@ -5,6 +5,7 @@ import { useRouter } from 'next/navigation';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Menu, MenuItem, MenuSeparator } from '@/components/ui/menu';
+import { useDraftKeys } from '@/lib/queries/drafts';
 import { logOut } from '@/lib/queries/login';
 import { basePath, pagePaths } from '@/lib/queries/paths';
 import { useVisitor } from './visitor';
@@ -19,6 +20,8 @@ export function UserMenu() {
   const t = useTranslations('account.menu');
   const router = useRouter();
   const { person } = useVisitor();
+  const editing = useTranslations('editing.drafts');
+  const count = useDraftKeys().length;
   if (person === null) return null;
   const isByProxy = person.way === 'proxy';
   return (
@@ -53,7 +56,7 @@ export function UserMenu() {
       <MenuItem
         icon={LogOut}
         disabled={isByProxy}
-        hint={isByProxy ? t('byProxy') : undefined}
+        hint={isByProxy ? t('byProxy') : count > 0 ? editing('logOut', { count }) : undefined}
         onSelect={() => void signOut()}
       >
         {t('logOut')}

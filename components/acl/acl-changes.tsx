@@ -42,12 +42,3 @@ export function AclChanges({
     </ul>
   );
 }
-
-/** Shows an ACL in the notation of zkCli. */
-export function AclLines({ acl }: { readonly acl: readonly AclEntry[] }) {
-  return (
-    <pre tabIndex={0} className="overflow-auto rounded-base bg-sunken p-2 text-xs">
-      {acl.map((entry) => `${entry.scheme}:${entry.id}:${permissionLetters(entry.permissions)}`).join('\n')}
-    </pre>
-  );
-}

@@ -2,14 +2,17 @@
 
 import { ChevronsDownUp, RotateCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import type { ReactNode } from 'react';
+import { useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
+import { DraftsMenu, type DraftsMenuProps } from '@/components/editing/drafts-menu';
+import { useClusterDrafts } from '@/components/editing/use-draft';
 import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { SearchInput } from '@/components/ui/input';
 import { useLensNames } from '@/lib/queries/lenses';
+import { draftMarksOf } from './draft-marks';
 import { TreeView } from './tree-view';
 import type { Expansion } from './use-expanded';
 import { useMarks } from './use-marks';
@@ -27,6 +30,7 @@ export interface TreePaneProps {
   readonly onSelect: (path: string) => void;
   readonly menu: TreeMenuActions;
   readonly bulkActions: (paths: readonly string[]) => readonly Action[];
+  readonly onDraft: DraftsMenuProps['onOpen'];
   /** Additional tools, shown after the filter. */
   readonly tools: ReactNode;
 }
@@ -38,6 +42,8 @@ export function TreePane(props: TreePaneProps) {
   const labels = useLensNames(cluster);
   const tree = useTree(cluster, '/', expansion.expanded, filter);
   const marking = useMarks(tree.folders);
+  const drafts = useClusterDrafts(cluster);
+  const draftMarks = useMemo(() => draftMarksOf(drafts), [drafts]);
   const counts = {
     shown: formatNumber(tree.counts.shown, locale),
     known: formatNumber(tree.counts.known, locale),
@@ -66,6 +72,7 @@ export function TreePane(props: TreePaneProps) {
       <div className="min-h-0 grow">
         <TreeView
           labels={labels}
+          drafts={draftMarks}
           rows={tree.rows}
           folders={tree.folders}
           selected={props.selected}
@@ -77,12 +84,12 @@ export function TreePane(props: TreePaneProps) {
           menu={props.menu}
         />
       </div>
-      <p
-        role="status"
-        className="tnum flex h-8 shrink-0 items-center border-t border-line px-3 text-xs text-ink-3"
-      >
-        {filter.trim() === '' ? t('counts', counts) : t('countsFiltered', counts)}
-      </p>
+      <div className="flex h-8 shrink-0 items-center border-t border-line pr-1 pl-3">
+        <p role="status" className="tnum grow text-xs text-ink-3">
+          {filter.trim() === '' ? t('counts', counts) : t('countsFiltered', counts)}
+        </p>
+        {drafts.length > 0 && <DraftsMenu drafts={drafts} onOpen={props.onDraft} />}
+      </div>
     </div>
   );
 }

@@ -19,6 +19,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { SiblingName } from '@/components/ui/sibling-name';
 import type { RowStat } from '@/lib/queries/row-stats';
+import { DraftMark, type DraftMarkKind } from './draft-marks';
 import { RowMarks, sequenceOf } from './row-marks';
 import type { NodeRow, NoteRow } from './tree-model';
 
@@ -63,6 +64,7 @@ export interface NodeRowProps {
   /** The result of `namesAround`. */
   readonly around: string;
   readonly stat: RowStat | undefined;
+  readonly draft: DraftMarkKind | undefined;
   readonly leaf: boolean;
   readonly loading: boolean;
   /** Whether the page shows this znode. */
@@ -131,6 +133,9 @@ export const TreeNodeRow = memo(function TreeNodeRow(props: NodeRowProps & { rea
       <Name name={row.name} around={around} isDeleted={isDeleted} />
       {label !== undefined && <span className="relative ml-2 truncate text-xs text-ink-2">{label}</span>}
       <span className="relative ml-auto flex shrink-0 items-center">
+        {(props.draft === 'own' || (props.draft === 'below' && !row.expanded)) && (
+          <DraftMark kind={props.draft} />
+        )}
         {isDeleted ? (
           <span className="pl-2 text-xs">{t('deleted')}</span>
         ) : (

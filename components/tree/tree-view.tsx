@@ -14,6 +14,7 @@ import {
 import { useTranslations } from 'use-intl';
 import { useRowStats } from '@/lib/queries/live';
 import type { RowStats } from '@/lib/queries/row-stats';
+import type { DraftMarks } from './draft-marks';
 import { pathsBetweenRows, siblings, type Marks } from './marks';
 import { commandFor, typeAhead, type KeyContext, type TreeCommand } from './tree-keys';
 import { TreeMenu } from './tree-menu';
@@ -31,6 +32,7 @@ export interface TreeViewProps {
   readonly folders: ReadonlyMap<string, Folder>;
   /** Readable labels for znodes whose names are ids, by path. */
   readonly labels: Readonly<Record<string, string>>;
+  readonly drafts: DraftMarks;
   readonly selected: string;
   readonly onSelect: (path: string) => void;
   readonly onExpand: (paths: readonly string[]) => void;
@@ -110,6 +112,7 @@ export function TreeView(props: TreeViewProps) {
             marks={marking.marks}
             isLeaf={isLeaf}
             labels={props.labels}
+            drafts={props.drafts}
           />
         </div>
       </div>
@@ -203,6 +206,7 @@ interface RowsProps {
   readonly marks: Marks;
   readonly isLeaf: (row: NodeRow) => boolean;
   readonly labels: Readonly<Record<string, string>>;
+  readonly drafts: DraftMarks;
 }
 
 function Rows({
@@ -216,6 +220,7 @@ function Rows({
   marks,
   isLeaf,
   labels,
+  drafts,
 }: RowsProps) {
   return items.map((item) => {
     const row = rows[item.index];
@@ -233,6 +238,7 @@ function Rows({
         key={item.key}
         row={row}
         label={labels[row.path]}
+        draft={drafts.get(row.path)}
         around={namesAround(rows, item.index)}
         stat={stats.get(row.path)}
         leaf={isLeaf(row)}

@@ -1,4 +1,5 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
+import { drafts } from './drafts';
 import { request } from './fetcher';
 import { loginGate } from './login-gate';
 import { apiPaths } from './paths';
@@ -24,6 +25,7 @@ export async function logOut(): Promise<LogoutResponse> {
   const answer = await request<LogoutResponse>(apiPaths.logOut(), { method: 'POST' });
   loginGate.isLeaving = true;
   forgetWatchLogs();
+  drafts.clear();
   return answer;
 }
 

@@ -1,7 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { afterFailure, verifiedSave } from '@/components/node/save/use-save';
+import { outcomeOf } from '@/components/editing/use-save';
 import { encodeText, sameBytes } from '@/lib/data/values/bytes';
 import {
   readOnlyCauseOf,
@@ -135,17 +135,11 @@ describe('after a lost answer', () => {
     new ApiError('OUTCOME_UNKNOWN', 'lost', check === undefined ? {} : { check });
 
   test('the reply tells whether the write was made', () => {
-    const mine = encodeText('mine');
-    expect(verifiedSave(lost({ found: 'applied', stat }), '/a')).toEqual({ path: '/a', stat });
-    for (const [error, kind] of [
-      [lost({ found: 'notApplied', stat }), 'review'],
-      [lost({ found: 'unclear', stat }), 'unknown'],
-      [lost({ found: 'unreachable', stat: null }), 'unknown'],
-      // The console itself did not answer.
-      [lost(), 'unknown'],
-    ] as const) {
-      expect(verifiedSave(error, '/a')).toBeNull();
-      expect(afterFailure(error, mine)).toEqual({ kind, stored: mine, error });
-    }
+    expect(outcomeOf(lost({ found: 'applied', stat }))).toBe('applied');
+    expect(outcomeOf(lost({ found: 'notApplied', stat }))).toBe('failed');
+    expect(outcomeOf(lost({ found: 'unclear', stat }))).toBe('unknown');
+    expect(outcomeOf(lost({ found: 'unreachable', stat: null }))).toBe('unknown');
+    // The console itself did not answer.
+    expect(outcomeOf(lost())).toBe('unknown');
   });
 });

@@ -1,116 +1,121 @@
 'use client';
 
-import { EditorState, type EditorStateConfig } from '@codemirror/state';
-import { EditorView, keymap, type EditorViewConfig } from '@codemirror/view';
+import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
+import { EditorView, keymap } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { editorExtensions } from './editor-setup';
+import { useEditorTexts } from './editor-texts';
 import type { Shape } from './open-value';
 import type { CaretPosition } from './reader/caret-position';
 
 export interface CodeEditorProps {
   readonly text: string;
+  /** Names the state that the text is based on. Undo does not cross a change of it, which would revert another client's change. */
+  readonly revision: string;
   readonly shape: Shape;
   readonly readOnly: boolean;
   readonly wrapLines: boolean;
   readonly label: string;
-  /** The initial cursor position. Null means the start of the text. */
-  readonly spot: CaretPosition | null;
+  /** Returns the initial cursor position. Null means the start of the text. */
+  readonly startAt: () => CaretPosition | null;
   readonly onChange: (text: string) => void;
-  /** Ctrl+S or ⌘S. */
   readonly onSave: () => void;
-  /** Requests the focus. The editor calls `onFocused` once it has it. */
-  readonly takeFocus: boolean;
+  readonly onLeave: (scrollTop: number) => void;
+  /** Requests the focus, optionally at a position. The editor calls `onFocused` once it has it. */
+  readonly takeFocus: boolean | CaretPosition;
   readonly onFocused: () => void;
 }
 
+const wrapping = new Compartment();
+const wrappingOf = (isOn: boolean) => (isOn ? EditorView.lineWrapping : []);
+
 /** The text editor. A new `text` prop replaces only the part that differs, which preserves cursor and scroll position. */
 export function CodeEditor(props: CodeEditorProps) {
-  const { text, shape, readOnly, wrapLines, label } = props;
+  const { text, revision, shape, readOnly, wrapLines, label, takeFocus, onFocused } = props;
   const host = useRef<HTMLDivElement>(null);
   const view = useRef<EditorView | null>(null);
-  const handlers = useRef({ onChange: props.onChange, onSave: props.onSave });
+  const shown = useRef({ text, revision });
+  const texts = useEditorTexts();
+  const latest = useRef(props);
   useEffect(() => {
-    handlers.current = { onChange: props.onChange, onSave: props.onSave };
+    latest.current = props;
   });
-  const first = useRef(props.spot);
-  const latestText = useRef(text);
   useEffect(() => {
-    latestText.current = text;
-  }, [text]);
-  useEffect(() => {
-    const doc = latestText.current;
-    const spot = first.current;
-    first.current = null;
-    const created = new EditorView({
-      parent: host.current ?? undefined,
-      ...startingAt(spot, {
-        doc,
-        extensions: [
-          keymap.of([
-            {
-              key: editorKey(shortcutTable.value.save[0]),
-              preventDefault: true,
-              run: () => {
-                handlers.current.onSave();
-                return true;
-              },
-            },
-          ]),
-          editorExtensions({ text: doc, shape, readOnly, wrapLines, label }),
-          EditorView.updateListener.of((update) => {
-            if (update.docChanged) handlers.current.onChange(update.state.sliceDoc());
-          }),
-        ],
-      }),
+    const doc = (shown.current.text = latest.current.text);
+    const bind = (chords: readonly string[], run: (editor: EditorView) => void) =>
+      keymap.of(chords.map((chord) => ({ key: editorKey(chord), run: (editor) => (run(editor), true) })));
+    const state = EditorState.create({
+      doc,
+      extensions: [
+        bind(shortcutTable.value.save, () => latest.current.onSave()),
+        Prec.lowest(bind(['Escape'], ({ scrollDOM }) => latest.current.onLeave(scrollDOM.scrollTop))),
+        editorExtensions({ text: doc, shape, readOnly, wrapLines: false, label }),
+        wrapping.of(wrappingOf(latest.current.wrapLines)),
+        texts,
+        EditorView.updateListener.of((update) => {
+          if (!update.docChanged || update.transactions.every((one) => one.annotation(Transaction.remote)))
+            return;
+          latest.current.onChange((shown.current.text = update.state.sliceDoc()));
+        }),
+      ],
     });
+    const created = new EditorView({ parent: host.current ?? undefined, state });
+    const spot = latest.current.startAt();
+    if (spot !== null) created.dispatch(moveTo(state, spot));
     view.current = created;
     return () => {
       view.current = null;
       created.destroy();
     };
-  }, [shape, readOnly, wrapLines, label]);
-  useEffect(() => replaceText(view.current, text), [text]);
-  const { takeFocus, onFocused } = props;
+  }, [shape, readOnly, label, texts]);
+  useEffect(
+    () => view.current?.dispatch({ effects: wrapping.reconfigure(wrappingOf(wrapLines)) }),
+    [wrapLines],
+  );
   useEffect(() => {
-    if (!takeFocus) return;
-    view.current?.focus();
+    if (view.current !== null && text !== shown.current.text)
+      replaceText(view.current, text, revision === shown.current.revision);
+    shown.current = { text, revision };
+  }, [text, revision]);
+  useEffect(() => {
+    const editor = view.current;
+    if (takeFocus === false || editor === null) return;
+    if (takeFocus === true) moveCursorIntoView(editor);
+    else editor.dispatch(moveTo(editor.state, takeFocus));
+    editor.focus();
     onFocused();
   }, [takeFocus, onFocused]);
   return <div ref={host} className="h-full min-h-0 overflow-hidden" />;
 }
 
 /** Puts the cursor at `spot`, and scrolls so that its line keeps its position on screen. */
-function startingAt(spot: CaretPosition | null, config: EditorStateConfig): EditorViewConfig {
-  const state = EditorState.create(config);
-  if (spot === null) return { state };
-  const line = state.doc.line(Math.min(spot.line, state.doc.lines));
-  const anchor = Math.min(line.from + spot.column, line.to);
+function moveTo({ doc }: EditorState, spot: CaretPosition): TransactionSpec {
+  const line = doc.line(Math.min(spot.line, doc.lines));
   return {
-    state: state.update({ selection: { anchor } }).state,
-    scrollTo: EditorView.scrollIntoView(line.from, { y: 'start', yMargin: spot.top }),
+    selection: { anchor: Math.min(line.from + spot.column, line.to) },
+    effects: EditorView.scrollIntoView(line.from, { y: 'start', yMargin: spot.top }),
   };
 }
 
-function replaceText(view: EditorView | null, text: string): void {
-  if (view === null) return;
-  const current = view.state.sliceDoc();
-  if (current === text) return;
-  let start = 0;
-  while (start < current.length && start < text.length && current[start] === text[start]) start += 1;
-  let end = 0;
-  const limit = Math.min(current.length, text.length) - start;
-  while (end < limit && current[current.length - 1 - end] === text[text.length - 1 - end]) end += 1;
-  // String offsets count CRLF as two characters, but CodeMirror counts it as one.
-  const from = positionOf(view.state, start);
-  const to = positionOf(view.state, current.length - end);
-  if (view.state.lineBreak.length > 1 || from > to) {
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: view.state.toText(text) } });
-    return;
-  }
-  view.dispatch({ changes: { from, to, insert: view.state.toText(text.slice(start, text.length - end)) } });
+/** After the user has scrolled away from the cursor, editing begins at the first visible line. */
+function moveCursorIntoView(view: EditorView): void {
+  const { scrollTop, clientHeight } = view.scrollDOM;
+  const { top, bottom } = view.lineBlockAt(view.state.selection.main.head);
+  if (scrollTop === 0 || (bottom > scrollTop && top < scrollTop + clientHeight)) return;
+  view.dispatch({ selection: { anchor: view.lineBlockAtHeight(scrollTop + view.defaultLineHeight).from } });
 }
 
-function positionOf(state: EditorState, offset: number): number {
-  return Math.min(offset, state.doc.length);
+function replaceText(view: EditorView, text: string, isUndoable: boolean): void {
+  const next = view.state.toText(text);
+  // These strings have one character for each line break, as CodeMirror's positions do.
+  const [before, after] = [view.state.doc.toString(), next.toString()];
+  const limit = Math.min(before.length, after.length);
+  let [start, end] = [0, 0];
+  while (start < limit && before[start] === after[start]) start += 1;
+  while (end < limit - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end += 1;
+  view.dispatch({
+    changes: { from: start, to: before.length - end, insert: next.slice(start, after.length - end) },
+    annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(isUndoable)],
+  });
 }

@@ -7,7 +7,9 @@ import {
   parseHex,
   sameBytes,
 } from '@/lib/data/values/bytes';
-import { shapeOf, type OpenValue, type Shape } from './open-value';
+import type { ValueForm } from '@/lib/data/values/decoded-value';
+import { openValue, shapeOf, type OpenValue, type OpenValueOptions, type Shape } from './open-value';
+import { inStoredStyle, prettyPrintValue } from './pretty-print';
 
 /**
  * A value being edited: the original bytes, their display format and the editor's text. The saved bytes are always
@@ -15,7 +17,7 @@ import { shapeOf, type OpenValue, type Shape } from './open-value';
  */
 export interface Draft {
   readonly path: string;
-  /** The znode's version and czxid when editing began. A save expects this version. */
+  /** The znode's version and czxid when editing began. A save expects both. */
   readonly version: number;
   readonly czxid: string;
   /** The stored bytes; null is ZooKeeper's null. */
@@ -23,11 +25,16 @@ export interface Draft {
   readonly open: OpenValue;
   /** Shows the stored bytes without unpacking or decoding them. */
   readonly raw: boolean;
+  /** Null if the form was detected. */
+  readonly chosenForm: ValueForm | null;
+  readonly protobuf: OpenValueOptions['protobuf'];
   readonly shape: Shape;
   /** Whether the value has a byte order mark. It is kept out of `text`, so that nothing can be typed before it. */
   readonly marked: boolean;
   readonly text: string;
-  /** The text before any edit, in the same notation. */
+  /** Set if `text` is pretty-printed: it began as `shown`, and is saved in the style of `stored`. */
+  readonly layout: { readonly stored: string; readonly shown: string } | null;
+  /** The stored text before any edit, in the same notation. */
   readonly baseText: string;
   /** The user asked to set the value to null. */
   readonly toNull: boolean;
@@ -53,7 +60,7 @@ export function newDraft(
   node: { readonly path: string; readonly version: number; readonly czxid: string },
   stored: Uint8Array | null,
   open: OpenValue,
-  how: { readonly raw: boolean; readonly shape: Shape | null },
+  how: OpenValueOptions & { readonly raw: boolean; readonly shape: Shape | null },
 ): Draft {
   const shape = usableShape(open, how.shape ?? open.shape);
   const text = notation(open, shape);
@@ -64,6 +71,9 @@ export function newDraft(
     stored,
     open,
     raw: how.raw,
+    chosenForm: how.form ?? null,
+    protobuf: how.protobuf,
+    layout: null,
     shape,
     marked: open.bom,
     text,
@@ -71,6 +81,27 @@ export function newDraft(
     toNull: false,
     started: false,
   };
+}
+
+/** Returns the options that open another value like the draft's. */
+export const decodingOf = ({ path, raw, chosenForm, protobuf }: Draft): OpenValueOptions => ({
+  path,
+  raw,
+  form: chosenForm,
+  protobuf,
+});
+
+/** Returns the editor's text in the style in which it is saved. */
+export function storedTextOf({ shape, text, layout }: Draft): string {
+  if (layout === null) return text;
+  return text === layout.shown ? layout.stored : inStoredStyle(shape, layout.stored, text);
+}
+
+/** Turns pretty-printing on or off. The bytes to save stay the same. */
+export function withLayout(draft: Draft, isOn: boolean): Draft {
+  const stored = storedTextOf(draft);
+  const shown = isOn ? prettyPrintValue(draft.shape, stored) : null;
+  return { ...draft, text: shown ?? stored, layout: shown === null ? null : { stored, shown } };
 }
 
 /** Falls back to hex if the bytes are not text, unless base64 was selected. */
@@ -100,7 +131,7 @@ function isBytes(shape: Shape): boolean {
 export function innerOf(draft: Draft): { readonly bytes: Uint8Array } | { readonly fault: DraftError } {
   const { open, text } = draft;
   if (!isBytes(draft.shape)) {
-    const whole = draft.marked ? byteOrderMark + text : text;
+    const whole = (draft.marked ? byteOrderMark : '') + storedTextOf(draft);
     if (whole === open.text) return { bytes: open.inner };
     const bytes = open.encode?.(whole) ?? null;
     return bytes === null
@@ -128,12 +159,18 @@ function firstUnencodableAt(open: OpenValue, text: string): number {
   return 0;
 }
 
+/** A longer text is not encoded on each keystroke. Any change of it counts, and the review shows if the bytes are the same. */
+const encodedCharactersMax = 32_768;
+
 export function isDirty(draft: Draft): boolean {
   if (draft.toNull) return draft.stored !== null;
   if (draft.stored === null) return draft.started;
   // Comparing the text first avoids encoding on every keystroke: equal text means equal bytes.
   const hasBase = isBytes(draft.shape) || draft.open.text !== null;
-  if (hasBase && draft.text === draft.baseText && draft.marked === draft.open.bom) return false;
+  const { text, layout } = draft;
+  const isUntouched = (text === layout?.shown ? layout.stored : text) === draft.baseText;
+  if (hasBase && isUntouched && draft.marked === draft.open.bom) return false;
+  if (text.length > encodedCharactersMax) return true;
   const inner = innerOf(draft);
   return 'fault' in inner || !sameBytes(inner.bytes, draft.open.inner);
 }
@@ -156,7 +193,7 @@ export function isDraftError(value: Uint8Array | null | DraftError): value is Dr
 export function withShape(draft: Draft, shape: Shape): Draft | null {
   const inner = innerOf(draft);
   if ('fault' in inner) return null;
-  const next = { ...draft, shape, baseText: notation(draft.open, shape) };
+  const next = { ...draft, shape, layout: null, baseText: notation(draft.open, shape) };
   if (shape === 'hex') return { ...next, marked: draft.open.bom, text: hexText(inner.bytes) };
   if (shape === 'base64') return { ...next, marked: draft.open.bom, text: base64Lines(inner.bytes) };
   const text = draft.open.decode(inner.bytes);
@@ -171,10 +208,27 @@ export function withBytes(draft: Draft, raw: OpenValue, bytes: Uint8Array): Draf
     ...draft,
     open: raw,
     raw: true,
+    layout: null,
     shape,
     ...(shape === 'hex' ? { marked: raw.bom, text: hexText(bytes) } : split(text ?? '')),
     baseText: notation(raw, shape),
     toNull: false,
     started: true,
   };
+}
+
+/** Replaces the content of an unedited draft, and keeps its notation if that reproduces the bytes. */
+export async function withContent(draft: Draft, bytes: Uint8Array | null): Promise<Draft> {
+  if (bytes === null) return { ...draft, toNull: true };
+  const open = await openValue(bytes, decodingOf(draft));
+  const decoded = {
+    ...draft,
+    marked: open.bom,
+    text: notation(open, draft.shape),
+    layout: null,
+    started: true,
+  };
+  const stored = await storedOf(decoded);
+  if (!isDraftError(stored) && sameBytes(stored, bytes)) return withLayout(decoded, draft.layout !== null);
+  return withBytes(draft, await openValue(draft.stored ?? noBytes, { raw: true }), bytes);
 }

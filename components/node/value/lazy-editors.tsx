@@ -20,7 +20,7 @@ export function EditorSkeleton() {
 
 export const LazyHexValue = dynamic(() => import('./hex/hex-value'), { ssr: false, loading: EditorSkeleton });
 export const LazyDiffView = dynamic(() => import('./diff-view'), { ssr: false, loading: EditorSkeleton });
-export const LazyCompareEditor = dynamic(() => import('./compare-editor'), {
+export const LazyFieldsView = dynamic(() => import('./fields/fields-view'), {
   ssr: false,
   loading: EditorSkeleton,
 });

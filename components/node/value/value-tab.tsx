@@ -17,6 +17,9 @@ const ValueEditor = dynamic(() => import('./value-editor').then((module) => modu
   loading: ValueSkeleton,
 });
 
+const NoAccess = dynamic(() => import('@/components/editing/no-access').then((module) => module.NoAccess), {
+  ssr: false,
+});
 const FileInput = dynamic(() => import('./file-buttons').then((module) => module.FileInput), { ssr: false });
 
 /** Shows the value in its detected format, or explains why there is nothing to show. */
@@ -28,7 +31,7 @@ export function ValueTab(props: ValueTabProps) {
   if (draft === null && node.dataOmitted !== null) return <Omitted {...props} />;
   if (draft === null) return <ValueSkeleton />;
   const empty = draft.stored?.length === 0;
-  if ((draft.stored === null || empty) && !draft.started && !draft.toNull) {
+  if ((draft.stored === null || empty) && !draft.started && !draft.toNull && !value.dirty) {
     return (
       <EmptyState
         icon={FileQuestion}
@@ -60,16 +63,10 @@ function useStart({ value, editing }: ValueTabProps): void {
   }, [editing, draft, startFromNull]);
 }
 
-function Omitted({ node, onLoadFull, onReveal, loadingFull }: ValueTabProps) {
+function Omitted({ cluster, node, onLoadFull, onReveal, loadingFull }: ValueTabProps) {
   const t = useTranslations('node.value');
   const { locale } = useDisplay();
-  if (node.dataOmitted === 'noAuth') {
-    return (
-      <EmptyState icon={EyeOff} title={t('noAuthTitle')}>
-        {t('noAuthNext')}
-      </EmptyState>
-    );
-  }
+  if (node.dataOmitted === 'noAuth') return <NoAccess cluster={cluster} />;
   const size = formatBytes(node.stat.dataLength, locale);
   if (node.dataOmitted === 'masked') {
     return (

@@ -1,51 +1,43 @@
 'use client';
 
-import { Binary, CircleSlash2, Ellipsis, ListTree, PencilLine, WandSparkles, WrapText } from 'lucide-react';
+import { Binary, ListTree, PencilLine, WandSparkles, WrapText } from 'lucide-react';
+import { useMemo, type Ref } from 'react';
 import { useTranslations } from 'use-intl';
 import { Badge } from '@/components/ui/badge';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
-import { Menu, MenuItem } from '@/components/ui/menu';
+import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { canFormat } from './format-text';
 import { lineEndings } from './line-separator';
-import type { ValueForm } from '@/lib/data/values/decoded-value';
 import { FileButtons } from './file-buttons';
 import { FormSelect } from './form-select';
 import { shapes, type OpenValue, type Shape } from './open-value';
-import type { Draft } from './draft';
+import { readOnlyCauseOf, type Draft } from './draft';
+import { codeEditor } from './lazy-editors';
+import { prettyPrintValue } from './pretty-print';
+import type { ValueDraft } from './use-value-draft';
+import { useFormat, ValueMenu } from './value-menu';
 
 export interface ValueToolbarProps {
-  readonly cluster: string;
-  readonly draft: Draft;
-  readonly onShape: (shape: Shape) => void;
-  readonly onRaw: (raw: boolean) => void;
-  readonly onForm: (form: ValueForm | null) => void;
-  readonly chosenForm: ValueForm | null;
-  /** Null if the value cannot be replaced. */
-  readonly onFile: ((bytes: Uint8Array) => Promise<void>) | null;
-  /** The toggle for pretty-printing. Null if it would change nothing. */
-  readonly layout: { readonly isOn: boolean; readonly toggle: () => void } | null;
-  /** Switching between raw and decoded is disabled while there are unsaved edits. */
-  readonly dirty: boolean;
+  readonly value: ValueDraft & { readonly draft: Draft };
+  readonly mayEdit: boolean;
+  readonly showsFields: boolean;
   readonly wrapLines: boolean;
   readonly onWrapLines: (wrap: boolean) => void;
-  /** Null if the value cannot be edited. */
-  readonly edit: {
-    /** The value can be replaced, but not edited in its decoded form. */
-    readonly isLocked: boolean;
-    readonly format: () => void;
-    readonly setToNull: () => void;
-    /** Null if editing has already begun or needs no explicit start. */
-    readonly begin: (() => void) | null;
-    /** Called on hover or focus of the Edit button, to preload the editor. */
-    readonly preload: () => void;
-  } | null;
+  readonly editButton: Ref<HTMLButtonElement>;
+  /** Null if editing has already begun or needs no explicit start. */
+  readonly onBegin: (() => void) | null;
 }
 
+export const hasFields = (shape: Shape): shape is 'json' | 'yaml' | 'properties' =>
+  shape === 'json' || shape === 'yaml' || shape === 'properties';
+
 export function ValueToolbar(props: ValueToolbarProps) {
-  const { draft, onShape, onRaw, dirty, wrapLines, onWrapLines, edit, layout } = props;
+  const { value } = props;
+  const { draft, dirty } = value;
+  const editing = useTranslations('editing.value');
   const t = useTranslations('node.value');
   const { open, shape, stored } = draft;
   const isRaw = draft.raw || (shape === 'hex' && open.shape !== 'hex');
@@ -54,51 +46,35 @@ export function ValueToolbar(props: ValueToolbarProps) {
       <Select<Shape>
         label={t('shape')}
         value={shape}
-        onChange={onShape}
-        options={shapes.map((value) => ({
-          value,
-          label: t(`shapes.${value}`),
-          detail: value === open.shape ? t('detected') : undefined,
-          disabled: open.text === null && value !== 'hex' && value !== 'base64',
+        onChange={value.setShape}
+        options={shapes.map((option) => ({
+          value: option,
+          label: t(`shapes.${option}`),
+          detail: option === open.shape ? t('detected') : undefined,
+          disabled: open.text === null && option !== 'hex' && option !== 'base64',
         }))}
         className="w-28"
       />
-      {!draft.raw && stored !== null && stored.length > 0 && <FormSelect {...props} />}
+      {!draft.raw && stored !== null && stored.length > 0 && (
+        <FormSelect
+          cluster={value.cluster}
+          draft={draft}
+          chosenForm={draft.chosenForm}
+          dirty={dirty}
+          onForm={value.setForm}
+        />
+      )}
+      {hasFields(shape) && (
+        <Segmented
+          label={editing('view')}
+          value={props.showsFields ? 'fields' : 'text'}
+          onChange={(view) => value.choose({ fields: view === 'fields' })}
+          options={(['text', 'fields'] as const).map((view) => ({ value: view, label: editing(view) }))}
+        />
+      )}
       <ValueBadges draft={draft} />
       <div className="ml-auto flex items-center gap-1">
-        {edit !== null && !edit.isLocked && shape !== 'hex' && (
-          // The button keeps its space while editing, so that the text below does not move.
-          <Button
-            icon={PencilLine}
-            className={edit.begin === null ? 'invisible mr-1' : 'mr-1'}
-            onClick={edit.begin ?? undefined}
-            onPointerEnter={edit.preload}
-            onFocus={edit.preload}
-          >
-            {t('edit')}
-          </Button>
-        )}
-        {edit !== null && !edit.isLocked && canFormat(shape) && (
-          <IconButton icon={WandSparkles} label={t('format')} hint={t('formatHint')} onClick={edit.format} />
-        )}
-        {layout !== null && (
-          <IconButton
-            icon={ListTree}
-            label={t('layout')}
-            aria-pressed={layout.isOn}
-            className={layout.isOn ? '!bg-hover !text-ink' : undefined}
-            onClick={layout.toggle}
-          />
-        )}
-        {shape !== 'hex' && (
-          <IconButton
-            icon={WrapText}
-            label={t('wrap')}
-            aria-pressed={wrapLines}
-            className={wrapLines ? '!bg-hover !text-ink' : undefined}
-            onClick={() => onWrapLines(!wrapLines)}
-          />
-        )}
+        {shape !== 'hex' && !props.showsFields && <TextTools {...props} />}
         {(open.shape !== 'hex' || draft.raw || open.layers.length > 0) && (
           <IconButton
             icon={Binary}
@@ -106,19 +82,69 @@ export function ValueToolbar(props: ValueToolbarProps) {
             hint={t(isRaw ? 'unraw' : 'rawHint')}
             className={isRaw ? '!bg-hover !text-ink' : undefined}
             disabled={dirty && (draft.raw || isDecoded(open))}
-            onClick={() => toggleRaw(draft, onShape, onRaw)}
+            onClick={() => toggleRaw(draft, value.setShape, value.setRaw)}
           />
         )}
-        <FileButtons draft={draft} onFile={props.onFile} />
-        {edit !== null && (
-          <Menu align="end" trigger={<IconButton icon={Ellipsis} label={t('more')} />}>
-            <MenuItem icon={CircleSlash2} disabled={draft.stored === null} onSelect={edit.setToNull}>
-              {t('setNull')}
-            </MenuItem>
-          </Menu>
-        )}
+        <FileButtons draft={draft} onFile={props.mayEdit ? value.setBytes : null} />
+        {props.mayEdit && <ValueMenu value={value} draft={draft} />}
       </div>
     </div>
+  );
+}
+
+function TextTools({ value, mayEdit, wrapLines, onWrapLines, editButton, onBegin }: ValueToolbarProps) {
+  const t = useTranslations('node.value');
+  const editing = useTranslations('editing.value');
+  const format = useFormat();
+  const { shape, text, baseText, layout } = value.draft;
+  const isEditable = mayEdit && readOnlyCauseOf(value.draft) === null;
+  const isLaidOut = layout !== null;
+  const isAsStored = value.choice.asStored === true;
+  const canLayOut = useMemo(
+    () => isLaidOut || (isAsStored && prettyPrintValue(shape, baseText) !== null),
+    [isLaidOut, isAsStored, shape, baseText],
+  );
+  return (
+    <>
+      {isEditable && (
+        // The button keeps its space while editing, so that the text below does not move.
+        <Button
+          ref={editButton}
+          icon={PencilLine}
+          className={onBegin === null ? 'invisible mr-1' : 'mr-1'}
+          onClick={onBegin ?? undefined}
+          onPointerEnter={codeEditor.request}
+          onFocus={codeEditor.request}
+        >
+          {t('edit')}
+        </Button>
+      )}
+      {isEditable && canFormat(shape) && (
+        <IconButton
+          icon={WandSparkles}
+          label={t('format')}
+          hint={t('formatHint')}
+          onClick={() => format(shape, text, value.setText)}
+        />
+      )}
+      {canLayOut && (
+        <IconButton
+          icon={ListTree}
+          label={t('layout')}
+          hint={editing('layoutHint')}
+          aria-pressed={isLaidOut}
+          className={isLaidOut ? '!bg-hover !text-ink' : undefined}
+          onClick={() => value.setLayout(!isLaidOut)}
+        />
+      )}
+      <IconButton
+        icon={WrapText}
+        label={t('wrap')}
+        aria-pressed={wrapLines}
+        className={wrapLines ? '!bg-hover !text-ink' : undefined}
+        onClick={() => onWrapLines(!wrapLines)}
+      />
+    </>
   );
 }
 
@@ -144,7 +170,7 @@ function ValueBadges({ draft }: { readonly draft: Draft }) {
   const { open, stored } = draft;
   const size = formatBytes(stored?.length ?? 0, locale);
   const wrapped = open.layers.length > 0;
-  const endings = open.text === null ? 'lf' : lineEndings(open.text);
+  const endings = useMemo(() => lineEndings(open.text ?? ''), [open.text]);
   return (
     <div className="flex flex-wrap items-center gap-1.5">
       <span className="tnum text-xs text-ink-2">

@@ -10,6 +10,8 @@ export interface ValueViewPreference {
   readonly shape?: Shape;
   /** Turns pretty-printing off. */
   readonly asStored?: boolean;
+  /** Shows the Fields view instead of the text. */
+  readonly fields?: boolean;
 }
 
 const choicesMax = 500;

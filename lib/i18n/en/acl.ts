@@ -71,8 +71,6 @@ export const acl = {
   system: 'ZooKeeper manages the ACL of this znode.',
   unsaved: 'Unsaved changes to the ACL',
   incomplete: 'Complete the entries to save the ACL',
-  review: 'Review and save',
-  discard: 'Discard',
   save: {
     title: 'Save this ACL?',
     description: 'This replaces ACL version {version}. Children keep their own ACLs.',
@@ -85,18 +83,4 @@ export const acl = {
     body: 'The console would lose READ or ADMIN here. Only another user with ADMIN or a superuser could undo this.',
     confirm: 'Save anyway',
   },
-  conflict: {
-    title: 'Someone else changed the ACL',
-    description:
-      'Your changes are not saved. You started from ACL version {base}, and the current version is {theirs}.',
-    base: 'Base',
-    theirs: 'Theirs',
-    yours: 'Yours',
-    keep: 'Continue from theirs',
-    overwrite: 'Overwrite theirs',
-    requestOverwrite: 'Request approval to overwrite',
-    discard: 'Discard mine',
-  },
-  changed:
-    'Someone changed the ACL while you were editing. You started from version {from}, and the current version is {to}.',
 } as const;

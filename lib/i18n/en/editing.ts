@@ -2,6 +2,7 @@ export const editing = {
   discard: 'Discard',
   discarded: 'Draft discarded',
   review: 'Review and save',
+  unknown: 'The outcome is unknown',
   memoryOnly: {
     secret: 'This draft is masked, so it lasts only until you reload or close this tab.',
     full: 'The browser cannot store this draft, so it lasts only until you reload or close this tab.',
@@ -12,6 +13,8 @@ export const editing = {
     below: 'Unsaved changes below',
     list: '{count, plural, one {# draft} other {# drafts}}',
     logOut: 'Discards {count, plural, one {# draft} other {# drafts}}',
+    kept: 'Your draft is kept: {part}',
+    keptNext: 'You can continue it when the znode can be read again.',
     parts: { value: 'Value', acl: 'ACL', quota: 'Quota', child: 'New child' },
   },
   drift: {
@@ -25,6 +28,7 @@ export const editing = {
     changed:
       'Your changes are not saved yet. You started from version {base}, and the current version is {theirs}.',
     recreated: 'Your draft began with the earlier znode. Check that your changes also suit the new one.',
+    outdated: 'Nothing was saved, because the znode had changed. Review it again.',
     clean: 'The changes do not overlap, so saving keeps both theirs and yours.',
     same: 'The znode already has this content, so there is nothing to save.',
     unreadable: 'Their change cannot be read, so it cannot be merged with yours.',
@@ -59,12 +63,15 @@ export const editing = {
     failed: 'The undo did not complete. See the History tab of {path}.',
   },
   value: {
+    unsaved: 'Unsaved changes',
     view: 'View',
     text: 'Text',
     fields: 'Fields',
     storeIndented: 'Store indented',
     storeCompact: 'Store on one line',
     layoutHint: 'Indented view: saving keeps the stored style',
+    notEncodable: 'The text cannot be saved in this format. See the error below the editor.',
+    reviewFailed: 'The review could not be loaded. Your draft is kept.',
     goToError: 'Go to error',
     saveAnyway: 'Save anyway',
     recreate: 'You can create it again as a persistent znode, with your value and its last known ACL.',

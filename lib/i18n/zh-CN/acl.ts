@@ -67,8 +67,6 @@ export const acl: Translation<typeof source> = {
   system: '此 znode 的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
   unsaved: 'ACL 有未保存的修改',
   incomplete: '填写完所有条目后才能保存 ACL',
-  review: '检查并保存',
-  discard: '放弃',
   save: {
     title: '保存此 ACL？',
     description: '若期间无人修改，将替换 ACL 版本 {version}。子 znode 的 ACL 不受影响。',
@@ -81,16 +79,4 @@ export const acl: Translation<typeof source> = {
     body: '控制台的任何身份在此都不再拥有 READ 和 ADMIN。只有其他拥有 ADMIN 的人或超级用户才能恢复。',
     confirm: '仍然保存',
   },
-  conflict: {
-    title: '其他人已修改了 ACL',
-    description: '您的内容尚未写入。您从 ACL 版本 {base} 开始；现在是版本 {theirs}。',
-    base: '基准',
-    theirs: '对方',
-    yours: '您的修改',
-    keep: '在对方基础上继续编辑',
-    overwrite: '覆盖对方的修改',
-    requestOverwrite: '申请审批以覆盖',
-    discard: '放弃我的修改',
-  },
-  changed: '编辑期间 ACL 已变更：现在是版本 {to}，您从版本 {from} 开始。',
 };

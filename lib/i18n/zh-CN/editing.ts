@@ -5,6 +5,7 @@ export const editing: Translation<typeof source> = {
   discard: '放弃',
   discarded: '已放弃草稿',
   review: '检查并保存',
+  unknown: '结果未知',
   memoryOnly: {
     secret: '此草稿含脱敏内容，刷新或关闭此标签页后不再保留。',
     full: '浏览器无法存储此草稿，刷新或关闭此标签页后不再保留。',
@@ -15,6 +16,8 @@ export const editing: Translation<typeof source> = {
     below: '下级有未保存的修改',
     list: '{count} 份草稿',
     logOut: '将放弃 {count} 份草稿',
+    kept: '您的草稿已保留：{part}',
+    keptNext: '该 znode 恢复可读后，即可继续编辑。',
     parts: { value: '值', acl: 'ACL', quota: '配额', child: '新建子 znode' },
   },
   drift: {
@@ -27,6 +30,7 @@ export const editing: Translation<typeof source> = {
   merge: {
     changed: '您的修改尚未保存。您从版本 {base} 开始编辑，现在是版本 {theirs}。',
     recreated: '您的草稿基于之前的 znode。请确认这些修改也适用于新的 znode。',
+    outdated: '该 znode 已变更，因此未保存任何内容。请重新检查。',
     clean: '双方的修改互不重叠，保存后都会保留。',
     same: '该 znode 已是此内容，无需保存。',
     unreadable: '无法读取对方的修改，因此无法合并。',
@@ -61,17 +65,20 @@ export const editing: Translation<typeof source> = {
     failed: '撤销未完成。请查看 {path} 的“历史”标签页。',
   },
   value: {
+    unsaved: '有未保存的修改',
     view: '视图',
     text: '文本',
     fields: '字段',
     storeIndented: '按缩进格式存储',
     storeCompact: '按单行格式存储',
     layoutHint: '缩进视图：保存时保留原有的存储格式',
+    notEncodable: '文本无法按此格式保存。请查看编辑器下方的错误。',
+    reviewFailed: '无法加载检查页面。您的草稿已保留。',
     goToError: '转到错误',
     saveAnyway: '仍然保存',
     recreate: '您可以用自己的值和它最后已知的 ACL，将它重新创建为持久 znode。',
     unknownAcl: '无法完整获知它的 ACL。请复制您的内容，再自选 ACL 创建该 znode。',
-    reveal: '显示该值后可继续编辑草稿',
+    reveal: '查看明文后可继续编辑草稿',
   },
   acl: {
     deleted: '您的草稿已保留。请先创建或恢复该 znode，再保存。',

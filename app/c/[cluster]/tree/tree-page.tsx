@@ -6,9 +6,9 @@ import { useRouter } from 'next/navigation';
 import { parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } from 'nuqs';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
-import { NodePane, nodeTabs, type NodeTab } from '@/components/node/node-pane';
+import { NodePane } from '@/components/node/node-pane';
+import { nodeTabs, type NodeTab } from '@/components/node/node-tabs';
 import { useRefusal } from '@/components/node/use-refusal';
-import { useLeaveGuard, type LeaveGuard } from '@/components/node/use-leave-guard';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
 import { TreePane } from '@/components/tree/tree-pane';
 
@@ -30,7 +30,6 @@ import { useHomePath } from '@/lib/queries/permissions';
 import { useInvalidateNode } from '@/lib/queries/znodes';
 import { deletionOf, useJobActions, useMarkedActions, TreeJobs, type SubtreeDialog } from './tree-jobs';
 import { ValueChange } from '../value-change';
-import { useShownPath } from './use-shown-path';
 import type { TreeMenuActions } from '@/components/tree/row-menu';
 
 /** Shows the tree and the znode, now or at a past time. On a phone, tree and znode are separate views. */
@@ -91,12 +90,10 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
   const url = useTreeUrlState();
   const [time] = useTreePointInTime();
   const { setPath } = url;
-  const guard = useLeaveGuard();
   const start = useHomePath(cluster.id) ?? '/';
-  const path = useShownPath(url.path ?? start, guard, (previous) => void url.setPath(previous));
+  const path = url.path ?? start;
   const isNew = useFirstVisit(cluster.id, start);
-  // A znode with unsaved edits stays on screen.
-  const showsStartPane = url.path === null && time === null && path === start && !isNew && !guard.isDirty();
+  const showsStartPane = url.path === null && time === null && !isNew;
   const expansion = useExpanded(path, start);
   const [creating, setCreating] = useState<Creating | null>(null);
   const [dialog, setDialog] = useState<SubtreeDialog | null>(null);
@@ -133,6 +130,10 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
               filter={url.filter}
               onFilter={(next) => void url.setFilter(next === '' ? null : next)}
               onSelect={go}
+              onDraft={(draft) => {
+                go(draft.path);
+                void url.setTab(draft.part === 'acl' ? 'acl' : 'value');
+              }}
               menu={menu}
               bulkActions={time === null ? markedActions : noActions}
               tools={<TreeTools cluster={cluster.id} path={path} filter={url.filter} onGo={go} />}
@@ -147,7 +148,6 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
                   cluster={cluster}
                   path={path}
                   url={url}
-                  guard={guard}
                   onGo={go}
                   onCreate={(parent, name) => setCreating({ parent, name })}
                   onDelete={remove}
@@ -166,7 +166,6 @@ function Panes({ cluster }: { readonly cluster: ClusterView }) {
             onGo={go}
             onExpand={expansion.expand}
           />
-          {guard.dialog}
         </div>
       </div>
     </PlanContext>
@@ -238,7 +237,6 @@ interface SelectedNodeProps {
   readonly cluster: ClusterView;
   readonly path: string;
   readonly url: ReturnType<typeof useTreeUrlState>;
-  readonly guard: LeaveGuard;
   readonly onGo: (path: string) => void;
   readonly onCreate: (parent: string, name?: string) => void;
   readonly onDelete: (path: string) => void;
@@ -246,7 +244,7 @@ interface SelectedNodeProps {
 }
 
 /** The selected znode, with links to other pages and the tabs that other features provide. */
-function SelectedNode({ cluster, path, url, guard, onGo, onCreate, onDelete, onDialog }: SelectedNodeProps) {
+function SelectedNode({ cluster, path, url, onGo, onCreate, onDelete, onDialog }: SelectedNodeProps) {
   const router = useRouter();
   const refusal = useRefusal(cluster);
   const jobActions = useJobActions(cluster, path, onDialog);
@@ -272,15 +270,10 @@ function SelectedNode({ cluster, path, url, guard, onGo, onCreate, onDelete, onD
       onDelete={onDelete}
       moreActions={isPast ? noActions : jobActions}
       onBack={() => void url.setPath(null)}
-      guard={guard}
+      onQuota={() => onDialog({ kind: 'quota', path })}
       owner={(node) => !isPast && <OwnerPanel key={node.path} cluster={id} stat={node.stat} />}
-      acl={(node) => (
-        <AclTab
-          cluster={cluster}
-          node={node}
-          readOnly={refusal('acl', 'at', path)}
-          useDirty={guard.useDirty}
-        />
+      acl={(node, target) => (
+        <AclTab cluster={cluster} node={node} readOnly={refusal('acl', 'at', path)} target={target} />
       )}
       history={(at) => <HistoryTab key={at} cluster={id} path={at} onGo={onGo} valueChange={ValueChange} />}
     />

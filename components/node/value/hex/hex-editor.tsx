@@ -74,7 +74,7 @@ export default function HexEditor(props: HexEditorProps) {
     virtualizer.scrollToIndex(Math.floor(step.state.cursor / perRow));
   };
   const onKeyDown = (event: KeyboardEvent): void => {
-    if (shortcutOf(event, 'value') === 'save') {
+    if (shortcutOf(event, 'value') === 'save' || event.key === 'Enter') {
       event.preventDefault();
       return props.onSave();
     }

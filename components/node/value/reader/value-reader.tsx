@@ -1,6 +1,6 @@
 'use client';
 
-import { useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
+import { useLayoutEffect, useMemo, useRef, useState, type CSSProperties, type KeyboardEvent } from 'react';
 import { shortcutOf } from '@/components/ui/shortcuts';
 import type { Shape } from '../open-value';
 import { foldsOf } from './folds';
@@ -14,9 +14,13 @@ export interface ValueReaderProps {
   readonly wrapLines: boolean;
   readonly label: string;
   readonly busy: boolean;
+  /** The initial scroll position. */
+  readonly scrollTop: number;
+  /** Reports the first visible line. */
+  readonly onScroll: (top: CaretPosition | null) => void;
   /** Called on hover or focus, to preload the editor. Null if the text is read-only. */
   readonly onPreload: (() => void) | null;
-  /** Starts editing at the clicked position, or at the start for null. The prop is null if the text is read-only. */
+  /** Starts editing at the clicked position or the first visible line. Null if the text is read-only. */
   readonly onEdit: ((caret: CaretPosition | null) => void) | null;
   readonly onSave: () => void;
 }
@@ -25,6 +29,7 @@ export interface ValueReaderProps {
 export function ValueReader(props: ValueReaderProps) {
   const { text, shape, wrapLines, label, busy, onPreload, onEdit } = props;
   const host = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => host.current?.scrollTo({ top: props.scrollTop }), [props.scrollTop]);
   const lines = useMemo(() => linesOf(text, shape), [text, shape]);
   const folds = useMemo(() => foldsOf(text, shape), [text, shape]);
   const [foldedIn, setFoldedIn] = useState<{ text: string; lines: ReadonlySet<number> } | null>(null);
@@ -32,7 +37,7 @@ export function ValueReader(props: ValueReaderProps) {
   const setFolded = (next: ReadonlySet<number>): void => setFoldedIn({ text, lines: next });
   const onKeyDown = (event: KeyboardEvent): void => {
     const shortcut = shortcutOf(event, 'value');
-    if (shortcut === 'edit' && onEdit !== null) onEdit(null);
+    if (shortcut === 'edit' && onEdit !== null) onEdit(firstVisibleLine(host.current!));
     else if (shortcut === 'valueAll') window.getSelection()?.selectAllChildren(host.current!);
     else if (shortcut === 'save') props.onSave();
     else return;
@@ -41,7 +46,7 @@ export function ValueReader(props: ValueReaderProps) {
   const onClick = (): void => {
     const selection = window.getSelection();
     if (onEdit !== null && selection?.isCollapsed !== false)
-      onEdit(caretPositionOf(host.current!, selection));
+      onEdit(caretPositionOf(host.current!, selection) ?? firstVisibleLine(host.current!));
   };
   return (
     <div
@@ -55,6 +60,7 @@ export function ValueReader(props: ValueReaderProps) {
       tabIndex={0}
       onKeyDown={onKeyDown}
       onClick={onClick}
+      onScroll={({ currentTarget }) => props.onScroll(firstVisibleLine(currentTarget))}
       onPointerEnter={onPreload ?? undefined}
       onFocus={onPreload ?? undefined}
       className="reader"
@@ -111,12 +117,24 @@ function caretPositionOf(host: HTMLElement, selection: Selection | null): CaretP
   const before = document.createRange();
   before.setStart(line, 0);
   before.setEnd(node, selection.focusOffset);
+  return positionIn(host, line, before.toString().length);
+}
+
+function firstVisibleLine(host: HTMLElement): CaretPosition | null {
+  const { top } = host.getBoundingClientRect();
+  const line = [...host.querySelectorAll('[data-line]')].find(
+    (one) => one.getBoundingClientRect().top >= top,
+  );
+  return line === undefined ? null : positionIn(host, line, 0);
+}
+
+function positionIn(host: HTMLElement, line: Element, column: number): CaretPosition {
   const whole = document.createRange();
   whole.selectNodeContents(line);
   const { top } = whole.getClientRects()[0] ?? line.getBoundingClientRect();
   return {
     line: Number(line.getAttribute('data-line')) + 1,
-    column: before.toString().length,
+    column,
     top: top - host.getBoundingClientRect().top,
   };
 }

@@ -1,0 +1,167 @@
+'use client';
+
+import dynamic from 'next/dynamic';
+import { useState, type ReactNode } from 'react';
+import { useTranslations } from 'use-intl';
+import { useClusterDrafts, useDraft } from '@/components/editing/use-draft';
+import type { SaveTarget } from '@/components/editing/use-save';
+import { onDemand, useOnDemand } from '@/components/ui/on-demand';
+import { Tabs } from '@/components/ui/tabs';
+import { Num } from '@/components/ui/values';
+import type { ClusterView } from '@/lib/api/clusters';
+import type { NodeResponse } from '@/lib/api/znodes';
+import type { DraftPart } from '@/lib/queries/draft-store';
+import type { CaretPosition } from './value/reader/caret-position';
+import { useValueDraft } from './value/use-value-draft';
+import { isValueRecord } from './value/value-record';
+import { ValueTab } from './value/value-tab';
+
+// Everything that the value tab does not need is loaded on first use.
+const StatTab = dynamic(() => import('./stat-tab').then((module) => module.StatTab), { ssr: false });
+const ChildrenTab = dynamic(() => import('./children-tab').then((module) => module.ChildrenTab), {
+  ssr: false,
+});
+const saveFlow = onDemand(() => import('./save/save-flow'));
+
+export const nodeTabs = ['value', 'stat', 'acl', 'children', 'history'] as const;
+export type NodeTab = (typeof nodeTabs)[number];
+
+/** What the page provides for the tabs of a znode. */
+export interface TabsState {
+  readonly cluster: ClusterView;
+  /** Null selects the tab that has a draft or content. */
+  readonly tab: NodeTab | null;
+  readonly onTab: (tab: NodeTab) => void;
+  readonly filter: string;
+  readonly onFilter: (filter: string) => void;
+  readonly onGo: (path: string) => void;
+  readonly onCreate: (parent: string, name?: string) => void;
+  readonly acl: (node: NodeResponse, target: SaveTarget) => ReactNode;
+  readonly history: (path: string) => ReactNode;
+}
+
+interface NodeTabsProps extends TabsState {
+  readonly node: NodeResponse;
+  readonly target: SaveTarget;
+  readonly readOnly: string | null;
+  readonly canCreate: boolean;
+  /** The user asked to edit. The editor takes the focus and calls `onEditing`. */
+  readonly editing: boolean;
+  readonly onEditing: () => void;
+  readonly onLoadFull: () => void;
+  readonly onReveal: (() => void) | null;
+  readonly loadingFull: boolean;
+}
+
+/** Opens the tab of a draft, or the children tab for a znode that has children but no data. */
+function firstTab({ stat }: NodeResponse, drafts: readonly DraftPart[]): NodeTab {
+  const drafted = (['value', 'acl'] as const).find((part) => drafts.includes(part));
+  return drafted ?? (stat.dataLength === 0 && stat.numChildren > 0 ? 'children' : 'value');
+}
+
+export function NodeTabs(props: NodeTabsProps) {
+  const { cluster, node, target } = props;
+  const { path } = node;
+  const t = useTranslations('node.tabs');
+  const drafts = useClusterDrafts(cluster.id).flatMap((draft) => (draft.path === path ? [draft.part] : []));
+  // The tab is chosen once per znode, so that a new first child does not replace the open editor.
+  const [opened, setOpened] = useState({ path, tab: firstTab(node, drafts) });
+  if (opened.path !== path) setOpened({ path, tab: firstTab(node, drafts) });
+  const tab = props.tab ?? opened.tab;
+  const kept = useDraft(cluster.id, path, 'value', isValueRecord);
+  const value = useValueDraft(node, kept, props.onReveal !== null);
+  const flow = useOnDemand(saveFlow, value.dirty);
+  const [reviewAt, setReviewAt] = useState<string | null>(null);
+  if (reviewAt !== null && (reviewAt !== path || !value.dirty)) setReviewAt(null);
+  const [caret, setCaret] = useState<CaretPosition | null>(null);
+  const review = (): void => {
+    // Retries if loading failed.
+    saveFlow.request();
+    setReviewAt(path);
+  };
+  const onEditing = (): void => {
+    setCaret(null);
+    props.onEditing();
+  };
+  const contents: Record<NodeTab, ReactNode> = {
+    value: (
+      <ValueTab
+        {...props}
+        value={value}
+        editing={caret ?? props.editing}
+        onEditing={onEditing}
+        onSave={review}
+      />
+    ),
+    stat: <StatTab cluster={cluster.id} stat={node.stat} />,
+    acl: props.acl(node, target),
+    children: (
+      <ChildrenTab
+        cluster={cluster.id}
+        path={path}
+        stat={node.stat}
+        filter={props.filter}
+        onFilter={props.onFilter}
+        onOpen={props.onGo}
+        onCreate={props.canCreate ? () => props.onCreate(path) : null}
+      />
+    ),
+    history: props.history(path),
+  };
+  return (
+    <>
+      <Tabs<NodeTab>
+        label={t('label')}
+        value={tab}
+        onChange={props.onTab}
+        className="min-h-0 grow"
+        panelClassName="overflow-hidden"
+        items={nodeTabs.map((name) => ({
+          value: name,
+          label: <TabLabel tab={name} node={node} hasDraft={drafts.some((part) => part === name)} />,
+          content: contents[name],
+        }))}
+      />
+      {value.dirty && flow !== null && (
+        <flow.SaveFlow
+          key={path}
+          {...props}
+          kept={kept}
+          value={value}
+          hasBar={tab !== 'acl' || !drafts.includes('acl')}
+          isReviewing={reviewAt === path}
+          onReview={review}
+          onClose={() => setReviewAt(null)}
+          onGoTo={(position) => {
+            setReviewAt(null);
+            if (tab !== 'value') props.onTab('value');
+            setCaret(position);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function TabLabel({
+  tab,
+  node,
+  hasDraft,
+}: {
+  readonly tab: NodeTab;
+  readonly node: NodeResponse;
+  readonly hasDraft: boolean;
+}) {
+  const t = useTranslations('node.tabs');
+  return (
+    <>
+      {t(tab)}
+      {tab === 'children' && (
+        <span className="text-xs font-normal text-ink-3">
+          <Num value={node.stat.numChildren} />
+        </span>
+      )}
+      {hasDraft && <span aria-hidden className="-mr-2 -ml-1 size-1.5 rounded-full bg-accent-text" />}
+    </>
+  );
+}

@@ -1,0 +1,67 @@
+'use client';
+
+import type { UseQueryResult } from '@tanstack/react-query';
+import { useMemo, useState } from 'react';
+import { useClusterDrafts } from '@/components/editing/use-draft';
+import type { SaveTarget } from '@/components/editing/use-save';
+import { isApiError } from '@/lib/api/errors';
+import type { NodeResponse } from '@/lib/api/znodes';
+import { drafts } from '@/lib/queries/drafts';
+import { useLiveNode } from '@/lib/queries/live';
+import { useNode } from '@/lib/queries/znodes';
+import { isValueRecord } from './value/value-record';
+
+export interface ShownNode {
+  readonly query: UseQueryResult<NodeResponse>;
+  /** The last successful read. It stays on screen after a deletion or an error. */
+  readonly node: NodeResponse | undefined;
+  readonly gone: boolean;
+  readonly hasDrafts: boolean;
+  readonly target: SaveTarget;
+  readonly sync: boolean;
+  readonly setSync: (sync: boolean) => void;
+  readonly loadFull: () => void;
+  readonly reveal: () => void;
+}
+
+/** Reads the znode of the pane, and keeps it up to date. */
+export function useShownNode(cluster: string, path: string): ShownNode {
+  const [full, setFull] = useState<string | null>(null);
+  const [sync, setSync] = useState(false);
+  /** The value is masked again as soon as the user leaves the znode. */
+  const [revealed, setRevealed] = useState<string | null>(null);
+  if (revealed !== null && revealed !== path) setRevealed(null);
+  const query = useNode(cluster, path, { full: full === path, sync, reveal: revealed === path });
+  // Watches the znode itself, because its tree row may be off screen or removed before its delete event arrives.
+  useLiveNode(path);
+  const gone = isApiError(query.error, 'NO_NODE');
+  const keys = useClusterDrafts(cluster).filter((key) => key.path === path);
+  const draft = keys.find(({ part }) => part === 'value');
+  // A merge needs the current value, however large it is.
+  if (draft !== undefined && full !== path && query.data?.dataOmitted === 'tooLarge') setFull(path);
+  const [last, setLast] = useState(query.data);
+  if (query.data !== undefined && query.data !== last) setLast(query.data);
+  const drafted = useMemo(() => {
+    const record = gone && draft !== undefined ? drafts.read(draft) : null;
+    return isValueRecord(record) ? { ...record.znode, data: record.base.content } : undefined;
+  }, [gone, draft]);
+  const read = query.data ?? (last?.path === path ? last : undefined);
+  // The value of a deleted znode can no longer be revealed or loaded.
+  const node = read?.dataOmitted === null ? read : (drafted ?? read);
+  const reread = async (): Promise<NodeResponse | null> => {
+    const { data, error } = await query.refetch();
+    if (error !== null && !isApiError(error, 'NO_NODE')) throw error;
+    return error === null ? data! : null;
+  };
+  return {
+    query,
+    node,
+    gone,
+    hasDrafts: keys.length > 0,
+    target: { current: gone ? null : (node ?? null), reread },
+    sync,
+    setSync,
+    loadFull: () => setFull(path),
+    reveal: () => setRevealed(path),
+  };
+}

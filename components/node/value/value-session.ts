@@ -1,0 +1,133 @@
+import type { NodeResponse } from '@/lib/api/znodes';
+import { driftOf, type Revision } from '@/lib/data/editing/edit';
+import { fromBase64, noBytes } from '@/lib/data/values/bytes';
+import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
+import { isDirty, newDraft, withBytes, withContent, withLayout, type Draft } from './draft';
+import { openValue } from './open-value';
+import type { ValueRecord } from './value-record';
+import type { ValueViewPreference } from './view-preferences';
+
+/** The content is in Base64. */
+type Base = Revision<string | null>;
+
+interface Shown {
+  readonly base: Base;
+  readonly draft: Draft;
+  /** Null while there is nothing to save. */
+  readonly record: ValueRecord | null;
+}
+
+const baseOf = ({ stat, data }: NodeResponse): Base => ({
+  czxid: stat.czxid,
+  version: stat.version,
+  content: data,
+});
+
+/** The value of one znode in the editor. It follows the znode until the user edits it, and from then on the draft in the store. */
+export class ValueSession {
+  private shown: Shown | null = null;
+  private node: NodeResponse | null = null;
+  private choice: ValueViewPreference = {};
+  /** Decoding is asynchronous. Only the latest request may show its result. */
+  private requests = 0;
+  private readonly listeners = new Set<() => void>();
+
+  constructor(
+    private readonly store: DraftStore,
+    private readonly key: DraftKey,
+  ) {}
+
+  readonly get = (): Draft | null => this.shown?.draft ?? null;
+
+  readonly subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  /** Call it whenever the znode, the preferences or the stored draft change. */
+  async follow(node: NodeResponse, choice: ValueViewPreference, record: ValueRecord | null): Promise<void> {
+    const { shown } = this;
+    [this.node, this.choice] = [node, choice];
+    const request = (this.requests += 1);
+    if (record !== null && record === shown?.record) return;
+    if (record === null && node.dataOmitted !== null) return this.show(null);
+    if (record === null && shown?.record === null && this.isUpToDate(shown)) return;
+    const base = record?.base ?? baseOf(node);
+    const draft = record === null ? await this.open(base, choice) : await this.restore(record);
+    if (request === this.requests) this.show({ base, draft, record });
+  }
+
+  /** Applies an edit. Returns false if `change` refuses it. */
+  readonly update = (change: (draft: Draft) => Draft | null): boolean => {
+    const draft = this.shown && change(this.shown.draft);
+    if (draft === null) return false;
+    this.keep(this.shown!.base, draft);
+    return true;
+  };
+
+  async replaceWith(bytes: Uint8Array): Promise<void> {
+    const { shown } = this;
+    if (shown === null) return;
+    this.keep(
+      shown.base,
+      withBytes(shown.draft, await openValue(shown.draft.stored ?? noBytes, { raw: true }), bytes),
+    );
+  }
+
+  /** Continues with merged content, on the znode that it was merged with. */
+  async rebase(node: NodeResponse, content: Uint8Array | null): Promise<void> {
+    const theirs = await this.open(baseOf(node), this.choice);
+    this.keep(baseOf(node), await withContent(theirs, content));
+  }
+
+  private isUpToDate({ base, draft }: Shown): boolean {
+    const { raw = false, form = null } = this.choice;
+    const current = baseOf(this.node!);
+    const isSameMessage =
+      JSON.stringify(draft.protobuf?.hint ?? null) === JSON.stringify(this.node!.protobuf);
+    return (
+      isSameMessage &&
+      driftOf(base, current) === 'none' &&
+      base.content === current.content &&
+      draft.raw === raw &&
+      draft.chosenForm === form
+    );
+  }
+
+  private async open(base: Base, choice: ValueViewPreference): Promise<Draft> {
+    const { raw = false, form = null, shape = null, asStored = false } = choice;
+    const { cluster, path } = this.key;
+    const hint = this.node!.protobuf;
+    const stored = base.content === null ? null : fromBase64(base.content);
+    const how = { raw, form, path, protobuf: hint && { cluster, hint } };
+    const open = await openValue(stored ?? noBytes, how);
+    return withLayout(newDraft({ path, ...base }, stored, open, { ...how, shape }), !asStored);
+  }
+
+  private async restore({ base, draft: { form, style, ...typed } }: ValueRecord): Promise<Draft> {
+    const { raw, chosenForm, shape } = typed;
+    const clean = await this.open(base, { raw, form: chosenForm ?? undefined, shape, asStored: true });
+    const styled = { ...clean, shape, text: typeof style === 'string' ? style : clean.text };
+    // If the path has lost its protobuf message, the text can still be copied, but not encoded.
+    const open = clean.open.form === form ? clean.open : { ...clean.open, encode: null };
+    return { ...withLayout(styled, style !== false), ...typed, open };
+  }
+
+  private keep(base: Base, draft: Draft): void {
+    const { data: _data, ...znode } = this.node!;
+    const { raw, chosenForm, shape, marked, text, toNull, started, layout } = draft;
+    const style = layout !== null && (layout.stored === draft.baseText || layout.stored);
+    const typed = { raw, chosenForm, shape, marked, text, toNull, started, form: draft.open.form, style };
+    const record = isDirty(draft) ? { base, draft: typed, znode } : null;
+    const hadRecord = this.shown !== null && this.shown.record !== null;
+    if (record !== null) this.requests += 1;
+    this.show({ base, draft, record });
+    if (record !== null) this.store.keep(this.key, record, znode.masked);
+    else if (hadRecord) this.store.drop(this.key);
+  }
+
+  private show(shown: Shown | null): void {
+    this.shown = shown;
+    for (const listener of this.listeners) listener();
+  }
+}
