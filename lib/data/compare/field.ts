@@ -26,6 +26,8 @@ export interface Field {
   readonly position?: number;
   /** A YAML anchor or alias: other fields have the same text. */
   readonly isShared?: boolean;
+  /** The key has a YAML anchor or tag, which is not a part of the entry. */
+  readonly hasAnnotatedKey?: boolean;
   /** A YAML merge key, whose children count as children of its parent. */
   readonly isMerge?: boolean;
 }

@@ -97,7 +97,7 @@ export const editor = {
       list: 'List',
     },
     retyped: {
-      number: 'This is not a number, so it will be saved as text.',
+      number: 'This is not a plain number, so it will be saved as text.',
       boolean: 'This is not true or false, so it will be saved as text.',
       date: 'This is not a date, so it will be saved as text.',
       null: 'The type changes from Null to {type}.',
@@ -110,7 +110,7 @@ export const editor = {
     },
     unreadable: {
       title: 'This value cannot be shown as fields',
-      noFields: 'The text is not a valid list or set of keys and values.',
+      noFields: 'The console cannot read this text as a list, or as keys and values.',
       ambiguous: 'It has keys or aliases that programs read differently.',
       tooDeep: 'It is nested too deeply.',
       duplicateKey: 'The key “{key}” appears twice.',

@@ -100,7 +100,7 @@ export const editor: Translation<typeof source> = {
       list: '列表',
     },
     retyped: {
-      number: '这不是数字，将保存为文本。',
+      number: '这不是常规数字，将保存为文本。',
       boolean: '这不是 true 或 false，将保存为文本。',
       date: '这不是日期，将保存为文本。',
       null: '类型将从空值变为{type}。',
@@ -113,7 +113,7 @@ export const editor: Translation<typeof source> = {
     },
     unreadable: {
       title: '无法以字段显示此值',
-      noFields: '文本不是有效的列表或键值对。',
+      noFields: '控制台无法将此文本解析为列表或键值对。',
       ambiguous: '其中有些键或别名在不同程序中的解析结果不同。',
       tooDeep: '嵌套层级过深。',
       duplicateKey: '键“{key}”出现了两次。',

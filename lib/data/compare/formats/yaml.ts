@@ -61,6 +61,7 @@ class YamlReader {
       id,
       entry: [key.range[0], content.value![1]],
       keyEnd: key.range[1],
+      hasAnnotatedKey: (key.anchor ?? key.tag) !== undefined,
     };
     if (meaning !== '<<') return field;
     const children = field.children.map((child) => ({ ...child, isMerge: field.kind === 'list' }));

@@ -98,7 +98,7 @@ export function keySource(
 }
 
 export function keyEdit(document: FieldDocument, node: FieldNode, key: string): Edit | null {
-  if (isShared(node)) return null;
+  if (isShared(node) || node.field.hasAnnotatedKey === true) return null;
   const span: Span = [node.field.entry![0], node.field.keyEnd!];
   const text = keySource(document, node.parent!.field, node.field, key);
   return text === undefined ? null : { span, text };

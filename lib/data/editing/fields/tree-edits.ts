@@ -32,6 +32,17 @@ function rootWith({ parent, index }: FieldNode, field: Field): Field {
   return rootWith(parent, { ...parent.field, children });
 }
 
+/** Parsers disagree about whether such a scalar ends with a line break. */
+function endsWithinBlockScalar({ format, root, text }: FieldDocument): boolean {
+  let last = root;
+  while (last.children.length > 0) last = last.children.at(-1)!;
+  return (
+    format.shape === 'yaml' &&
+    last.value?.[1] === text.length &&
+    /^[|>](?!\d?-)/.test(text.slice(last.value[0]))
+  );
+}
+
 function verified(
   document: FieldDocument,
   edits: readonly Edit[],
@@ -40,7 +51,10 @@ function verified(
 ): FieldDocument | null {
   const result = readDocument(document.format, applyEdits(document.text, sortEdits(edits)));
   if ('reason' in result || (document.dialect === 'JSON' && result.dialect !== 'JSON')) return null;
-  return isSameField(result.root, rootWith(node, expected)) ? result : null;
+  if (!isSameField(result.root, rootWith(node, expected))) return null;
+  const lostLineEnd =
+    edits.some(({ span }) => span[1] === document.text.length) && endsWithinBlockScalar(result);
+  return lostLineEnd ? { ...result, text: result.text + lineEndOf(document.text) } : result;
 }
 
 /** Removes whole lines. A text without a final line break does not gain one. */
@@ -207,6 +221,7 @@ function newEntry(document: FieldDocument, parent: Field): { entry: string; fiel
 /** Appends an empty text. A list of anything else gets a copy of its last item, so that its items keep one type. */
 export function addField(document: FieldDocument, parent: FieldNode): FieldDocument | null {
   if (!canAddTo(parent)) return null;
+  if (parent.field.value?.[1] === document.text.length && endsWithinBlockScalar(document)) return null;
   const { entry, field } = newEntry(document, parent.field);
   const children = [...parent.field.children, field];
   return verified(document, appending(document, parent.field, entry), parent, { ...parent.field, children });

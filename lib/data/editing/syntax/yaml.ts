@@ -69,7 +69,8 @@ export async function yamlProblem(text: string, pause: () => Promise<void>): Pro
   const parser = new Parser();
   const tokens: CST.Token[] = [];
   let count = 0;
-  for (const lexeme of new Lexer().lex(text)) {
+  // A single CR is a valid line break, which the parser does not know.
+  for (const lexeme of new Lexer().lex(text.replace(/\r(?!\n)/g, '\n'))) {
     tokens.push(...parser.next(lexeme));
     count += 1;
     if (count % tokensPerStep === 0) await pause();

@@ -62,6 +62,7 @@ test.each<[FieldShape, string, string, string | undefined]>([
   ['yaml', '- a: 1\n  b: 2\n', '[0].a', '- b: 2\n'],
   ['yaml', 'a:\n- 1\nb: 2', 'a[0]', 'a: []\nb: 2'],
   ['yaml', 'a:\nb:\n\nc: 1', 'b', 'a:\n\nc: 1'],
+  ['yaml', 'a: |\n  x\nb: 1', 'b', 'a: |\n  x\n'],
   ['yaml', 'a: &x 1\nb: *x', 'a', undefined],
   ['properties', 'a=1,\\\n 2\n# of b\nb=2', 'a', '# of b\nb=2'],
   ['properties', 'a=1\n', 'a', ''],
@@ -78,6 +79,7 @@ test.each<[FieldShape, string, string, string | undefined]>([
   ['yaml', 'a:\n-   y\n', 'a', 'a:\n-   y\n-   x\n'],
   ['yaml', 'a:\n  b: 1\n', '', 'a:\n  b: 1\nkey: x\n'],
   ['yaml', '- a: 1\n  b: 2\n', '', '- a: 1\n  b: 2\n- a: 1\n  b: 2\n'],
+  ['yaml', 'a: |\n  x', '', undefined],
   ['properties', 'a = 1\r\n', '', 'a = 1\r\nkey = x\r\n'],
   ['properties', '# c', '', '# c\nkey=x'],
   ['properties', 'a=1\\', '', undefined],
@@ -109,6 +111,11 @@ test('a duplicate key stays out of the text', async () => {
   expect([taken.text, refusedField(taken)]).toEqual([form.text, row.field]);
   const free = setKey(taken, row, 'a: b');
   expect([free.text, refusedField(free)]).toEqual(['a: 1\n"a: b": 2', undefined]);
+});
+
+test('a key with an anchor is not renamed, because its aliases would change', async () => {
+  const form = await open('yaml', '&x a: 1\nb: *x');
+  expect(setKey(form, at(form, 'a'), 'c').text).toBe(form.text);
 });
 
 test('values that a form cannot edit exactly are locked', async () => {

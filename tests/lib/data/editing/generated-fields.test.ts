@@ -113,6 +113,8 @@ const remove: Step = (form, row) => {
 const add: Step = (form, row) => {
   const parent = row.field.kind === 'scalar' ? row.parent : row;
   const result = addTo(form, parent)!;
+  // Nothing can follow a block scalar that lacks its final line break.
+  if (result === null && /\|\+?\s[^]*[^\n]$/.test(form.text)) return [form, (before) => before];
   expect(result).not.toBeNull();
   expect(isSubsequence(form.text, result.form.text)).toBe(true);
   const id = `${idOf(form, parent)}/${result.added.name}`;

@@ -33,6 +33,7 @@ test.each([
   ['xml', '<a>x&y</a>', '1:4 entity &'],
   ['xml', '<a/>\n<b/>', '2:0 outsideRoot <b/>'],
   ['xml', '<!DOCTYPE a [<!ENTITY e "x">]><a>&e;<![CDATA[&<]]></a>', null],
+  ['yaml', 'a: 1\rb: 2', null],
   ['json', '', null],
   ['text', '{', null],
 ])('%s %j: %s', async (shape, text, expected) => {
