@@ -230,7 +230,7 @@ describe('over Apache’s server', () => {
         await dialog.getByText('Save this value?').waitFor();
         await writer().set('/conflict', 'their text');
         await dialog.getByRole('button', { name: 'Save', exact: true }).click();
-        await page.getByText('Someone else saved a new version').waitFor();
+        await dialog.getByText('The znode changed while you were editing').waitFor();
         for (const text of ['base text', 'their text', 'my text']) {
           await page.getByRole('dialog').getByText(text).first().waitFor();
         }

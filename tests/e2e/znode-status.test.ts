@@ -112,7 +112,7 @@ test('a request for an outdated value shows the conflict, and an emergency needs
   await client.setData('/live/value', Buffer.from('their text'), -1);
   await button('Request approval').click();
   await page
-    .getByRole('dialog', { name: 'Someone else saved a new version' })
+    .getByRole('dialog', { name: 'The znode changed while you were editing' })
     .getByText('their text')
     .first()
     .waitFor();
