@@ -21,8 +21,10 @@ const withValues: ReadonlySet<string> = new Set(['create', 'set', 'acl', 'delete
 /** Shows the effect of a change: old → new, or the number of znodes of a job. */
 export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
   const t = useTranslations('changes.detail');
+  const journal = useTranslations('journal');
   const clock = useClock();
   const { id, at, kind, items, copy, outcome, code, message, recorded, restoredTo } = change;
+  if (code === 'RECREATED_DURING_WRITE' && (items ?? 1) === 1) return journal('recreated');
   if (copy !== null) return <CopySource cluster={cluster} from={copy.from} count={items ?? 0} />;
   if (items !== null && restoredTo !== undefined)
     return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });

@@ -167,15 +167,18 @@ function Difference({ data, valueChange: Value }: Omit<ChangeFactsProps, 'cluste
   const { before, after, change } = data;
   const lines = useMemo(() => linesOf(before, after), [before, after]);
   if (before === null && after === null) return null;
+  const isRecreated = change.code === 'RECREATED_DURING_WRITE';
+  // A change of the ACL does not show the value of the new znode.
+  const isValueUnknown = isRecreated && (change.itemKind ?? change.kind) === 'acl';
   return (
     <>
       {lines !== null && <Value {...lines} beforeLabel={t('before')} afterLabel={t('after')} />}
       <ImagePair
         before={before}
         after={after}
-        withValue={lines === null}
+        withValue={lines === null && !isValueUnknown}
         fallback={{
-          before: t('noNode'),
+          before: t(isRecreated ? 'recreatedBefore' : 'noNode'),
           after: change.outcome === 'done' ? t('noNode') : t(`noChange.${change.outcome}`),
         }}
       />

@@ -42,6 +42,8 @@ export function JobDialog(props: JobDialogProps) {
     drop();
     onBack?.(cleanup);
   };
+  // The user reviews the new plan, so it may cover a znode that was recreated.
+  const planAgain = () => plan(request.kind === 'deleteTree' ? { ...request, czxid: undefined } : request);
   return (
     <JobWindow
       cluster={cluster}
@@ -49,10 +51,10 @@ export function JobDialog(props: JobDialogProps) {
       view={view}
       step={step}
       error={error}
-      onRetry={() => plan(request)}
+      onRetry={planAgain}
       onClose={close}
       onBack={onBack !== undefined && request.kind === 'deleteChildren' ? back(request) : undefined}
-      onPlan={() => plan(request)}
+      onPlan={planAgain}
       onStore={request.kind === 'import' ? () => plan({ ...request, asItIs: true }) : null}
       onUndo={null}
       valueChange={valueChange}

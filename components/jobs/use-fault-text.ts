@@ -2,7 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 
-const explained = ['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE'] as const;
+const explained = ['CHANGED', 'BADVERSION', 'NODEEXISTS', 'NONODE', 'RECREATED_DURING_WRITE'] as const;
 
 /** Says why a job skips a znode. Rare reasons keep ZooKeeper's code and the server's English sentence. */
 export function useFaultText(): (fault: { readonly code: string; readonly message: string }) => string {

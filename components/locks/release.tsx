@@ -15,7 +15,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
 import type { JobView } from '@/lib/api/jobs';
-import type { LockOwner } from '@/lib/api/locks';
+import type { LockEntry, LockOwner } from '@/lib/api/locks';
 import { joinPath } from '@/lib/protocol/path';
 import { usePlannedJob } from '@/lib/queries/planned-job';
 import { EquivalentCommands } from '@/components/ui/equivalent-commands';
@@ -25,7 +25,7 @@ import { deleteCommands } from '@/lib/shell/changes';
 export interface LockRelease {
   /** The lock's path, which is the parent of its queue. */
   readonly path: string;
-  readonly holder: LockOwner & { readonly name: string; readonly value: string | null };
+  readonly holder: LockOwner & Pick<LockEntry, 'name' | 'value' | 'czxid'>;
   /** The waiters that get the lock next. */
   readonly next: readonly Pick<LockOwner, 'session' | 'address'>[];
   /** The number of waiters. With several holders, none gets the lock until the last holder has left. */
@@ -50,7 +50,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
   const znode = joinPath(path, holder.name);
   const { view, step, error, drop } = usePlannedJob(
     cluster.id,
-    { kind: 'deleteTree', paths: [znode] },
+    { kind: 'deleteTree', paths: [znode], czxid: holder.czxid ?? undefined },
     () => {
       toast({ tone: 'good', title: t('done'), detail: path });
       onDone();
@@ -65,7 +65,7 @@ export function ReleaseDialog({ cluster, release, onClose, onDone }: ReleaseDial
     toast({ tone: 'good', title: t('requested'), detail: path });
     onClose();
   };
-  const isGone = isApiError(error, 'NO_NODE') || (view !== undefined && foundNothing(view));
+  const isGone = (isApiError(error) && meansGone(error)) || (view !== undefined && foundNothing(view));
   const needsApproval = view?.needsApproval === true;
   const isReasonRequired = cluster.requireReason || needsApproval;
   const run = () =>
@@ -162,9 +162,13 @@ function Parties({ cluster, release }: { readonly cluster: string; readonly rele
   );
 }
 
+/** After a conflict, the znode at the path belongs to a later holder. */
+const meansGone = ({ code }: { readonly code: string }): boolean =>
+  code === 'NO_NODE' || code === 'VERSION_CONFLICT';
+
 /** Whether the znode is gone. A plan that failed for another reason, or skipped the znode, does not prove that. */
 function foundNothing({ state, items, leftCount, error }: JobView): boolean {
-  return error === null ? state === 'planned' && items + leftCount === 0 : error.code === 'NO_NODE';
+  return error === null ? state === 'planned' && items + leftCount === 0 : meansGone(error);
 }
 
 function Problems(props: { readonly errors: readonly (Error | null)[]; readonly view: JobView | undefined }) {

@@ -51,8 +51,12 @@ const lockOwner = z.object({
 });
 export type LockOwner = z.infer<typeof lockOwner>;
 
+/** Some recipes reuse a name for each holder, so a release sends this too. Null if the znode was not read. */
+const czxid = hexId.nullable();
+
 export const lockEntry = lockOwner.extend({
   name: z.string(),
+  czxid,
   /** The console may not read the znode, so only its queue position is known and `createdAt` is 0. */
   hidden: z.boolean(),
   /** The start of its value, if that is short text. By convention it names the owner. */
@@ -112,6 +116,7 @@ export const lockListResponse = z.object({
       /** The first holder. `createdAt` is null if its znode was not read. */
       holder: lockOwner.extend({
         name: z.string(),
+        czxid,
         value: z.string().nullable(),
         createdAt: epochMs.nullable(),
       }),

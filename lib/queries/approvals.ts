@@ -30,6 +30,9 @@ async function settled(first: JobView): Promise<JobView> {
   }
   const failure = view.error ?? view.faults[0];
   if (failure === undefined) return view;
+  if (['CHANGED', 'BADVERSION'].includes(failure.code))
+    throw new ApiError('VERSION_CONFLICT', failure.message);
+  if (failure.code === 'NONODE') throw new ApiError('NO_NODE', failure.message);
   const code = Object.hasOwn(errorStatus, failure.code) ? (failure.code as ApiErrorCode) : 'INTERNAL';
   throw new ApiError(code, failure.message);
 }

@@ -40,7 +40,7 @@ async function consentToPlan(context: TerminalContext, plan: JobView): Promise<s
 export async function runPlan(
   context: TerminalContext,
   request: JobRequest,
-  check?: (plan: JobView) => Promise<void>,
+  check?: (plan: JobView) => Promise<unknown>,
 ): Promise<void> {
   const { cluster, send, print } = context;
   const created = await send<JobView>('jobs', { method: 'POST', body: request });

@@ -17,12 +17,12 @@ async function save(
   quota: QuotaResponse,
   change: Partial<QuotaLimits>,
 ): Promise<void> {
-  const { path, version } = quota;
+  const { path, version, czxid } = quota;
   const wanted = { ...none, ...quota.limits, ...change };
   const limits = Object.values(wanted).every((limit) => limit === null) ? null : wanted;
   await context.send('quota', {
     method: 'PUT',
-    body: { path, limits, version },
+    body: { path, limits, version, czxid },
     reason: await consent(context),
   });
   printChanged(context, path);

@@ -53,10 +53,26 @@ const create: Run = async (context, args) => {
   });
 };
 
+/** Returns what a write expects. With a typed version, it also works on a znode that cannot be read. */
+async function expectedOf(
+  context: TerminalContext,
+  path: string,
+  field: 'version' | 'aversion',
+  typed: number,
+): Promise<{ readonly version: number; readonly czxid?: string }> {
+  try {
+    const { stat } = await nodeAt(context, path, 1);
+    return { version: typed === -1 ? stat[field] : typed, czxid: stat.czxid };
+  } catch (error) {
+    if (typed === -1 || !isApiError(error, 'NO_AUTH')) throw error;
+    return { version: typed };
+  }
+}
+
 const set: Run = async (context, args) => {
   const [path, wanted] = [pathOf(args), versionOf(args, 2)];
-  const version = wanted === -1 ? (await nodeAt(context, path)).stat.version : wanted;
-  const body = { path, data: toBase64(valueToSet(args)), version };
+  const expected = await expectedOf(context, path, 'version', wanted);
+  const body = { path, data: toBase64(valueToSet(args)), ...expected };
   const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
   for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
   const reason = await consent(context, warnings.length > 0);
@@ -71,11 +87,11 @@ const setAcl: Run = async (context, args) => {
     if (args.version !== -1) throw new TerminalRefusal({ note: 'together', values: { options: '-R -v' } });
     return runPlan(context, { kind: 'aclTree', paths: [path], acl });
   }
-  const aversion = args.version === -1 ? (await nodeAt(context, path)).stat.aversion : args.version;
+  const { version: aversion, czxid } = await expectedOf(context, path, 'aversion', args.version);
   const reason = await consent(context);
   const save = (allowLockout: boolean) =>
-    context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, allowLockout }, reason });
-  await writeOrPlan(context, { op: 'acl', path, acl, aversion }, async () => {
+    context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, czxid, allowLockout }, reason });
+  await writeOrPlan(context, { op: 'acl', path, acl, aversion, czxid }, async () => {
     const saved = await save(false).catch(async (error: unknown) => {
       if (!isApiError(error, 'LOCKOUT')) throw error;
       await confirm(context, 'askLockout');
@@ -87,14 +103,15 @@ const setAcl: Run = async (context, args) => {
 
 const remove: Run = async (context, args) => {
   const [path, version] = [pathOf(args), versionOf(args, 1)];
-  const checkDeletable = async (planned: number): Promise<void> => {
+  const checkDeletable = async (planned: number): Promise<StatView> => {
     const { stat } = await nodeAt(context, path);
     if (version !== -1 && stat.version !== version) throw keeperFailure('BADVERSION', path);
     if (stat.numChildren > 0 || planned > 1) throw keeperFailure('NOTEMPTY', path);
+    return stat;
   };
-  await checkDeletable(0);
+  const { czxid } = await checkDeletable(0);
   // The plan covers whatever exists when it is created, which may be more or newer, so check again.
-  await runPlan(context, { kind: 'deleteTree', paths: [path] }, ({ read }) => checkDeletable(read));
+  await runPlan(context, { kind: 'deleteTree', paths: [path], czxid }, ({ read }) => checkDeletable(read));
 };
 
 const deleteall: Run = (context, args) => runPlan(context, { kind: 'deleteTree', paths: [pathOf(args)] });

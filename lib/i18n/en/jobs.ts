@@ -247,6 +247,8 @@ export const jobs = {
   faults: 'Failed changes',
   conflicts: {
     CHANGED: 'Someone changed this znode after the plan was made.',
+    RECREATED_DURING_WRITE:
+      'This znode was deleted and created again during the write. The change was applied to the new znode, and cannot be undone.',
     NODEEXISTS: 'Another znode now exists at this path.',
     NONODE: 'This znode or its parent no longer exists.',
   },

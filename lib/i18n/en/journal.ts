@@ -16,6 +16,8 @@ export const journal = {
   emptySince: 'Changes have been recorded since <time></time>.',
   before: 'Before',
   after: 'After',
+  recreated: 'Applied to a recreated znode',
+  recreatedBefore: 'Unknown. The znode was deleted and created again during the write.',
   noNode: 'No znode',
   noChange: { failed: 'Nothing was changed', unknown: 'Unknown' },
   version: 'version {version}',

@@ -3,13 +3,14 @@ export const routes = {
   znodes: {
     'GET clusters/[cluster]/node': 'Reads a znode: value, Stat and ACL',
     'POST clusters/[cluster]/node': 'Creates a znode',
-    'PUT clusters/[cluster]/data': 'Sets the value of a znode',
-    'PUT clusters/[cluster]/acl': 'Sets the ACL of a znode',
+    'PUT clusters/[cluster]/data': 'Sets the value of a znode, if its version and czxid match',
+    'PUT clusters/[cluster]/acl': 'Sets the ACL of a znode, if its aversion and czxid match',
     'POST clusters/[cluster]/digest': 'Computes the digest ACL id for a user name and password',
     'GET clusters/[cluster]/children': 'Lists the children of a znode, a page at a time',
     'POST clusters/[cluster]/stats': 'Reads the Stats of many znodes',
     'GET clusters/[cluster]/create-modes': 'Lists the kinds of znodes that can be created',
-    'GET clusters/[cluster]/missing-parents': 'Lists the missing parents of a new znode',
+    'GET clusters/[cluster]/missing-parents':
+      'Lists the missing parents of a new znode, and says whether a mask covers it',
     'GET clusters/[cluster]/quota': 'Reads the quota of a znode and its usage',
     'PUT clusters/[cluster]/quota': 'Sets or removes a quota',
   },

@@ -239,6 +239,7 @@ export const jobs: Translation<typeof source> = {
   faults: '失败的变更',
   conflicts: {
     CHANGED: '生成计划后，此 znode 已被修改。',
+    RECREATED_DURING_WRITE: '写入期间，此 znode 被删除并重新创建。修改已写入新的 znode，且无法撤销。',
     NODEEXISTS: '此路径上已有另一个 znode。',
     NONODE: '此 znode 或其父 znode 已不存在。',
   },

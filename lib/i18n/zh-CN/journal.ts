@@ -19,6 +19,8 @@ export const journal: Translation<typeof source> = {
   emptySince: '变更记录始于 <time></time>。',
   before: '变更前',
   after: '变更后',
+  recreated: '已写入重新创建的 znode',
+  recreatedBefore: '未知。写入期间，该 znode 被删除并重新创建。',
   noNode: 'znode 不存在',
   noChange: { failed: '未作变更', unknown: '未知' },
   version: '版本 {version}',

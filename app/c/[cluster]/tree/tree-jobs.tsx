@@ -25,10 +25,11 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import { isSystem, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { useStartExport, type ExportParams } from '@/lib/queries/exports';
+import { useRowStats } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { dropUploadOf } from '@/lib/queries/uploads';
-import { nodeQuery } from '@/lib/queries/znodes';
+import { nodeKey, nodeQuery } from '@/lib/queries/znodes';
 import { ValueChange } from '../value-change';
 
 const CopyDialog = dynamic(
@@ -78,10 +79,26 @@ export interface TreeJobsProps {
   readonly onDone: (request: JobRequest, view: JobView) => void;
 }
 
+/** Returns a function that ties the deletion of one path to the znode that the pane or the tree shows there. */
+function useShownZnode(cluster: string): (request: JobRequest) => JobRequest {
+  const client = useQueryClient();
+  const { rows } = useRowStats();
+  return (request) => {
+    if (request.kind !== 'deleteTree' || request.paths.length > 1) return request;
+    const path = request.paths[0]!;
+    const [opened] = client.getQueriesData<NodeResponse>({
+      queryKey: nodeKey(cluster, path),
+      type: 'active',
+    });
+    return { czxid: (opened?.[1] ?? rows.get(path))?.stat?.czxid, ...request };
+  };
+}
+
 export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsProps) {
   const named = useCluster(dialog !== null && 'cluster' in dialog ? dialog.cluster : undefined);
   const refusal = useRefusal(cluster);
   const acl = useQueryClient().getQueryData(nodeQuery(cluster.id, path).queryKey)?.acl ?? null;
+  const withShownZnode = useShownZnode(cluster.id);
   if (dialog === null) return null;
   const close = (): void => {
     if (dialog.kind === 'job') dropUploadOf(dialog.cluster, dialog.request);
@@ -142,7 +159,7 @@ export function TreeJobs({ cluster, path, dialog, onDialog, onDone }: TreeJobsPr
     <JobDialog
       key={request.kind}
       cluster={target}
-      request={request}
+      request={withShownZnode(request)}
       valueChange={ValueChange}
       onClose={close}
       onBack={({ path: parent }) => onDialog({ kind: 'cleanup', path: parent })}

@@ -11,6 +11,7 @@ import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { isRecreated, lostRace } from '@/lib/services/core/journal/recreated';
 import type { JobItem, NewItem } from './job-items';
 import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
 import type { ReadWindow } from '@/lib/data/subtree/read-window';
@@ -27,6 +28,7 @@ export interface ItemFailure {
 
 export interface AppliedItem {
   readonly item: JobItem;
+  /** A sent item has one only if it was applied to a recreated znode. */
   readonly fault: ItemFailure | null;
   /** `stood`: the znode was already as planned. `gone`: another client deleted it first. `not`: see `fault`. */
   readonly how: 'sent' | 'stood' | 'gone' | 'not';
@@ -135,14 +137,12 @@ function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): N
 const beforeOf = ({ now }: PreparedItem): NodeImage | null => (now === null ? null : imageOf(now));
 
 function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
-  return {
-    item: one.item,
-    fault: null,
-    how: 'sent',
-    before: beforeOf(one),
-    after: afterOf(one, stat),
-    place,
-  };
+  const before = beforeOf(one);
+  const applied = { item: one.item, how: 'sent', place } as const;
+  if (!isRecreated(before?.czxid, stat))
+    return { ...applied, fault: null, before, after: afterOf(one, stat) };
+  const unread: ImageParts = { stat: null, data: 'noAuth', acl: null };
+  return { ...applied, fault: lostRace, before: null, after: afterOf({ ...one, now: unread }, stat) };
 }
 
 function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
@@ -249,6 +249,14 @@ export interface ChunkContext {
   /** Whether previous values are stored for undo. If not, a delete reads only the Stat. */
   readonly keepsImages: boolean;
   readonly window: ReadWindow;
+  /** Whether the plan warned that the console cannot read this znode. */
+  readonly wasUnreadable?: (path: string) => boolean;
+}
+
+/** A znode whose Stat became hidden after planning has another ACL, or is another znode. */
+function becameHidden({ item, now }: PreparedItem, { wasUnreadable }: ChunkContext): boolean {
+  if (item.op !== 'delete' || item.args.czxid === undefined || now?.stat !== null) return false;
+  return wasUnreadable?.(item.path) !== true;
 }
 
 /** All items must have the same operation and cluster. Throws only errors that concern no single item. */
@@ -265,7 +273,7 @@ export async function applyChunk(
       out.push({ item: items[index]!, fault: one, how: 'not', before: null, after: null });
       return;
     }
-    const verdict = checkItem(one);
+    const verdict = becameHidden(one, context) ? changedFailure : checkItem(one);
     if (verdict === 'send') sending.push(one);
     else if (verdict !== 'done') out.push(notDone(one, verdict));
     else out.push({ item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) });

@@ -119,6 +119,8 @@ export class JobJournal {
     const { item, fault, after, place } = result;
     if (fault === null) return { outcome: 'done', after: this.imageOf(after), sent: place };
     const { code, message } = fault;
+    if (result.how === 'sent')
+      return { outcome: 'done', code, message, dropsBefore: true, after: this.imageOf(after), sent: place };
     const now = lost === null ? null : lostOutcome(result, lost);
     if (now === null) return { outcome: 'failed', code, message };
     if (now.found !== 'applied') return { outcome: outcomes[now.found], code, message };

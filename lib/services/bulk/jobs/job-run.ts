@@ -59,6 +59,11 @@ function chunkOf(items: readonly JobItem[]): JobItem[] {
   return end < 0 ? [...items] : items.slice(0, end);
 }
 
+/** A plan lists only its first losses, so beyond those any znode may be one. */
+function mayBeUnreadable({ facts: { lost, lostCount } }: JobRecord, path: string): boolean {
+  return lostCount > lost.length || lost.some((one) => one.path === path && one.why === 'unreadable');
+}
+
 export class JobRun {
   private faults = 0;
   /** The paths that failed, by operation. Items that depend on them are not attempted. */
@@ -116,7 +121,8 @@ export class JobRun {
   private apply(cluster: ClusterSettings, items: readonly JobItem[]): Promise<AppliedItem[]> {
     const { job, cancelled, clusterOf } = this.context;
     return withReconnectRetry(cluster, cancelled, async (client) => {
-      if (this.mayBeBehind) await client.sync(items[0]!.path);
+      // Members do not check the czxid, so the console must compare it with the leader's state.
+      if (this.mayBeBehind || items[0]!.op !== 'create') await client.sync(items[0]!.path);
       this.mayBeBehind = false;
       // A new session may connect to a replaced cluster, so wait for a reply before checking that.
       await client.exists('/');
@@ -128,6 +134,7 @@ export class JobRun {
           begin: (sending) => this.journal.begin(sending),
           keepsImages: this.journal.keepsImages,
           window: this.window,
+          wasUnreadable: (path) => mayBeUnreadable(job, path),
         });
       } catch (error) {
         this.mayBeBehind ||= isConnectionFault(error, 'outcomeUnknown');

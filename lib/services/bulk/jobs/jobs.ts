@@ -9,6 +9,8 @@ import { nodeName } from '@/lib/protocol/path';
 import { asActor, currentActor, type Actor } from '@/lib/services/core/access/actor';
 import { currentAuditContext, type AuditContext } from '@/lib/services/core/audit/context';
 import { journalFirst, journalSafely } from '@/lib/services/core/journal/journal';
+import type { Settlement } from '@/lib/services/core/journal/journal-store';
+import { lostRace } from '@/lib/services/core/journal/recreated';
 import { asApiError } from '@/lib/services/core/clusters/failures';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
@@ -307,10 +309,16 @@ async function work(
 
 function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: JournaledWrite): void {
   if (head === null) return;
-  const { items, done } = store.counts(id);
-  const message = state === 'done' ? null : `${done} of ${items} znodes; ${state}.`;
-  const outcome = state === 'done' ? 'done' : 'failed';
-  journalSafely((journal) => journal.settle(head, { outcome, message, items: done, sent }));
+  const { items, done, faults } = store.counts(id);
+  // The job lists these as errors, but they did change their znodes.
+  const raced = store.items.faults(id, faults).filter(({ code }) => code === lostRace.code).length;
+  const applied = done + raced;
+  const result: Settlement =
+    state === 'done' || (raced > 0 && applied === items)
+      ? { outcome: 'done' }
+      : { outcome: 'failed', message: `${applied} of ${items} znodes; ${state}.` };
+  const note = raced > 0 && { code: lostRace.code };
+  journalSafely((journal) => journal.settle(head, { ...result, ...note, items: applied, sent }));
 }
 
 /** Stops a job after the current chunk, or cancels one that is not running. Applied changes are not undone. */

@@ -4,6 +4,7 @@ import type { HeldLock } from './model/deadlocks';
 import { compareSequence, recognise } from './model/names';
 import { isOrderedQueue, type Candidate, type Queue, type QueueEntry, queuesOf } from './model/queue';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { joinPath } from '@/lib/protocol/path';
 import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
@@ -66,8 +67,12 @@ export async function readCurrentQueue(
     const holder: QueueEntry | undefined = left.entries[0];
     if (holder === undefined) return null;
     const stat = await shownStat(client, joinPath(path, holder.name));
-    if (stat !== null)
-      return { queue: left, holder, createdAt: stat === 'hidden' ? null : Number(stat.ctime) };
+    if (stat === 'hidden') return { queue: left, holder, createdAt: null };
+    if (stat !== null) {
+      // Another session may have taken the same name since the reading.
+      const current = { owner: BigInt.asUintN(64, stat.ephemeralOwner), czxid: formatZxid(stat.czxid) };
+      return { queue: left, holder: { ...holder, ...current }, createdAt: Number(stat.ctime) };
+    }
     const names = await namesBelow(client, path);
     left = queuesOf(left.entries.slice(1).filter(({ name }) => names?.has(name) !== false))[0];
   }

@@ -85,6 +85,7 @@ async function rowOf(
     holder: {
       ...ownerOf(holder.owner),
       name: holder.name,
+      czxid: holder.czxid ?? null,
       value: isGroup ? null : await shortValue(gate, client, joinPath(path, holder.name)),
       createdAt,
     },

@@ -49,6 +49,7 @@ function queueView(
     entries: queue.entries.map((entry) => {
       return {
         name: entry.name,
+        czxid: entry.czxid ?? null,
         ...ownerOf(entry.owner),
         hidden: entry.owner === null,
         value: values.get(entry.name) ?? null,

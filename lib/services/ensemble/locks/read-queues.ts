@@ -5,6 +5,7 @@ import type { HeldLock } from './model/deadlocks';
 import { compareSequence, recognise } from './model/names';
 import { queuesOf, type Candidate, type Queue } from './model/queue';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { formatZxid } from '@/lib/protocol/zxid';
 import { joinPath } from '@/lib/protocol/path';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 
@@ -39,7 +40,7 @@ export async function readQueues(
     if (stat === 'hidden') return void candidates.push({ name, owner: null, createdAt: null });
     const owner = BigInt.asUintN(64, stat.ephemeralOwner);
     if (owner === 0n && stat.numChildren > 0) parents.push(name);
-    else candidates.push({ name, owner, createdAt: Number(stat.ctime) });
+    else candidates.push({ name, owner, createdAt: Number(stat.ctime), czxid: formatZxid(stat.czxid) });
   };
   await pMap(wanted, readEntry, { concurrency });
   return { queues: queuesOf(candidates), recognised: recognised.length, parents };

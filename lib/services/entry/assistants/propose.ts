@@ -1,6 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
-import { aclEntry } from '@/lib/api/common';
+import { aclEntry, hexId } from '@/lib/api/common';
 import { ApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import { reasonLengthMax } from '@/lib/api/reason';
@@ -37,12 +37,13 @@ const input = z.object({
     .optional()
     .describe('For setAcl and create; a new znode is open to all without it'),
   version: z.int().min(0).optional().describe('From "read": the version for set, the aversion for setAcl'),
+  czxid: hexId.optional().describe('From "read"; refuses a znode that was deleted and created again since'),
   reason: z.string().trim().min(1).max(reasonLengthMax).describe('Why; the person reads it in the plan'),
 });
 type Proposal = z.output<typeof input>;
 
 const unused = {
-  create: ['version'],
+  create: ['version', 'czxid'],
   set: ['acl'],
   setAcl: ['value'],
   delete: ['value', 'acl', 'version'],
@@ -58,16 +59,17 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
       'The ACL has a hidden digest (name:x), which would lock that user out.',
     );
   const data = value === undefined ? null : Buffer.from(value).toString('base64');
-  if (action === 'delete') return { kind: 'deleteTree', paths: [path] };
+  if (action === 'delete') return { kind: 'deleteTree', paths: [path], czxid: proposal.czxid };
   if (action === 'create') return { kind: 'change', change: { op: 'create', path, data, acl } };
   if (data === null && acl === null)
     throw new ApiError('BAD_REQUEST', `"${action}" needs "${action === 'set' ? 'value' : 'acl'}".`);
   requirePermission(cluster, 'read', { at: [path] });
-  const node = await readNode(cluster, { path, full: false, sync: false, reveal: false });
+  const node = await readNode(cluster, { path, full: false, sync: true, reveal: false });
   const { stat } = node as Extract<typeof node, { stat: unknown }>;
+  const { czxid = stat.czxid } = proposal;
   if (acl === null)
-    return { kind: 'change', change: { op: 'set', path, data, version: version ?? stat.version } };
-  return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion } };
+    return { kind: 'change', change: { op: 'set', path, data, version: version ?? stat.version, czxid } };
+  return { kind: 'change', change: { op: 'acl', path, acl, aversion: version ?? stat.aversion, czxid } };
 }
 
 /** The console keeps only the newest plans, so an assistant in a loop would evict those that users are reviewing. */

@@ -161,6 +161,19 @@ test('a client needs to accept only JSON, and a 401 names the scheme', async () 
   expect([refused.status, refused.headers.get('www-authenticate')]).toEqual([401, 'Bearer realm="Zoodeck"']);
 });
 
+test.each([{ action: 'set', value: 'mine', version: 0 }, { action: 'delete' }])(
+  'a proposal to $action a recreated znode is refused',
+  async (input) => {
+    const path = '/recreated';
+    await put(path);
+    const { czxid } = (await main('read', { path })).data.stat;
+    await scene.client.delete(path, 0);
+    await put(path);
+    expect((await propose({ ...input, path, czxid })).text).toContain('deleted and created again');
+    await scene.client.delete(path, 0);
+  },
+);
+
 test('all tools but the proposal are marked as read-only', async () => {
   const { tools } = await all.client.listTools();
   expect(tools).toHaveLength(12);

@@ -7,6 +7,8 @@ export interface Candidate {
   readonly owner: bigint | null;
   /** Epoch milliseconds. */
   readonly createdAt: number | null;
+  /** In hex. Set if its Stat was read. */
+  readonly czxid?: string | undefined;
 }
 
 export interface QueueEntry extends Candidate {
@@ -75,13 +77,13 @@ function inQueueOrder(kind: RecipeKind, entries: readonly Recognised[]): QueueEn
     (a, b) => compareSequence(a.sequence, b.sequence) || (a.name < b.name ? -1 : 1),
   );
   let writer: string | null = null;
-  return ordered.map(({ name, owner, createdAt, reads, sequence }, index) => {
+  return ordered.map(({ name, owner, createdAt, czxid, reads, sequence }, index) => {
     const before = ordered[index - 1]?.name ?? null;
     let waitsFor = before;
     if (kind === 'lease' || kind === 'member' || kind === 'leader') waitsFor = null;
     else if (reads) waitsFor = writer;
     if (!reads) writer = name;
-    return { name, owner, createdAt, reads, sequence, holds: waitsFor === null, waitsFor };
+    return { name, owner, createdAt, czxid, reads, sequence, holds: waitsFor === null, waitsFor };
   });
 }
 

@@ -33,6 +33,7 @@ test.each([true, false])(
         source: () => Promise.resolve(null),
         begin: () => undefined,
         keepsImages,
+        wasUnreadable: (path) => path === `${root}/hidden`,
         window: new ReadWindow(),
       },
     });

@@ -12,7 +12,7 @@ import type { AclEntry } from '@/lib/api/common';
 import type { JobView } from '@/lib/api/jobs';
 import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
-import { openAcl } from '@/lib/protocol/data';
+import { createdStat, openAcl } from '@/lib/protocol/data';
 import { ops, type OpName } from '@/lib/protocol/ops';
 import { aclOf } from '@/lib/protocol/acl';
 import { errorOf } from '@/lib/queries/fetcher';
@@ -20,7 +20,7 @@ import { imageOf, intendedOf } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
 import { settleUnknownOutcomes } from '@/lib/services/core/journal/unsettled';
 import { readCreateContext } from '@/lib/services/core/journal/observe';
-import { isAsIntended } from '@/lib/services/core/journal/outcome-of';
+import { isAsIntended, outcomeOf } from '@/lib/services/core/journal/outcome-of';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
@@ -68,6 +68,14 @@ test('a value and an ACL that were written can be undone', async () => {
   const change = await losing('setACL', acl.PUT, 'PUT', body);
   expect([change.outcome, await takeBack(change)]).toEqual(['done', 200]);
   expect((await scene.client.getACL('/value')).value.acl).toEqual(openAcl);
+});
+
+test.each(['set', 'acl'] as const)('a recreated znode does not prove the outcome of a lost %s', (kind) => {
+  const image = (czxid: bigint, version: number) =>
+    imageOf({ stat: { ...createdStat(czxid, 0), version, aversion: version }, data: null, acl: openAcl });
+  const sent = { kind, path: '/a', before: image(2n ** 60n, 0), intended: intendedOf(null, openAcl) };
+  const nodes = [{ path: '/a', image: image(2n ** 60n + 1n, 1) }];
+  expect(outcomeOf(sent, { nodes, births: null })).toMatchObject({ found: 'unclear', why: 'replaced' });
 });
 
 test('a znode that was made can be undone, whatever its mode', async () => {
