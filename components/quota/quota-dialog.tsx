@@ -11,6 +11,7 @@ import { AlertDialog, Dialog } from '@/components/ui/dialog';
 import { Skeleton } from '@/components/ui/panel';
 import { ReasonField, reasonMissing } from '@/components/ui/reason-field';
 import { RestoredNote } from '@/components/ui/restored-note';
+import { scrollInDialog } from '@/components/ui/scroll-in-dialog';
 import { ErrorNote } from '@/components/ui/states';
 import type { ClusterView } from '@/lib/api/clusters';
 import { isApiError } from '@/lib/api/errors';
@@ -75,7 +76,12 @@ function TheirChanges({ base, quota }: { readonly base: QuotaForm; readonly quot
   const t = useTranslations('quota');
   const theirs = formOf(quota.limits);
   return (
-    <div role="alert" className="rounded-base bg-warn-soft px-3 py-2 text-sm">
+    <div
+      key={`${quota.czxid} ${quota.version}`}
+      ref={scrollInDialog}
+      role="alert"
+      className="rounded-base bg-warn-soft px-3 py-2 text-sm"
+    >
       <p className="font-medium text-warn-text">{t('drift')}</p>
       {limitNames
         .filter((name) => base[name] !== theirs[name])

@@ -4,7 +4,7 @@ const bars = '[data-action-bar], [data-floating], [role$=dialog] footer';
 /** Links that look like buttons are `inline-flex`. */
 const controls = `${bars}, button, input, textarea, summary, a.inline-flex, [role=option], [role^=menuitem]`;
 /** These can fill a page. A new box avoids them, but does not move when they scroll below it. */
-const links = 'a[href], [role=treeitem]';
+const content = 'a[href], [role=treeitem], [role$=dialog]';
 
 const weightOf = (element: Element): number =>
   element.matches(bars) ? 10_000 : element.matches(controls) ? 100 : 1;
@@ -27,7 +27,7 @@ function place(floating: HTMLElement, isResized: boolean): void {
   const current = floating.getBoundingClientRect();
   if (!isResized && obstaclesIn(current, controls, floating).length === 0) return;
   const { clientWidth: width, clientHeight: height } = document.documentElement;
-  const obstacles = obstaclesIn({ x: 0, y: 0, width, height }, `${controls}, ${links}`, floating);
+  const obstacles = obstaclesIn({ x: 0, y: 0, width, height }, `${controls}, ${content}`, floating);
   const next = freePlace(current, { width, height }, obstacles);
   if (!isResized && costOf(next, obstacles) >= costOf(current, obstacles)) return;
   floating.style.right = `${width - next.x - next.width}px`;

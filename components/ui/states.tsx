@@ -13,6 +13,7 @@ import { useDisplay } from './display';
 import { Link } from './link';
 import { PlanOffer } from './plan-offer';
 import { cx } from './cx';
+import { scrollInDialog } from './scroll-in-dialog';
 import { CopyLine } from './values';
 
 export interface EmptyStateProps {
@@ -112,6 +113,7 @@ export function ErrorNote({ error, subject, onRetry, actions, className }: Error
   const tone = isApplied ? 'text-good-text' : 'text-danger-text';
   return (
     <div
+      ref={scrollInDialog}
       role="alert"
       className={cx(
         'flex items-start gap-2 rounded-base px-3 py-2 text-sm',

@@ -96,11 +96,11 @@ function ToastList() {
               className={cx('text-xs break-words text-ink-2', tone !== 'danger' && 'line-clamp-3')}
             />
           </div>
-          {toast.actionProps !== undefined && <Base.Action className={buttonClass('default')} />}
+          {toast.actionProps !== undefined && <Base.Action className={buttonClass('default', '-my-1')} />}
           <Base.Close
             aria-label={t('dismiss')}
             title={t('dismiss')}
-            className={buttonClass('quiet', '-mt-1 -mr-1 w-7 !px-0')}
+            className={buttonClass('quiet', '-my-1 -mr-1 w-7 !px-0')}
           >
             <X aria-hidden size={15} />
           </Base.Close>

@@ -9,6 +9,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatNumber } from '@/lib/base/format';
 import { Field, Input, Textarea } from '@/components/ui/input';
 import { RestoredNote } from '@/components/ui/restored-note';
+import { scrollInDialog } from '@/components/ui/scroll-in-dialog';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
@@ -135,7 +136,11 @@ function commandsOf(parent: string, { form, parentAcl, missing }: CreateFormStat
 
 function Warning({ children }: { readonly children: string }) {
   return (
-    <p role="status" className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text">
+    <p
+      ref={scrollInDialog}
+      role="status"
+      className="rounded-base bg-warn-soft px-3 py-2 text-sm text-warn-text"
+    >
       {children}
     </p>
   );
