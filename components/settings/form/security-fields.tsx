@@ -11,25 +11,10 @@ const certificateStart = '-----BEGIN CERTIFICATE-----';
 /** The credentials and the transport. */
 export function SecurityFields({ form }: FieldsProps) {
   const t = useTranslations('settings.form');
-  const credentials = useTranslations('settings.credentials');
   const { draft, change } = form;
   return (
     <>
-      <Option
-        title={t('digest.title')}
-        isOn={draft.auth.length > 0}
-        onChange={(isOn) => change({ auth: isOn ? [emptyCredential] : [] })}
-      >
-        {draft.auth.map((credential, index) => (
-          <CredentialFields key={index} form={form} credential={credential} index={index} />
-        ))}
-        {/* Stored secrets are matched by position, so only the last entry can be removed. */}
-        {draft.auth.length > 1 && (
-          <Button className="self-start" onClick={() => change({ auth: draft.auth.slice(0, -1) })}>
-            {credentials('remove')}
-          </Button>
-        )}
-      </Option>
+      <DigestOption form={form} />
       <Option title={t('sasl.title')} isOn={draft.sasl} onChange={(sasl) => change({ sasl })}>
         <div className={twoColumns}>
           <TextField form={form} name="sasl.username" label={t('sasl.user')} />
@@ -102,6 +87,29 @@ export function SecurityFields({ form }: FieldsProps) {
         />
       </Option>
     </>
+  );
+}
+
+function DigestOption({ form }: FieldsProps) {
+  const t = useTranslations('settings.form');
+  const credentials = useTranslations('settings.credentials');
+  const { draft, change } = form;
+  return (
+    <Option
+      title={t('digest.title')}
+      isOn={draft.auth.length > 0}
+      onChange={(isOn) => change({ auth: isOn ? [emptyCredential] : [] })}
+    >
+      {draft.auth.map((credential, index) => (
+        <CredentialFields key={index} form={form} credential={credential} index={index} />
+      ))}
+      {/* Stored secrets are matched by position, so only the last entry can be removed. */}
+      {draft.auth.length > 1 && (
+        <Button className="self-start" onClick={() => change({ auth: draft.auth.slice(0, -1) })}>
+          {credentials('remove')}
+        </Button>
+      )}
+    </Option>
   );
 }
 
