@@ -29,7 +29,7 @@ export interface ValueReaderProps {
 export function ValueReader(props: ValueReaderProps) {
   const { text, shape, wrapLines, label, busy, onPreload, onEdit } = props;
   const host = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => host.current?.scrollTo({ top: props.scrollTop }), [props.scrollTop]);
+  useLayoutEffect(() => void host.current?.scrollTo({ top: props.scrollTop }), [props.scrollTop]);
   const lines = useMemo(() => linesOf(text, shape), [text, shape]);
   const folds = useMemo(() => foldsOf(text, shape), [text, shape]);
   const [foldedIn, setFoldedIn] = useState<{ text: string; lines: ReadonlySet<number> } | null>(null);
