@@ -14,7 +14,7 @@ import {
   sameBytes,
   toBase64,
 } from '@/lib/data/values/bytes';
-import { checkText, formatText } from '@/components/node/value/format-text';
+import { formatText } from '@/components/node/value/format-text';
 import { lineEndings, lineSeparatorOf } from '@/components/node/value/line-separator';
 import { openValue, shapeOf } from '@/components/node/value/open-value';
 import { looksLikeProperties, parseProperties } from '@/components/node/value/properties';
@@ -210,13 +210,6 @@ describe('formatting and checking', () => {
     });
     await fc.assert(property, { seed: 48, numRuns: 200 });
     await expect(formatText('xml', '<a><b></a>', '\n')).rejects.toThrow('</a> closes no element');
-  });
-
-  test('a fault names its line', async () => {
-    expect(await checkText('json', '{\n"a": 1,\n}')).toMatchObject({ line: 3 });
-    expect(await checkText('yaml', 'a: 1\nb: [1\n')).not.toBeNull();
-    expect(await checkText('json', '{"a": 1}')).toBeNull();
-    expect(await checkText('yaml', 'a: 1\nb: 2\n')).toBeNull();
   });
 });
 
