@@ -51,7 +51,10 @@ export const panelTheme = EditorView.theme({
   '.cm-selectionMatch': { backgroundColor: 'var(--accent-soft)' },
   '.cm-foldPlaceholder': {
     backgroundColor: 'var(--sunken)',
-    borderColor: 'var(--line-strong)',
+    border: '1px solid var(--line-strong)',
+    borderRadius: 'var(--radius-base)',
+    margin: '0 4px',
+    padding: '0 4px',
     color: 'var(--ink-2)',
   },
 });

@@ -7,7 +7,7 @@ export const editor = {
     previous: 'Previous',
     all: 'Select all',
     matchCase: 'Match case',
-    regexp: 'Regular expression',
+    regexp: 'Regex',
     wholeWord: 'Whole word',
     replace: 'Replace',
     replaceAll: 'Replace all',

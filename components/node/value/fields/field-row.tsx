@@ -49,7 +49,7 @@ export const FieldRow = memo(function FieldRow(props: FieldRowProps) {
       {kind === 'scalar' ? (
         <ValueCell {...cell} />
       ) : (
-        <span className="px-1.5 text-xs leading-7 whitespace-nowrap text-ink-3 @md:flex-1">
+        <span className="px-1.5 text-xs leading-7 whitespace-nowrap text-ink-3 @xl:flex-1">
           {t(kind === 'map' ? 'count' : 'items', { count: children.length })}
         </span>
       )}
@@ -73,7 +73,7 @@ function KeyCell({ row, input, name, noteId, isCollapsed, readOnly, actions }: C
   const Chevron = isCollapsed ? ChevronRight : ChevronDown;
   return (
     <div
-      className="flex h-7 min-w-0 flex-1 items-center @md:w-2/5 @md:flex-none"
+      className="flex h-7 min-w-0 flex-1 items-center @xl:w-2/5 @xl:flex-none"
       style={{ paddingLeft: `min(${row.depth * indentPx}px, 20%)` }}
     >
       {row.field.children.length === 0 ? (
@@ -128,7 +128,7 @@ function ValueCell({ document, row, input, name, noteId, readOnly, actions }: Ce
       onChange={(event) => actions.setValue(row, event.target.value)}
       className={cx(
         inputClass,
-        'field-sizing-content max-h-40 resize-none border-control bg-surface py-1 leading-4.5 read-only:border-line read-only:bg-sunken @max-md:order-1 @max-md:ml-6 @max-md:basis-full',
+        'field-sizing-content max-h-40 resize-none border-control bg-surface py-1 leading-4.5 read-only:border-line read-only:bg-sunken @max-xl:order-1 @max-xl:ml-6 @max-xl:basis-full',
       )}
     />
   );
@@ -167,7 +167,7 @@ function Note({ document, row, input, noteId, onShowText }: CellProps) {
     <p
       id={noteId}
       aria-live="polite"
-      className="order-2 basis-full pl-6 text-xs not-empty:py-0.5 @md:pl-[calc(40%+4px)]"
+      className="order-2 basis-full pl-6 text-xs not-empty:py-0.5 @xl:pl-[calc(40%+4px)]"
     >
       {problem !== null && <span className="text-danger-text">{t(problem, { key: input.writtenKey })} </span>}
       {wanted !== 'auto' && wanted !== type && (

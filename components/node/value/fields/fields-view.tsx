@@ -31,6 +31,10 @@ export interface FieldsViewProps {
   readonly onShowText: () => void;
 }
 
+/** More rows are filtered only when typing pauses. */
+const instantRowsMax = 2_000;
+const filterPauseMs = 250;
+
 /** JSON, YAML or properties as a form of keys and values. */
 export default function FieldsView(props: FieldsViewProps) {
   const { shape } = props;
@@ -77,13 +81,8 @@ function Fields(props: FieldsViewProps & { readonly format: Format }) {
   };
   return (
     <div onKeyDown={onKeyDown} className="flex h-full min-h-0 flex-col bg-surface">
-      <div className="flex items-center gap-2 border-b border-line px-2 py-1.5">
-        <SearchInput
-          label={t('filter')}
-          value={state.filter}
-          onChange={(event) => actions.setFilter(event.target.value)}
-          className="max-w-72 min-w-0 flex-1"
-        />
+      <div className="flex items-center gap-2 border-b border-line px-3 py-1.5">
+        <Filter applied={state.filter} isSlow={rows.length > instantRowsMax} onApply={actions.setFilter} />
         <span role="status" className="tnum mr-auto text-xs text-ink-3">
           {matches === null
             ? t('count', { count: rows.length })
@@ -109,6 +108,32 @@ function Fields(props: FieldsViewProps & { readonly format: Format }) {
         </div>
       )}
     </div>
+  );
+}
+
+function Filter(props: {
+  readonly applied: string;
+  readonly isSlow: boolean;
+  readonly onApply: (filter: string) => void;
+}) {
+  const { applied, isSlow, onApply } = props;
+  const t = useTranslations('editor.fields');
+  const [pending, setPending] = useState<string | null>(null);
+  useEffect(() => {
+    if (pending === null) return;
+    const timer = setTimeout(() => {
+      onApply(pending);
+      setPending(null);
+    }, filterPauseMs);
+    return () => clearTimeout(timer);
+  }, [pending, onApply]);
+  return (
+    <SearchInput
+      label={t('filter')}
+      value={pending ?? applied}
+      onChange={(event) => (isSlow ? setPending : onApply)(event.target.value)}
+      className="max-w-72 min-w-0 flex-1"
+    />
   );
 }
 
