@@ -1,5 +1,6 @@
 'use client';
 
+import { historyField } from '@codemirror/commands';
 import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
@@ -27,6 +28,9 @@ export interface CodeEditorProps {
   readonly onFocused: () => void;
 }
 
+const undoHistory = new Compartment();
+/** Each new initializer makes CodeMirror create the field again. */
+const emptyHistory = () => historyField.init(() => EditorState.create({ extensions: historyField }).field(historyField));
 const wrapping = new Compartment();
 const wrappingOf = (isOn: boolean) => (isOn ? EditorView.lineWrapping : []);
 
@@ -52,6 +56,7 @@ export function CodeEditor(props: CodeEditorProps) {
         Prec.lowest(bind(['Escape'], ({ scrollDOM }) => latest.current.onLeave(scrollDOM.scrollTop))),
         editorExtensions({ text: doc, shape, readOnly, wrapLines: false, label }),
         wrapping.of(wrappingOf(latest.current.wrapLines)),
+        undoHistory.of([]),
         texts,
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((one) => one.annotation(Transaction.remote)))
@@ -116,6 +121,7 @@ function replaceText(view: EditorView, text: string, isUndoable: boolean): void 
   while (end < limit - start && before[before.length - 1 - end] === after[after.length - 1 - end]) end += 1;
   view.dispatch({
     changes: { from: start, to: before.length - end, insert: next.slice(start, after.length - end) },
-    annotations: [Transaction.remote.of(true), Transaction.addToHistory.of(isUndoable)],
+    annotations: Transaction.remote.of(true),
   });
+  if (!isUndoable) view.dispatch({ effects: undoHistory.reconfigure(emptyHistory()) });
 }
