@@ -3,6 +3,7 @@ import { pagePaths } from '@/lib/queries/paths';
 import type { RunningConsole } from '../support/console';
 import { openPage } from '../support/browser';
 import type { Line } from './console-line';
+import { interactionDurations, observeInteractions, reportedFromMs } from './interaction-timing';
 import { percentile } from './median';
 
 /**
@@ -11,36 +12,6 @@ import { percentile } from './median';
  */
 
 const inpMaxMs = 100;
-/** The shortest duration that event timing tells; what is not told was shorter. */
-const toldFromMs = 16;
-
-interface Timed {
-  readonly interactionId: number;
-  readonly duration: number;
-}
-
-async function observe(page: Page): Promise<void> {
-  await page.addInitScript((from) => {
-    const timed: Timed[] = [];
-    Object.assign(window, { timedEvents: timed });
-    new PerformanceObserver((list) => {
-      for (const entry of list.getEntries()) {
-        const { interactionId = 0, duration } = entry as PerformanceEntry & { interactionId?: number };
-        if (interactionId > 0) timed.push({ interactionId, duration });
-      }
-    }).observe({ type: 'event', durationThreshold: from, buffered: true } as PerformanceObserverInit);
-  }, toldFromMs);
-}
-
-/** The longest event of each interaction, as INP counts it. */
-async function durations(page: Page): Promise<number[]> {
-  const timed = await page.evaluate(() => (window as unknown as { timedEvents: Timed[] }).timedEvents);
-  const longest = new Map<number, number>();
-  for (const { interactionId, duration } of timed) {
-    longest.set(interactionId, Math.max(duration, longest.get(interactionId) ?? 0));
-  }
-  return [...longest.values()];
-}
 
 /** Walks through the list and its znodes as a person does; returns how many interactions that were. */
 async function work(page: Page): Promise<number> {
@@ -85,7 +56,7 @@ export async function benchInteraction(
   znodes: number,
 ): Promise<Line[]> {
   const { page, close } = await openPage(browser, { reducedMotion: 'no-preference' });
-  await observe(page);
+  await observeInteractions(page);
   await page.goto(`${console.url}${pagePaths.tree(cluster, '/')}`);
   await page.getByRole('treeitem').filter({ hasText: /^many/ }).click();
   await page.getByRole('tree').focus();
@@ -93,16 +64,15 @@ export async function benchInteraction(
   await page.getByRole('treeitem').filter({ hasText: /^n0/ }).first().waitFor();
   const made = (await work(page)) + 2;
   await page.waitForTimeout(500);
-  const told = await durations(page);
+  const all = await interactionDurations(page, made);
   await close();
-  const all = [...told, ...Array.from({ length: Math.max(0, made - told.length) }, () => toldFromMs)];
   const p95 = percentile(all, 0.95);
   return [
     {
       what: `interaction to next paint, ${znodes.toLocaleString('en')} znodes, 100,000 children open, p95`,
       value: `${p95.toFixed(0)} ms (worst ${Math.max(...all).toFixed(0)} ms of ${all.length})`,
       limit: `${inpMaxMs} ms`,
-      good: p95 < inpMaxMs && told.length > 0,
+      good: p95 < inpMaxMs && Math.max(...all) > reportedFromMs,
     },
   ];
 }

@@ -16,6 +16,7 @@ import { benchJobs } from './console-jobs';
 import { markdown, type Line } from './console-line';
 import { benchRest } from './console-rest';
 import { benchScripts } from './console-scripts';
+import { benchTyping } from './console-typing';
 import { LoadConnection } from './load-connection';
 import { median, percentile } from './median';
 import { fill } from './memory';
@@ -234,6 +235,7 @@ export const consoleFigures = [
   'writes',
   'browsers',
   'answers',
+  'typing',
   'interaction',
   'feed',
   'jobs',
@@ -278,6 +280,7 @@ async function benchOverOurs(options: ConsoleBenchOptions): Promise<Line[]> {
     if (wants('writes')) lines.push(await benchWrites(browser, running, member));
     if (wants('browsers')) lines.push(...(await benchBrowsers(browser, running, member)));
     if (wants('answers')) lines.push(...(await benchAnswers(running, cluster, member)));
+    if (wants('typing')) lines.push(...(await benchTyping(browser, running, cluster, member)));
     if (wants('feed')) {
       lines.push(...(await benchFeed(browser, running, cluster, member, options.feedSeconds)));
     }
