@@ -2,9 +2,11 @@ import 'server-only';
 import { type NodeResponse, valueBytesEager, type AncestorOnlyResponse } from '@/lib/api/znodes';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
+import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { requireVisible } from '@/lib/services/core/access/visibility';
+import { isRecreated } from '@/lib/services/core/journal/recreated';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -24,16 +26,17 @@ export interface NodeOptions {
   readonly reveal: boolean;
 }
 
-type Acl = Pick<NodeResponse, 'acl' | 'aclFault'>;
+type Acl = Pick<NodeResponse, 'acl' | 'aclFault'> & { readonly stat: Stat | null };
 
 /** Returns the ACL, or why it cannot be read. It needs its own permission. */
 async function readAcl(client: ZooKeeperClient, path: string): Promise<Acl> {
   try {
-    return { acl: aclView((await client.getACL(path)).value.acl), aclFault: null };
+    const { acl, stat } = (await client.getACL(path)).value;
+    return { acl: aclView(acl), aclFault: null, stat };
   } catch (error) {
     if (!isKeeperError(error, 'NOAUTH')) throw error;
     const message = 'Reading the ACL needs READ or ADMIN on the node.';
-    return { acl: null, aclFault: { code: 'NO_AUTH', message } };
+    return { acl: null, aclFault: { code: 'NO_AUTH', message }, stat: null };
   }
 }
 
@@ -86,12 +89,17 @@ export function readNode(
   return withApiErrors(session, path, async () => {
     const client = session.use();
     if (options.sync) await client.sync(path);
-    const [value, acl, protobuf, masked] = await Promise.all([
+    const [value, first, protobuf, masked] = await Promise.all([
       readValue(cluster, client, options),
       readAcl(client, path),
       protobufAt(cluster, path),
       new ValueGate(cluster).isMasked(path),
     ]);
-    return { path, ...value, masked, ...acl, protobuf, system: client.isSystem(path) };
+    // An older ACL beside a newer Stat would let an editor overwrite the change in between.
+    const isOutdated =
+      first.stat !== null &&
+      (first.stat.aversion !== value.stat.aversion || isRecreated(value.stat.czxid, first.stat));
+    const { acl, aclFault } = isOutdated ? await readAcl(client, path) : first;
+    return { path, ...value, masked, acl, aclFault, protobuf, system: client.isSystem(path) };
   });
 }

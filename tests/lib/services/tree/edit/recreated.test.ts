@@ -66,6 +66,15 @@ async function expectRaceRecorded(): Promise<void> {
   expect(await codeOf(undo(id))).toBe('CANNOT_UNDO');
 }
 
+test('a read never returns an older ACL with a newer Stat', async () => {
+  await scene.recreate('/torn', 'old');
+  const change = () => scene.client().setACL('/torn', aclNumber(1), -1);
+  expect(await scene.holding('getData', '/torn', () => read('/torn'), change)).toMatchObject({
+    stat: { aversion: 1 },
+    acl: aclView(aclNumber(1)),
+  });
+});
+
 describe.each([
   ['set', 'data', 'setData', { ...untouched, value: 'mine' }],
   ['acl', 'acl', 'setACL', { ...untouched, acl: aclNumber(1) }],
