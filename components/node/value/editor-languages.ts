@@ -1,4 +1,4 @@
-import { foldGutter, foldKeymap, foldService, indentService } from '@codemirror/language';
+import { foldGutter, foldKeymap, indentService } from '@codemirror/language';
 import { EditorSelection, type EditorState, type Extension } from '@codemirror/state';
 import {
   Decoration,
@@ -9,8 +9,9 @@ import {
   type ViewUpdate,
 } from '@codemirror/view';
 import { colorsOf } from './editor-colors';
+import { folds, scanCharsMax } from './editor-folds';
 import { longLineCharacters } from './long-line';
-import { foldOf, pairAt, indentDelta, unclosedAt, edgesOf, type Edge } from './nesting';
+import { pairAt, indentDelta, unclosedAt, edgesOf, type Edge } from './nesting';
 import type { Shape } from './open-value';
 import { hasFolds } from './reader/caret-position';
 
@@ -19,15 +20,14 @@ import { hasFolds } from './reader/caret-position';
  * It uses the reader's regular expressions, because parsers would make up a sixth of the editor's bundle.
  */
 
-/** The number of characters to scan for a matching bracket or tag. */
-const scanCharsMax = 262_144;
-
 export function languageOf(shape: Shape): Extension {
   if (shape === 'text' || shape === 'hex' || shape === 'base64') return [];
   if (!hasFolds(shape)) return colorsOf(shape);
   return [
     colorsOf(shape),
-    folding(shape),
+    folds(shape),
+    foldGutter(),
+    keymap.of(foldKeymap),
     pairs(shape),
     indentService.of((context, at) => {
       const { text } = context.lineAt(at, -1);
@@ -35,18 +35,6 @@ export function languageOf(shape: Shape): Extension {
       return Math.max(0, context.lineIndent(at, -1) + steps * context.unit);
     }),
     shape === 'xml' ? closingTags : [],
-  ];
-}
-
-function folding(shape: Shape): Extension {
-  return [
-    foldService.of((state, from, to) => {
-      if (to - from > longLineCharacters) return null;
-      const fold = foldOf(state.sliceDoc(from, from + scanCharsMax), to - from, shape);
-      return fold === null ? null : { from: from + fold.from, to: from + fold.to };
-    }),
-    foldGutter(),
-    keymap.of(foldKeymap),
   ];
 }
 
@@ -68,11 +56,12 @@ function pairs(shape: Shape): Extension {
 
 function pairMarks(state: EditorState, shape: Shape): DecorationSet {
   const { head, empty } = state.selection.main;
-  if (!empty) return Decoration.none;
+  if (!empty || !/[[\]{}<>]/.test(state.doc.sliceString(Math.max(0, head - 1), head + 1)))
+    return Decoration.none;
   const radius = state.doc.lineAt(head).length > longLineCharacters ? longLineCharacters : scanCharsMax / 2;
   const start = Math.max(0, head - radius);
   const end = Math.min(state.doc.length, head + radius);
-  const pair = pairAt(state.sliceDoc(start, end), head - start, shape);
+  const pair = pairAt(state.doc.sliceString(start, end), head - start, shape);
   if (pair === null) return Decoration.none;
   const whole = start === 0 && end === state.doc.length;
   // In a long text, the match may be outside the scanned range.

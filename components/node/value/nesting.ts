@@ -10,13 +10,27 @@ export interface Edge {
   readonly opens: boolean;
 }
 
-const jsonEdge = /"(?:[^"\\\n]|\\.)*"?|[{}[\]]/g;
+const [quote, backslash, newline, ...brackets] = [...'"\\\n{}[]'].map((character) => character.charCodeAt(0));
+const isBracket = Uint8Array.from({ length: 128 }, (_, code) => Number(brackets.includes(code)));
+
+/** Returns the offset of the next bracket outside strings, or -1. It runs on each keystroke, and a pattern would allocate a match for each string. */
+function nextBracket(text: string, from: number): number {
+  let isInString = false;
+  for (let at = from; at < text.length; at += 1) {
+    const code = text.charCodeAt(at);
+    if (code === quote) isInString = !isInString;
+    else if (code === newline) isInString = false;
+    else if (isInString) at += code === backslash && text.charCodeAt(at + 1) !== newline ? 1 : 0;
+    else if (isBracket[code] === 1) return at;
+  }
+  return -1;
+}
 
 /** Yields JSON brackets outside strings, or XML tags that are not self-closing. Other shapes have no edges. */
 export function* edgesOf(text: string, shape: Shape): Generator<Edge> {
   if (shape === 'json') {
-    for (const { 0: found, index: from } of text.matchAll(jsonEdge))
-      if (!found.startsWith('"')) yield { from, to: from + 1, opens: found === '{' || found === '[' };
+    for (let from = nextBracket(text, 0); from >= 0; from = nextBracket(text, from + 1))
+      yield { from, to: from + 1, opens: text[from] === '{' || text[from] === '[' };
   } else if (shape === 'xml') {
     for (const { from, to } of xmlTags(text))
       if (text[to - 1] === '>' && text[to - 2] !== '/') yield { from, to, opens: text[from + 1] !== '/' };
