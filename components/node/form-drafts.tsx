@@ -2,9 +2,9 @@
 
 import { PencilLine } from 'lucide-react';
 import { useTranslations } from 'use-intl';
+import { useDiscard } from '@/components/editing/use-discard';
 import { useDraft } from '@/components/editing/use-draft';
 import { Button } from '@/components/ui/button';
-import { useToast } from '@/components/ui/toast';
 import { NoticeBar } from './notice-bar';
 
 type FormPart = 'child' | 'quota';
@@ -30,14 +30,9 @@ const isObject = (stored: unknown): stored is object => typeof stored === 'objec
 function FormDraft({ cluster, path, part, onOpen }: FormDraftsProps & { readonly part: FormPart }) {
   const t = useTranslations('node.formDrafts');
   const editing = useTranslations('editing');
-  const toast = useToast();
-  const { value, memoryOnly, keep, drop } = useDraft(cluster, path, part, isObject);
+  const discard = useDiscard();
+  const { value, memoryOnly, key } = useDraft(cluster, path, part, isObject);
   if (value === null) return null;
-  const discard = (): void => {
-    drop();
-    const action = { label: editing('undo.action'), onClick: () => keep(value, memoryOnly === 'secret') };
-    toast({ title: editing('discarded'), detail: path, action });
-  };
   return (
     <NoticeBar
       tone="accent"
@@ -45,7 +40,7 @@ function FormDraft({ cluster, path, part, onOpen }: FormDraftsProps & { readonly
       title={t(part)}
       actions={
         <>
-          <Button onClick={discard}>{editing('discard')}</Button>
+          <Button onClick={() => discard(key)}>{editing('discard')}</Button>
           <Button onClick={() => onOpen(part)}>{t('continue')}</Button>
         </>
       }

@@ -2,7 +2,7 @@
 
 import { ArrowLeft } from 'lucide-react';
 import dynamic from 'next/dynamic';
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
 import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
@@ -14,16 +14,20 @@ import { nextSequence } from '@/lib/base/sequence-numbers';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 import { isAncestorOnlyError } from '@/lib/queries/znodes';
 import { NodeActions } from './node-actions';
-import { NodeTabs, type TabsState } from './node-tabs';
+import type { TabsState } from './node-tabs';
 import { PathBar } from './path-bar';
 import { ProvenanceLine } from './provenance-line';
 import { useBookmark, type BookmarkState } from './use-bookmark';
 import { useNodeActions, type NodeActionGroups } from './use-node-actions';
 import { useRefusal } from './use-refusal';
-import { useShownNode } from './use-shown-node';
-import { ValueSkeleton } from './value/value-tab';
+import { useShownNode, type ShownNode } from './use-shown-node';
+import { ValueSkeleton } from './value/value-skeleton';
 
-// Everything that the value tab does not need is loaded on first use.
+// The tabs are loaded while the znode is read, and everything else on first use.
+const NodeTabs = dynamic(() => import('./node-tabs').then((module) => module.NodeTabs), {
+  ssr: false,
+  loading: () => <ValueSkeleton />,
+});
 const RestrictedState = dynamic(() => import('./restricted-state').then((module) => module.RestrictedState), {
   ssr: false,
   loading: () => <ValueSkeleton />,
@@ -62,8 +66,9 @@ export interface NodePaneProps extends TabsState {
 
 export function NodePane(props: NodePaneProps) {
   const { cluster, path } = props;
+  useEffect(() => void import('./node-tabs').catch(() => undefined), []);
   const shown = useShownNode(cluster.id, path);
-  const { query, node, gone, hasDrafts, sync, setSync } = shown;
+  const { query, node, gone, sync, setSync } = shown;
   const refresh = (): void => void query.refetch();
   const refusal = useRefusal(cluster);
   const [editingAt, setEditingAt] = useState<string | null>(null);
@@ -100,16 +105,7 @@ export function NodePane(props: NodePaneProps) {
       </PaneHeader>
       {hasStatus && <NodeNotices {...status} />}
       {present !== undefined && <NodeNotes node={present} owner={props.owner} />}
-      {hasDrafts && node !== undefined && (
-        <FormDrafts
-          cluster={cluster.id}
-          path={path}
-          onOpen={(part) => (part === 'child' ? props.onCreate(path) : props.onQuota())}
-        />
-      )}
-      {hasDrafts && node === undefined && query.error !== null && (
-        <StrandedDrafts cluster={cluster.id} path={path} />
-      )}
+      {shown.hasDrafts && <DraftNotices {...props} shown={shown} />}
       {gone && (
         <GoneState
           key={path}
@@ -181,6 +177,24 @@ function NodeNotes({ node, owner }: { readonly node: NodeResponse } & Pick<NodeP
       {node.stat.ephemeralOwner !== '0x0' && owner(node)}
       <SequenceLimitNote used={nextSequence(node.stat)} className="border-b border-line" />
     </>
+  );
+}
+
+function DraftNotices({
+  cluster,
+  path,
+  shown,
+  onCreate,
+  onQuota,
+}: NodePaneProps & { readonly shown: ShownNode }) {
+  if (shown.node === undefined)
+    return shown.query.error !== null && <StrandedDrafts cluster={cluster.id} path={path} />;
+  return (
+    <FormDrafts
+      cluster={cluster.id}
+      path={path}
+      onOpen={(part) => (part === 'child' ? onCreate(path) : onQuota())}
+    />
   );
 }
 

@@ -11,6 +11,7 @@ import { Num } from '@/components/ui/values';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { NodeResponse } from '@/lib/api/znodes';
 import type { DraftPart } from '@/lib/queries/draft-store';
+import { nodeTabs, type NodeTab } from './tab-names';
 import type { CaretPosition } from './value/reader/caret-position';
 import { useValueDraft } from './value/use-value-draft';
 import { isValueRecord } from './value/value-record';
@@ -23,10 +24,7 @@ const ChildrenTab = dynamic(() => import('./children-tab').then((module) => modu
 });
 const saveFlow = onDemand(() => import('./save/save-flow'));
 
-export const nodeTabs = ['value', 'stat', 'acl', 'children', 'history'] as const;
-export type NodeTab = (typeof nodeTabs)[number];
-
-/** What the page provides for the tabs of a znode. */
+/** The props that the page provides for the tabs of a znode. */
 export interface TabsState {
   readonly cluster: ClusterView;
   /** Null selects the tab that has a draft or content. */

@@ -4,7 +4,7 @@ import { ChevronsDownUp, RotateCw } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useMemo, type ReactNode } from 'react';
 import { useTranslations } from 'use-intl';
-import { DraftsMenu, type DraftsMenuProps } from '@/components/editing/drafts-menu';
+import type { DraftsMenuProps } from '@/components/editing/drafts-menu';
 import { useClusterDrafts } from '@/components/editing/use-draft';
 import type { Action } from '@/components/ui/actions';
 import { IconButton } from '@/components/ui/button';
@@ -20,6 +20,11 @@ import { useTree } from './use-tree';
 import type { TreeMenuActions } from './row-menu';
 
 const MarksBar = dynamic(() => import('./marks-bar').then((module) => module.MarksBar), { ssr: false });
+
+const DraftsMenu = dynamic(
+  () => import('@/components/editing/drafts-menu').then((module) => module.DraftsMenu),
+  { ssr: false },
+);
 
 export interface TreePaneProps {
   readonly cluster: string;

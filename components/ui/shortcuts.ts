@@ -48,7 +48,8 @@ export const shortcutTable = {
   value: {
     edit: ['e', 'Enter'],
     valueAll: ['mod+a'],
-    save: ['mod+s'],
+    save: ['mod+s', 'mod+Enter'],
+    leave: ['Escape'],
   },
   hex: {
     hexLeft: ['ArrowLeft', 'Shift+ArrowLeft'],

@@ -1,10 +1,11 @@
 'use client';
 
-import { historyField } from '@codemirror/commands';
+import { history } from '@codemirror/commands';
 import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
+import { changedText } from './changed-text';
 import { editorExtensions } from './editor-setup';
 import { useEditorTexts } from './editor-texts';
 import type { Shape } from './open-value';
@@ -29,8 +30,6 @@ export interface CodeEditorProps {
 }
 
 const undoHistory = new Compartment();
-/** Each new initializer makes CodeMirror create the field again. */
-const emptyHistory = () => historyField.init(() => EditorState.create({ extensions: historyField }).field(historyField));
 const wrapping = new Compartment();
 const wrappingOf = (isOn: boolean) => (isOn ? EditorView.lineWrapping : []);
 
@@ -53,15 +52,18 @@ export function CodeEditor(props: CodeEditorProps) {
       doc,
       extensions: [
         bind(shortcutTable.value.save, () => latest.current.onSave()),
-        Prec.lowest(bind(['Escape'], ({ scrollDOM }) => latest.current.onLeave(scrollDOM.scrollTop))),
+        Prec.lowest(
+          bind(shortcutTable.value.leave, ({ scrollDOM }) => latest.current.onLeave(scrollDOM.scrollTop)),
+        ),
         editorExtensions({ text: doc, shape, readOnly, wrapLines: false, label }),
         wrapping.of(wrappingOf(latest.current.wrapLines)),
-        undoHistory.of([]),
+        undoHistory.of(history()),
         texts,
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((one) => one.annotation(Transaction.remote)))
             return;
-          latest.current.onChange((shown.current.text = update.state.sliceDoc()));
+          shown.current.text = changedText(shown.current.text, update.startState, update.changes);
+          latest.current.onChange(shown.current.text);
         }),
       ],
     });
@@ -123,5 +125,7 @@ function replaceText(view: EditorView, text: string, isUndoable: boolean): void 
     changes: { from: start, to: before.length - end, insert: next.slice(start, after.length - end) },
     annotations: Transaction.remote.of(true),
   });
-  if (!isUndoable) view.dispatch({ effects: undoHistory.reconfigure(emptyHistory()) });
+  if (isUndoable) return;
+  // Removing the extension discards its state.
+  for (const extension of [[], history()]) view.dispatch({ effects: undoHistory.reconfigure(extension) });
 }

@@ -1,4 +1,4 @@
-import { history, historyKeymap, standardKeymap } from '@codemirror/commands';
+import { historyKeymap, standardKeymap } from '@codemirror/commands';
 import { EditorState, type Extension } from '@codemirror/state';
 import {
   EditorView,
@@ -96,9 +96,7 @@ export function editorExtensions(options: {
     // Select all in the Find panel needs it.
     EditorState.allowMultipleSelections.of(true),
     EditorState.tabSize.of(4),
-    options.readOnly
-      ? [EditorState.readOnly.of(true)]
-      : [history(), highlightActiveLine(), syntaxErrors(options.shape)],
+    options.readOnly ? [EditorState.readOnly.of(true)] : [highlightActiveLine(), syntaxErrors(options.shape)],
     options.shape === 'hex' ? hexGutters : lineNumbers(),
     options.wrapLines ? EditorView.lineWrapping : [],
     highlightSpecialChars(),

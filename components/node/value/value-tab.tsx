@@ -7,20 +7,14 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes } from '@/lib/base/format';
-import { Skeleton } from '@/components/ui/panel';
 import { EmptyState } from '@/components/ui/states';
-import type { ValueTabProps } from './value-editor';
-
-// The toolbar and the editor are loaded only when there is a value to show.
-const ValueEditor = dynamic(() => import('./value-editor').then((module) => module.ValueEditor), {
-  ssr: false,
-  loading: ValueSkeleton,
-});
+import { FileInput } from './file-buttons';
+import { ValueEditor, type ValueTabProps } from './value-editor';
+import { ValueSkeleton } from './value-skeleton';
 
 const NoAccess = dynamic(() => import('@/components/editing/no-access').then((module) => module.NoAccess), {
   ssr: false,
 });
-const FileInput = dynamic(() => import('./file-buttons').then((module) => module.FileInput), { ssr: false });
 
 /** Shows the value in its detected format, or explains why there is nothing to show. */
 export function ValueTab(props: ValueTabProps) {
@@ -97,15 +91,5 @@ function Omitted({ cluster, node, onLoadFull, onReveal, loadingFull }: ValueTabP
     >
       {t('tooLargeNext')}
     </EmptyState>
-  );
-}
-
-export function ValueSkeleton() {
-  return (
-    <div className="flex flex-col gap-2 p-3">
-      <Skeleton className="h-7 w-64" />
-      <Skeleton className="h-3.5 w-2/3" />
-      <Skeleton className="h-3.5 w-1/2" />
-    </div>
   );
 }

@@ -67,7 +67,6 @@ export const acl = {
     compute: 'Add user',
   },
   version: 'ACL version {version}',
-  unreadable: 'The ACL cannot be read',
   system: 'ZooKeeper manages the ACL of this znode.',
   unsaved: 'Unsaved changes to the ACL',
   incomplete: 'Complete the entries to save the ACL',

@@ -213,6 +213,7 @@ export const frame = {
     edit: 'Edit the value',
     valueAll: 'Select all',
     save: 'Review and save',
+    leave: 'Leave the editor',
     mapLeft: 'Tile to the left',
     mapRight: 'Tile to the right',
     mapUp: 'Tile above',

@@ -63,7 +63,6 @@ export const acl: Translation<typeof source> = {
     compute: '添加用户',
   },
   version: 'ACL 版本 {version}',
-  unreadable: '无法读取 ACL',
   system: '此 znode 的 ACL 由 ZooKeeper 自身设置，不能在此修改。',
   unsaved: 'ACL 有未保存的修改',
   incomplete: '填写完所有条目后才能保存 ACL',

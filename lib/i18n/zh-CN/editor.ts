@@ -103,7 +103,7 @@ export const editor: Translation<typeof source> = {
       number: '这不是常规数字，将保存为文本。',
       boolean: '这不是 true 或 false，将保存为文本。',
       date: '这不是日期，将保存为文本。',
-      null: '类型将从空值变为{type}。',
+      null: '类型将从空值变为 {type}。',
     },
     locks: {
       shared: '此值通过 YAML 锚点与其他字段共用。',

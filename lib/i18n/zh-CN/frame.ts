@@ -217,6 +217,7 @@ export const frame: Translation<typeof source> = {
     edit: '编辑',
     valueAll: '全选',
     save: '检查并保存',
+    leave: '离开编辑器',
     mapLeft: '左侧的方块',
     mapRight: '右侧的方块',
     mapUp: '上方的方块',

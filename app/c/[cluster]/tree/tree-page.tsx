@@ -7,7 +7,7 @@ import { parseAsInteger, parseAsString, parseAsStringLiteral, useQueryState } fr
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslations } from 'use-intl';
 import { NodePane } from '@/components/node/node-pane';
-import { nodeTabs, type NodeTab } from '@/components/node/node-tabs';
+import { nodeTabs, type NodeTab } from '@/components/node/tab-names';
 import { useRefusal } from '@/components/node/use-refusal';
 import { SavedPathsButton } from '@/components/saved-paths/saved-paths-button';
 import { TreePane } from '@/components/tree/tree-pane';
