@@ -1,5 +1,6 @@
 import { diff3Merge } from 'node-diff3';
-import type { Choice, Sides } from './edit';
+import { groupBy } from '@/lib/base/group-by';
+import { mapSides, type Choice, type Sides } from './edit';
 import { hunksOf, type Hunk } from './hunks';
 
 /**
@@ -53,11 +54,30 @@ export function mergeSequence<Item>(
       if (typeof slot === 'string') return changes.get(slot)!;
       return slot % slotsPerItem === itemSlot ? [base[Math.floor(slot / slotsPerItem)]!] : [];
     });
-  return diff3Merge(slotsOf(sides.mine), baseSlots, slotsOf(sides.theirs)).map(({ ok, conflict }) => {
-    if (conflict === undefined) return { merged: itemsOf(ok) };
-    const overlap = { base: itemsOf(conflict.o), mine: itemsOf(conflict.a), theirs: itemsOf(conflict.b) };
-    return { overlap, at: Math.floor(conflict.oIndex / slotsPerItem) };
-  });
+  const regions = diff3Merge(slotsOf(sides.mine), baseSlots, slotsOf(sides.theirs)).map(
+    ({ ok, conflict }): Region<Item> => {
+      if (conflict === undefined) return { merged: itemsOf(ok) };
+      const overlap = { base: itemsOf(conflict.o), mine: itemsOf(conflict.a), theirs: itemsOf(conflict.b) };
+      return { overlap, at: Math.floor(conflict.oIndex / slotsPerItem) };
+    },
+  );
+  return withMoveOverlaps(regions, sides, rules.keyOf);
+}
+
+/** diff3 sees a move as a deletion and an insertion. That would silently restore an item that the other side has removed or changed. */
+function withMoveOverlaps<Item>(
+  regions: readonly Region<Item>[],
+  sides: Sides<readonly Item[]>,
+  keyOf: (item: Item) => string,
+): Region<Item>[] {
+  const indexes = mapSides(sides, (side) => groupBy([...side.keys()], (index) => keyOf(side[index]!)));
+  const regionOf = (item: Item): Region<Item> => {
+    const key = keyOf(item);
+    const found = mapSides(indexes, (side) => side.get(key) ?? []);
+    if (found.base.length !== 1 || found.mine.length + found.theirs.length !== 1) return { merged: [item] };
+    return { overlap: mapSides(found, (side) => side.map(() => item)), at: found.base[0]! };
+  };
+  return regions.flatMap((region) => ('merged' in region ? region.merged.map(regionOf) : [region]));
 }
 
 function slotRange({ from, to, start, end }: Hunk, isNested: boolean): [first: number, last: number] {

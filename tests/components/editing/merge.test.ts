@@ -76,8 +76,13 @@ test('a moved item does not get the change of another one', () => {
     JSON.stringify([...hosts].map((host) => ({ host, port: host === 'a' ? port : 1 })));
   expect(merged(list('abc'), list('abc', 2), list('cba'), 'theirs')).toEqual({
     text: list('cba'),
-    places: ['[0]'],
+    places: ['[0]', '[0]'],
   });
+});
+
+test('moving an item does not restore it after they removed it', () => {
+  expect(merged('[1,2,3,4]', '[4,1,2,3]', '[1,2,3]', 'theirs')).toEqual({ text: '[1,2,3]', places: ['[3]'] });
+  expect(merged('a\nb\nc\nd', 'd\na\nb\nc', 'a\nb\nc', 'theirs')).toEqual({ text: 'a\nb\nc', places: ['4'] });
 });
 
 test('two additions at one place can both be kept', () => {
