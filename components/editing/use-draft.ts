@@ -2,12 +2,12 @@
 
 import { useMemo, useSyncExternalStore } from 'react';
 import { useVisitor } from '@/components/account/visitor';
-import type { DraftKey, DraftPart, MemoryOnlyCause } from '@/lib/queries/draft-store';
+import type { DraftKey, DraftPart, MemoryOnlyCause, StoredPart } from '@/lib/queries/draft-store';
 import { drafts, useDraftKeys } from '@/lib/queries/drafts';
 import { usePointInTime } from '@/lib/queries/point-in-time';
 
-export interface KeptDraft<Value> {
-  readonly key: DraftKey;
+export interface KeptDraft<Value, Part = DraftPart> {
+  readonly key: DraftKey<Part>;
   /** Null without a draft, and while the page shows the past. */
   readonly value: Value | null;
   readonly memoryOnly: MemoryOnlyCause | null;
@@ -19,12 +19,12 @@ export interface KeptDraft<Value> {
 const useUser = (): string => useVisitor().person?.name ?? '';
 
 /** Returns the user's draft of one part of a znode. `isValid` checks the shape of what browser storage contains. */
-export function useDraft<Value extends object>(
+export function useDraft<Value extends object, Part extends StoredPart>(
   cluster: string,
   path: string,
-  part: DraftPart,
+  part: Part,
   isValid: (stored: unknown) => stored is Value,
-): KeptDraft<Value> {
+): KeptDraft<Value, Part> {
   const user = useUser();
   const isPast = usePointInTime() !== null;
   const key = useMemo(() => ({ user, cluster, path, part }), [user, cluster, path, part]);

@@ -11,6 +11,7 @@ import type { NodeResponse } from '@/lib/api/znodes';
 import type { DraftKey } from '@/lib/queries/draft-store';
 import { drafts } from '@/lib/queries/drafts';
 import { useSubmission, type Submission } from '@/lib/queries/submission';
+import { keepRequested } from './requested-drafts';
 import { useSavedToast } from './use-saved-toast';
 
 /** The znode that an editor writes to. */
@@ -66,8 +67,11 @@ export function useSave(cluster: ClusterView, key: DraftKey, target: SaveTarget,
   const reportSubmitted = useSubmittedToast();
   const { mode, reason } = submission;
   const apply = async ({ change, allowLockout, direct, titleOf }: Write): Promise<void> => {
-    if (mode !== 'direct')
-      return submission.submit(change, allowLockout).then(() => reportSubmitted(mode, path));
+    if (mode !== 'direct') {
+      const job = await submission.submit(change, allowLockout);
+      if (mode === 'request') keepRequested(key, job.id);
+      return reportSubmitted(mode, path);
+    }
     const saved = await direct(reason).catch((error: unknown) => {
       if (outcomeOf(error) !== 'applied') throw error;
       return { stat: outcomeCheckOf(error)!.stat, change: null };

@@ -13,6 +13,7 @@ import type { JobView } from '@/lib/api/jobs';
 import { useApprovalRequests } from '@/lib/queries/approvals';
 import { pagePaths } from '@/lib/queries/paths';
 import { NoticeBar } from './notice-bar';
+import { ReturnedDrafts } from './returned-drafts';
 import { requestStateOf, shownRequests } from './shown-requests';
 
 export interface ApprovalNoticesProps {
@@ -25,7 +26,7 @@ export function ApprovalNotices({ cluster, path }: ApprovalNoticesProps) {
   const t = useTranslations('node.approval');
   // A request for a subtree also changes znodes that need no approval themselves.
   const isEnabled = cluster.approvalPaths.length > 0;
-  const { data, refetch } = useApprovalRequests(cluster.id, path, isEnabled);
+  const { data, dataUpdatedAt, refetch } = useApprovalRequests(cluster.id, path, isEnabled);
   // The cluster's count is polled anyway, and reveals a request from another browser.
   const { waiting } = cluster.jobs;
   const counted = useRef(waiting);
@@ -34,13 +35,18 @@ export function ApprovalNotices({ cluster, path }: ApprovalNoticesProps) {
     counted.current = waiting;
   }, [isEnabled, waiting, refetch]);
   const shown = shownRequests(data?.jobs ?? [], useNow());
-  if (shown.length === 0) return null;
+  if (data === undefined) return null;
   return (
-    <section aria-label={t('label')} aria-live="polite">
-      {shown.map((job) => (
-        <RequestNotice key={job.id} job={job} />
-      ))}
-    </section>
+    <>
+      {shown.length > 0 && (
+        <section aria-label={t('label')} aria-live="polite">
+          {shown.map((job) => (
+            <RequestNotice key={job.id} job={job} />
+          ))}
+        </section>
+      )}
+      <ReturnedDrafts cluster={cluster.id} path={path} jobs={data.jobs} readAt={dataUpdatedAt} />
+    </>
   );
 }
 

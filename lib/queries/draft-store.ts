@@ -6,13 +6,17 @@
 const draftParts = ['value', 'acl', 'quota', 'child'] as const;
 export type DraftPart = (typeof draftParts)[number];
 
-export interface DraftKey {
+export interface DraftKey<Part = DraftPart> {
   /** Empty without a login. */
   readonly user: string;
   readonly cluster: string;
   readonly path: string;
-  readonly part: DraftPart;
+  readonly part: Part;
 }
+
+/** `requests` holds copies of drafts that were submitted for approval. They are not listed, and give way to drafts. */
+export type StoredPart = DraftPart | 'requests';
+const isCopy = (name: string): boolean => name.endsWith(',"requests"]');
 
 /** Why a draft does not survive a reload. */
 export type MemoryOnlyCause = 'secret' | 'full';
@@ -46,7 +50,7 @@ export class DraftStore {
   };
 
   /** Returns null without a draft, and the same object while the draft is unchanged. */
-  read(key: DraftKey): unknown {
+  read(key: DraftKey<StoredPart>): unknown {
     const name = this.nameOf(key);
     const known = this.entries.get(name);
     if (known !== undefined) return known.value;
@@ -55,12 +59,12 @@ export class DraftStore {
     return value;
   }
 
-  memoryOnlyCause(key: DraftKey): MemoryOnlyCause | null {
+  memoryOnlyCause(key: DraftKey<StoredPart>): MemoryOnlyCause | null {
     const state = this.entries.get(this.nameOf(key))?.state;
     return state === 'secret' || state === 'full' ? state : null;
   }
 
-  keep(key: DraftKey, value: object, isSecret: boolean): void {
+  keep(key: DraftKey<StoredPart>, value: object, isSecret: boolean): void {
     const name = this.nameOf(key);
     const before = this.entries.get(name)?.state;
     if (before === undefined) this.keys = null;
@@ -70,7 +74,7 @@ export class DraftStore {
     this.notify();
   }
 
-  drop(key: DraftKey): void {
+  drop(key: DraftKey<StoredPart>): void {
     const name = this.nameOf(key);
     this.entries.delete(name);
     this.remove(name);
@@ -93,7 +97,7 @@ export class DraftStore {
       if (entry.state === 'full') this.remove(name);
     }
     this.notify();
-    return [...this.entries.values()].every(({ state }) => state === 'stored');
+    return [...this.entries].every(([name, { state }]) => state === 'stored' || isCopy(name));
   }
 
   /** Removes all drafts, also from the memory of other tabs. */
@@ -119,7 +123,12 @@ export class DraftStore {
       const storage = this.storage();
       const others = this.storedNames().filter((other) => other !== name);
       const used = others.reduce((sum, other) => sum + (storage.getItem(other)?.length ?? 0), 0);
-      if (used + text.length > draftCharactersMax) return false;
+      if (used + text.length > draftCharactersMax) {
+        const copy = others.find(isCopy);
+        if (copy === undefined || text.length > draftCharactersMax) return false;
+        storage.removeItem(copy);
+        return this.store(name, text);
+      }
       storage.setItem(name, text);
       return true;
     } catch {
@@ -137,7 +146,7 @@ export class DraftStore {
     attempt(() => this.storage().removeItem(name));
   }
 
-  private nameOf({ user, cluster, path, part }: DraftKey): string {
+  private nameOf({ user, cluster, path, part }: DraftKey<StoredPart>): string {
     return this.prefix + JSON.stringify([user, cluster, path, part]);
   }
 

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { ClusterView } from '@/lib/api/clusters';
-import type { PlannedChange } from '@/lib/api/jobs';
+import type { JobView, PlannedChange } from '@/lib/api/jobs';
 import { needsApproval } from './approval-paths';
 import { useRequestApproval } from './approvals';
 
@@ -15,7 +15,7 @@ export interface Submission {
   readonly isReasonRequired: boolean;
   readonly isReady: boolean;
   /** Sends a change that needs approval. It throws the same error codes as the direct change. */
-  readonly submit: (change: PlannedChange, allowLockout?: boolean) => Promise<void>;
+  readonly submit: (change: PlannedChange, allowLockout?: boolean) => Promise<JobView>;
   readonly reset: () => void;
 }
 
@@ -27,9 +27,8 @@ export function useSubmission(cluster: ClusterView, paths: readonly string[]): S
   const isGuarded = paths.some((path) => needsApproval(cluster, path));
   const mode = !isGuarded ? 'direct' : emergency ? 'emergency' : 'request';
   const isReasonRequired = cluster.requireReason || mode === 'emergency';
-  const submit: Submission['submit'] = async (change, allowLockout) => {
-    await mutateAsync({ request: { kind: 'change', change }, reason, allowLockout, emergency });
-  };
+  const submit: Submission['submit'] = (change, allowLockout) =>
+    mutateAsync({ request: { kind: 'change', change }, reason, allowLockout, emergency });
   return {
     mode,
     setEmergency,

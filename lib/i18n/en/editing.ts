@@ -15,6 +15,9 @@ export const editing = {
     logOut: 'Discards {count, plural, one {# draft} other {# drafts}}',
     kept: 'Your draft is kept: {part}',
     keptNext: 'You can continue it when the znode can be read again.',
+    returned: 'Its request for approval has ended. You can edit it and request approval again.',
+    editAgain: 'Edit again',
+    forget: 'Delete draft',
     parts: { value: 'Value', acl: 'ACL', quota: 'Quota', child: 'New child' },
   },
   drift: {
@@ -37,7 +40,7 @@ export const editing = {
     places: {
       line: 'Line {place}',
       byte: 'Offset {place}',
-      whole: 'The whole value',
+      whole: 'These changes cannot be merged in parts. Choose one whole value.',
       invalid: 'Together, the changes would repeat a key or break the format. Choose one whole value.',
     },
     base: 'Original',

@@ -18,6 +18,9 @@ export const editing: Translation<typeof source> = {
     logOut: '将放弃 {count} 份草稿',
     kept: '您的草稿已保留：{part}',
     keptNext: '该 znode 恢复可读后，即可继续编辑。',
+    returned: '它的审批申请已结束。您可以修改后重新申请。',
+    editAgain: '重新编辑',
+    forget: '删除草稿',
     parts: { value: '值', acl: 'ACL', quota: '配额', child: '新建子 znode' },
   },
   drift: {
@@ -39,7 +42,7 @@ export const editing: Translation<typeof source> = {
     places: {
       line: '第 {place} 行',
       byte: '偏移量 {place}',
-      whole: '整个值',
+      whole: '这些修改无法分部分合并。请选择其中一个完整的值。',
       invalid: '双方的修改合并后会出现重复的键或破坏格式。请选择其中一个完整的值。',
     },
     base: '原内容',

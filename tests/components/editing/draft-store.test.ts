@@ -42,6 +42,15 @@ test.each([
   expect(tab.read(key)).toEqual({ text });
 });
 
+test('the copy of a request is not listed, and gives way to a draft', () => {
+  const { tab, other } = twoTabs();
+  const [copy, text] = [{ ...key, part: 'requests' } as const, 'x'.repeat(draftCharactersMax * 0.6)];
+  tab.keep(copy, { text }, false);
+  expect([tab.flush(), other.list(), other.read(copy) !== null]).toEqual([true, [], true]);
+  tab.keep(key, { text }, false);
+  expect([tab.flush(), other.list(), other.read(copy)]).toEqual([true, [key], null]);
+});
+
 test('drafts work in a browser that allows no storage', () => {
   const tab = storeOn(() => {
     throw new Error('denied');
