@@ -2,10 +2,12 @@
 
 import { history } from '@codemirror/commands';
 import { Compartment, EditorState, Prec, Transaction, type TransactionSpec } from '@codemirror/state';
-import { EditorView, keymap } from '@codemirror/view';
+import { EditorView, keymap, runScopeHandlers } from '@codemirror/view';
 import { useEffect, useRef } from 'react';
 import { editorKey, shortcutTable } from '@/components/ui/shortcuts';
 import { changedText } from './changed-text';
+import { isCharacter, type EarlyInput } from './early-input';
+import { historyFor, keepHistory } from './editor-history';
 import { editorExtensions } from './editor-setup';
 import { useEditorTexts } from './editor-texts';
 import type { Shape } from './open-value';
@@ -13,7 +15,7 @@ import type { CaretPosition } from './reader/caret-position';
 
 export interface CodeEditorProps {
   readonly text: string;
-  /** Names the state that the text is based on. Undo does not cross a change of it, which would revert another client's change. */
+  /** Names the znode and the state that the text is based on. Undo does not cross a change of it, which would revert another client's change. */
   readonly revision: string;
   readonly shape: Shape;
   readonly readOnly: boolean;
@@ -21,6 +23,8 @@ export interface CodeEditorProps {
   readonly label: string;
   /** Returns the initial cursor position. Null means the start of the text. */
   readonly startAt: () => CaretPosition | null;
+  /** Returns what was typed before the editor had the focus. */
+  readonly takeInput: () => readonly EarlyInput[];
   readonly onChange: (text: string) => void;
   readonly onSave: () => void;
   readonly onLeave: (scrollTop: number) => void;
@@ -45,7 +49,10 @@ export function CodeEditor(props: CodeEditorProps) {
     latest.current = props;
   });
   useEffect(() => {
-    const doc = (shown.current.text = latest.current.text);
+    const opened = latest.current;
+    shown.current = { text: opened.text, revision: opened.revision };
+    const historyKey = (): string => `${shape} ${shown.current.revision}`;
+    const { doc, extension } = historyFor(historyKey(), opened.text);
     const bind = (chords: readonly string[], run: (editor: EditorView) => void) =>
       keymap.of(chords.map((chord) => ({ key: editorKey(chord), run: (editor) => (run(editor), true) })));
     const state = EditorState.create({
@@ -57,7 +64,7 @@ export function CodeEditor(props: CodeEditorProps) {
         ),
         editorExtensions({ text: doc, shape, readOnly, wrapLines: false, label }),
         wrapping.of(wrappingOf(latest.current.wrapLines)),
-        undoHistory.of(history()),
+        undoHistory.of(extension),
         texts,
         EditorView.updateListener.of((update) => {
           if (!update.docChanged || update.transactions.every((one) => one.annotation(Transaction.remote)))
@@ -68,11 +75,13 @@ export function CodeEditor(props: CodeEditorProps) {
       ],
     });
     const created = new EditorView({ parent: host.current ?? undefined, state });
+    if (doc !== opened.text) replaceText(created, opened.text, true);
     const spot = latest.current.startAt();
-    if (spot !== null) created.dispatch(moveTo(state, spot));
+    if (spot !== null) created.dispatch(moveTo(created.state, spot));
     view.current = created;
     return () => {
       view.current = null;
+      keepHistory(historyKey(), created.state);
       created.destroy();
     };
   }, [shape, readOnly, label, texts]);
@@ -91,9 +100,17 @@ export function CodeEditor(props: CodeEditorProps) {
     if (takeFocus === true) moveCursorIntoView(editor);
     else editor.dispatch(moveTo(editor.state, takeFocus));
     editor.focus();
+    for (const input of latest.current.takeInput()) replay(editor, input);
     onFocused();
   }, [takeFocus, onFocused]);
   return <div ref={host} className="h-full min-h-0 overflow-hidden" />;
+}
+
+function replay(view: EditorView, input: EarlyInput): void {
+  if (typeof input !== 'string' && !isCharacter(input)) return void runScopeHandlers(view, input, 'editor');
+  const { state } = view;
+  const text = typeof input === 'string' ? input.replace(/\r\n|\r|\n/g, state.lineBreak) : input.key;
+  if (!state.readOnly) view.dispatch(state.replaceSelection(text), { userEvent: 'input.type' });
 }
 
 /** Puts the cursor at `spot`, and scrolls so that its line keeps its position on screen. */

@@ -1,14 +1,15 @@
 'use client';
 
-import { useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { useOnDemand } from '@/components/ui/on-demand';
 import type { CodeEditorProps } from './code-editor';
+import { collectInput, type EarlyInput } from './early-input';
 import { EditorSkeleton, codeEditor } from './lazy-editors';
 import { isPlain } from './reader/plain';
 import type { CaretPosition } from './reader/caret-position';
 import { ValueReader } from './reader/value-reader';
 
-export interface TextValueProps extends Omit<CodeEditorProps, 'startAt' | 'onLeave'> {
+export interface TextValueProps extends Omit<CodeEditorProps, 'startAt' | 'takeInput' | 'onLeave'> {
   /** Whether editing has begun. */
   readonly begun: boolean;
   /** Starts editing and moves the focus to the editor. */
@@ -30,13 +31,25 @@ export function TextValue({ begun, onBegin, onLeave, ...editor }: TextValueProps
   if (plain && !begun && !isPlain(text)) setPlain(false);
   const inEditor = begun || !plain;
   const loaded = useOnDemand(codeEditor, preload || inEditor);
+  const early = useRef({ input: [] as EarlyInput[], stop: (): void => undefined });
+  const awaitsFocus = editor.takeFocus !== false;
+  useLayoutEffect(
+    () => (awaitsFocus ? (early.current.stop = collectInput(early.current.input)) : undefined),
+    [awaitsFocus],
+  );
+  const takeInput = (): EarlyInput[] => {
+    early.current.stop();
+    return early.current.input.splice(0);
+  };
   if (inEditor && loaded !== null) {
     const leave = (top: number): void => {
       spot.current = null;
       setScrollTop(top);
       onLeave();
     };
-    return <loaded.CodeEditor {...editor} startAt={() => spot.current} onLeave={leave} />;
+    return (
+      <loaded.CodeEditor {...editor} startAt={() => spot.current} takeInput={takeInput} onLeave={leave} />
+    );
   }
   if (!plain) return <EditorSkeleton />;
   return (

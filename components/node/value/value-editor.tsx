@@ -100,7 +100,15 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
           <TextValue
             key={`${separator}${String(draft.raw)}`}
             {...shared}
-            revision={`${draft.czxid} ${draft.version} ${String(draft.layout === null)}`}
+            revision={[
+              value.cluster,
+              draft.path,
+              draft.czxid,
+              draft.version,
+              draft.raw,
+              draft.open.form,
+              draft.layout === null,
+            ].join()}
             takeFocus={editing || focusing}
             begun={begun || editing !== false || draft.started || value.dirty}
             onBegin={begin}
