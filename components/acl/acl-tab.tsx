@@ -43,13 +43,20 @@ function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorPro
   const t = useTranslations('acl');
   const { base, draft: entries } = edit;
   const dirty = kept.value !== null;
-  const [isReviewing, setReviewing] = useState(false);
-  if (isReviewing && !dirty) setReviewing(false);
+  const [reviewed, setReviewed] = useState<SaveTarget | null>(null);
+  const isReviewing = reviewed !== null;
+  if (isReviewing && !dirty) setReviewed(null);
+  // No watch reports a change of an ACL. If the read fails, the write still checks the version.
+  const startReview = (): void =>
+    void target.reread().then(
+      (current) => setReviewed({ ...target, current }),
+      () => setReviewed(target),
+    );
   // ZooKeeper's own znodes have ACL version -1, so a save cannot be version-checked.
   const locked = node.stat.aversion < 0 ? t('system') : readOnly;
   const change = (draft: Acl): void =>
     aclMerger.same(base.content, draft) ? kept.drop() : kept.keep({ base, draft });
-  const review = dirty && locked === null && isComplete(entries) ? () => setReviewing(true) : null;
+  const review = dirty && locked === null && isComplete(entries) ? startReview : null;
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.key !== 'Enter' || !(event.target instanceof HTMLInputElement)) return;
     event.preventDefault();
@@ -97,8 +104,8 @@ function AclEditor({ cluster, node, target, readOnly, kept, edit }: AclEditorPro
           cluster={cluster}
           kept={kept}
           edit={edit}
-          target={target}
-          onClose={() => setReviewing(false)}
+          target={reviewed}
+          onClose={() => setReviewed(null)}
         />
       )}
     </div>

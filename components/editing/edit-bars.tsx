@@ -60,7 +60,15 @@ export function UnsavedBar({ kept, label, drift, onReview }: UnsavedBarProps) {
       <div className="flex flex-wrap items-center justify-end gap-2 border-t border-line bg-accent-soft px-3 py-2">
         <PencilLine aria-hidden size={14} className="shrink-0 text-accent-text" />
         <span className="grow basis-0 text-sm font-medium text-accent-text">{label}</span>
-        <Button onClick={() => discard(kept.key)}>{t('discard')}</Button>
+        <Button
+          onClick={({ currentTarget }) => {
+            // The button disappears with the draft.
+            currentTarget.closest('section')?.querySelector<HTMLElement>('[role=tabpanel]')?.focus();
+            discard(kept.key);
+          }}
+        >
+          {t('discard')}
+        </Button>
         <Button
           tone="primary"
           aria-keyshortcuts="Control+S"

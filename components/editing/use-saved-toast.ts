@@ -2,6 +2,7 @@
 
 import { useTranslations } from 'use-intl';
 import { useToast } from '@/components/ui/toast';
+import type { UndoBlock } from '@/lib/api/changes';
 import { ApiError } from '@/lib/api/errors';
 import { useUndo } from '@/lib/queries/changes';
 
@@ -18,6 +19,7 @@ export interface SavedChange {
 export function useSavedToast(cluster: string): (saved: SavedChange) => void {
   const t = useTranslations('editing.undo');
   const errors = useTranslations('errors');
+  const blocks = useTranslations('journal.undo.blocks');
   const toast = useToast();
   const { mutateAsync } = useUndo(cluster);
   const undo = async (id: number, { path, reason }: SavedChange): Promise<void> => {
@@ -26,7 +28,12 @@ export function useSavedToast(cluster: string): (saved: SavedChange) => void {
       toast({ tone: 'good', title: t('done'), detail: path });
     } catch (error) {
       const cause = error instanceof ApiError ? errors(`${error.code}.title`) : (error as Error).message;
-      toast({ tone: 'danger', title: cause, detail: t('failed', { path }) });
+      const block = error instanceof ApiError ? (error.details['block'] as UndoBlock | undefined) : undefined;
+      toast({
+        tone: 'danger',
+        title: cause,
+        detail: block === undefined ? t('failed', { path }) : blocks(block),
+      });
     }
   };
   return (saved) => {

@@ -15,6 +15,7 @@ import {
 } from 'lucide-react';
 import { useLocale, useTranslations } from 'use-intl';
 import { signOut } from '@/components/account/user-menu';
+import { useDraftKeys } from '@/lib/queries/drafts';
 import { useVisitor } from '@/components/account/visitor';
 import { openGlossary } from '@/components/terms/glossary-host';
 import type { ActionGroup } from '@/components/ui/actions';
@@ -39,6 +40,10 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
     { value: 'local', icon: Clock },
     { value: 'utc', icon: Globe },
   ] as const;
+  const editing = useTranslations('editing.drafts');
+  const count = useDraftKeys().length;
+  const logOutLabel =
+    count === 0 ? account('logOut') : `${account('logOut')} · ${editing('logOut', { count })}`;
   return {
     subject: t('everywhere'),
     actions: [
@@ -66,7 +71,7 @@ export function useGlobalActions(openSheet: () => void): ActionGroup {
       { id: 'words', icon: BookOpen, label: t('words'), run: openGlossary },
       ...(person === null || person.way === 'proxy'
         ? []
-        : [{ id: 'logOut', icon: LogOut, label: account('logOut'), run: () => void signOut() }]),
+        : [{ id: 'logOut', icon: LogOut, label: logOutLabel, run: () => void signOut() }]),
     ],
   };
 }

@@ -117,6 +117,10 @@ describe('an edited value', () => {
     }
   });
 
+  test('with a continued line is recognized as properties', async () => {
+    expect((await draftOf(encodeText('# c\na = 1\nb=x\\\n  y\nc=z\n'))).shape).toBe('properties');
+  });
+
   test('null, empty and set to null are three different things', async () => {
     const none = await draftOf(null);
     expect(isDirty(none)).toBe(false);

@@ -233,9 +233,9 @@ describe.each(memberKinds)('a tree on %s', (kind) => {
         await go(page, pagePaths.tree(kind, '/odd/null'));
         await page.getByText('This znode has no value (null)').waitFor();
         await go(page, pagePaths.tree(kind, '/odd/closed'));
-        // Apache 3.8.0 still tells everybody the Stat.
-        if (kind === 'zoodeck') return page.getByText('The ACL does not allow this').first().waitFor();
-        await page.getByText('No permission to read this value').waitFor();
+        await page.getByText('The ACL of this znode does not let the console read it.').waitFor();
+        // Apache 3.8.0 still returns the Stat to everybody.
+        if (kind === 'zoodeck') return;
         await page.getByRole('tab', { name: 'Stat' }).click();
         await page.getByText('dataLength').waitFor();
       },

@@ -102,13 +102,36 @@ describe('merging', () => {
     expect(await aclOf('/acl')).toEqual([{ ...openAcl[0], perms: 23 }, ip('10.0.0.1', 1)]);
   });
 
+  test('a request that fails after its approval can be edited and merged again', async () => {
+    const { page, running } = stage;
+    await open('/live/late', 'a=1\n');
+    await append('/live/late', 'b=mine');
+    await press('Control+s');
+    await confirm('Request approval');
+    await shows('Waiting for approval');
+    await set('/live/late', 'a=theirs\n');
+    const bob = await openPageAs(await sharedBrowser(), running, 'bob');
+    await bob.page.goto(
+      `${running.url}${await page.getByRole('link', { name: 'View request' }).getAttribute('href')}`,
+    );
+    await bob.page.getByRole('button', { name: 'Approve', exact: true }).click();
+    await shows('but not applied');
+    await bob.close();
+    await page.reload();
+    await button('Edit again').click();
+    await button('Compare').click();
+    await button('Continue editing').click();
+    await valueText(page, '/live/late')
+      .filter({ hasText: /a=theirs\s*b=mine/ })
+      .waitFor();
+    await button('Discard').click();
+  });
+
   test('a request for approval contains the merged ACL', async () => {
     await open('/live/acl', '', 'acl');
     await stage.page.getByRole('group', { name: 'Permissions' }).getByText('Delete').click();
-    await press('Control+s');
-    await button('Request approval').waitFor();
     await stage.client.setACL('/live/acl', [{ ...openAcl[0]!, perms: 27 }, ip('10.0.0.1', 1)], -1);
-    await button('Request approval').click();
+    await press('Control+s');
     await button('Overwrite with mine').click();
     await button('Request approval').click();
     await closed();
@@ -143,6 +166,31 @@ describe('editing what is shown', () => {
     await dialog().getByText('config.owner').waitFor();
     await confirm('Save');
     expect(await valueOf('/topic')).toBe(value.replace('checkout', 'chec@kout'));
+  });
+
+  test('keys that are typed while the editor loads arrive, and can be undone after a visit to another tab', async () => {
+    const { page } = stage;
+    await open('/early', 'one');
+    await page.mouse.move(0, 0);
+    await page.reload();
+    await button('Edit').waitFor();
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/*.js', (route) => held.then(() => route.continue()));
+    await valueText(page, '/early').click();
+    await press('End');
+    await page.keyboard.type(' go?');
+    expect(await page.locator('.cm-content').count()).toBe(0);
+    release();
+    await shows('one go?');
+    await button('Review and save').waitFor();
+    await page.unrouteAll({ behavior: 'wait' });
+    await page.getByRole('tab', { name: 'Stat' }).click();
+    await valueText(page, '/early').waitFor({ state: 'detached' });
+    await page.getByRole('tab', { name: 'Value' }).click();
+    await beginEdit(page, '/early');
+    await press('Control+z');
+    await button('Review and save').waitFor({ state: 'detached' });
   });
 
   test('Edit begins at the visible line, and Escape leaves the editor there', async () => {

@@ -224,16 +224,23 @@ test('a save that is asked for before the code for it is there is not forgotten'
   await close();
 });
 
-test('the button begins it too; tidying needs no editor', async () => {
+test('the Edit button begins editing, and the menu changes the stored style in both directions', async () => {
   await scene.writers.zoodeck.create('/tidied', '{"a":1}');
   await inTree(scene, 'zoodeck', '/tidied', async (page) => {
-    await page.getByRole('button', { name: 'Format' }).click();
-    await page.getByText('Unsaved changes').waitFor();
-    expect(await page.locator('.cm-editor').count()).toBe(0);
-    expect(await valueText(page, '/tidied').innerText()).toBe('{\n  "a": 1\n}');
     await page.getByRole('button', { name: 'Edit', exact: true }).click();
     await page.locator('.cm-content:focus').waitFor();
-    expect(await page.getByRole('button', { name: 'Edit', exact: true }).count()).toBe(0);
+    await page.getByRole('button', { name: 'Edit', exact: true }).waitFor({ state: 'hidden' });
+    for (const [name, text, version] of [
+      ['Store indented', '{\n  "a": 1\n}', 1],
+      ['Store on one line', '{"a":1}', 2],
+    ] as const) {
+      await page.getByRole('button', { name: 'More value actions' }).click();
+      await page.getByRole('menuitem', { name }).click();
+      await page.getByRole('button', { name: 'Review and save' }).click();
+      await page.getByRole('button', { name: 'Save', exact: true }).click();
+      await page.getByText(`Saved as version ${version}`).waitFor();
+      expect(await scene.writers.zoodeck.data('/tidied')).toEqual({ text, version });
+    }
   });
 });
 

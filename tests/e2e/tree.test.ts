@@ -144,8 +144,7 @@ describe.each(memberKinds)('over %s', (kind) => {
         (await formats.evaluate((element) => element === document.activeElement)) ? true : undefined,
       );
       await beginEdit(page, '/keys');
-      await page.keyboard.press('Control+End');
-      await page.keyboard.type(' ');
+      for (const key of ['Control+End', 'ArrowUp', 'End', '0']) await page.keyboard.press(key);
       await page.keyboard.press('Control+s');
       const save = page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true });
       await until('focus on saving', async () =>
@@ -154,7 +153,7 @@ describe.each(memberKinds)('over %s', (kind) => {
       await page.keyboard.press('Enter');
       await page.getByText('Saved as version 1').waitFor();
     });
-    expect(await writer().data('/keys')).toEqual({ text: '{"a":1} ', version: 1 });
+    expect(await writer().data('/keys')).toEqual({ text: '{"a":10}', version: 1 });
   });
 
   test('an ACL is changed, and a change that locks the console out is held back', async () => {

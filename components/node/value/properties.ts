@@ -27,7 +27,9 @@ export function parseProperties(text: string): Property[] {
 
 /** A line continues if it ends with an odd number of backslashes. */
 function continues(line: string): boolean {
-  return ((/\\+$/.exec(line)?.[0].length ?? 0) & 1) === 1;
+  let count = 0;
+  while (line[line.length - 1 - count] === '\\') count += 1;
+  return count % 2 === 1;
 }
 
 function splitProperty(line: string): { key: string; value: string } {
@@ -48,7 +50,10 @@ function unescape(text: string): string {
 export function looksLikeProperties(text: string): boolean {
   const contentLines = text
     .split(/\r\n|\r|\n/)
-    .filter((line) => line.trim() !== '' && !/^\s*[#!]/.test(line));
+    .filter(
+      (line, index, lines) =>
+        !continues(lines[index - 1] ?? '') && line.trim() !== '' && !/^\s*[#!]/.test(line),
+    );
   if (contentLines.length === 0) return false;
   const named = contentLines.filter((line) => /^\s*[\w.\-/[\]]+\s*=/.test(line));
   return (

@@ -45,7 +45,12 @@ export function ValueTab(props: ValueTabProps) {
       </EmptyState>
     );
   }
-  return <ValueEditor {...props} />;
+  return (
+    <div className="flex h-full flex-col">
+      {node.dataOmitted === 'noAuth' && <NoAccess cluster={props.cluster} />}
+      <ValueEditor {...props} />
+    </div>
+  );
 }
 
 /** Starts a draft if the user asks to edit a null or empty value. */

@@ -119,7 +119,7 @@ function TextTools({ value, mayEdit, wrapLines, onWrapLines, editButton, onBegin
           {t('edit')}
         </Button>
       )}
-      {isEditable && canFormat(shape) && (
+      {isEditable && !isLaidOut && canFormat(shape) && (
         <IconButton
           icon={WandSparkles}
           label={t('format')}

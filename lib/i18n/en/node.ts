@@ -253,7 +253,7 @@ export const node = {
     bytesNew: 'New, {size}',
     bytesRemoved: 'Removed, {size}',
     same: 'The value is unchanged.',
-    span: 'The first difference is at byte {from}. {removed} bytes are replaced by {added}.',
+    span: 'The first difference is at byte {from}. Bytes removed: {removed}. Bytes added: {added}.',
     saved: 'Saved as version {version}',
     recreate: 'Create znode',
   },
