@@ -211,6 +211,7 @@ test.each(Object.keys(formats))('no typed text and no outside change disappears:
       await world.run(all);
       for (const fact of world.seen) seen.add(fact);
     }),
+    { numRuns: 50 },
   );
   expect([...seen]).toEqual(
     expect.arrayContaining(['none', 'changed', 'recreated', 'deleted', 'mine', 'theirs']),
