@@ -39,6 +39,10 @@ interface DraftEditorProps extends ValueTabProps {
   readonly value: ValueDraft & { readonly draft: Draft };
 }
 
+/** Texts with the same revision share an undo history. */
+const revisionOf = (cluster: string, { path, czxid, version, raw, open, layout }: Draft): string =>
+  [cluster, path, czxid, version, raw, open.form, layout === null].join();
+
 function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: DraftEditorProps) {
   const t = useTranslations('node.value');
   const { draft } = value;
@@ -100,15 +104,7 @@ function DraftEditor({ node, value, readOnly, editing, onEditing, onSave }: Draf
           <TextValue
             key={`${separator}${String(draft.raw)}`}
             {...shared}
-            revision={[
-              value.cluster,
-              draft.path,
-              draft.czxid,
-              draft.version,
-              draft.raw,
-              draft.open.form,
-              draft.layout === null,
-            ].join()}
+            revision={revisionOf(value.cluster, draft)}
             takeFocus={editing || focusing}
             begun={begun || editing !== false || draft.started || value.dirty}
             onBegin={begin}
