@@ -66,7 +66,7 @@ export interface RouteOptions<Query extends z.ZodType, Body extends z.ZodType, R
 
 /** A route's input and output, as described in `/api/openapi.json`. */
 export interface RouteSpec {
-  readonly door: RouteAuth;
+  readonly auth: RouteAuth;
   readonly query?: z.ZodType;
   readonly body?: z.ZodType;
   /** Null if the response is not JSON. */
@@ -74,7 +74,7 @@ export interface RouteSpec {
   /** The content type of a response that is not JSON. */
   readonly type?: string;
   /** The permission that a cluster route needs, or a function if it depends on the request. */
-  readonly right?: DescribedPermission;
+  readonly permission?: DescribedPermission;
 }
 type DescribedPermission = RolePermission | ((input: never) => RolePermission);
 
@@ -180,11 +180,11 @@ function requireLogin({ person }: Actor): void {
 }
 
 /** A public route also accepts a request with an invalid or expired token. */
-function actorAt(door: RouteAuth, request: Request): Actor {
+function actorAt(auth: RouteAuth, request: Request): Actor {
   try {
     return actorOf(request);
   } catch (error) {
-    if (door === 'everybody' && isApiError(error, 'LOGIN_REQUIRED')) return anonymousActorOf(request);
+    if (auth === 'everybody' && isApiError(error, 'LOGIN_REQUIRED')) return anonymousActorOf(request);
     throw error;
   }
 }
@@ -192,15 +192,15 @@ function actorAt(door: RouteAuth, request: Request): Actor {
 /** Checks the origin, identifies the caller, and runs the work with that caller as `currentActor`. */
 async function handleRequest(
   request: Request,
-  door: RouteAuth,
+  auth: RouteAuth,
   work: () => Promise<Response>,
 ): Promise<Response> {
   const auditContext = newAuditContext();
   let actor: Actor | null = null;
   try {
     requireSameOrigin(request);
-    actor = actorAt(door, request);
-    if (door === 'people') requireLogin(actor);
+    actor = actorAt(auth, request);
+    if (auth === 'people') requireLogin(actor);
     return await asActor(actor, () => withAuditContext(auditContext, work));
   } catch (error) {
     noteRefusal(auditContext, error, actor ?? anonymousActorOf(request));
@@ -216,8 +216,8 @@ export function route<
   Body extends z.ZodType = z.ZodUndefined,
 >(
   options: RouteOptions<Query, Body, Reply> & {
-    readonly door: RouteAuth;
-    readonly right?: DescribedPermission;
+    readonly auth: RouteAuth;
+    readonly permission?: DescribedPermission;
     /** Runs around the whole request, from before its input is read. */
     readonly around?: (request: Request, work: () => Promise<Response>) => Promise<Response>;
   },
@@ -239,7 +239,7 @@ export function route<
     return new Response(textOf(options.reply, reply, options.isShared === true), { headers });
   };
   const handler = (request: Request, context: Context): Promise<Response> =>
-    handleRequest(request, options.door, () => around(request, () => respond(request, context)));
+    handleRequest(request, options.auth, () => around(request, () => respond(request, context)));
   return Object.assign(handler, { spec: options });
 }
 
@@ -274,7 +274,7 @@ export function settingsRoute<
       throw error;
     }
   };
-  return route<Reply, Query, Body>({ ...options, door: 'people', right: 'settings', around }, handle);
+  return route<Reply, Query, Body>({ ...options, auth: 'people', permission: 'settings', around }, handle);
 }
 
 type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
@@ -283,7 +283,7 @@ type ClusterHandler<Query, Body, Reply extends z.ZodType> = (
 ) => Promise<z.input<Reply> | Response> | z.input<Reply>;
 
 export interface RequiredPermission<Input> {
-  readonly right: RolePermission | ((input: Input) => RolePermission);
+  readonly permission: RolePermission | ((input: Input) => RolePermission);
   readonly where: PermissionScope | ((input: Input) => PermissionScope);
 }
 
@@ -300,14 +300,14 @@ function authorize<Input>(
   input: Input,
   paths: readonly string[],
 ): void {
-  const right = typeof needs.right === 'function' ? needs.right(input) : needs.right;
+  const permission = typeof needs.permission === 'function' ? needs.permission(input) : needs.permission;
   const where = typeof needs.where === 'function' ? needs.where(input) : needs.where;
   Object.assign(currentAuditContext(), {
-    act: right,
+    act: permission,
     cluster: cluster.id,
     paths,
   } satisfies Partial<AuditContext>);
-  requirePermission(cluster, right, where);
+  requirePermission(cluster, permission, where);
 }
 
 /** Wraps a GET of `/api/clusters/[cluster]/…`, which only reads. */
@@ -332,7 +332,7 @@ export function clusterRoute<
     },
   handle: ClusterHandler<Query, Body, Reply>,
 ): RouteHandler {
-  return route<Reply, Query, Body>({ ...options, door: 'people' }, async (input) => {
+  return route<Reply, Query, Body>({ ...options, auth: 'people' }, async (input) => {
     const cluster = clusterOf(input.params);
     const auditContext = currentAuditContext();
     authorize(cluster, options, input, pathsIn(input.query, input.body));
@@ -360,17 +360,17 @@ type Described = Pick<RouteSpec, 'query' | 'body' | 'type'>;
 
 /** Wraps a read-only handler that returns a stream or a file instead of JSON. */
 export function rawRoute(
-  door: RouteAuth,
+  auth: RouteAuth,
   handle: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response> | Response,
-  described: Described & Pick<RouteSpec, 'right'> = {},
+  described: Described & Pick<RouteSpec, 'permission'> = {},
 ): RouteHandler {
   const handler = (request: Request, context: Context): Promise<Response> =>
-    handleRequest(request, door, async () => {
+    handleRequest(request, auth, async () => {
       const response = await handle(request, await context.params);
       noteDownload(currentAuditContext(), response);
       return response;
     });
-  return Object.assign(handler, { spec: { door, reply: null, ...described } });
+  return Object.assign(handler, { spec: { auth, reply: null, ...described } });
 }
 
 /**
@@ -386,7 +386,7 @@ export function visitRoute(handle: (request: Request) => Promise<Response> | Res
       return toErrorResponse(error, request);
     }
   };
-  return Object.assign(handler, { spec: { door: 'everybody', reply: null, type: 'text/html' } as const });
+  return Object.assign(handler, { spec: { auth: 'everybody', reply: null, type: 'text/html' } as const });
 }
 
 /** Like `rawRoute`, for `/api/clusters/[cluster]/…`. */

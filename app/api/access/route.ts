@@ -2,8 +2,6 @@ import { route } from '@/lib/services/http';
 import { accessQuery, accessResponse } from '@/lib/api/access';
 import { explainAccess } from '@/lib/services/entry/login/explain';
 
-export const dynamic = 'force-dynamic';
-
-export const GET = route({ door: 'people', query: accessQuery, reply: accessResponse }, ({ query }) =>
+export const GET = route({ auth: 'people', query: accessQuery, reply: accessResponse }, ({ query }) =>
   explainAccess(query),
 );

@@ -5,9 +5,6 @@ import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line
 import { auditLines, auditVisibility } from '@/lib/services/core/audit/read';
 import { downloadOf } from '@/lib/services/core/http/download';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 const partLength = 65_536;
 const types = {
   json: 'application/json',
@@ -47,5 +44,5 @@ export const GET = rawRoute(
     for await (const line of lines) text += textOf(line);
     return new Response(text, { headers: { 'content-type': type, 'cache-control': 'no-store' } });
   },
-  { query: auditQuery, type: 'application/x-ndjson', right: 'audit' },
+  { query: auditQuery, type: 'application/x-ndjson', permission: 'audit' },
 );

@@ -4,10 +4,8 @@ import { consoleHost } from '@/lib/config/host';
 import { listClusters } from '@/lib/services/health/overview/clusters';
 import { sharedFromClusters, sharedListResponse } from '@/lib/services/health/overview/shared-list';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = route(
-  { door: 'people', query: clustersQuery, reply: clustersResponse },
+  { auth: 'people', query: clustersQuery, reply: clustersResponse },
   ({ query, request, headers }) => {
     const isWhole = Object.keys(query).length === 0;
     return isWhole && consoleHost().settings.clusters.length >= sharedFromClusters

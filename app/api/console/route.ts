@@ -3,11 +3,9 @@ import { consoleQuery, consoleResponse } from '@/lib/api/console';
 import { knownCluster, knownClusters } from '@/lib/services/core/clusters/find';
 import { consoleReport } from '@/lib/services/health/self-monitoring/report';
 
-export const dynamic = 'force-dynamic';
-
 const reportedMax = 10;
 
-export const GET = route({ door: 'people', query: consoleQuery, reply: consoleResponse }, ({ query }) => {
+export const GET = route({ auth: 'people', query: consoleQuery, reply: consoleResponse }, ({ query }) => {
   if (query.cluster === undefined) return consoleReport(knownClusters());
   const clusters = [...new Set([knownCluster(query.cluster) ?? [], knownClusters(reportedMax + 1)].flat())];
   return { ...consoleReport(clusters.slice(0, reportedMax)), omitsClusters: clusters.length > reportedMax };

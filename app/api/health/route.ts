@@ -3,7 +3,5 @@ import { healthResponse } from '@/lib/api/health';
 import { clock } from '@/lib/config/clock';
 import { health } from '@/lib/services/health/self-monitoring/health';
 
-export const dynamic = 'force-dynamic';
-
 /** Liveness probe. Returns the health of the console. */
-export const GET = route({ door: 'everybody', reply: healthResponse }, () => health(clock.now()));
+export const GET = route({ auth: 'everybody', reply: healthResponse }, () => health(clock.now()));

@@ -4,10 +4,8 @@ import { ApiError } from '@/lib/api/errors';
 import { loginByPassword } from '@/lib/services/entry/login/by-password';
 import { meOf, visitorOf } from '@/lib/services/entry/login/me';
 
-export const dynamic = 'force-dynamic';
-
 export const POST = route(
-  { door: 'everybody', body: loginRequest, reply: meResponse },
+  { auth: 'everybody', body: loginRequest, reply: meResponse },
   async ({ body, request, headers }) => {
     if (!visitorOf(null).ways.password)
       throw new ApiError('BAD_REQUEST', 'Password login is not enabled on this console.');

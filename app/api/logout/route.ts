@@ -3,9 +3,7 @@ import { logoutResponse } from '@/lib/api/login';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { endLogin } from '@/lib/services/entry/login/end';
 
-export const dynamic = 'force-dynamic';
-
-export const POST = route({ door: 'everybody', reply: logoutResponse }, async ({ request, headers }) => {
+export const POST = route({ auth: 'everybody', reply: logoutResponse }, async ({ request, headers }) => {
   const ended = needsLogin() ? await endLogin(request) : null;
   if (ended !== null) headers.set('set-cookie', ended.cookie);
   return { next: ended?.next ?? null };

@@ -3,9 +3,6 @@ import { readBody } from '@/lib/services/core/http/request-body';
 import { mcpMessage } from '@/lib/api/assistants';
 import { answerAssistant } from '@/lib/services/entry/assistants/server';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = rawRoute(
   'people',
   async (request) => answerAssistant(request, parsed(mcpMessage, await readBody(request), 'body')),

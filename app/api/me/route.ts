@@ -3,10 +3,8 @@ import { meResponse } from '@/lib/api/login';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { meOf } from '@/lib/services/entry/login/me';
 
-export const dynamic = 'force-dynamic';
-
 /** Returns the current user and the available login methods. */
-export const GET = route({ door: 'everybody', reply: meResponse }, () => {
+export const GET = route({ auth: 'everybody', reply: meResponse }, () => {
   const { person } = currentActor();
   return meOf(person === 'console' ? null : person);
 });

@@ -5,14 +5,12 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { metricsText } from '@/lib/services/health/self-monitoring/metrics';
 
-export const dynamic = 'force-dynamic';
-
 /** Prometheus metrics. They count all users' activity, so they cover only clusters that the caller may fully read. */
 export const GET = rawRoute('people', () => {
   const clusters = knownClusters().filter(({ id }) => currentPermissions(id).hasAll('read'));
   if (needsLogin() && clusters.length === 0)
     throw new ApiError('FORBIDDEN', 'Metrics require the "read" permission for a whole cluster.', {
-      right: 'read',
+      permission: 'read',
     });
   return new Response(metricsText(clusters), {
     headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8', 'cache-control': 'no-store' },

@@ -6,9 +6,6 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { openApiOf, type DescribedRoute } from '@/lib/services/entry/openapi/document';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'];
 
 /** The result of the bundler's `require.context`: all matching modules, so new routes are included automatically. */
@@ -39,7 +36,7 @@ const query = z.object({
 });
 
 export const GET = route(
-  { door: 'people', query, reply: z.record(z.string(), z.unknown()) },
+  { auth: 'people', query, reply: z.record(z.string(), z.unknown()) },
   async (input) => {
     const { settings, version } = consoleHost();
     return {

@@ -4,9 +4,7 @@ import { zstdRequest, zstdResponse } from '@/lib/api/values';
 import { unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { parseOne, requireParsed } from '@/lib/services/core/parser-pool/parse';
 
-export const dynamic = 'force-dynamic';
-
-export const POST = route({ door: 'people', body: zstdRequest, reply: zstdResponse }, async ({ body }) => {
+export const POST = route({ auth: 'people', body: zstdRequest, reply: zstdResponse }, async ({ body }) => {
   const data = requireParsed(
     await parseOne('unpackZstd', null, Buffer.from(body.data, 'base64')),
     'the value',

@@ -23,7 +23,7 @@ test('a body with too many values or levels is refused before it is parsed', asy
 
 test('large bodies share a budget until they are answered, and small ones need none', async () => {
   const waiting: (() => void)[] = [];
-  const post = route({ door: 'everybody', body: z.string(), reply: z.null() }, async ({ body }) => {
+  const post = route({ auth: 'everybody', body: z.string(), reply: z.null() }, async ({ body }) => {
     if (body.length > 100) await new Promise<void>((resolve) => waiting.push(resolve));
     return null;
   });

@@ -14,7 +14,7 @@ test('a reply that many are given is checked and written out once, any other eac
   const reply = z.object({ text: z.string() }).refine(() => (checks += 1) > 0);
   const same = { text: 'é' };
   const ask = async (isShared: boolean, answer: () => { text: string }) => {
-    const handler = route({ door: 'people', reply, isShared }, answer);
+    const handler = route({ auth: 'people', reply, isShared }, answer);
     const response = await handler(new Request('http://127.0.0.1/api/x'), { params: Promise.resolve({}) });
     expect(response.headers.get('content-type')).toBe('application/json');
     return response.json() as Promise<unknown>;

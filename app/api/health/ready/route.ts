@@ -3,8 +3,6 @@ import { healthResponse } from '@/lib/api/health';
 import { clock } from '@/lib/config/clock';
 import { health } from '@/lib/services/health/self-monitoring/health';
 
-export const dynamic = 'force-dynamic';
-
 /** Readiness probe. Returns 200 if the console can serve requests, or else 503 with the same body. */
 export const GET = rawRoute('everybody', () => {
   const body = healthResponse.parse(health(clock.now()));

@@ -1,7 +1,5 @@
 import { visitRoute } from '@/lib/services/http';
 import { startOidc } from '@/lib/services/entry/login/oidc';
 
-export const dynamic = 'force-dynamic';
-
 /** Redirects the browser to the identity provider. The provider's application portal can link here. */
 export const GET = visitRoute(startOidc);

@@ -2,9 +2,7 @@ import { route } from '@/lib/services/http';
 import { passwordChangeRequest, passwordChangeResponse } from '@/lib/api/users';
 import { changeOwnPassword } from '@/lib/services/entry/users/own-password';
 
-export const dynamic = 'force-dynamic';
-
 export const PUT = route(
-  { door: 'people', body: passwordChangeRequest, reply: passwordChangeResponse },
+  { auth: 'people', body: passwordChangeRequest, reply: passwordChangeResponse },
   ({ request, body }) => changeOwnPassword(request, body),
 );

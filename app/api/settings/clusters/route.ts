@@ -4,9 +4,6 @@ import { addCluster } from '@/lib/services/entry/managed-clusters/changes';
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 import { listManagedClusters } from '@/lib/services/entry/managed-clusters/views';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = settingsRoute({ reply: managedClustersResponse }, listManagedClusters);
 
 export const POST = settingsRoute(

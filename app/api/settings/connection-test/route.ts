@@ -3,9 +3,6 @@ import { clusterRequest, connectionTestResponse } from '@/lib/api/managed-cluste
 import { testConnection } from '@/lib/services/entry/managed-clusters/connection-test';
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = settingsRoute(
   { act: 'connectionTest', requires: requireManageOn, body: clusterRequest, reply: connectionTestResponse },
   ({ body }) => testConnection(body),

@@ -3,8 +3,6 @@ import { configurationStatus } from '@/lib/api/configuration';
 import { reloader } from '@/lib/config/reloader';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = settingsRoute({ reply: configurationStatus }, () => reloader().status);
 
 export const POST = settingsRoute({ act: 'reload', reply: configurationStatus }, async () => {

@@ -2,9 +2,6 @@ import { settingsRoute } from '@/lib/services/http';
 import { snapshotUploadQuery, snapshotUploadView } from '@/lib/api/snapshots';
 import { closeSnapshot, requireUploadsOn, uploadSnapshot } from '@/lib/services/entry/snapshots/upload';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = settingsRoute(
   { act: 'snapshotOpen', requires: requireUploadsOn, query: snapshotUploadQuery, reply: snapshotUploadView },
   ({ query, request }) => uploadSnapshot(query, request),

@@ -2,8 +2,6 @@ import { settingsRoute } from '@/lib/services/http';
 import { newUserRequest, usersResponse } from '@/lib/api/users';
 import { addUser, listUsers } from '@/lib/services/entry/users/users';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = settingsRoute({ reply: usersResponse }, listUsers);
 
 export const POST = settingsRoute(

@@ -37,7 +37,7 @@ const sessions = clusterTool(
       address: z.string().max(300).default('').describe('Only clients whose address contains this'),
       limit: limitInput,
     },
-    right: 'clients',
+    permission: 'clients',
     purpose: 'holds',
   },
   async (cluster, { id, address, limit }) => {
@@ -64,7 +64,7 @@ const locks = clusterTool(
     description:
       'Reports who holds locks and leads elections, since when, who waits, and deadlocks. The list of all locks can be 10 seconds old; with "path", the queue of that lock is read now. "since" is when a client joined the queue: if it had to wait, it got the lock later.',
     input: { path: pathInput.optional(), limit: limitInput },
-    right: 'clients',
+    permission: 'clients',
     purpose: 'holds',
   },
   async (cluster, { path, limit }) => {

@@ -55,7 +55,7 @@ const health = clusterTool(
     description:
       'Reports what is wrong with a cluster: since when, its cause and what to do. Also the quorum and recent events.',
     input: {},
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster) => {
@@ -88,7 +88,7 @@ const members = clusterTool(
     description:
       'Lists the servers of a cluster with role, version, lag, latency, connections, znodes and watches.',
     input: {},
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster) => ({ data: { members: overviewResponse.parse(await visibleOverview(cluster)).members } }),
@@ -99,7 +99,7 @@ const lenses = clusterTool(
     description:
       'Explains what systems such as Kafka, ClickHouse, HBase or Solr keep in the cluster, and what is wrong with them. With "path", returns the tables of the system at that root.',
     input: { path: pathInput.optional(), system: z.string().max(100).optional() },
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster, { path, system }) => {

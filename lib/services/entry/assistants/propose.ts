@@ -95,7 +95,7 @@ export const proposeChange: Tool = clusterTool(
     description:
       'Proposes a change and changes nothing. Returns the address of a plan, which a person reviews and runs in the console. Use it only if the person asked for the change.',
     input: input.shape,
-    right: 'read',
+    permission: 'read',
     purpose: 'job',
     proposes: true,
   },

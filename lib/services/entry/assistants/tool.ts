@@ -45,12 +45,12 @@ function onlyCluster(): string {
 interface ClusterTool<Shape> extends Pick<Tool, 'description' | 'proposes'> {
   readonly input: Shape;
   /** The caller needs this permission somewhere in the cluster. */
-  readonly right: RolePermission;
+  readonly permission: RolePermission;
   readonly purpose: Purpose;
 }
 
 export function clusterTool<Shape extends z.ZodRawShape>(
-  { input, right, purpose, ...described }: ClusterTool<Shape>,
+  { input, permission, purpose, ...described }: ClusterTool<Shape>,
   work: (cluster: ClusterSettings, input: z.output<z.ZodObject<Shape>>, call: Call) => Promise<ToolAnswer>,
 ): Tool {
   return {
@@ -59,10 +59,10 @@ export function clusterTool<Shape extends z.ZodRawShape>(
     run(checked, call) {
       const given = checked as z.output<z.ZodObject<Shape>> & { readonly cluster?: string };
       const id = given.cluster ?? onlyCluster();
-      const act = described.proposes ? 'propose' : right;
+      const act = described.proposes ? 'propose' : permission;
       Object.assign(currentAuditContext(), { act, cluster: id, paths: pathsIn(given) });
       const cluster = findCluster(id);
-      requirePermission(cluster, right, 'somewhere');
+      requirePermission(cluster, permission, 'somewhere');
       return asPurpose(id, purpose, () => work(cluster, given, call));
     },
   };

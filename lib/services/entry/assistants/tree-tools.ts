@@ -33,7 +33,7 @@ const tree = clusterTool(
       limit: limitInput,
       usage: z.boolean().default(false).describe('Instead, measure the whole subtree to find what fills it'),
     },
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster, { usage, ...page }, call) => {
@@ -80,7 +80,7 @@ const read = clusterTool(
       offset: offsetInput.describe('First character of the value'),
       length: z.int().min(1).max(valueLengthMax).default(textLengthMax),
     },
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster, { path, offset, length }) => {
@@ -110,7 +110,7 @@ const search = clusterTool(
       places: z.array(z.enum(searchFields)).min(1).max(3).default(['name', 'value']),
       limit: limitInput,
     },
-    right: 'read',
+    permission: 'read',
     purpose: 'search',
   },
   async (cluster, { path, text, places, limit }, call) => {
@@ -150,7 +150,7 @@ const changes = clusterTool(
       before: z.int().positive().optional().describe('For the next page'),
       limit: limitInput,
     },
-    right: 'read',
+    permission: 'read',
     purpose: 'browse',
   },
   async (cluster, { since, ...filter }) => {
@@ -177,7 +177,7 @@ const compare = clusterTool(
       otherPath: pathInput.optional().describe('The same path if left out'),
       limit: limitInput,
     },
-    right: 'read',
+    permission: 'read',
     purpose: 'search',
   },
   async (cluster, { path, otherCluster = cluster.id, otherPath = path, limit }, call) => {

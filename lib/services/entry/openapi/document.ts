@@ -83,8 +83,8 @@ function answerOf({ reply, type = 'text/plain' }: RouteSpec): object {
   return { description: 'Done.', content };
 }
 
-function permissionOf({ right }: RouteSpec): string | undefined {
-  return typeof right === 'string' ? right : undefined;
+function permissionOf({ permission }: RouteSpec): string | undefined {
+  return typeof permission === 'string' ? permission : undefined;
 }
 
 function operationOf(
@@ -93,8 +93,8 @@ function operationOf(
   context: OpenApiContext,
 ): object {
   const { path, spec } = route;
-  const right = permissionOf(spec);
-  const needsAuth = spec.door === 'people' && context.needsLogin;
+  const permission = permissionOf(spec);
+  const needsAuth = spec.auth === 'people' && context.needsLogin;
   const body = spec.body === undefined ? undefined : schemaOf(spec.body, 'input');
   const refused = (description: string) => ({ description, $ref: '#/components/responses/failure' });
   return {
@@ -103,7 +103,10 @@ function operationOf(
     'x-topic': about?.topic,
     // Generated clients name their classes after the tags, so these stay apart from the topics.
     tags: [path.startsWith('clusters/[cluster]/') ? (path.split('/')[2] ?? 'clusters') : 'console'],
-    ...(right !== undefined && { description: `Requires the \`${right}\` permission.`, 'x-right': right }),
+    ...(permission !== undefined && {
+      description: `Requires the \`${permission}\` permission.`,
+      'x-right': permission,
+    }),
     security: needsAuth ? [{ token: [] }] : [],
     parameters: [
       ...placeholders(path).map((name) => ({

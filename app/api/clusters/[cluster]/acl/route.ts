@@ -3,12 +3,9 @@ import { setAclRequest, setAclResponse } from '@/lib/api/znodes';
 import { writeAcl } from '@/lib/services/tree/edit/acl';
 import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = clusterRoute(
   {
-    right: 'acl',
+    permission: 'acl',
     where: ({ body }) => ({ at: [body.path] }),
     act: 'change',
     body: setAclRequest,

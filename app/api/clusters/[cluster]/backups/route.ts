@@ -3,13 +3,13 @@ import { backupSettings, backupsResponse } from '@/lib/api/backups';
 import { addSchedule } from '@/lib/services/bulk/backups/schedules';
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-export const GET = clusterGet({ right: 'backups', where: 'somewhere', reply: backupsResponse }, backupsOf);
+export const GET = clusterGet(
+  { permission: 'backups', where: 'somewhere', reply: backupsResponse },
+  backupsOf,
+);
 
 export const POST = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', body: backupSettings, reply: backupsResponse },
+  { permission: 'backups', where: 'somewhere', act: 'arrange', body: backupSettings, reply: backupsResponse },
   (cluster, { body }) => {
     addSchedule(cluster, body);
     return backupsOf(cluster);

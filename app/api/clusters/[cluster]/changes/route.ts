@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { changesQuery, changesResponse } from '@/lib/api/changes';
 import { listAllChanges } from '@/lib/services/history/changes/all-changes';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: changesQuery, reply: changesResponse },
+  { permission: 'read', where: 'somewhere', query: changesQuery, reply: changesResponse },
   (cluster, { query }) => listAllChanges(cluster, query),
 );

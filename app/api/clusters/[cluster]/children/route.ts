@@ -3,11 +3,8 @@ import { childrenQuery, childrenResponse } from '@/lib/api/znodes';
 import { readChildren } from '@/lib/services/tree/browse/children';
 import { childrenAt } from '@/lib/services/history/changes/past';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: childrenQuery, reply: childrenResponse },
+  { permission: 'read', where: 'somewhere', query: childrenQuery, reply: childrenResponse },
   (cluster, { query: { at, ...options } }) =>
     at === undefined ? readChildren(cluster, options) : childrenAt(cluster, options, at),
 );

@@ -3,15 +3,19 @@ import { clientNamesRequest, clientNamesResponse, sessionNamesResponse } from '@
 import { languageOf } from '@/lib/i18n/request-locale';
 import { nameClients, nameSessions } from '@/lib/services/health/clients/names';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'clients', where: 'somewhere', reply: sessionNamesResponse },
+  { permission: 'clients', where: 'somewhere', reply: sessionNamesResponse },
   (cluster, { request }) => nameSessions(cluster, languageOf(request)),
 );
 
 /** Changes nothing. It is a POST because the list is too long for a URL. */
 export const POST = clusterRoute(
-  { right: 'clients', where: 'somewhere', act: 'read', body: clientNamesRequest, reply: clientNamesResponse },
+  {
+    permission: 'clients',
+    where: 'somewhere',
+    act: 'read',
+    body: clientNamesRequest,
+    reply: clientNamesResponse,
+  },
   (cluster, { body, request }) => nameClients(cluster, body.clients, languageOf(request)),
 );

@@ -3,9 +3,7 @@ import { clientQuery, clientResponse } from '@/lib/api/clients';
 import { languageOf } from '@/lib/i18n/request-locale';
 import { readClient } from '@/lib/services/health/clients/client';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'clients', where: 'somewhere', query: clientQuery, reply: clientResponse },
+  { permission: 'clients', where: 'somewhere', query: clientQuery, reply: clientResponse },
   (cluster, { query, request }) => readClient(cluster, query, languageOf(request)),
 );

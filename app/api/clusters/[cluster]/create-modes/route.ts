@@ -2,12 +2,9 @@ import { clusterGet } from '@/lib/services/http';
 import { createModesQuery, createModesResponse } from '@/lib/api/znodes';
 import { readCreateModes } from '@/lib/services/tree/edit/create-modes';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
   {
-    right: 'read',
+    permission: 'read',
     where: 'somewhere',
     query: createModesQuery,
     reply: createModesResponse,

@@ -3,12 +3,9 @@ import { setDataRequest, setDataResponse } from '@/lib/api/znodes';
 import { writeData } from '@/lib/services/tree/edit/data';
 import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = clusterRoute(
   {
-    right: 'edit',
+    permission: 'edit',
     where: ({ body }) => ({ at: [body.path] }),
     act: 'change',
     body: setDataRequest,

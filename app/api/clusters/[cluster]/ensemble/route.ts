@@ -2,10 +2,8 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { membersResponse } from '@/lib/api/members';
 import { lastMembers, readMembers } from '@/lib/services/ensemble/members/members';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'members', where: 'everywhere', reply: membersResponse },
+  { permission: 'members', where: 'everywhere', reply: membersResponse },
   async (cluster) => ({
     reading: await lastMembers(cluster),
   }),
@@ -13,7 +11,7 @@ export const GET = clusterGet(
 
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'read', reply: membersResponse },
+  { permission: 'members', where: 'everywhere', act: 'read', reply: membersResponse },
   async (cluster) => ({
     reading: await readMembers(cluster),
   }),

@@ -1,10 +1,7 @@
 import { rawClusterRoute } from '@/lib/services/http';
 import { eventStream } from '@/lib/services/tree/live/sse';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-export const GET = rawClusterRoute({ right: 'read', where: 'somewhere' }, (cluster, request) => {
+export const GET = rawClusterRoute({ permission: 'read', where: 'somewhere' }, (cluster, request) => {
   const query = new URL(request.url).searchParams;
   const lastEventId = request.headers.get('last-event-id') ?? query.get('lastEventId');
   return eventStream(cluster, request, lastEventId);

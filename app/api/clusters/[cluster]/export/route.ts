@@ -11,9 +11,6 @@ import { exportFor, findExport, type ExportRun } from '@/lib/services/bulk/trans
 import { visibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 const files = {
   backup: { type: 'application/gzip', extension: backupExtension },
   jsonl: { type: 'application/x-ndjson; charset=utf-8', extension: '.jsonl' },
@@ -29,7 +26,7 @@ async function registeredExport(cluster: ClusterSettings, id: string): Promise<E
 }
 
 const options = {
-  right: 'read',
+  permission: 'read',
   where: 'somewhere',
   query: exportQuery,
   type: 'application/octet-stream',

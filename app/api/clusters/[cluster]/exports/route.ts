@@ -4,11 +4,8 @@ import { visibleSubtrees } from '@/lib/services/core/clusters/require-readable';
 import { announceExport } from '@/lib/services/bulk/transfer/exports';
 import { topmost } from '@/lib/data/subtree/roots';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'read', body: exportRequest, reply: exportView },
+  { permission: 'read', where: 'somewhere', act: 'read', body: exportRequest, reply: exportView },
   async (cluster, { body }) => {
     const visible = await visibleSubtrees(cluster, topmost(body.paths));
     return (await announceExport(cluster, visible)).view;

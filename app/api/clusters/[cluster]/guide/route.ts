@@ -2,24 +2,22 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { guideResponse, playRequest } from '@/lib/api/guide';
 import { cueScene, endScene, guide, play } from '@/lib/services/entry/guide/guide';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-export const GET = clusterGet({ right: 'members', where: 'everywhere', reply: guideResponse }, (cluster) =>
-  guide(cluster),
+export const GET = clusterGet(
+  { permission: 'members', where: 'everywhere', reply: guideResponse },
+  (cluster) => guide(cluster),
 );
 
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'change', body: playRequest, reply: guideResponse },
+  { permission: 'members', where: 'everywhere', act: 'change', body: playRequest, reply: guideResponse },
   (cluster, { body }) => play(cluster, body.scene),
 );
 
 export const PUT = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'change', reply: guideResponse },
+  { permission: 'members', where: 'everywhere', act: 'change', reply: guideResponse },
   (cluster) => cueScene(cluster),
 );
 
 export const DELETE = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'change', reply: guideResponse },
+  { permission: 'members', where: 'everywhere', act: 'change', reply: guideResponse },
   (cluster) => endScene(cluster),
 );

@@ -3,15 +3,12 @@ import { jobRequest, jobsQuery, jobsResponse, jobView } from '@/lib/api/jobs';
 import { planJob } from '@/lib/services/bulk/jobs/jobs';
 import { listJobs } from '@/lib/services/bulk/jobs/read-jobs';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: jobsQuery, reply: jobsResponse },
+  { permission: 'read', where: 'somewhere', query: jobsQuery, reply: jobsResponse },
   (cluster, { query }) => listJobs(cluster, query),
 );
 
 export const POST = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'prepare', body: jobRequest, reply: jobView },
+  { permission: 'read', where: 'somewhere', act: 'prepare', body: jobRequest, reply: jobView },
   (cluster, { body }) => planJob(cluster, body),
 );

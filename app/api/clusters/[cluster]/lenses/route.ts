@@ -3,9 +3,7 @@ import { lensesQuery, lensesResponse } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/i18n/request-locale';
 import { listLenses } from '@/lib/services/health/lenses/views';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: lensesQuery, reply: lensesResponse },
+  { permission: 'read', where: 'somewhere', query: lensesQuery, reply: lensesResponse },
   (cluster, { query, request }) => listLenses(cluster, languageOf(request), query.scan === '1'),
 );

@@ -2,12 +2,11 @@ import { clusterRoute } from '@/lib/services/http';
 import { scanRequest, scanView } from '@/lib/api/locks';
 import { startLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
-export const dynamic = 'force-dynamic';
 
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
   {
-    right: 'clients',
+    permission: 'clients',
     where: ({ body }) => ({ below: [body.path] }),
     act: 'read',
     body: scanRequest,

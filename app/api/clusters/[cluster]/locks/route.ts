@@ -2,11 +2,10 @@ import { clusterGet } from '@/lib/services/http';
 import { locksQuery, locksResponse } from '@/lib/api/locks';
 import { readLocks } from '@/lib/services/ensemble/locks/locks';
 
-export const dynamic = 'force-dynamic';
 
 export const GET = clusterGet(
   {
-    right: 'clients',
+    permission: 'clients',
     where: ({ query }) => ({ below: [query.path] }),
     query: locksQuery,
     reply: locksResponse,

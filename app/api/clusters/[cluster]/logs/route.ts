@@ -2,9 +2,7 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { logQuery, memberLogResponse, pasteLogRequest } from '@/lib/api/member-logs';
 import { memberLog, pasteLog } from '@/lib/services/ensemble/logs/member-logs';
 
-export const dynamic = 'force-dynamic';
-
-const common = { right: 'members', where: 'everywhere', reply: memberLogResponse } as const;
+const common = { permission: 'members', where: 'everywhere', reply: memberLogResponse } as const;
 
 export const GET = clusterGet({ ...common, query: logQuery }, (cluster, { query }) =>
   memberLog(cluster, query.member),

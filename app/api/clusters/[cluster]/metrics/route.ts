@@ -2,9 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { chartsQuery, metricsResponse } from '@/lib/api/metrics';
 import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: chartsQuery, reply: metricsResponse, isShared: true },
+  { permission: 'read', where: 'somewhere', query: chartsQuery, reply: metricsResponse, isShared: true },
   (cluster, { query }) => metrics(cluster, query),
 );

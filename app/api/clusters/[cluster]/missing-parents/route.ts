@@ -2,12 +2,9 @@ import { clusterGet } from '@/lib/services/http';
 import { missingParentsQuery, missingParentsResponse } from '@/lib/api/znodes';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
   {
-    right: 'edit',
+    permission: 'edit',
     where: ({ query }) => ({ at: [query.path] }),
     query: missingParentsQuery,
     reply: missingParentsResponse,

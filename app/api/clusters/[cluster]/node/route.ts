@@ -5,11 +5,8 @@ import { createNode } from '@/lib/services/tree/edit/create';
 import { nodeAt } from '@/lib/services/history/changes/past';
 import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: nodeQuery, reply: nodeOrAncestorResponse },
+  { permission: 'read', where: 'somewhere', query: nodeQuery, reply: nodeOrAncestorResponse },
   (cluster, { query }) => {
     const { path, at } = query;
     const [full, sync, reveal] = [query.full === '1', query.sync === '1', query.reveal === '1'];
@@ -20,7 +17,7 @@ export const GET = clusterGet(
 
 export const POST = clusterRoute(
   {
-    right: 'edit',
+    permission: 'edit',
     where: ({ body }) => ({ at: [body.path] }),
     act: 'change',
     body: createNodeRequest,

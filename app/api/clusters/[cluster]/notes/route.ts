@@ -2,10 +2,7 @@ import { clusterRoute } from '@/lib/services/http';
 import { noteInput, noteReply } from '@/lib/api/timeline';
 import { addNote } from '@/lib/services/health/timeline/notes';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'edit', where: 'everywhere', act: 'arrange', body: noteInput, reply: noteReply },
+  { permission: 'edit', where: 'everywhere', act: 'arrange', body: noteInput, reply: noteReply },
   (cluster, { body }) => addNote(cluster, body),
 );

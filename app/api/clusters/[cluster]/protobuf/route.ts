@@ -3,15 +3,19 @@ import { addProtobufFiles, protobufResponse, removeProtobufFile, setProtobufPath
 import { currentActor } from '@/lib/services/core/access/actor';
 import { addFiles, protobufOf, removeFile, setPath } from '@/lib/services/tree/protobuf/schemas';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-export const GET = clusterGet({ right: 'read', where: 'somewhere', reply: protobufResponse }, (cluster) =>
-  protobufOf(cluster),
+export const GET = clusterGet(
+  { permission: 'read', where: 'somewhere', reply: protobufResponse },
+  (cluster) => protobufOf(cluster),
 );
 
 export const POST = clusterRoute(
-  { right: 'edit', where: 'everywhere', act: 'arrange', body: addProtobufFiles, reply: protobufResponse },
+  {
+    permission: 'edit',
+    where: 'everywhere',
+    act: 'arrange',
+    body: addProtobufFiles,
+    reply: protobufResponse,
+  },
   (cluster, { body }) => {
     const { name, address } = currentActor();
     return addFiles(cluster, body, name ?? address);
@@ -20,7 +24,7 @@ export const POST = clusterRoute(
 
 export const PUT = clusterRoute(
   {
-    right: 'edit',
+    permission: 'edit',
     where: ({ body }) => ({ below: [body.path] }),
     act: 'arrange',
     body: setProtobufPath,
@@ -30,6 +34,12 @@ export const PUT = clusterRoute(
 );
 
 export const DELETE = clusterRoute(
-  { right: 'edit', where: 'everywhere', act: 'arrange', query: removeProtobufFile, reply: protobufResponse },
+  {
+    permission: 'edit',
+    where: 'everywhere',
+    act: 'arrange',
+    query: removeProtobufFile,
+    reply: protobufResponse,
+  },
   (cluster, { query }) => removeFile(cluster, query.name),
 );

@@ -3,17 +3,19 @@ import { quotaQuery, quotaResponse, setQuotaRequest, setQuotaResponse } from '@/
 import { readQuota, writeQuota } from '@/lib/services/tree/quota/quota';
 import { withUndoOffer } from '@/lib/services/history/changes/undo';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: ({ query }) => ({ below: [query.path] }), query: quotaQuery, reply: quotaResponse },
+  {
+    permission: 'read',
+    where: ({ query }) => ({ below: [query.path] }),
+    query: quotaQuery,
+    reply: quotaResponse,
+  },
   (cluster, { query }) => readQuota(cluster, query.path),
 );
 
 export const PUT = clusterRoute(
   {
-    right: 'edit',
+    permission: 'edit',
     where: ({ body }) => ({ below: [body.path] }),
     act: 'change',
     body: setQuotaRequest,

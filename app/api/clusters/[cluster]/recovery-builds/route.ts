@@ -2,10 +2,13 @@ import { clusterRoute } from '@/lib/services/http';
 import { recoveryBuild, recoveryBuildRequest } from '@/lib/api/recovery-builds';
 import { startBuild } from '@/lib/services/history/restore/builds';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'backups', where: 'everywhere', act: 'read', body: recoveryBuildRequest, reply: recoveryBuild },
+  {
+    permission: 'backups',
+    where: 'everywhere',
+    act: 'read',
+    body: recoveryBuildRequest,
+    reply: recoveryBuild,
+  },
   (cluster, { body }) => startBuild(cluster, body),
 );

@@ -2,10 +2,7 @@ import { clusterRoute } from '@/lib/services/http';
 import { recoverySpan, restoreRetention } from '@/lib/api/recovery-span';
 import { setRetention } from '@/lib/services/history/restore/span';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = clusterRoute(
-  { right: 'backups', where: 'everywhere', act: 'arrange', body: restoreRetention, reply: recoverySpan },
+  { permission: 'backups', where: 'everywhere', act: 'arrange', body: restoreRetention, reply: recoverySpan },
   (cluster, { body }) => setRetention(cluster, body),
 );

@@ -5,15 +5,13 @@ import { startRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'members', where: 'everywhere', reply: restartsResponse },
+  { permission: 'members', where: 'everywhere', reply: restartsResponse },
   (cluster, { request }) => ({
     restarts: clusterRestarts(cluster).plans.map((plan) => viewOfRestart(plan, languageOf(request))),
   }),
 );
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'change', body: restartOptions, reply: restartStarted },
+  { permission: 'members', where: 'everywhere', act: 'change', body: restartOptions, reply: restartStarted },
   (cluster, { body }) => startRestart(cluster, body),
 );

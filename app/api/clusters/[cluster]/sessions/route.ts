@@ -2,10 +2,8 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { sessionsResponse } from '@/lib/api/sessions';
 import { lastSessions, readSessions } from '@/lib/services/ensemble/sessions/sessions';
 
-export const dynamic = 'force-dynamic';
-
 const options = {
-  right: 'clients',
+  permission: 'clients',
   where: 'somewhere',
   reply: sessionsResponse,
   isShared: true,

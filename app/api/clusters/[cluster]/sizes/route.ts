@@ -3,11 +3,8 @@ import { sizesRequest, sizesView } from '@/lib/api/sizes';
 import { startMeasurement } from '@/lib/services/bulk/usage/measurements';
 import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 /** Changes nothing, so read-only clusters allow it. */
 export const POST = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'read', body: sizesRequest, reply: sizesView },
+  { permission: 'read', where: 'somewhere', act: 'read', body: sizesRequest, reply: sizesView },
   async (cluster, { body }) => sizesResponse(await startMeasurement(cluster, body)),
 );

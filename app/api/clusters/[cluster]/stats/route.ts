@@ -3,12 +3,9 @@ import { statsRequest, statsResponse } from '@/lib/api/znodes';
 import { readStats } from '@/lib/services/tree/browse/stats';
 import { statsAt } from '@/lib/services/history/changes/past';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 /** Only reads. It uses POST because the list of names is too long for a URL. */
 export const POST = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'read', body: statsRequest, reply: statsResponse },
+  { permission: 'read', where: 'somewhere', act: 'read', body: statsRequest, reply: statsResponse },
   (cluster, { body: { path, names, at } }) =>
     at === undefined ? readStats(cluster, path, names) : statsAt(cluster, path, names, at),
 );

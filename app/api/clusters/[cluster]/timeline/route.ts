@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { timelineQuery, timelineResponse } from '@/lib/api/timeline';
 import { timeline } from '@/lib/services/health/timeline/timeline';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: timelineQuery, reply: timelineResponse },
+  { permission: 'read', where: 'somewhere', query: timelineQuery, reply: timelineResponse },
   (cluster, { query }) => timeline(cluster, query),
 );

@@ -3,10 +3,7 @@ import { requireBytes } from '@/lib/services/core/http/request-body';
 import { uploadView } from '@/lib/api/transfer';
 import { writePart } from '@/lib/services/bulk/transfer/uploads';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView },
+  { permission: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView },
   (cluster, { request }) => writePart(cluster, requireBytes(request)),
 );

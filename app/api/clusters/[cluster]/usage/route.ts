@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { usageQuery, usageView } from '@/lib/api/usage';
 import { readUsage } from '@/lib/services/bulk/usage/usage';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: usageQuery, reply: usageView },
+  { permission: 'read', where: 'somewhere', query: usageQuery, reply: usageView },
   (cluster, { query }) => readUsage(cluster, query),
 );

@@ -2,11 +2,9 @@ import { clusterGet } from '@/lib/services/http';
 import { watchersQuery, watchersResponse } from '@/lib/api/watches';
 import { watchersOf } from '@/lib/services/ensemble/sessions/watches';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
   {
-    right: 'clients',
+    permission: 'clients',
     where: ({ query }) => ({ at: [query.path] }),
     query: watchersQuery,
     reply: watchersResponse,

@@ -3,9 +3,6 @@ import { clusterRequest, managedCluster, managedClustersResponse } from '@/lib/a
 import { editCluster, removeCluster } from '@/lib/services/entry/managed-clusters/changes';
 import { requireManageOn } from '@/lib/services/entry/managed-clusters/hosts';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = settingsRoute(
   { act: 'clusterEdit', requires: requireManageOn, body: clusterRequest, reply: managedCluster },
   ({ params, body }) => editCluster(params.id ?? '', body),

@@ -2,8 +2,6 @@ import { settingsRoute } from '@/lib/services/http';
 import { usersResponse, userUpdateRequest } from '@/lib/api/users';
 import { removeUser, updateUser } from '@/lib/services/entry/users/users';
 
-export const dynamic = 'force-dynamic';
-
 export const PUT = settingsRoute(
   { act: 'userEdit', body: userUpdateRequest, reply: usersResponse },
   ({ request, params, body }) => updateUser(request, params.name ?? '', body),

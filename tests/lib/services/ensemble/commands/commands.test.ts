@@ -205,7 +205,7 @@ test.each([
 });
 
 test('a route hides what it did not expect, and logs it', async () => {
-  const handler = route({ door: 'people', reply: z.object({}) }, () => {
+  const handler = route({ auth: 'people', reply: z.object({}) }, () => {
     throw new Error('the password is hunter2');
   });
   const response = await handler(request({}), context({}));
@@ -215,7 +215,7 @@ test('a route hides what it did not expect, and logs it', async () => {
 });
 
 test('a reply lets nothing out that its schema does not name', async () => {
-  const handler = route({ door: 'people', reply: z.object({ shown: z.string() }) }, () => ({
+  const handler = route({ auth: 'people', reply: z.object({ shown: z.string() }) }, () => ({
     shown: 'a',
     secret: 'b',
   }));

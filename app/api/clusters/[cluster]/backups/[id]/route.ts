@@ -5,11 +5,8 @@ import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
 import { changeSchedule, findSchedule, removeSchedule } from '@/lib/services/bulk/backups/schedules';
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const PUT = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', body: backupSettings, reply: backupsResponse },
+  { permission: 'backups', where: 'somewhere', act: 'arrange', body: backupSettings, reply: backupsResponse },
   (cluster, { params, body }) => {
     changeSchedule(cluster, params.id ?? '', body);
     return backupsOf(cluster);
@@ -18,7 +15,13 @@ export const PUT = clusterRoute(
 
 /** Starts a backup now, or after the cluster's running backup has finished. */
 export const POST = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', body: z.strictObject({}), reply: backupsResponse },
+  {
+    permission: 'backups',
+    where: 'somewhere',
+    act: 'arrange',
+    body: z.strictObject({}),
+    reply: backupsResponse,
+  },
   (cluster, { params }) => {
     backupScheduler().request(findSchedule(cluster, params.id ?? ''));
     return backupsOf(cluster);
@@ -26,7 +29,7 @@ export const POST = clusterRoute(
 );
 
 export const DELETE = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
     removeSchedule(cluster, params.id ?? '');
     return backupsOf(cluster);

@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { previewsQuery, previewsResponse } from '@/lib/api/changes';
 import { readPreviews } from '@/lib/services/history/changes/previews';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: previewsQuery, reply: previewsResponse },
+  { permission: 'read', where: 'somewhere', query: previewsQuery, reply: previewsResponse },
   (cluster, { query }) => readPreviews(cluster, query.ids ?? []),
 );

@@ -3,9 +3,13 @@ import { check, checkResult } from '@/lib/api/checks';
 import { checkScopeOf, previewCheck } from '@/lib/services/health/checks/checks';
 import { languageOf } from '@/lib/i18n/request-locale';
 
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'read', where: ({ body }) => checkScopeOf(body), act: 'read', body: check, reply: checkResult },
+  {
+    permission: 'read',
+    where: ({ body }) => checkScopeOf(body),
+    act: 'read',
+    body: check,
+    reply: checkResult,
+  },
   (cluster, { body, request }) => previewCheck(cluster, body, languageOf(request)),
 );

@@ -2,9 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { restartQuery, restartResponse } from '@/lib/api/members';
 import { restartOrder } from '@/lib/services/ensemble/members/members';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'members', where: 'everywhere', query: restartQuery, reply: restartResponse },
+  { permission: 'members', where: 'everywhere', query: restartQuery, reply: restartResponse },
   (cluster, { query }) => restartOrder(cluster, query.since ?? null),
 );

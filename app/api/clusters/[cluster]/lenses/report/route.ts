@@ -3,9 +3,12 @@ import { lensQuery, lensReport } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/i18n/request-locale';
 import { lensReportOf } from '@/lib/services/health/lenses/views';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: ({ query }) => ({ below: [query.path] }), query: lensQuery, reply: lensReport },
+  {
+    permission: 'read',
+    where: ({ query }) => ({ below: [query.path] }),
+    query: lensQuery,
+    reply: lensReport,
+  },
   (cluster, { query, request }) => lensReportOf(cluster, query, languageOf(request)),
 );

@@ -3,9 +3,7 @@ import { lensWarnings, lensWarningsQuery } from '@/lib/api/lenses';
 import { languageOf } from '@/lib/i18n/request-locale';
 import { lensWarningsOf } from '@/lib/services/health/lenses/views';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: lensWarningsQuery, reply: lensWarnings },
+  { permission: 'read', where: 'somewhere', query: lensWarningsQuery, reply: lensWarnings },
   (cluster, { query, request }) => lensWarningsOf(cluster, query.path, languageOf(request)),
 );

@@ -2,14 +2,13 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { scanView } from '@/lib/api/locks';
 import { cancelLockScan, readLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
-export const dynamic = 'force-dynamic';
 
 export const GET = clusterGet(
-  { right: 'clients', where: 'somewhere', reply: scanView },
+  { permission: 'clients', where: 'somewhere', reply: scanView },
   (cluster, { params }) => readLockScan(cluster, params.id ?? ''),
 );
 
 export const DELETE = clusterRoute(
-  { right: 'clients', where: 'somewhere', act: 'read', reply: scanView },
+  { permission: 'clients', where: 'somewhere', act: 'read', reply: scanView },
   (cluster, { params }) => cancelLockScan(cluster, params.id ?? ''),
 );

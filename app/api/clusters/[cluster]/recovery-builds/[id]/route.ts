@@ -2,10 +2,7 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { recoveryBuild } from '@/lib/api/recovery-builds';
 import { buildView, removeBuild } from '@/lib/services/history/restore/builds';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-const options = { right: 'backups', where: 'everywhere', reply: recoveryBuild } as const;
+const options = { permission: 'backups', where: 'everywhere', reply: recoveryBuild } as const;
 
 export const GET = clusterGet(options, (cluster, { params }) => buildView(cluster, params.id ?? ''));
 

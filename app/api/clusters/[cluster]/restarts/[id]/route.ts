@@ -4,9 +4,7 @@ import { languageOf } from '@/lib/i18n/request-locale';
 import { continueRestart, findRestart, stopRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
-export const dynamic = 'force-dynamic';
-
-const common = { right: 'members', where: 'everywhere', reply: restartView } as const;
+const common = { permission: 'members', where: 'everywhere', reply: restartView } as const;
 
 export const GET = clusterGet(common, (cluster, { params, request }) =>
   viewOfRestart(findRestart(cluster, params['id']), languageOf(request)),

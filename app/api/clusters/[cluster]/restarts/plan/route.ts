@@ -3,9 +3,7 @@ import { restartPreview } from '@/lib/api/restarts';
 import { languageOf } from '@/lib/i18n/request-locale';
 import { previewRestart } from '@/lib/services/ensemble/restarts/restarts';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'members', where: 'everywhere', reply: restartPreview },
+  { permission: 'members', where: 'everywhere', reply: restartPreview },
   (cluster, { request }) => previewRestart(cluster, languageOf(request)),
 );

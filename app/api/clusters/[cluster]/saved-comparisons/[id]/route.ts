@@ -4,10 +4,7 @@ import { savedComparison, savedResponse } from '@/lib/api/saved-comparisons';
 import { removeSaved, save } from '@/lib/services/bulk/compare/saved';
 import { runSaved, runDueAndListSaved, savedOf } from '@/lib/services/bulk/compare/saved-runs';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-const options = { right: 'jobs', where: 'somewhere', act: 'arrange', reply: savedResponse } as const;
+const options = { permission: 'jobs', where: 'somewhere', act: 'arrange', reply: savedResponse } as const;
 
 export const PUT = clusterRoute({ ...options, body: savedComparison }, async (cluster, { body, params }) => {
   await save(cluster, body, params.id ?? '');
@@ -15,7 +12,7 @@ export const PUT = clusterRoute({ ...options, body: savedComparison }, async (cl
 });
 
 export const POST = clusterRoute(
-  { ...options, right: 'read', body: z.strictObject({}) },
+  { ...options, permission: 'read', body: z.strictObject({}) },
   (cluster, { params }) => runSaved(cluster, params.id ?? ''),
 );
 

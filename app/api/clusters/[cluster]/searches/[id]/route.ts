@@ -2,15 +2,12 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { searchView } from '@/lib/api/searches';
 import { readSearch, stopSearch } from '@/lib/services/tree/search/searches';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', reply: searchView },
+  { permission: 'read', where: 'somewhere', reply: searchView },
   (cluster, { params }) => readSearch(cluster, params.id ?? ''),
 );
 
 export const DELETE = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'read', reply: searchView },
+  { permission: 'read', where: 'somewhere', act: 'read', reply: searchView },
   (cluster, { params }) => stopSearch(cluster, params.id ?? ''),
 );

@@ -2,9 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { sessionResponse } from '@/lib/api/sessions';
 import { readSession } from '@/lib/services/ensemble/sessions/sessions';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'clients', where: 'somewhere', reply: sessionResponse },
+  { permission: 'clients', where: 'somewhere', reply: sessionResponse },
   (cluster, { params }) => readSession(cluster, params.id ?? ''),
 );

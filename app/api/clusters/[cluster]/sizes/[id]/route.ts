@@ -3,15 +3,12 @@ import { sizesView } from '@/lib/api/sizes';
 import { measurements } from '@/lib/services/bulk/usage/measurements';
 import { sizesResponse } from '@/lib/services/bulk/usage/sizes';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', reply: sizesView },
+  { permission: 'read', where: 'somewhere', reply: sizesView },
   (cluster, { params }) => sizesResponse(measurements.find(cluster, params.id ?? '')),
 );
 
 export const DELETE = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'read', reply: sizesView },
+  { permission: 'read', where: 'somewhere', act: 'read', reply: sizesView },
   (cluster, { params }) => sizesResponse(measurements.stop(cluster, params.id ?? '')),
 );

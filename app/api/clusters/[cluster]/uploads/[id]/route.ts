@@ -3,13 +3,10 @@ import { requireBytes } from '@/lib/services/core/http/request-body';
 import { uploadQuery, uploadView } from '@/lib/api/transfer';
 import { dropUpload, readUpload, writePart } from '@/lib/services/bulk/transfer/uploads';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
-const options = { right: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView } as const;
+const options = { permission: 'jobs', where: 'somewhere', act: 'prepare', reply: uploadView } as const;
 
 export const GET = clusterGet(
-  { right: 'jobs', where: 'somewhere', reply: uploadView },
+  { permission: 'jobs', where: 'somewhere', reply: uploadView },
   (cluster, { params }) => readUpload(cluster, params.id ?? ''),
 );
 

@@ -2,10 +2,8 @@ import { clusterRoute } from '@/lib/services/http';
 import { alertTestResponse } from '@/lib/api/alerts';
 import { sendTestAlert } from '@/lib/services/health/alerts/target-views';
 
-export const dynamic = 'force-dynamic';
-
 /** Changes nothing in the cluster, so read-only clusters allow it. */
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'arrange', reply: alertTestResponse },
+  { permission: 'members', where: 'everywhere', act: 'arrange', reply: alertTestResponse },
   (cluster, { params }) => sendTestAlert(cluster, params['id'] ?? ''),
 );

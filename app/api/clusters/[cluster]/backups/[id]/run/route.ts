@@ -4,12 +4,9 @@ import { backupScheduler } from '@/lib/services/bulk/backups/scheduler';
 import { findSchedule } from '@/lib/services/bulk/backups/schedules';
 import { backupsOf } from '@/lib/services/bulk/backups/views';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 /** Stops the schedule's running or queued backup, if it has one. */
 export const DELETE = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
   (cluster, { params }) => {
     backupScheduler().cancel(findSchedule(cluster, params.id ?? ''));
     return backupsOf(cluster);

@@ -2,10 +2,7 @@ import { clusterRoute } from '@/lib/services/http';
 import { undoResponse } from '@/lib/api/changes';
 import { undoChange } from '@/lib/services/history/changes/undo';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'read', where: 'somewhere', act: 'change', reply: undoResponse },
+  { permission: 'read', where: 'somewhere', act: 'change', reply: undoResponse },
   (cluster, { params }) => undoChange(cluster, Number(params.id)),
 );

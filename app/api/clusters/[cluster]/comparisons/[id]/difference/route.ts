@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { differenceQuery, differenceResponse } from '@/lib/api/comparisons';
 import { readDifference } from '@/lib/services/bulk/compare/difference';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: differenceQuery, reply: differenceResponse },
+  { permission: 'read', where: 'somewhere', query: differenceQuery, reply: differenceResponse },
   (cluster, { params, query }) => readDifference(cluster, params.id ?? '', query.node),
 );

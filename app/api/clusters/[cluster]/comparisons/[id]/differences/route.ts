@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { differencesQuery, differencesResponse } from '@/lib/api/comparisons';
 import { listDifferences } from '@/lib/services/bulk/compare/difference';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: differencesQuery, reply: differencesResponse },
+  { permission: 'read', where: 'somewhere', query: differencesQuery, reply: differencesResponse },
   (cluster, { params, query }) => listDifferences(cluster, params.id ?? '', query),
 );

@@ -2,9 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { commandList } from '@/lib/api/commands';
 import { readPlanCommands } from '@/lib/services/bulk/jobs/plan-commands';
 
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', reply: commandList },
+  { permission: 'read', where: 'somewhere', reply: commandList },
   (cluster, { params }) => readPlanCommands(cluster, params.id ?? ''),
 );

@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { jobItemsQuery, jobItemsResponse } from '@/lib/api/jobs';
 import { listItems } from '@/lib/services/bulk/jobs/read-jobs';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', query: jobItemsQuery, reply: jobItemsResponse },
+  { permission: 'read', where: 'somewhere', query: jobItemsQuery, reply: jobItemsResponse },
   (cluster, { params, query }) => listItems(cluster, params.id ?? '', query),
 );

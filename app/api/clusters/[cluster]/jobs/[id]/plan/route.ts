@@ -3,12 +3,9 @@ import { downloadQuery } from '@/lib/api/download';
 import { downloadOf, isDownloadCheck } from '@/lib/services/core/http/download';
 import { planText } from '@/lib/services/bulk/jobs/plan-file';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 /** Downloads a plan that has not run yet, as a file that can be imported. */
 export const GET = rawClusterRoute(
-  { right: 'read', where: 'somewhere', query: downloadQuery },
+  { permission: 'read', where: 'somewhere', query: downloadQuery },
   async (cluster, request, { id = '' }) => {
     const text = await planText(cluster, id);
     if (isDownloadCheck(request)) return new Response(null, { status: 204 });

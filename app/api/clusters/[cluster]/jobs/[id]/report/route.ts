@@ -3,12 +3,9 @@ import { csvLine, csvMark } from '@/lib/base/csv';
 import { downloadOf } from '@/lib/services/core/http/download';
 import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 /** Downloads the result for each znode of a job, as CSV. */
 export const GET = rawClusterRoute(
-  { right: 'read', where: 'somewhere' },
+  { permission: 'read', where: 'somewhere' },
   (cluster, _request, { id = '' }) => {
     const rows = reportOf(cluster, id);
     return downloadOf(

@@ -4,10 +4,8 @@ import { languageOf } from '@/lib/i18n/request-locale';
 import { closeRestart } from '@/lib/services/ensemble/restarts/restarts';
 import { viewOfRestart } from '@/lib/services/ensemble/restarts/views';
 
-export const dynamic = 'force-dynamic';
-
 export const POST = clusterRoute(
-  { right: 'members', where: 'everywhere', act: 'arrange', reply: restartView },
+  { permission: 'members', where: 'everywhere', act: 'arrange', reply: restartView },
   async (cluster, { params, request }) =>
     viewOfRestart(await closeRestart(cluster, params['id']), languageOf(request)),
 );

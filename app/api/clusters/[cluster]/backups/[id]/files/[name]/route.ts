@@ -9,11 +9,8 @@ import { backupsOf } from '@/lib/services/bulk/backups/views';
 import { isDownloadCheck } from '@/lib/services/core/http/download';
 import { uploadBackup } from '@/lib/services/bulk/transfer/uploads';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = rawClusterRoute(
-  { right: 'backups', where: 'somewhere', query: downloadQuery },
+  { permission: 'backups', where: 'somewhere', query: downloadQuery },
   async (cluster, request, params) => {
     const set = findBackupSet(cluster, params.id ?? '');
     if (!isDownloadCheck(request)) return downloadFile(set, params.name ?? '');
@@ -24,7 +21,7 @@ export const GET = rawClusterRoute(
 
 /** Makes the file available for import, like an upload. It is copied, because its schedule may delete the original. */
 export const POST = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'prepare', body: z.strictObject({}), reply: uploadView },
+  { permission: 'backups', where: 'somewhere', act: 'prepare', body: z.strictObject({}), reply: uploadView },
   async (cluster, { params }) => {
     const set = findBackupSet(cluster, params.id ?? '');
     const { file, stream } = await openFile(set, params.name ?? '');
@@ -33,7 +30,7 @@ export const POST = clusterRoute(
 );
 
 export const DELETE = clusterRoute(
-  { right: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
+  { permission: 'backups', where: 'somewhere', act: 'arrange', reply: backupsResponse },
   async (cluster, { params }) => {
     await removeFile(findBackupSet(cluster, params.id ?? ''), params.name ?? '');
     return backupsOf(cluster);

@@ -2,10 +2,7 @@ import { clusterGet } from '@/lib/services/http';
 import { jobItemResponse } from '@/lib/api/jobs';
 import { readItem } from '@/lib/services/bulk/jobs/item-detail';
 
-export const runtime = 'nodejs';
-export const dynamic = 'force-dynamic';
-
 export const GET = clusterGet(
-  { right: 'read', where: 'somewhere', reply: jobItemResponse },
+  { permission: 'read', where: 'somewhere', reply: jobItemResponse },
   (cluster, { params }) => readItem(cluster, params.id ?? '', Number(params.seq)),
 );
