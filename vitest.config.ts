@@ -76,5 +76,16 @@ class LongestFirst extends BaseSequencer {
 }
 
 export default defineConfig({
-  test: { sequence: { sequencer: LongestFirst }, projects: projects.map(project) },
+  test: {
+    sequence: { sequencer: LongestFirst },
+    projects: projects.map(project),
+    coverage: {
+      provider: 'v8',
+      // With this list, the report also has the files that no test loads.
+      include: ['{app,components,lib,server}/**/*.{ts,tsx,mjs}', 'instrumentation*.ts'],
+      exclude: ['**/*.d.ts'],
+      reporter: ['text-summary', 'html', 'json', 'json-summary'],
+      reportOnFailure: true,
+    },
+  },
 });

@@ -80,7 +80,7 @@ function chosen(...names) {
     const own = files.filter(({ step }) => step === name);
     return own.length === 0
       ? []
-      : [vitestStep(name, own, canUnshare && steps[name].hasOwnNetwork ? ownNetwork : [])];
+      : [vitestStep(name, own, { wrap: canUnshare && steps[name].hasOwnNetwork ? ownNetwork : [] })];
   });
 }
 

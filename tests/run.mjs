@@ -4,13 +4,18 @@ import { Run } from './runner/run.mjs';
 import { bin, buildStep, commandStep, vitestStep } from './runner/steps.mjs';
 
 const usage = `Usage: npm test -- [FILTER...]
+       npm run coverage -- [FILTER...]
 
 Runs every test that needs only Node. A filter is one of:
   a check            build, typecheck, lint, format, deadcode
   a project          unit, sim, api
-  a part of a path   such as server/storage`;
+  a part of a path   such as server/storage
 
-const { filters } = readCommandLine(usage);
+\`npm run coverage\` also writes a report into coverage/. Without a filter, it runs the project unit.`;
+
+const { flags, filters } = readCommandLine(usage, ['coverage']);
+// The other projects run the product in child processes, which coverage cannot see.
+if (flags.coverage && filters.length === 0) filters.push('unit');
 const [typecheck, deadcode, lint, format] = [
   commandStep('typecheck', ['npm', 'run', '--silent', 'typecheck']),
   commandStep('deadcode', [bin('knip')]),
@@ -32,5 +37,5 @@ await Promise.all([
   run.inTurn([...(needsConsole ? [buildStep] : []), ...chosen(typecheck)]),
   run.inTurn(chosen(lint, format, deadcode)),
 ]);
-if (files.length > 0) await run.inTurn([vitestStep('tests', files)]);
+if (files.length > 0) await run.inTurn([vitestStep('tests', files, { hasCoverage: flags.coverage })]);
 run.finish();

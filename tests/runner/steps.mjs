@@ -53,7 +53,7 @@ export const classArchivesStep = commandStep('class archives', [
  * @param {readonly import('./files.d.mts').TestFile[]} files
  * @returns {Step}
  */
-export function vitestStep(name, files, wrap = []) {
+export function vitestStep(name, files, { wrap = [], hasCoverage = false } = {}) {
   const run = async () => {
     mkdirSync(scratch, { recursive: true });
     const [reportFile, timesFile] = [`${scratch}/${name}.json`, `${scratch}/${name}-times.json`];
@@ -65,6 +65,7 @@ export function vitestStep(name, files, wrap = []) {
         `--outputFile.json=${reportFile}`,
       ],
       ...['--experimental.fsModuleCache', `--experimental.fsModuleCachePath=${scratch}/modules`],
+      ...(hasCoverage ? ['--coverage.enabled'] : []),
     ];
     const command = [
       ...wrap,
