@@ -46,11 +46,10 @@ export const encodingHeader = 'x-zoodeck-content-encoding';
 
 interface Shared {
   host?: ConsoleHost;
-  readonly singletons: Map<string, unknown>;
 }
 
 const holder = globalThis as Record<symbol, Shared | undefined>;
-const shared: Shared = (holder[Symbol.for('zoodeck.shared')] ??= { singletons: new Map() });
+const shared: Shared = (holder[Symbol.for('zoodeck.shared')] ??= {});
 
 export function installHost(host: ConsoleHost): void {
   shared.host = host;
@@ -66,16 +65,4 @@ export function consoleHost(): ConsoleHost {
 /** Closes a database when the console stops, after the other stop hooks have been called. They store their last state in it. */
 export function closeOnStop(close: () => void): void {
   consoleHost().onStop.push(() => Promise.resolve().then(close));
-}
-
-/** Removes a closed instance, so that the next call creates a new one. */
-export function dropSingleton(name: string): void {
-  shared.singletons.delete(name);
-}
-
-/** Returns one instance per name and process. It is created on first use, and shared by all copies of this module. */
-export function processSingleton<T>(name: string, make: () => T): T {
-  let instance = shared.singletons.get(name) as T | undefined;
-  if (instance === undefined) shared.singletons.set(name, (instance = make()));
-  return instance;
 }

@@ -1,7 +1,8 @@
-import { consoleHost, dropSingleton, processSingleton } from './host';
+import { consoleHost } from './host';
 import { endCluster, forgetCluster } from './per-cluster';
 import { isSameSetting } from './same-setting';
 import type { ClusterSettings, ConsoleSettings } from './settings';
+import { singleton } from './singleton';
 import { withSnapshotMasks } from './snapshot-masks';
 
 /** Replaces the settings of the running console, and notifies the services. */
@@ -35,17 +36,16 @@ interface LiveSettings {
 /** How long a change waits for the work of clusters that leave. */
 const endWaitMs = 5_000;
 
-const live = (): LiveSettings =>
-  processSingleton('liveSettings', () => {
-    consoleHost().onStop.push(() => dropSingleton('liveSettings'));
-    return {
-      first: new Set(),
-      listeners: new Set(),
-      formClusters: [],
-      snapshot: null,
-      queue: Promise.resolve(),
-    };
-  });
+const live = singleton<LiveSettings>('liveSettings', () => {
+  consoleHost().onStop.push(() => live.drop());
+  return {
+    first: new Set(),
+    listeners: new Set(),
+    formClusters: [],
+    snapshot: null,
+    queue: Promise.resolve(),
+  };
+});
 
 /**
  * Calls the listener after each change, when the new settings are in force. `first` is for stored data that the other

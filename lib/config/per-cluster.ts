@@ -1,5 +1,6 @@
-import { consoleHost, dropSingleton, processSingleton } from './host';
+import { consoleHost } from './host';
 import type { ClusterSettings } from './settings';
+import { singleton } from './singleton';
 
 /** One object per cluster and process, created on first use. */
 export interface PerCluster<Cluster extends string | ClusterSettings, Value> {
@@ -17,11 +18,10 @@ interface Table {
   readonly end: End<never> | undefined;
 }
 
-const tables = () => processSingleton('perClusterTables', () => new Map<string, Table>());
+const tables = singleton('perClusterTables', () => new Map<string, Table>());
 
 /** The objects of clusters that were removed or got another address, by the names of their tables. */
-const endedObjects = () =>
-  processSingleton('endedClusters', () => new WeakMap<ClusterSettings, Map<string, unknown>>());
+const endedObjects = singleton('endedClusters', () => new WeakMap<ClusterSettings, Map<string, unknown>>());
 
 /** Whether the cluster was removed or got another address since the caller looked it up. */
 export const hasEnded = (cluster: ClusterSettings): boolean => endedObjects().has(cluster);
@@ -45,7 +45,7 @@ export function forgetCluster(id: string): void {
 }
 
 /**
- * `name` must be unique in the process. `make` receives what the caller passes: the cluster's settings or its id. `end`
+ * `name` is the name of a singleton. `make` receives what the caller passes: the cluster's settings or its id. `end`
  * is called when the console stops, or when the cluster is removed or gets another address. Pass `forget` for objects
  * that must not outlive a database.
  */
@@ -55,15 +55,14 @@ export function perCluster<Cluster extends string | ClusterSettings, Value>(
   ending?: End<Value> | 'forget',
 ): PerCluster<Cluster, Value> {
   const end = ending === 'forget' ? undefined : ending;
-  const all = () =>
-    processSingleton(name, () => {
-      const made = new Map<string, Value>();
-      tables().set(name, { made, end });
-      if (ending === 'forget') consoleHost().onStop.push(() => dropSingleton(name));
-      else if (end !== undefined)
-        consoleHost().onStop.push(async () => void (await Promise.all([...made.values()].map(end))));
-      return made;
-    });
+  const all = singleton(name, () => {
+    const made = new Map<string, Value>();
+    tables().set(name, { made, end });
+    if (ending === 'forget') consoleHost().onStop.push(() => all.drop());
+    else if (end !== undefined)
+      consoleHost().onStop.push(async () => void (await Promise.all([...made.values()].map(end))));
+    return made;
+  });
   const of = (cluster: Cluster): Value => {
     // Work that began before its cluster ended must never get the objects of the cluster that now has the id.
     const ended = typeof cluster === 'string' ? undefined : endedObjects().get(cluster);

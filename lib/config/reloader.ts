@@ -1,5 +1,5 @@
 import type { ConfigurationStatus } from '@/lib/api/configuration';
-import { processSingleton } from './host';
+import { singleton } from './singleton';
 
 /** The launcher reads the configuration file. The services reach it through this interface. */
 export interface Reloader {
@@ -8,11 +8,10 @@ export interface Reloader {
   reload(): Promise<ConfigurationStatus>;
 }
 
-const slot = () =>
-  processSingleton('reloader', (): { reloader: Reloader } => {
-    const status = { file: null, loadedAt: Date.now(), invalid: null, needsRestart: [] };
-    return { reloader: { status, reload: () => Promise.resolve(status) } };
-  });
+const slot = singleton('reloader', (): { reloader: Reloader } => {
+  const status = { file: null, loadedAt: Date.now(), invalid: null, needsRestart: [] };
+  return { reloader: { status, reload: () => Promise.resolve(status) } };
+});
 
 export function installReloader(reloader: Reloader): void {
   slot().reloader = reloader;

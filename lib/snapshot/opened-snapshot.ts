@@ -6,12 +6,13 @@ import path from 'node:path';
 import { snapshotClusterId, type SnapshotHistory, type SourceFacts } from '@/lib/api/snapshots';
 import { clock } from '@/lib/config/clock';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { setSnapshotCluster } from '@/lib/config/live-settings';
 import { privateSocket, type PrivateSocket } from '@/lib/config/private-socket';
 import { connectedCluster } from '@/lib/config/resolve';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { snapshotValueBytesMax, type LoadProgress, type SnapshotTask, type SourceRequest } from './messages';
 import { TaskProcess } from './task';
 
@@ -24,11 +25,10 @@ const historyNiceness = 10;
 /** Each snapshot has a folder in this one. It is emptied when the console starts. */
 export const snapshotsFolder = (dataDir: string): string => path.join(dataDir, 'console', 'opened-snapshots');
 
-const slot = () =>
-  processSingleton('openedSnapshot', () => ({
-    current: null as OpenedSnapshot | null,
-    isDataTemporary: false,
-  }));
+const slot = singleton('openedSnapshot', () => ({
+  current: null as OpenedSnapshot | null,
+  isDataTemporary: false,
+}));
 
 /** If the console is killed, a snapshot's process then deletes the whole data folder, and not only its own. */
 export function markDataTemporary(): void {

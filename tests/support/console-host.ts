@@ -12,6 +12,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { startProgram } from '@/lib/launch/program';
 import type { RouteHandler } from '@/lib/services/http';
 import { root } from './member';
+import { dropAllSingletons } from './singletons';
 
 /** The console's services in the test's own process: settings as the launcher gives them, routes called as Next does. */
 
@@ -79,7 +80,7 @@ let hasStopped = false;
  * host would therefore never be stopped again.
  */
 function forgetStoppedServices(): void {
-  if (hasStopped) Reflect.get(globalThis, Symbol.for('zoodeck.shared')).singletons.clear();
+  if (hasStopped) dropAllSingletons();
   hasStopped = false;
 }
 

@@ -1,7 +1,7 @@
 import 'server-only';
 import { existsSync } from 'node:fs';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { BackupError } from '@/lib/data/backup/error';
 import { listBackups, type StoredBackup } from '@/lib/data/backup/folder';
 import { bucketFolderOf, missingDestination } from './s3/bucket-folder';
@@ -26,8 +26,8 @@ export interface FolderListing {
 const waitMs = 3_000;
 const unread: FolderListing = { files: null, fault: null, faultSince: 0 };
 
-const listings = () => processSingleton('backupFolders', () => new Map<string, FolderListing>());
-const pendingListings = () => processSingleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
+const listings = singleton('backupFolders', () => new Map<string, FolderListing>());
+const pendingListings = singleton('backupFoldersRead', () => new Map<string, Promise<Found>>());
 
 type Found = Pick<FolderListing, 'files' | 'fault'>;
 

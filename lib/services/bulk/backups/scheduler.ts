@@ -1,7 +1,8 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { every } from '@/lib/services/core/periodic/every';
@@ -169,13 +170,11 @@ class Scheduler {
 }
 
 /** Returns the scheduler of this process. The first call starts it. */
-export function backupScheduler(): Scheduler {
-  return processSingleton('backupScheduler', () => {
-    const scheduler = new Scheduler();
-    consoleHost().onStop.push(async () => {
-      dropSingleton('backupScheduler');
-      await scheduler.stop();
-    });
-    return scheduler;
+export const backupScheduler = singleton<Scheduler>('backupScheduler', () => {
+  const scheduler = new Scheduler();
+  consoleHost().onStop.push(async () => {
+    backupScheduler.drop();
+    await scheduler.stop();
   });
-}
+  return scheduler;
+});

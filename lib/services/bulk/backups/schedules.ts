@@ -5,8 +5,9 @@ import { ApiError } from '@/lib/api/errors';
 import { backupTimesText, parseBackupTimes } from '@/lib/base/backup-times';
 import { BackupCalendar } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { pathError } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
@@ -44,9 +45,11 @@ export interface Schedule extends BackupSet {
 
 const schedulesMax = 50;
 
+const readTimes = singleton('backupSettingsRead', () => new WeakMap<object, number>());
+
 /** A reload replaces the list only if it has changed. */
 function readAt(configured: readonly BackupSettings[]): number {
-  const times = processSingleton('backupSettingsRead', () => new WeakMap<object, number>());
+  const times = readTimes();
   if (!times.has(configured)) times.set(configured, clock.now());
   return times.get(configured)!;
 }

@@ -5,8 +5,9 @@ import path from 'node:path';
 import type { ComparisonRequest, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
 import { compareRules, RuleError } from '@/lib/data/compare/rules';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { knownClusters } from '@/lib/services/core/clusters/find';
 import { Runner } from '@/lib/services/core/running/runner';
 import { Comparison } from './comparison';
@@ -27,13 +28,11 @@ const comparisons = new Runner<Comparison>(
 );
 
 /** Returns the folder for comparison data. The first call deletes what an earlier process left there. */
-export function comparisonFolder(): string {
-  return processSingleton('comparisonFolder', () => {
-    const folder = path.join(consoleHost().settings.dataDir, 'console', 'comparisons');
-    rmSync(folder, { recursive: true, force: true });
-    return folder;
-  });
-}
+export const comparisonFolder = singleton<string>('comparisonFolder', () => {
+  const folder = path.join(consoleHost().settings.dataDir, 'console', 'comparisons');
+  rmSync(folder, { recursive: true, force: true });
+  return folder;
+});
 
 /** Validates and opens both sides. The caller must run `compare`. */
 export async function openComparison(
@@ -45,7 +44,7 @@ export async function openComparison(
   return new Comparison(cluster, one, other, rules, store).openTrees();
 }
 
-const timers = () => processSingleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());
+const timers = singleton('comparisonTimers', () => new Map<string, NodeJS.Timeout>());
 
 function keepAlive(run: Comparison): Comparison {
   clearTimeout(timers().get(run.id));

@@ -1,8 +1,9 @@
 import 'server-only';
 import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { asActor } from '@/lib/services/core/access/actor';
 import { isAccountValid } from '@/lib/services/core/access/still-valid';
 import { every } from '@/lib/services/core/periodic/every';
@@ -113,15 +114,14 @@ class SavedRuns {
   }
 }
 
-const runs = () =>
-  processSingleton('savedComparisons', () => {
-    const own = new SavedRuns();
-    consoleHost().onStop.push(() => {
-      dropSingleton('savedComparisons');
-      own.stop();
-    });
-    return own;
+const runs = singleton('savedComparisons', () => {
+  const own = new SavedRuns();
+  consoleHost().onStop.push(() => {
+    runs.drop();
+    own.stop();
   });
+  return own;
+});
 
 export function startSavedComparisons(): void {
   // Deletes the data that an earlier process left.

@@ -1,9 +1,10 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { jobListedMax, type JobView, type UndoScope } from '@/lib/api/jobs';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { isSamePerson } from '@/lib/services/core/access/second-person';
@@ -26,17 +27,15 @@ interface Jobs {
   readonly busy: Map<string, ActiveJob>;
 }
 
-export function jobs(): Jobs {
-  return processSingleton('jobs', () => {
-    const busy = new Map<string, ActiveJob>();
-    // Ask jobs to stop between chunks. One that ends in the middle of a chunk is marked as interrupted.
-    consoleHost().onStop.push(() => {
-      dropSingleton('jobs');
-      for (const one of busy.values()) one.stopAsked = true;
-    });
-    return { store: new JobStore(journalDatabase()), busy };
+export const jobs = singleton<Jobs>('jobs', () => {
+  const busy = new Map<string, ActiveJob>();
+  // Ask jobs to stop between chunks. One that ends in the middle of a chunk is marked as interrupted.
+  consoleHost().onStop.push(() => {
+    jobs.drop();
+    for (const one of busy.values()) one.stopAsked = true;
   });
-}
+  return { store: new JobStore(journalDatabase()), busy };
+});
 
 const unfinishedWork = perCluster(
   'jobWork',
@@ -53,10 +52,10 @@ export function trackJobWork(clusters: readonly ClusterSettings[], work: Promise
 }
 
 /** Plans in progress. Their facts are shown while they are collected. */
-export const planning = () => processSingleton('planning', () => new Map<string, PlanBuilder>());
+export const planning = singleton('planning', () => new Map<string, PlanBuilder>());
 
 /** Job results that could not be stored, as on a full disk. They stay until the job resumes or the console stops. */
-export const unsavedJobs = () => processSingleton('unkeptJobs', () => new Map<string, JobRecord>());
+export const unsavedJobs = singleton('unkeptJobs', () => new Map<string, JobRecord>());
 
 /** A job that was stopped during planning has an incomplete plan. One that has run was reviewed and confirmed. */
 export function isResumable(job: JobRecord): boolean {

@@ -7,8 +7,9 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { callerKey } from '@/lib/services/core/access/caller';
 import type { ImportFile } from '@/lib/data/imports/file-parts';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
@@ -102,17 +103,15 @@ class Uploads {
 }
 
 /** Also called at startup, to delete what an earlier process left. */
-export function uploads(): Uploads {
-  return processSingleton('uploads', () => {
-    const { settings, onStop } = consoleHost();
-    const own = new Uploads(path.join(settings.dataDir, 'console', 'uploads'));
-    onStop.push(() => {
-      dropSingleton('uploads');
-      own.clear();
-    });
-    return own;
+export const uploads = singleton<Uploads>('uploads', () => {
+  const { settings, onStop } = consoleHost();
+  const own = new Uploads(path.join(settings.dataDir, 'console', 'uploads'));
+  onStop.push(() => {
+    uploads.drop();
+    own.clear();
   });
-}
+  return own;
+});
 
 export function diskFull(cause?: unknown): ApiError {
   const { dataDir } = consoleHost().settings;

@@ -4,27 +4,27 @@ import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
-import { closeOnStop, consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { SharedWal } from '@/lib/store/sqlite/shared-wal';
 
-const opened = () =>
-  processSingleton('accounts', () => {
-    const { settings } = consoleHost();
-    const db = openAccounts(settings.dataDir);
-    const wal = new SharedWal(db, accountsFile(settings.dataDir));
-    closeOnStop(() => {
-      dropSingleton('accounts');
-      wal.close();
-      db.close();
-    });
-    return {
-      wal,
-      users: new Users(db),
-      logins: new Logins(db),
-      tokens: new Tokens(db),
-      audit: new Audit(db, settings.audit),
-    };
+const opened = singleton('accounts', () => {
+  const { settings } = consoleHost();
+  const db = openAccounts(settings.dataDir);
+  const wal = new SharedWal(db, accountsFile(settings.dataDir));
+  closeOnStop(() => {
+    opened.drop();
+    wal.close();
+    db.close();
   });
+  return {
+    wal,
+    users: new Users(db),
+    logins: new Logins(db),
+    tokens: new Tokens(db),
+    audit: new Audit(db, settings.audit),
+  };
+});
 
 export function accounts(): Omit<ReturnType<typeof opened>, 'wal'> {
   const all = opened();

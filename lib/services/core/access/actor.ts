@@ -2,7 +2,8 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { ApiError } from '@/lib/api/errors';
 import { reasonHeader, reasonLengthMax } from '@/lib/api/reason';
-import { consoleHost, processSingleton, remoteAddressHeader } from '@/lib/config/host';
+import { consoleHost, remoteAddressHeader } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { textOfHeader } from './header-text';
 import { personOf } from './identify';
 import { oneLine } from './one-line';
@@ -27,7 +28,7 @@ export interface Actor extends Author {
 export const backgroundActor: Actor = { address: null, name: null, reason: null, person: 'console' };
 const nameLengthMax = 200;
 
-const storage = () => processSingleton('actor', () => new AsyncLocalStorage<Actor>());
+const storage = singleton('actor', () => new AsyncLocalStorage<Actor>());
 
 export function currentActor(): Actor {
   return storage().getStore() ?? backgroundActor;

@@ -1,6 +1,6 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /** Describes the current request for the audit log. The route wrapper fills it in. */
 export interface AuditContext {
@@ -13,7 +13,7 @@ export interface AuditContext {
   isLogged: boolean;
 }
 
-const storage = () => processSingleton('asked', () => new AsyncLocalStorage<AuditContext>());
+const storage = singleton('asked', () => new AsyncLocalStorage<AuditContext>());
 
 export const newAuditContext = (): AuditContext => ({
   act: 'request',

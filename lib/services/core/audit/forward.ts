@@ -3,7 +3,8 @@ import { write } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Audit } from '@/lib/access/accounts/audit';
 import type { AuditTarget } from '@/lib/config/audit-schema';
-import { consoleHost, processSingleton, type Log } from '@/lib/config/host';
+import { consoleHost, type Log } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { accounts } from '../access/accounts';
 import { every } from '../periodic/every';
 import { jsonLine } from './line-text';
@@ -92,13 +93,12 @@ export class Forwarder {
 const sendTo = (target: AuditTarget): Send => (target.kind === 'stdout' ? toStdout : syslogTo(target.to));
 const nameOf = (target: AuditTarget): string => (target.kind === 'stdout' ? 'stdout' : target.name);
 
-const forwarders = () =>
-  processSingleton('auditForwarders', () => {
-    const { settings, log } = consoleHost();
-    return settings.audit.targets.map(
-      (target) => new Forwarder(accounts().audit, nameOf(target), sendTo(target), log),
-    );
-  });
+const forwarders = singleton('auditForwarders', () => {
+  const { settings, log } = consoleHost();
+  return settings.audit.targets.map(
+    (target) => new Forwarder(accounts().audit, nameOf(target), sendTo(target), log),
+  );
+});
 
 export function startForwarding(): void {
   const { settings, onStop } = consoleHost();

@@ -1,5 +1,6 @@
 import 'server-only';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import type { Actor } from '../access/actor';
 import { recordAuditEvent, auditNameOf, type AuditEvent } from './note';
 
@@ -62,13 +63,11 @@ export class DeniedRequestLog {
   }
 }
 
-export function deniedRequestLog(): DeniedRequestLog {
-  return processSingleton('auditRefusals', () => {
-    const log = new DeniedRequestLog(recordAuditEvent);
-    consoleHost().onStop.push(() => {
-      dropSingleton('auditRefusals');
-      log.flush();
-    });
-    return log;
+export const deniedRequestLog = singleton<DeniedRequestLog>('auditRefusals', () => {
+  const log = new DeniedRequestLog(recordAuditEvent);
+  consoleHost().onStop.push(() => {
+    deniedRequestLog.drop();
+    log.flush();
   });
-}
+  return log;
+});

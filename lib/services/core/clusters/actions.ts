@@ -1,9 +1,9 @@
 import 'server-only';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /** Counts the requests that may have changed something, so that a shared response is never older than a user's action. */
 
-const counts = () => processSingleton('actionCounts', () => ({ all: 0, last: new Map<string, number>() }));
+const counts = singleton('actionCounts', () => ({ all: 0, last: new Map<string, number>() }));
 
 export function noteAction(cluster: string): void {
   const known = counts();

@@ -5,9 +5,10 @@ import type { Duplex } from 'node:stream';
 import type { Way } from '@/lib/client/dialer';
 import { lookup } from '@/lib/client/lookup';
 import { directly } from '@/lib/client/ways';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { manageHosts } from '@/lib/config/manage';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { matchesWildcard } from '@/lib/connect/tunnel/wildcard';
 
 /**
@@ -89,7 +90,7 @@ function allowedLookup(cluster: Source): LookupFunction {
 }
 
 /** The open connections of clusters from the form, each with the check of whether it is still allowed. */
-const openStreams = () => processSingleton('formClusterStreams', () => new Map<Duplex, () => boolean>());
+const openStreams = singleton('formClusterStreams', () => new Map<Duplex, () => boolean>());
 
 function guarded(cluster: Source, way: Way, mayOpen: (rules: HostRules, host: string) => boolean): Way {
   return async (target, how) => {

@@ -3,8 +3,8 @@ import { X509Certificate } from 'node:crypto';
 import type { Duplex } from 'node:stream';
 import { TLSSocket } from 'node:tls';
 import { memberName, type Member } from '@/lib/base/connection-string';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings, ClusterTls } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 
 /** The validity periods of the members' and the console's certificates, collected from existing connections. */
 
@@ -13,7 +13,7 @@ export interface Validity {
   readonly to: number;
 }
 
-const memberCerts = () => processSingleton('certificates', () => new Map<string, Validity>());
+const memberCerts = singleton('certificates', () => new Map<string, Validity>());
 
 function validityOf(from: string, to: string): Validity | null {
   const validity = { from: Date.parse(from), to: Date.parse(to) };

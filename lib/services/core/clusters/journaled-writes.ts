@@ -1,6 +1,6 @@
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /**
  * Receives the session and zxid of the last write made inside `asJournaled`, which marks writes that the journal
@@ -12,7 +12,7 @@ export interface JournaledWrite {
   zxid: bigint | null;
 }
 
-const storage = () => processSingleton('toldWrites', () => new AsyncLocalStorage<JournaledWrite>());
+const storage = singleton('toldWrites', () => new AsyncLocalStorage<JournaledWrite>());
 
 export function asJournaled<T>(write: JournaledWrite, work: () => T): T {
   return storage().run(write, work);

@@ -1,8 +1,8 @@
 import 'server-only';
 import { jutemaxbufferDefault } from '@/lib/client/session-client';
-import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 
 /** The largest request that the members accept (jute.maxbuffer). A larger one would close the connection. */
 export interface RequestLimit {
@@ -22,8 +22,7 @@ const defaultLimit: RequestLimit = {
 type AskMembers = (cluster: ClusterSettings) => Promise<RequestLimit | null>;
 
 /** Null until `setRequestLimitSource` is called. */
-const source = () =>
-  processSingleton('requestLimitSource', (): { ask: AskMembers | null } => ({ ask: null }));
+const source = singleton('requestLimitSource', (): { ask: AskMembers | null } => ({ ask: null }));
 const lastKnown = perCluster('requestLimits', (_: string) => ({ bytes: jutemaxbufferDefault }));
 
 export function setRequestLimitSource(ask: AskMembers): void {

@@ -4,9 +4,10 @@ import { ZooKeeperClient } from '@/lib/client/client';
 import type { ClientOptions } from '@/lib/client/client-options';
 import type { SessionStatus } from '@/lib/client/session-status';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { KerberosClient } from '@/lib/sasl/kerberos-client';
@@ -32,11 +33,10 @@ const idleMs = 600_000;
 const sweepEveryMs = 30_000;
 
 /** Named hooks that run when a session attaches to a member with a quorum, after the lineage check. */
-export const sessionAttachHooks = () =>
-  processSingleton(
-    'whenAttached',
-    () => new Map<string, (cluster: string, client: ZooKeeperClient) => Promise<void>>(),
-  );
+export const sessionAttachHooks = singleton(
+  'whenAttached',
+  () => new Map<string, (cluster: string, client: ZooKeeperClient) => Promise<void>>(),
+);
 
 const kerberosClientOf = ({ kerberos }: ClusterSettings): KerberosClient | null =>
   kerberos && new KerberosClient(kerberos.login, kerberos.naming);

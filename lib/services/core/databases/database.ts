@@ -1,6 +1,7 @@
 import 'server-only';
 import path from 'node:path';
-import { closeOnStop, consoleHost, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { openDatabase as openAny, type Db } from '@/lib/store/sqlite/open';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
@@ -15,7 +16,7 @@ export function openDatabase(file: string, migrations = metricsMigrations): Db {
   return openAny(file, migrations);
 }
 
-const durability = () => processSingleton('databaseKept', () => ({ kept: true }));
+const durability = singleton('databaseKept', () => ({ kept: true }));
 
 /** Opens the database, and returns whether it is on disk. */
 export function metricsAreDurable(): boolean {
@@ -27,24 +28,21 @@ export function metricsAreDurable(): boolean {
  * Opens the database on first use. If that fails (a full disk, a damaged file), it logs the error and uses an in-memory database,
  * so that the console still shows members and recent metrics.
  */
-export function metricsDatabase(): Db {
-  const opened = durability();
-  return processSingleton('database', () => {
-    const { settings, log } = consoleHost();
-    const file = path.join(settings.dataDir, 'console', 'metrics.db');
-    let db: Db;
-    try {
-      db = openDatabase(file);
-      keepClusterRowsAssigned(db);
-    } catch (error) {
-      opened.kept = false;
-      log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');
-      db = openDatabase(':memory:');
-    }
-    closeOnStop(() => {
-      flushWrites(db);
-      db.close();
-    });
-    return db;
+export const metricsDatabase = singleton<Db>('database', () => {
+  const { settings, log } = consoleHost();
+  const file = path.join(settings.dataDir, 'console', 'metrics.db');
+  let db: Db;
+  try {
+    db = openDatabase(file);
+    keepClusterRowsAssigned(db);
+  } catch (error) {
+    durability().kept = false;
+    log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');
+    db = openDatabase(':memory:');
+  }
+  closeOnStop(() => {
+    flushWrites(db);
+    db.close();
   });
-}
+  return db;
+});

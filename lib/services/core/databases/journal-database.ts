@@ -1,6 +1,7 @@
 import 'server-only';
 import path from 'node:path';
-import { closeOnStop, consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { openDatabase } from './database';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
@@ -38,14 +39,13 @@ function open(): Opened {
   }
   closeOnStop(() => {
     flushWrites(db);
-    dropSingleton('journalDatabase');
-    dropSingleton('journal');
+    opened.drop();
     db.close();
   });
   return { db, durable };
 }
 
-const opened = () => processSingleton('journalDatabase', open);
+const opened = singleton('journalDatabase', open);
 
 export function journalDatabase(): Db {
   return opened().db;

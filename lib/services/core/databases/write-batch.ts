@@ -1,6 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/open';
 import { every } from '../periodic/every';
 
@@ -35,7 +35,7 @@ class WriteBatch {
   }
 }
 
-const batches = () => processSingleton('writeBatches', () => new WeakMap<Db, WriteBatch>());
+const batches = singleton('writeBatches', () => new WeakMap<Db, WriteBatch>());
 
 /** Runs `write` within ten seconds. It replaces a waiting write with the same key, and must not begin a transaction. */
 export function writeLater(db: Db, key: string, write: () => void): void {

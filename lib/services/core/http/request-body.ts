@@ -2,7 +2,7 @@ import 'server-only';
 import { Readable } from 'node:stream';
 import { ApiError } from '@/lib/api/errors';
 import { JsonSize } from '@/lib/api/json-size';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 
 /** Reads request bodies, with limits per request and in total (docs/limits.md). */
@@ -14,7 +14,7 @@ const smallBytesMax = 262_144;
 const largeMiBMax = 96;
 
 /** The size of each large body whose request is still pending. */
-const reserved = () => processSingleton('largeBodies', () => new Map<Request, number>());
+const reserved = singleton('largeBodies', () => new Map<Request, number>());
 
 export function releaseBody(request: Request): void {
   reserved().delete(request);

@@ -5,8 +5,9 @@ import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost, closeOnStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { LostReplyError } from './outcome';
 import { journalDatabase } from '../databases/journal-database';
@@ -19,9 +20,10 @@ import type { IntendedResult } from './outcome-of';
 
 /** Returns this process's journal, which is written before and after each change. */
 
-export function journal(): JournalStore {
-  return processSingleton('journal', () => new JournalStore(journalDatabase(), undefined, noteChange));
-}
+export const journal = singleton<JournalStore>('journal', () => {
+  closeOnStop(() => journal.drop());
+  return new JournalStore(journalDatabase(), undefined, noteChange);
+});
 
 /** The audit log line refers to the history entry, which has the state before and after. */
 function noteChange({ isStart, cluster, path, kind, outcome, ...change }: JournalEvent): void {
@@ -109,7 +111,7 @@ export interface Change {
 }
 
 /** The ids of entries whose reply is pending. */
-export const pendingChangeIds = () => processSingleton('changesUnderWay', () => new Set<number>());
+export const pendingChangeIds = singleton('changesUnderWay', () => new Set<number>());
 
 /** Runs a change. Its journal entry is written first, and is settled on success and on failure. */
 export async function withJournalEntry<T>(

@@ -2,7 +2,7 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { purposes, type Purpose } from '@/lib/api/console';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /**
  * Counts the console's requests to each cluster by purpose: session requests, four-letter words and AdminServer
@@ -108,14 +108,14 @@ export class Meter {
   }
 }
 
-export const meter = (): Meter => processSingleton('meter', () => new Meter());
+export const meter = singleton<Meter>('meter', () => new Meter());
 
 interface Work {
   readonly cluster: string;
   readonly purpose: Purpose;
 }
 
-const current = () => processSingleton('purpose', () => new AsyncLocalStorage<Work>());
+const current = singleton('purpose', () => new AsyncLocalStorage<Work>());
 
 /** Runs work and counts all of its requests to members under this purpose, including background ones. */
 export function asPurpose<T>(cluster: string, purpose: Purpose, work: () => T): T {

@@ -1,7 +1,8 @@
 import 'server-only';
 import { median } from '@/lib/base/median';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /** Decides whether the console is overloaded: it keeps falling behind, or cannot open connections. */
 
@@ -77,15 +78,14 @@ class OverloadMonitor {
   }
 }
 
-const monitor = (): OverloadMonitor =>
-  processSingleton('overload', () => {
-    const made = new OverloadMonitor();
-    consoleHost().onStop.push(() => {
-      clearInterval(made.timer);
-      dropSingleton('overload');
-    });
-    return made;
+const monitor = singleton<OverloadMonitor>('overload', () => {
+  const made = new OverloadMonitor();
+  consoleHost().onStop.push(() => {
+    clearInterval(made.timer);
+    monitor.drop();
   });
+  return made;
+});
 
 /** Returns null while the console keeps up. Measuring begins with the first call. */
 export const overload = (): Overload | null => monitor().current;

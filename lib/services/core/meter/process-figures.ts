@@ -2,7 +2,7 @@ import 'server-only';
 import { readdirSync, statSync } from 'node:fs';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { minuteMs } from '@/lib/base/duration';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { LoopDelay } from './loop-delay';
 
 const cpuEveryMs = 3_000;
@@ -61,8 +61,7 @@ function openFiles(): number | null {
 }
 
 /** Counting begins with the first call. */
-export const processFigures = (): ProcessFigures =>
-  processSingleton('processFigures', () => new ProcessFigures());
+export const processFigures = singleton<ProcessFigures>('processFigures', () => new ProcessFigures());
 
 /** Returns the size of a database and its write-ahead log. A missing file counts as 0. */
 export function databaseBytes(file: string): number {

@@ -1,7 +1,8 @@
 import 'server-only';
 import type { ChildProcess } from 'node:child_process';
 import type { Socket } from 'node:net';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import type { ParserReply, ParserRequest } from '@/lib/data/parser-process/messages';
 
 /**
@@ -111,4 +112,4 @@ class ParserPool {
   }
 }
 
-export const parserPool = (): ParserPool => processSingleton('parserPool', () => new ParserPool());
+export const parserPool = singleton<ParserPool>('parserPool', () => new ParserPool());

@@ -1,6 +1,7 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { asActor, backgroundActor } from '../access/actor';
 
 /** The pause after each run in milliseconds, or a function that chooses it after each run. Null pauses until `runIn`. */
@@ -61,8 +62,7 @@ export function every(name: string, interval: Interval, work: () => Promise<void
 }
 
 const logAgainMs = 3_600_000;
-const lastFailures = () =>
-  processSingleton('loopFailures', () => new Map<string, { text: string; at: number }>());
+const lastFailures = singleton('loopFailures', () => new Map<string, { text: string; at: number }>());
 
 /** A full disk fails every run for every cluster, so the same error is logged once an hour. */
 function logFailure(name: string, error: unknown): void {

@@ -2,8 +2,8 @@ import 'server-only';
 import { LRUCache } from 'lru-cache';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import type { Dialer } from '@/lib/client/dialer';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { withDefaultNames } from '../command-output/monitor-keys';
 import { clusterDialer } from '../clusters/dialer';
 import { countWord } from '../meter/meter';
@@ -38,11 +38,10 @@ export function adminTarget(cluster: ClusterSettings, member: Member): AdminTarg
 
 const portCacheTtlMs = 600_000;
 
-const portCache = () =>
-  processSingleton(
-    'adminServerPorts',
-    () => new LRUCache<string, readonly string[]>({ max: 10_000, ttl: portCacheTtlMs }),
-  );
+const portCache = singleton(
+  'adminServerPorts',
+  () => new LRUCache<string, readonly string[]>({ max: 10_000, ttl: portCacheTtlMs }),
+);
 
 /** Returns the client ports of the member that owns this AdminServer URL. */
 async function portsAt(target: AdminTarget, limits: UrlLimits): Promise<readonly string[]> {

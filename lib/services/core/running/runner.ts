@@ -1,8 +1,9 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton, type Singleton } from '@/lib/config/singleton';
 import type { Run } from './run';
 
 /**
@@ -10,20 +11,20 @@ import type { Run } from './run';
  * repeat. Jobs that change znodes are stored on disk instead (`lib/services/bulk/jobs`).
  */
 export class Runner<One extends Run> {
+  private readonly all: Singleton<Map<string, One>>;
+
   constructor(
-    /** Unique in the process. */
-    private readonly name: string,
+    /** The name of the singleton that holds the runs. */
+    name: string,
     /** The oldest finished run is evicted first. */
     private readonly retainedMax: number,
     /** The error message for an unknown id. */
     private readonly unknown: string,
-  ) {}
-
-  private all(): Map<string, One> {
-    return processSingleton(this.name, () => {
+  ) {
+    this.all = singleton(name, () => {
       const all = new Map<string, One>();
       consoleHost().onStop.push(() => {
-        dropSingleton(this.name);
+        this.all.drop();
         // Not `stop()`, because a download gets a grace period to finish (lib/launch/console-server.ts).
         for (const run of all.values()) {
           run.stopAsked = true;

@@ -1,6 +1,6 @@
 import 'server-only';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import { treeReader } from '../clusters/walk';
 import { limitHeapGrowth } from '../meter/large-fleet';
@@ -10,7 +10,7 @@ import { openCopy } from './copy-source';
 type CopyProvider = (cluster: ClusterSettings) => string | null;
 
 /** By a unique name. */
-export const copyProviders = () => processSingleton('copyProviders', () => new Map<string, CopyProvider>());
+export const copyProviders = singleton('copyProviders', () => new Map<string, CopyProvider>());
 
 /** Whether `openTree` will probably return a copy. Only opening it proves that it is up to date. */
 export const hasTreeCopy = (cluster: ClusterSettings): boolean =>

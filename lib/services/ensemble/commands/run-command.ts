@@ -4,9 +4,9 @@ import { costOf, type FourLetterWord, isKeeperWord } from '@/lib/api/four-letter
 import { ApiError } from '@/lib/api/errors';
 import type { Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { withJournalEntry } from '@/lib/services/core/journal/journal';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
 import { findMember } from '@/lib/services/core/clusters/find';
@@ -40,9 +40,11 @@ export class RateLimit {
   }
 }
 
+const expensiveWordLimit = singleton('expensiveWords', () => new RateLimit(expensiveEveryMs));
+
 function enforceRateLimit(cluster: ClusterSettings, word: FourLetterWord): void {
   if (costOf(word) !== 'expensive') return;
-  const limit = processSingleton('expensiveWords', () => new RateLimit(expensiveEveryMs));
+  const limit = expensiveWordLimit();
   const waitMs = limit.reserve(cluster.id, clock.now());
   if (waitMs === 0) return;
   throw new ApiError(

@@ -3,8 +3,9 @@ import { windowOf, type ChartsQuery, type MetricsResponse } from '@/lib/api/metr
 import type { ClusterEvent } from '@/lib/api/overview';
 import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { EventStore } from '@/lib/services/core/databases/events';
@@ -134,10 +135,12 @@ function filled(history: MemberSeries, own: MemberSeries): MemberSeries {
   return merged;
 }
 
+const chartAnswers = singleton('chartAnswers', () => new SharedAnswers<MetricsResponse>());
+
 /** Returns the console's own series. All browsers share the result until the members are sampled again. */
 function ownMetrics(cluster: ClusterSettings, query: ChartsQuery): MetricsResponse {
   const timing = { now: clock.now(), sampleEveryMs: consoleHost().settings.sampleEveryMs };
-  const answers = processSingleton('chartAnswers', () => new SharedAnswers<MetricsResponse>());
+  const answers = chartAnswers();
   const oldest = query.fit === 'true' ? new SampleStore(metricsDatabase()).oldest(cluster.id) : null;
   const { from, to } = rangeOf(query, oldest, timing);
   const isShort = to - from <= sampledRangeMaxMs;

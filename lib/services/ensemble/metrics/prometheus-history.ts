@@ -3,8 +3,8 @@ import pMap from 'p-map';
 import { LRUCache } from 'lru-cache';
 import { listOf, recordOf } from '@/lib/services/core/command-output/text';
 import { memberName } from '@/lib/base/connection-string';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings, PrometheusSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { prometheusDialer } from '@/lib/services/core/clusters/dialer';
 import { readUrl, UrlReadError } from '@/lib/services/core/probes/read-url';
 import { queries, queryOf, valuesOf } from './prometheus-queries';
@@ -125,16 +125,18 @@ async function read(cluster: ClusterSettings, settings: PrometheusSettings, grid
   return { series: history, notes: [...notes].slice(0, notesMax) };
 }
 
+const cachedHistories = singleton(
+  'prometheusHistory',
+  () => new LRUCache<string, Promise<History>>({ max: cacheEntriesMax, ttl: cacheTtlMs }),
+);
+
 /** Throws `PrometheusHistoryError`. */
 export function prometheusHistory(
   cluster: ClusterSettings,
   settings: PrometheusSettings,
   grid: Grid,
 ): Promise<History> {
-  const histories = processSingleton(
-    'prometheusHistory',
-    () => new LRUCache<string, Promise<History>>({ max: cacheEntriesMax, ttl: cacheTtlMs }),
-  );
+  const histories = cachedHistories();
   const key = JSON.stringify([cluster.id, cluster.members, settings, grid]);
   let history = histories.get(key);
   if (history === undefined) {

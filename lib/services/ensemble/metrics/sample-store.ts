@@ -2,7 +2,7 @@ import 'server-only';
 
 import { groupBy } from '@/lib/base/group-by';
 import { minuteMs } from '@/lib/base/duration';
-import { processSingleton } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { mergeEvery, mergeMinutes, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
@@ -56,7 +56,7 @@ const storedRow = (source: number, { at, member, sample }: SampleRow): StoredRow
 
 /** A row that waits for the next transaction. Its source is filled in then. */
 type Queue = Map<string, StoredRow[]>;
-const queues = () => processSingleton('queuedSamples', () => new WeakMap<Db, Queue>());
+const queues = singleton('queuedSamples', () => new WeakMap<Db, Queue>());
 
 export class SampleStore {
   /** Rows before this time are already coarse. Null until it has been looked up. */

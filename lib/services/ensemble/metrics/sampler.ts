@@ -1,9 +1,10 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { isLargeFleet, limitHeapGrowth } from '@/lib/services/core/meter/large-fleet';
 import { overload } from '@/lib/services/core/meter/overload';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
@@ -158,32 +159,34 @@ const sampled = (cluster: ClusterSettings): Sampled => ({
   },
 });
 
+const runningSampler = singleton('sampler', () => {
+  processFigures();
+  overload();
+  if (isLargeFleet()) limitHeapGrowth();
+  const { settings, log, onStop } = consoleHost();
+  const db = metricsDatabase();
+  const sampler = new Sampler(settings.sampleEveryMs, new SampleStore(db), [
+    new EventStore(db),
+    new TermStore(db),
+    new FolderStore(db),
+  ]);
+  const members = settings.clusters.flatMap((cluster) => cluster.members);
+  log.info(
+    { event: 'sampling', everyMs: settings.sampleEveryMs, members: members.length },
+    'metrics are sampled',
+  );
+  sampler.add(settings.clusters.map(sampled));
+  onSettingsChange(({ added, removed }) => {
+    for (const { id } of removed) sampler.remove(id);
+    sampler.setInterval(consoleHost().settings.sampleEveryMs);
+    sampler.add(added.map(sampled));
+    if (isLargeFleet()) limitHeapGrowth();
+  });
+  onStop.push(() => sampler.stop());
+  return sampler;
+});
+
 /** Starts sampling all clusters, and follows changes of the settings. A second call does nothing. */
 export function startSampler(): void {
-  processSingleton('sampler', () => {
-    processFigures();
-    overload();
-    if (isLargeFleet()) limitHeapGrowth();
-    const { settings, log, onStop } = consoleHost();
-    const db = metricsDatabase();
-    const sampler = new Sampler(settings.sampleEveryMs, new SampleStore(db), [
-      new EventStore(db),
-      new TermStore(db),
-      new FolderStore(db),
-    ]);
-    const members = settings.clusters.flatMap((cluster) => cluster.members);
-    log.info(
-      { event: 'sampling', everyMs: settings.sampleEveryMs, members: members.length },
-      'metrics are sampled',
-    );
-    sampler.add(settings.clusters.map(sampled));
-    onSettingsChange(({ added, removed }) => {
-      for (const { id } of removed) sampler.remove(id);
-      sampler.setInterval(consoleHost().settings.sampleEveryMs);
-      sampler.add(added.map(sampled));
-      if (isLargeFleet()) limitHeapGrowth();
-    });
-    onStop.push(() => sampler.stop());
-    return sampler;
-  });
+  runningSampler();
 }

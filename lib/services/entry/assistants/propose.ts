@@ -6,8 +6,8 @@ import type { JobRequest } from '@/lib/api/jobs';
 import { reasonLengthMax } from '@/lib/api/reason';
 import { valueBytesEager } from '@/lib/api/znodes';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { requireAllowed, requirePermission } from '@/lib/services/core/access/decide';
@@ -76,9 +76,11 @@ async function requestOf(cluster: ClusterSettings, proposal: Proposal): Promise<
 export const proposalsMax = 10;
 const windowMinutes = 5;
 
+const recentProposals = singleton('proposals', () => new Set<{ readonly at: number }>());
+
 /** Takes a slot of the rate limit, and returns a function that releases it. */
 function takeSlot(): () => void {
-  const recent = processSingleton('proposals', () => new Set<{ readonly at: number }>());
+  const recent = recentProposals();
   for (const one of recent) if (clock.now() - one.at > windowMinutes * 60_000) recent.delete(one);
   if (recent.size >= proposalsMax)
     throw new ApiError(

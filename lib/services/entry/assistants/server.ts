@@ -8,7 +8,8 @@ import {
 } from '@modelcontextprotocol/server';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import { lengthsFirst } from '@/lib/api/lengths-first';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
 import { noteRefusal } from '@/lib/services/core/audit/requests';
@@ -40,8 +41,10 @@ function knownError(error: unknown): ApiError {
   return new ApiError('INTERNAL', 'An internal error occurred. See the console log for details.');
 }
 
+const toolCalls = singleton('toolCalls', () => ({ running: 0 }));
+
 async function resultOf(tool: Tool, input: unknown, call: Call): Promise<CallToolResult> {
-  const calls = processSingleton('toolCalls', () => ({ running: 0 }));
+  const calls = toolCalls();
   calls.running += 1;
   try {
     if (calls.running > callsMax)

@@ -4,8 +4,9 @@ import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { bundledControl, type BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { sampleClientsStatus } from '../sample/sample-clients';
@@ -30,12 +31,11 @@ interface GuideState {
   playing: Playing | null;
 }
 
-const guideState = (): GuideState =>
-  processSingleton('guide', () => {
-    const state: GuideState = { playing: null };
-    consoleHost().onStop.push(() => state.playing?.end.abort());
-    return state;
-  });
+const guideState = singleton<GuideState>('guide', () => {
+  const state: GuideState = { playing: null };
+  consoleHost().onStop.push(() => state.playing?.end.abort());
+  return state;
+});
 
 /** Only the bundled ensemble has scenes. */
 function requireControl(cluster: ClusterSettings): BundledControl {

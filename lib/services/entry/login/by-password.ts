@@ -1,7 +1,8 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { clock } from '@/lib/config/clock';
-import { processSingleton, remoteAddressHeader } from '@/lib/config/host';
+import { remoteAddressHeader } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { cookieOf, loginCookie } from '@/lib/services/core/access/identify';
 import { beginLogin, refuseLogin, type AuthenticatedUser } from './begin';
@@ -13,10 +14,14 @@ import { ConcurrencyLimiter } from './concurrency-limiter';
 
 const waitingMax = 50;
 
-const throttle = () => processSingleton('guesses', () => new LoginThrottle());
+const throttle = singleton('guesses', () => new LoginThrottle());
+const limiters = singleton('loginLimiters', () => new Map<string, ConcurrencyLimiter>());
+
 /** Each method has its own limit, so local users can still log in while a directory is slow. */
-const limiterOf = ({ way, atOnceMax }: PasswordCheck) =>
-  processSingleton(`${way}Turnstile`, () => new ConcurrencyLimiter(atOnceMax, waitingMax));
+function limiterOf({ way, atOnceMax }: PasswordCheck): ConcurrencyLimiter {
+  if (!limiters().has(way)) limiters().set(way, new ConcurrencyLimiter(atOnceMax, waitingMax));
+  return limiters().get(way)!;
+}
 
 function attempterOf(request: Request, name: string): LoginAttempter {
   const id = cookieOf(request, loginCookie());

@@ -3,8 +3,8 @@ import { ApiError } from '@/lib/api/errors';
 import type { ConnectionTestResponse } from '@/lib/api/managed-clusters';
 import { formatConnectionString, memberName } from '@/lib/base/connection-string';
 import { dialerOver } from '@/lib/client/dialer';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { fingerprintOf } from '@/lib/connect/tunnel/known-hosts';
 import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
@@ -25,7 +25,7 @@ const concurrentMembers = 10;
 /** No further member is begun after this time. */
 const beginWithinMs = 15_000;
 
-const runningTests = () => processSingleton('connectionTests', () => ({ count: 0 }));
+const runningTests = singleton('connectionTests', () => ({ count: 0 }));
 
 async function testMembers(cluster: ClusterSettings): Promise<TestedMember[]> {
   const direct = allowedDirectly(cluster);

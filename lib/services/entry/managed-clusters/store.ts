@@ -6,7 +6,8 @@ import { z } from 'zod';
 import { ApiError } from '@/lib/api/errors';
 import type { FormEntry } from '@/lib/api/managed-clusters';
 import { parseStored } from '@/lib/base/stored-json';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { readStoredClusters, type StoredCluster, storedClustersFile } from '@/lib/config/stored-clusters';
 import { replaceFile } from '@/lib/store/files/durable-file';
 import { addressOf, type Secrets, type SplitEntry } from './secrets';
@@ -135,9 +136,8 @@ class ClusterStore {
   }
 }
 
-export const clusterStore = (): ClusterStore =>
-  processSingleton('clusterStore', () => {
-    const { settings, onStop } = consoleHost();
-    onStop.push(() => dropSingleton('clusterStore'));
-    return new ClusterStore(settings.dataDir);
-  });
+export const clusterStore = singleton<ClusterStore>('clusterStore', () => {
+  const { settings, onStop } = consoleHost();
+  onStop.push(() => clusterStore.drop());
+  return new ClusterStore(settings.dataDir);
+});

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { z } from 'zod';
 import { parseStored } from '@/lib/base/stored-json';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { clusterSession, sessionAttachHooks } from '@/lib/services/core/clusters/sessions';
 
@@ -32,7 +33,7 @@ const storedValue = z.looseObject({
 });
 
 const file = (): string => path.join(consoleHost().settings.dataDir, 'console', 'guide-value.json');
-const scene = () => processSingleton('guideValue', () => ({ isPlaying: false }));
+const scene = singleton('guideValue', () => ({ isPlaying: false }));
 
 /** Changes the value while `work` runs. If another client changes it meanwhile, that value is kept. */
 export async function withValue(
@@ -85,15 +86,17 @@ function read(): BorrowedValue | null {
   }
 }
 
+const restoringSceneValue = singleton('guideValueBack', () => {
+  const cluster = consoleHost().settings.clusters.find(({ bundled }) => bundled);
+  if (cluster === undefined || read() === null) return true;
+  sessionAttachHooks().set('guideValue', async (id, client) => {
+    if (id === cluster.id && !scene().isPlaying) await restoreValue(client);
+  });
+  clusterSession(cluster).use();
+  return true;
+});
+
 /** Restores a value that a killed console left changed, once there is a session to the bundled ensemble. */
 export function startRestoringSceneValue(): void {
-  processSingleton('guideValueBack', () => {
-    const cluster = consoleHost().settings.clusters.find(({ bundled }) => bundled);
-    if (cluster === undefined || read() === null) return true;
-    sessionAttachHooks().set('guideValue', async (id, client) => {
-      if (id === cluster.id && !scene().isPlaying) await restoreValue(client);
-    });
-    clusterSession(cluster).use();
-    return true;
-  });
+  restoringSceneValue();
 }

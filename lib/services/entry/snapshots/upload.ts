@@ -8,8 +8,9 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import { snapshotUploadBytesMax } from '@/lib/api/limits';
 import { snapshotClusterId, type SnapshotUploadQuery, type SnapshotUploadView } from '@/lib/api/snapshots';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { diskFull, isDiskFull } from '@/lib/services/bulk/transfer/uploads';
 import { callerKey } from '@/lib/services/core/access/caller';
 import { currentAuditContext } from '@/lib/services/core/audit/context';
@@ -149,16 +150,15 @@ class Upload {
   }
 }
 
-const pending = () =>
-  processSingleton('snapshotUpload', () => {
-    const slot: { upload: Upload | null } = { upload: null };
-    consoleHost().onStop.push(async () => {
-      await slot.upload?.drop();
-      if (openedSnapshot()?.origin === 'upload') await openedSnapshot()?.discard();
-      dropSingleton('snapshotUpload');
-    });
-    return slot;
+const pending = singleton('snapshotUpload', () => {
+  const slot: { upload: Upload | null } = { upload: null };
+  consoleHost().onStop.push(async () => {
+    await slot.upload?.drop();
+    if (openedSnapshot()?.origin === 'upload') await openedSnapshot()?.discard();
+    pending.drop();
   });
+  return slot;
+});
 
 function uploadOf({ name, size, at }: SnapshotUploadQuery): Upload {
   const slot = pending();

@@ -2,9 +2,10 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { every } from '@/lib/services/core/periodic/every';
 import { consoleProblems, recordConsoleProblems } from './console-problems';
 import { isApprovalKind } from './approval-alerts';
@@ -90,14 +91,16 @@ export async function runAlertRound(): Promise<Promise<void>[]> {
 
 export const sendsAlerts = (): boolean => consoleHost().settings.alerts.length > 0;
 
+const alertLoop = singleton('alerts', () => {
+  const loop = every('alerts', everyMs, async () => void (await runAlertRound()));
+  consoleHost().onStop.push(() => {
+    loop.stop();
+    alertLoop.drop();
+  });
+  return loop;
+});
+
 /** The loop also runs without targets, because a reload may add one. */
 export function startAlerts(): void {
-  processSingleton('alerts', () => {
-    const loop = every('alerts', everyMs, async () => void (await runAlertRound()));
-    consoleHost().onStop.push(() => {
-      loop.stop();
-      dropSingleton('alerts');
-    });
-    return loop;
-  });
+  alertLoop();
 }

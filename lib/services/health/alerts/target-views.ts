@@ -4,8 +4,8 @@ import { ApiError } from '@/lib/api/errors';
 import { targetsPage } from '@/lib/api/problem-page';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { recordAuditEvent } from '@/lib/services/core/audit/note';
 import type { Delivery } from './delivery';
@@ -18,7 +18,7 @@ import { activeTargets, hasTargetPermission, seesTarget, type ActiveTarget } fro
 
 /** A test may page somebody, and Slack limits the rate of its webhooks. */
 const testEveryMs = 10_000;
-const testedAt = () => processSingleton('alertTests', () => new WeakMap<Delivery, number>());
+const testedAt = singleton('alertTests', () => new WeakMap<Delivery, number>());
 
 /** The path and the query of a URL are never shown, because they are the secret of most webhooks. */
 function addressesOf(target: AlertTarget): string[] {

@@ -1,9 +1,10 @@
 import 'server-only';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ConsoleSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { Delivery } from './delivery';
 import { migrateSentAlerts, receiversOf, urlsOf } from './sent-alerts';
@@ -60,12 +61,14 @@ function follow(before: readonly ActiveTarget[], { alerts, clusters }: ConsoleSe
   });
 }
 
+const targetState = singleton('alertTargets', () => {
+  consoleHost().onStop.push(() => targetState.drop());
+  return { settings: null as ConsoleSettings | null, targets: [] as readonly ActiveTarget[] };
+});
+
 export function activeTargets(): readonly ActiveTarget[] {
-  const { settings, onStop } = consoleHost();
-  const state = processSingleton('alertTargets', () => {
-    onStop.push(() => dropSingleton('alertTargets'));
-    return { settings: null as ConsoleSettings | null, targets: [] as readonly ActiveTarget[] };
-  });
+  const { settings } = consoleHost();
+  const state = targetState();
   if (state.settings !== settings) {
     state.targets = follow(state.targets, settings);
     state.settings = settings;

@@ -8,9 +8,9 @@ import { type CheckedTree, type CheckedValue, UnreadableError } from '@/lib/data
 import { valueMismatch } from '@/lib/data/checks/value';
 import { localize } from '@/lib/i18n/localize';
 import { isConnectionFault } from '@/lib/client/faults';
-import { processSingleton } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { Pacer } from '@/lib/data/subtree/pace';
@@ -36,15 +36,14 @@ const unpackedBytesMax = 2 << 20;
 const paceOf = perCluster('checkPaces', () => new Pacer(1_000));
 
 /** Caches values, so that unchanged ones are not read again. */
-const valueCache = () =>
-  processSingleton(
-    'checkedValues',
-    () =>
-      new LRUCache<string, CheckedValue>({
-        maxSize: 16 << 20,
-        sizeCalculation: ({ text }, key) => 200 + key.length + (text?.length ?? 0),
-      }),
-  );
+const valueCache = singleton(
+  'checkedValues',
+  () =>
+    new LRUCache<string, CheckedValue>({
+      maxSize: 16 << 20,
+      sizeCalculation: ({ text }, key) => 200 + key.length + (text?.length ?? 0),
+    }),
+);
 
 /** The resources that one run has used, in both of its clusters. */
 export interface CheckUsage {

@@ -2,7 +2,8 @@ import 'server-only';
 import { Resolver } from 'node:dns/promises';
 import { isLoopback } from '@/lib/base/loopback';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 
 /** Returns the PTR records of an address. */
 export type ReverseLookup = (address: string) => Promise<readonly string[]>;
@@ -71,14 +72,13 @@ export class ReverseDns {
 }
 
 /** Queries the system's name servers directly. `getnameinfo` would occupy the threads that resolve the members' hosts. */
-export const reverseDns = (): ReverseDns =>
-  processSingleton('reverseDns', () => {
-    const resolver = new Resolver({ timeout: 2_000, tries: 2 });
-    const names = new ReverseDns((address) => resolver.reverse(address));
-    consoleHost().onStop.push(() => {
-      dropSingleton('reverseDns');
-      names.stop();
-      resolver.cancel();
-    });
-    return names;
+export const reverseDns = singleton<ReverseDns>('reverseDns', () => {
+  const resolver = new Resolver({ timeout: 2_000, tries: 2 });
+  const names = new ReverseDns((address) => resolver.reverse(address));
+  consoleHost().onStop.push(() => {
+    reverseDns.drop();
+    names.stop();
+    resolver.cancel();
   });
+  return names;
+});

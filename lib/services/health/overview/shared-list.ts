@@ -7,9 +7,10 @@ import { isAssignedTo, roleSubjectsOf, type ClusterPermissions } from '@/lib/acc
 import type { Viewer } from '@/lib/access/viewer';
 import { clustersResponse, clusterView as clusterViewSchema } from '@/lib/api/clusters';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, encodingHeader, processSingleton } from '@/lib/config/host';
+import { consoleHost, encodingHeader } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { currentActor } from '@/lib/services/core/access/actor';
 import { knowsCluster } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
@@ -149,9 +150,11 @@ function startBuild(lists: Lists, key: string, stamp: Stamp): NonNullable<Lists[
   return (lists.next = next);
 }
 
+const clusterLists = singleton('clusterLists', () => new LRUCache<string, Lists>({ max: 16 }));
+
 function sharedBody(): Body | Promise<Body> {
   const key = accessKey();
-  const all = processSingleton('clusterLists', () => new LRUCache<string, Lists>({ max: 16 }));
+  const all = clusterLists();
   const lists = all.get(key) ?? { last: null, next: null };
   all.set(key, lists);
   const stamp = { sources: [consoleHost().settings, actionCount()], at: clock.now() };

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { HealthResponse } from '@/lib/api/health';
-import { consoleHost, processSingleton, type ConsoleHost } from '@/lib/config/host';
+import { consoleHost, type ConsoleHost } from '@/lib/config/host';
+import { singleton } from '@/lib/config/singleton';
 import { needsLogin } from '@/lib/services/core/access/person';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { sampledAt } from '@/lib/services/ensemble/metrics/sampler';
@@ -12,7 +13,7 @@ import { consoleProblems } from '../alerts/console-problems';
 const roundsMissedMax = 3;
 
 /** A cluster that is added later must not take the console out of its load balancer. */
-const sampledHosts = () => processSingleton('sampledHosts', () => new WeakSet<ConsoleHost>());
+const sampledHosts = singleton('sampledHosts', () => new WeakSet<ConsoleHost>());
 
 /**
  * Returns the console's own health. An unreachable cluster does not degrade it, because the console is needed most

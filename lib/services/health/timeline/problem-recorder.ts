@@ -1,8 +1,9 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { every, type Loop } from '@/lib/services/core/periodic/every';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
@@ -69,10 +70,12 @@ class ProblemRecorder {
   }
 }
 
+const problemRecorder = singleton('problemKeeper', () => {
+  const recorder = new ProblemRecorder(new PeriodStore(metricsDatabase()));
+  consoleHost().onStop.push(() => recorder.stop());
+  return recorder;
+});
+
 export function startRecordingProblems(): void {
-  processSingleton('problemKeeper', () => {
-    const recorder = new ProblemRecorder(new PeriodStore(metricsDatabase()));
-    consoleHost().onStop.push(() => recorder.stop());
-    return recorder;
-  });
+  problemRecorder();
 }

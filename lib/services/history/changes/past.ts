@@ -15,8 +15,8 @@ import {
   type AncestorOnlyResponse,
 } from '@/lib/api/znodes';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
 import { joinPath } from '@/lib/protocol/path';
@@ -168,15 +168,14 @@ const keptNamesMax = 500_000;
 /** A more recent point in time may still get changes or doubts, and is not cached. */
 const settledMs = 60_000;
 
-const lists = () =>
-  processSingleton(
-    'pastChildren',
-    () =>
-      new LRUCache<string, PastList>({
-        maxSize: keptNamesMax,
-        sizeCalculation: ({ names }) => names.length + 1,
-      }),
-  );
+const lists = singleton(
+  'pastChildren',
+  () =>
+    new LRUCache<string, PastList>({
+      maxSize: keptNamesMax,
+      sizeCalculation: ({ names }) => names.length + 1,
+    }),
+);
 
 async function listAt(
   cluster: ClusterSettings,

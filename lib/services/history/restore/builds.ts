@@ -6,9 +6,10 @@ import { ApiError } from '@/lib/api/errors';
 import type { RecoveryBuild, RecoveryBuildRequest } from '@/lib/api/recovery-builds';
 import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, dropSingleton, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { ArchiveTask } from '@/lib/data/history/archive-messages';
 import { marginAt } from '@/lib/data/history/leader-clock';
 import { describeSpan, spansWith, type Span } from '@/lib/data/history/spans';
@@ -38,17 +39,15 @@ interface Retained {
 const parentFolder = (): string => path.join(consoleHost().settings.dataDir, 'console', 'recovery-builds');
 
 /** The first call removes the files of a console that crashed. */
-export function recoveryBuilds(): Map<string, Retained> {
-  return processSingleton('recoveryBuilds', () => {
-    const all = new Map<string, Retained>();
-    rmSync(parentFolder(), { recursive: true, force: true });
-    consoleHost().onStop.push(async () => {
-      dropSingleton('recoveryBuilds');
-      await Promise.all([...all.values()].map((one) => remove(one, all)));
-    });
-    return all;
+export const recoveryBuilds = singleton<Map<string, Retained>>('recoveryBuilds', () => {
+  const all = new Map<string, Retained>();
+  rmSync(parentFolder(), { recursive: true, force: true });
+  consoleHost().onStop.push(async () => {
+    recoveryBuilds.drop();
+    await Promise.all([...all.values()].map((one) => remove(one, all)));
   });
-}
+  return all;
+});
 
 function remove({ build, cancelExpiry }: Retained, all = recoveryBuilds()): Promise<void> {
   all.delete(build.id);

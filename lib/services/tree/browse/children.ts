@@ -6,8 +6,8 @@ import { nameHas } from '@/lib/base/readable-names';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { Answered } from '@/lib/client/session-client';
 import { clock } from '@/lib/config/clock';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { formatZxid } from '@/lib/protocol/zxid';
@@ -56,16 +56,14 @@ interface ListCache {
   readonly fetching: Map<string, Promise<Answered<CachedList>>>;
 }
 
-function listCache(): ListCache {
-  return processSingleton('children', () => ({
-    lists: new LRUCache<string, CachedList>({
-      maxSize: cachedNamesMax,
-      // A longer list replaces all others, because each of its pages would otherwise read and sort it again.
-      sizeCalculation: (cached) => Math.min(cachedNamesMax, cached.names.length + 1),
-    }),
-    fetching: new Map<string, Promise<Answered<CachedList>>>(),
-  }));
-}
+const listCache = singleton<ListCache>('children', () => ({
+  lists: new LRUCache<string, CachedList>({
+    maxSize: cachedNamesMax,
+    // A longer list replaces all others, because each of its pages would otherwise read and sort it again.
+    sizeCalculation: (cached) => Math.min(cachedNamesMax, cached.names.length + 1),
+  }),
+  fetching: new Map<string, Promise<Answered<CachedList>>>(),
+}));
 
 /** Creating or deleting a child changes `pzxid` and `cversion`. Recreating the parent changes `czxid`. */
 function sameList(left: Stat, right: Stat): boolean {

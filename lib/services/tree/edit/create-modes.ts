@@ -3,8 +3,8 @@ import { LRUCache } from 'lru-cache';
 import { createModes, type CreateMode, type CreateModesResponse } from '@/lib/api/znodes';
 import { hasOperation, kindOfVersion, knowledgeOf } from '@/lib/client/capabilities';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { processSingleton } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { singleton } from '@/lib/config/singleton';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { type Op, ops } from '@/lib/protocol/ops';
@@ -30,8 +30,7 @@ const rememberedMs = 300_000;
 
 type Probed = 'container' | 'persistentWithTtl';
 
-const known = () =>
-  processSingleton('createModes', () => new LRUCache<string, boolean>({ max: 500, ttl: rememberedMs }));
+const known = singleton('createModes', () => new LRUCache<string, boolean>({ max: 500, ttl: rememberedMs }));
 
 /** Whether all members' versions support an operation. Any of them may be the leader, which decides. */
 export function allMembersSupport(cluster: ClusterSettings, op: Op): boolean {

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import * as audit from '@/app/api/audit/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import { POST } from '@/app/api/mcp/route';
-import { consoleHost, dropSingleton, installHost } from '@/lib/config/host';
+import { consoleHost, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { answerLengthMax, answerText, dataNotice } from '@/lib/services/entry/assistants/answer';
@@ -19,6 +19,7 @@ import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
 import { asUser, rulesWith } from '../../../support/people';
 import { plant } from '../../../support/plant';
 import { serviceScene } from '../../../support/service-scene';
+import { dropSingleton } from '../../../support/singletons';
 
 const scene = serviceScene(
   'assistants',

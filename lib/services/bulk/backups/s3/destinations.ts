@@ -1,8 +1,9 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import type { BackupDestination } from '@/lib/config/backup-destinations';
-import { consoleHost, processSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
+import { singleton } from '@/lib/config/singleton';
 
 /** The destinations of the running configuration. */
 
@@ -15,8 +16,10 @@ export interface KnownDestination {
   readonly changedAt: number;
 }
 
+const knownDestinations = singleton('backupDestinations', () => new Map<string, KnownDestination>());
+
 export function findDestination(name: string): KnownDestination | null {
-  const known = processSingleton('backupDestinations', () => new Map<string, KnownDestination>());
+  const known = knownDestinations();
   const settings = destinations().find((one) => one.name === name);
   if (settings === undefined) return null;
   if (!isSameSetting(known.get(name)?.settings, settings))

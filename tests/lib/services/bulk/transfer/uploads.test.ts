@@ -3,9 +3,9 @@ import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as one from '@/app/api/clusters/[cluster]/uploads/[id]/route';
 import * as uploadsRoute from '@/app/api/clusters/[cluster]/uploads/route';
-import { dropSingleton } from '@/lib/config/host';
 import { startBackgroundWork } from '@/lib/services/start';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
+import { dropSingleton } from '../../../../support/singletons';
 
 /** Files on their way into an import. */
 

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import * as exporting from '@/app/api/clusters/[cluster]/export/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
-import { dropSingleton } from '@/lib/config/host';
 import { lenses } from '@/lib/lenses/all';
 import { possibleRoots } from '@/lib/lenses/secrets';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
+import { dropSingleton } from '../../../../support/singletons';
 
 // No lens runs here, as right after a start.
 const scene = serviceScene('system-secrets', (port) => [cluster('main', [port], { chroot: '/inner' })]);

@@ -4,7 +4,6 @@ import { GET as start } from '@/app/api/login/oidc/route';
 import { GET as back } from '@/app/api/login/oidc/back/route';
 import { newTokenRequest } from '@/lib/api/tokens';
 import type { OidcLogin } from '@/lib/config/access-settings';
-import { dropSingleton } from '@/lib/config/host';
 import { Secret } from '@/lib/config/secret';
 import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { cookieOf, loginCookie, personOf } from '@/lib/services/core/access/identify';
@@ -23,6 +22,7 @@ import {
 } from '../../../../support/oidc-provider';
 import { loginWith } from '../../../../support/people';
 import { freePort } from '../../../../support/ports';
+import { dropSingleton } from '../../../../support/singletons';
 
 /** Login at a certified provider, as a browser does it. The console stands under a sub-path behind TLS. */
 

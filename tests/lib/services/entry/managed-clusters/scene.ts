@@ -5,13 +5,14 @@ import { DELETE, PUT } from '@/app/api/settings/clusters/[id]/route';
 import { GET, POST } from '@/app/api/settings/clusters/route';
 import { POST as TEST } from '@/app/api/settings/connection-test/route';
 import type { ManagedCluster } from '@/lib/api/managed-clusters';
-import { consoleHost, dropSingleton } from '@/lib/config/host';
+import { consoleHost } from '@/lib/config/host';
 import { setConfiguredSettings } from '@/lib/config/live-settings';
 import type { ClusterSettings, ConsoleSettings } from '@/lib/config/settings';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { followConnectionSettings } from '@/lib/services/core/clusters/follow-settings';
 import { activateFormClusters, loadFormClusters } from '@/lib/services/entry/managed-clusters/activation';
 import { callRoute, type ServicesHost, startServices } from '../../../../support/console-host';
+import { dropSingleton } from '../../../../support/singletons';
 
 /** A console in the test's process, the routes of the form, and servers on loopback that are not ZooKeeper. */
 

@@ -1,18 +1,18 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { Resolver } from 'node:dns/promises';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import * as client from '@/app/api/clusters/[cluster]/client/route';
 import * as labels from '@/app/api/clusters/[cluster]/client-labels/route';
 import * as names from '@/app/api/clusters/[cluster]/client-names/route';
 import * as watches from '@/app/api/clusters/[cluster]/watches/route';
 import type { ClientReference, KnownName } from '@/lib/api/clients';
 import type { ZooKeeperClient } from '@/lib/client/client';
-import { consoleHost, dropSingleton, installHost, processSingleton } from '@/lib/config/host';
+import { consoleHost, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { meter } from '@/lib/services/core/meter/meter';
 import { clusterSessions } from '@/lib/services/ensemble/sessions/session-reading';
 import { rememberClients } from '@/lib/services/health/clients/remember';
-import { ReverseDns } from '@/lib/services/health/clients/reverse-dns';
 import { pruneClients } from '@/lib/services/health/clients/seen-store';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
 import { noteClients } from '@/lib/services/history/recorder/session-clients';
@@ -22,6 +22,7 @@ import { callRoute, cluster, type CallOptions } from '../../../../support/consol
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
+import { dropSingleton } from '../../../../support/singletons';
 
 // A broker also holds a lock of the orders, where Ann sees clients. Another client uses only the payroll.
 const scene = serviceScene(
@@ -175,10 +176,9 @@ test('a user with part of the tree learns nothing about other clients or paths',
 test('reverse DNS looks up only the addresses of clients, and only if it is enabled', async () => {
   const asked: string[] = [];
   dropSingleton('reverseDns');
-  processSingleton(
-    'reverseDns',
-    () => new ReverseDns(async (address) => (asked.push(address), ['lab-8.example'])),
-  );
+  const reverse = vi
+    .spyOn(Resolver.prototype, 'reverse')
+    .mockImplementation(async (address) => (asked.push(address), ['lab-8.example']));
   const host = consoleHost();
   const body = { clients: [{ address: '[2001:db8::8]:4711' }, { address: '198.51.100.1' }] };
   try {
@@ -189,6 +189,7 @@ test('reverse DNS looks up only the addresses of clients, and only if it is enab
     expect(asked).toEqual(['2001:db8::8']);
   } finally {
     installHost(host);
+    reverse.mockRestore();
     dropSingleton('reverseDns');
   }
 });
