@@ -1,5 +1,6 @@
 import type { ChangeRow } from '@/lib/api/changes';
 import type { ZnodeEventKind } from '@/lib/api/live';
+import { isDescendant } from '@/lib/protocol/path';
 import type { EventRow, FeedRow, GapRow } from '@/lib/queries/live-feed';
 
 /**
@@ -90,7 +91,7 @@ export const kindOfEvent: Readonly<Record<ZnodeEventKind, ItemFilter['kinds']>> 
 
 function matchesPath(path: string, filter: Pick<ItemFilter, 'path' | 'below'>): boolean {
   if (filter.path === null || path === filter.path) return true;
-  return filter.below && path.startsWith(filter.path === '/' ? '/' : `${filter.path}/`);
+  return filter.below && isDescendant(path, filter.path);
 }
 
 function textsOf({ path, name, address, reason, client, session, recorded }: ChangeRow): string[] {

@@ -14,6 +14,7 @@ import { VisibleText } from '@/components/ui/visible-text';
 import type { NodeImage } from '@/lib/api/changes';
 import type { ComparedSide, ComparisonView, FieldDifferenceRow } from '@/lib/api/comparisons';
 import { formatBytes } from '@/lib/base/format';
+import { absolutePath } from '@/lib/protocol/path';
 import { useDifference } from '@/lib/queries/comparisons';
 import { pagePaths } from '@/lib/queries/paths';
 import { fromBase64 } from '@/lib/data/values/bytes';
@@ -102,8 +103,7 @@ export function DifferenceView({
 
 function znodeLocationOf(side: ComparedSide, path: string): { cluster: string; path: string } | null {
   if (side.kind !== 'tree') return null;
-  const at = path === '/' ? side.path : `${side.path === '/' ? '' : side.path}${path}`;
-  return { cluster: side.cluster, path: at };
+  return { cluster: side.cluster, path: absolutePath(side.path, path) };
 }
 
 const bytesOf = (image: NodeImage | null): Uint8Array | null =>

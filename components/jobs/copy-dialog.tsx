@@ -9,7 +9,7 @@ import { Field, Input } from '@/components/ui/input';
 import { Segmented } from '@/components/ui/segmented';
 import { Select } from '@/components/ui/select';
 import type { JobRequest } from '@/lib/api/jobs';
-import { parentPath, pathError } from '@/lib/protocol/path';
+import { isWithin, parentPath, pathError } from '@/lib/protocol/path';
 import { useCluster, useClusters } from '@/lib/queries/clusters';
 
 export interface CopyDialogProps {
@@ -37,7 +37,7 @@ export function CopyDialog({ cluster, paths, onClose, onPlan }: CopyDialogProps)
   const [to, setTo] = useState(into ? parentPath(first) : isReadOnly ? first : `${first}-copy`);
   const input = useRef<HTMLInputElement>(null);
   const lacksTarget = isReadOnly && target === cluster;
-  const within = (path: string): boolean => `${to}/`.startsWith(`${path}/`);
+  const within = (path: string): boolean => isWithin(to, path);
   const clash = into && paths.some((path) => parentPath(path) === to);
   const invalid =
     pathError(to) !== null || (to === '/' && !into) || (target === cluster && (clash || paths.some(within)));

@@ -10,6 +10,7 @@ import { useNow } from '@/components/ui/now';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { JobState, JobView } from '@/lib/api/jobs';
 import { formatTime } from '@/lib/base/format';
+import { joinPath } from '@/lib/protocol/path';
 import { useNamedCluster } from '@/lib/queries/clusters';
 import { useJobAction, useUndoneText } from './use-job-words';
 
@@ -53,7 +54,7 @@ function useSubject({ cluster, path, copy }: JobView): string {
   const { from, to, into } = copy;
   const label = origin?.label ?? from.cluster;
   const source = from.cluster === cluster ? from.path : `${from.path} (${label})`;
-  return `${source} → ${into ? `${to === '/' ? '' : to}/…` : to}`;
+  return `${source} → ${into ? joinPath(to, '…') : to}`;
 }
 
 function useDetail(view: JobView): string {

@@ -8,7 +8,7 @@ import { cx } from '@/components/ui/cx';
 import { Input } from '@/components/ui/input';
 import { CopyButton } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
-import { pathError } from '@/lib/protocol/path';
+import { pathError, pathNames } from '@/lib/protocol/path';
 import type { BookmarkState } from './use-bookmark';
 
 /** In a narrow container, the path gets its own line. */
@@ -60,7 +60,7 @@ function Crumbs({ path, onGo }: CrumbsProps) {
   // An invalid path has no breadcrumbs and is shown as entered.
   if (pathError(path) !== null)
     return <span className="min-w-0 py-1 pr-1 font-mono text-xs break-all">{path}</span>;
-  const names = path === '/' ? [] : path.slice(1).split('/');
+  const names = pathNames(path);
   const crumb = 'min-h-6 min-w-6 rounded-base px-1 py-0.5 font-mono text-xs hover:bg-hover';
   return (
     <ol ref={list} className="-ml-2 flex max-h-19 min-w-0 flex-wrap items-center overflow-y-auto py-0.5 pl-2">

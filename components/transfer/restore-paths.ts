@@ -1,16 +1,10 @@
-import { pathError } from '@/lib/protocol/path';
+import { pathError, relativePathIfWithin } from '@/lib/protocol/path';
 
 /** Users name a subtree of a backup by its original path. The API names it relative to the backup's root. */
 
-const isBelow = (path: string, above: string): boolean =>
-  path !== above && path.startsWith(above === '/' ? '/' : `${above}/`);
-
 /** Null if the path is not valid, or is outside the backup. */
 export function subtreeInBackup(root: string, path: string): string | null {
-  if (pathError(path) !== null) return null;
-  if (path === root) return '/';
-  if (!isBelow(path, root)) return null;
-  return root === '/' ? path : path.slice(root.length);
+  return pathError(path) === null ? relativePathIfWithin(root, path) : null;
 }
 
 /**

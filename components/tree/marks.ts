@@ -1,4 +1,4 @@
-import { parentPath } from '@/lib/protocol/path';
+import { nodeName, parentPath } from '@/lib/protocol/path';
 import type { Folder, TreeRow } from './tree-model';
 
 /** The paths that are selected in the tree for a bulk action. */
@@ -43,7 +43,7 @@ export function withoutDeletedMarks(marks: Marks, folders: ReadonlyMap<string, F
     if (folder === undefined || folder.fault !== null || folder.names.length !== folder.total) continue;
     let known = names.get(folder);
     if (known === undefined) names.set(folder, (known = new Set(folder.names)));
-    if (!known.has(path.slice(parent === '/' ? 1 : parent.length + 1))) gone.add(path);
+    if (!known.has(nodeName(path))) gone.add(path);
   }
   return gone.size === 0 ? marks : new Set([...marks].filter((path) => !gone.has(path)));
 }

@@ -1,5 +1,5 @@
 import { dependsOnSiblings, nameHas, utcClock, type Clock } from '@/lib/base/readable-names';
-import { joinPath } from '@/lib/protocol/path';
+import { ancestorPaths, isWithin, joinPath, nodeName } from '@/lib/protocol/path';
 import type { LingeringList } from '@/lib/queries/deleted-children';
 
 /**
@@ -79,7 +79,7 @@ export interface TreeCounts {
 export function visibleRows(input: TreeInput): TreeRow[] {
   const rows: TreeRow[] = [];
   const expanded = input.expanded.has(input.root);
-  const name = input.root === '/' ? '/' : input.root.slice(input.root.lastIndexOf('/') + 1);
+  const name = input.root === '/' ? '/' : nodeName(input.root);
   rows.push({ kind: 'node', path: input.root, name, level: 1, posInSet: 1, setSize: 1, expanded });
   if (expanded) appendChildren(rows, input, input.root, 2, input.filter.toLowerCase());
   return rows;
@@ -180,19 +180,10 @@ export function countRows(rows: readonly TreeRow[], input: TreeInput): TreeCount
 /** Returns the expanded paths whose ancestors are all expanded too. */
 export function reachable(input: Pick<TreeInput, 'root' | 'expanded'>): string[] {
   return [...input.expanded].filter((path) => {
-    for (const above of ancestors(path)) if (!input.expanded.has(above)) return false;
-    return path === input.root || path.startsWith(input.root === '/' ? '/' : `${input.root}/`);
+    for (const above of ancestorPaths(path)) if (!input.expanded.has(above)) return false;
+    // The paths come from the URL, which may contain any text.
+    return path.startsWith('/') && isWithin(path, input.root);
   });
-}
-
-/** `/a/b/c` → `/`, `/a`, `/a/b`. */
-export function ancestors(path: string): string[] {
-  if (path === '/') return [];
-  const above = ['/'];
-  for (let slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1)) {
-    above.push(path.slice(0, slash));
-  }
-  return above;
 }
 
 export function withExpanded(expanded: ReadonlySet<string>, paths: readonly string[]): ReadonlySet<string> {
@@ -202,13 +193,12 @@ export function withExpanded(expanded: ReadonlySet<string>, paths: readonly stri
 
 /** Collapsing also collapses all descendants, so that expanding again does not load many lists. */
 export function withoutSubtree(expanded: ReadonlySet<string>, path: string): ReadonlySet<string> {
-  const below = path === '/' ? '/' : `${path}/`;
-  return new Set([...expanded].filter((other) => other !== path && !other.startsWith(below)));
+  return new Set([...expanded].filter((other) => !isWithin(other, path)));
 }
 
 /** Returns the row of the path or of its nearest listed ancestor. Used when the focused row disappears. */
 export function nearestRow(rows: readonly TreeRow[], path: string): number {
-  const wanted = new Set([path, ...ancestors(path)]);
+  const wanted = new Set([path, ...ancestorPaths(path)]);
   let best = 0;
   let length = -1;
   rows.forEach((row, index) => {

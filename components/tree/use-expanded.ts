@@ -3,7 +3,8 @@
 import { parseAsArrayOf, parseAsString, useQueryState } from 'nuqs';
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { truncateForUrl } from '@/lib/base/url-limit';
-import { ancestors, withExpanded, withoutSubtree } from './tree-model';
+import { ancestorPaths } from '@/lib/protocol/path';
+import { withExpanded, withoutSubtree } from './tree-model';
 
 export interface Expansion {
   readonly expanded: ReadonlySet<string>;
@@ -19,12 +20,12 @@ export function useExpanded(path: string, start: string): Expansion {
     parseAsArrayOf(parseAsString, ',').withDefault([]).withOptions({ history: 'replace', throttleMs: 300 }),
   );
   const [expanded, setExpanded] = useState<ReadonlySet<string>>(
-    () => new Set(['/', ...ancestors(start), start, ...inUrl, ...ancestors(path)]),
+    () => new Set(['/', ...ancestorPaths(start), start, ...inUrl, ...ancestorPaths(path)]),
   );
   const [shownPath, setShownPath] = useState(path);
   if (path !== shownPath) {
     setShownPath(path);
-    setExpanded(withExpanded(expanded, ['/', ...ancestors(path)]));
+    setExpanded(withExpanded(expanded, ['/', ...ancestorPaths(path)]));
   }
   const first = useRef(true);
   useEffect(() => {
@@ -32,7 +33,7 @@ export function useExpanded(path: string, start: string): Expansion {
       first.current = false;
       return;
     }
-    const implied = new Set(['/', start, ...ancestors(start), ...ancestors(path)]);
+    const implied = new Set(['/', start, ...ancestorPaths(start), ...ancestorPaths(path)]);
     const rest = [...expanded].filter((other) => !implied.has(other));
     void setInUrl(rest.length === 0 ? null : [...truncateForUrl(rest)]);
   }, [expanded, path, start, setInUrl]);

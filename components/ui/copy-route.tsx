@@ -3,6 +3,7 @@
 import { ArrowRight } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import type { CopyEndpoints } from '@/lib/api/changes';
+import { joinPath } from '@/lib/protocol/path';
 import { useNamedCluster } from '@/lib/queries/clusters';
 import { ClusterName } from './cluster-name';
 import { VisibleText } from './visible-text';
@@ -19,7 +20,7 @@ export function CopyRoute({ copy, target }: CopyRouteProps) {
     <span className="inline-flex flex-wrap items-center gap-x-2 gap-y-1">
       <ClusterPathLabel cluster={copy.from.cluster} path={copy.from.path} />
       <ArrowRight aria-label={t('to')} size={13} className="shrink-0 text-ink-3" />
-      <ClusterPathLabel cluster={target} path={copy.into ? `${copy.to === '/' ? '' : copy.to}/…` : copy.to} />
+      <ClusterPathLabel cluster={target} path={copy.into ? joinPath(copy.to, '…') : copy.to} />
     </span>
   );
 }

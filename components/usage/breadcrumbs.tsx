@@ -4,12 +4,13 @@ import { ChevronRight } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
 import { VisibleText } from '@/components/ui/visible-text';
+import { pathNames } from '@/lib/protocol/path';
 import { DrillLink } from './path-links';
 import type { UsageUrlState } from './use-usage-url-state';
 
 export function Breadcrumbs({ url }: { readonly url: UsageUrlState }) {
   const t = useTranslations('node.path');
-  const names = url.path.split('/').filter((name) => name !== '');
+  const names = pathNames(url.path);
   return (
     <nav aria-label={t('label')} className="min-w-0 max-sm:order-last max-sm:w-full sm:flex-1">
       <ol className="flex max-h-24 flex-wrap items-center overflow-y-auto p-0.5">

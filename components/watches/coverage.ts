@@ -1,4 +1,4 @@
-import { parentPath } from '@/lib/protocol/path';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
 import type { Watch } from './watch-list';
 
 interface Covered {
@@ -6,14 +6,11 @@ interface Covered {
   readonly path: string;
 }
 
-export const isBelow = (path: string, root: string): boolean =>
-  path !== root && (root === '/' || path.startsWith(`${root}/`));
-
 export const listsChildren = ({ mode }: Watch): boolean => mode === 'children' || mode === 'node';
 
 /** Whether the stream sends this watch the znode's own events. */
 export const receives = (watch: Watch, path: string): boolean =>
-  watch.path === path || (watch.mode === 'subtree' && isBelow(path, watch.path));
+  watch.path === path || (watch.mode === 'subtree' && isDescendant(path, watch.path));
 
 /** Whether the change is one that the watch asks for. A gap without a path concerns all subtrees. */
 export function covers(watch: Watch, { kind, path }: Covered): boolean {

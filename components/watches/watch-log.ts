@@ -1,8 +1,8 @@
 import type { DroppedEvent } from '@/lib/api/live';
 import { dayMs, minuteMs } from '@/lib/base/duration';
 import type { ValuePreview } from '@/lib/data/values/change-preview';
-import { parentPath } from '@/lib/protocol/path';
-import { covers, isBelow } from './coverage';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
+import { covers } from './coverage';
 import type { Watch } from './watch-list';
 
 /** The changes that watches have reported, newest first, with repeats grouped. It is stored in the browser. */
@@ -113,7 +113,7 @@ function descendantsDeleted(entries: readonly WatchEntry[], change: WatchChange)
       kind === 'delete' &&
       by === change.by &&
       change.at - at <= subtreeDeletionMs &&
-      isBelow(path, change.path),
+      isDescendant(path, change.path),
   );
 }
 

@@ -11,6 +11,7 @@ export interface PathPattern {
   readonly isDeep: boolean;
 }
 
+/** Unlike `pathNames`, keeps an empty last name: the path of a sequential create may end with a slash. */
 const namesOf = (path: string): string[] => (path === '/' ? [] : path.slice(1).split('/'));
 
 /** Returns why `text` is not a valid pattern, or null if it is valid. */

@@ -1,6 +1,7 @@
 import { pathPatternError } from '@/lib/access/path-pattern';
 import { parseDuration } from '@/lib/base/duration';
 import { parseJsonPath as parseSteps } from '@/lib/base/json-path';
+import { pathNames } from '@/lib/protocol/path';
 
 /** Parsers for the fields of a check, shared by the form and the schemas. Each returns null for invalid text. */
 
@@ -59,9 +60,8 @@ export function parseSameAs(text: string, ownPath: string): OtherClusterPath | n
 
 /** Maps a path that matches `pattern` to the other cluster. If `other` has no `*`, it replaces the pattern's root. */
 export function counterpart(path: string, pattern: string, other: string): string {
-  const names = (text: string): string[] => text.split('/').filter((name) => name !== '');
   if (stars(other) === 0)
-    return `/${[...names(other), ...names(path).slice(names(rootOf(pattern)).length)].join('/')}`;
-  const matched = names(path).filter((_, at) => names(pattern)[at] === '*');
+    return `/${[...pathNames(other), ...pathNames(path).slice(pathNames(rootOf(pattern)).length)].join('/')}`;
+  const matched = pathNames(path).filter((_, at) => pathNames(pattern)[at] === '*');
   return other.replaceAll('*', () => matched.shift()!);
 }

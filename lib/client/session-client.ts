@@ -5,7 +5,7 @@ import type { JuteReader } from '@/lib/jute/reader';
 import type { RecordCodec } from '@/lib/jute/codec';
 import { errorCodes, errorName, KeeperError } from '@/lib/protocol/errors';
 import { type OpName, ops, type Op } from '@/lib/protocol/ops';
-import { isSystem, isSystemOfKeeper } from '@/lib/protocol/path';
+import { absolutePath, isSystem, isSystemOfKeeper, isWithin } from '@/lib/protocol/path';
 import * as proto from '@/lib/protocol/proto';
 import { Capabilities, type Knowledge } from './capabilities';
 import type { ClientOptions } from './client-options';
@@ -288,7 +288,7 @@ export class SessionClient extends PackageClientClass {
     // With the chroot /app, a relative path would become /appPATH, which is outside the chroot.
     if (!path.startsWith('/'))
       throw new KeeperError('BADARGUMENTS', { path, reason: 'the path does not start with /' });
-    return path === '/' ? this.chroot : this.chroot + path;
+    return absolutePath(this.chroot, path);
   }
 
   /** Removes the chroot. Paths outside it, such as that of the ensemble's configuration, are returned unchanged. */
@@ -298,7 +298,7 @@ export class SessionClient extends PackageClientClass {
   }
 
   protected isBelowChroot(path: string): boolean {
-    return path === this.chroot || path.startsWith(`${this.chroot}/`);
+    return isWithin(path, this.chroot);
   }
 
   protected answered<T>(value: T, member: string, zxid: bigint): Answered<T> {

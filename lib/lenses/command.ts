@@ -1,5 +1,6 @@
 import { shellWord } from '@/lib/base/shell-line';
 import type { LocalizedText } from '@/lib/base/localized-text';
+import { isDescendant, pathNames, relativePath } from '@/lib/protocol/path';
 
 /** What a command needs in order to work, by name, and whether the znodes show it. Null means unknown. */
 export type Preconditions = Readonly<Record<string, boolean | null>>;
@@ -27,7 +28,7 @@ export const canWork = ({ needs }: Command): boolean => Object.values(needs).eve
 
 /** Returns the names of a path below `parent`. Returns none if one has other characters than the systems allow in names. */
 export function namesBelow(parent: string, path: string): string[] {
-  const names = path.startsWith(`${parent}/`) ? path.slice(parent.length + 1).split('/') : [];
+  const names = isDescendant(path, parent) ? pathNames(relativePath(parent, path)) : [];
   return names.every((name) => /^\w[\w.-]{0,248}$/.test(name)) ? names : [];
 }
 

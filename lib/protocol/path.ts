@@ -40,14 +40,24 @@ export function parentPath(path: string): string {
   return slash <= 0 ? '/' : path.slice(0, slash);
 }
 
+/** Whether `path` is below `ancestor`. A znode is not its own descendant, and neither is the root. */
+export function isDescendant(path: string, ancestor: string): boolean {
+  return ancestor === '/' ? path !== '/' : path[ancestor.length] === '/' && path.startsWith(ancestor);
+}
+
+/** Whether `path` is `root` or one of its descendants. */
+export function isWithin(path: string, root: string): boolean {
+  return path === root || isDescendant(path, root);
+}
+
 /** ZooKeeper's system znodes: quotas and configuration. It manages them, and refuses to delete their roots. */
 export function isSystem(path: string): boolean {
-  return path === '/zookeeper' || path.startsWith('/zookeeper/');
+  return isWithin(path, '/zookeeper');
 }
 
 /** ClickHouse Keeper's system znodes. On other servers they are ordinary znodes. */
 export function isSystemOfKeeper(path: string): boolean {
-  return path === '/keeper' || path.startsWith('/keeper/');
+  return isWithin(path, '/keeper');
 }
 
 export function nodeName(path: string): string {
@@ -56,4 +66,44 @@ export function nodeName(path: string): string {
 
 export function joinPath(parent: string, name: string): string {
   return parent === '/' ? `/${name}` : `${parent}/${name}`;
+}
+
+/** `/a/b` → `a`, `b`. The root has no names. */
+export function pathNames(path: string): string[] {
+  return path.split('/').filter((name) => name !== '');
+}
+
+/** `/` → 0, `/a/b` → 2. */
+export function pathDepth(path: string): number {
+  return path === '/' ? 0 : path.split('/').length - 1;
+}
+
+/** `/a/b/c` → `/`, `/a`, `/a/b`. */
+export function ancestorPaths(path: string): string[] {
+  if (path === '/') return [];
+  const ancestors = ['/'];
+  for (let slash = path.indexOf('/', 1); slash > 0; slash = path.indexOf('/', slash + 1))
+    ancestors.push(path.slice(0, slash));
+  return ancestors;
+}
+
+/** Returns the path as it appears if `root` is the chroot: `/a`, `/a/b` → `/b`. The path must be within `root`. */
+export function relativePath(root: string, path: string): string {
+  return root === '/' ? path : path.slice(root.length) || '/';
+}
+
+/** Like `relativePath`, but returns null if the path is outside `root`. */
+export function relativePathIfWithin(root: string, path: string): string | null {
+  return isWithin(path, root) ? relativePath(root, path) : null;
+}
+
+/** Like `relativePath`, but empty for `root` itself, as in backups and exports. */
+export function pathSuffix(root: string, path: string): string {
+  return path === root ? '' : relativePath(root, path);
+}
+
+/** The inverse of `relativePath` and of `pathSuffix`. */
+export function absolutePath(root: string, relative: string): string {
+  if (relative === '' || relative === '/') return root;
+  return root === '/' ? relative : root + relative;
 }

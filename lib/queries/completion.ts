@@ -1,5 +1,6 @@
 import { keepPreviousData, queryOptions, skipToken } from '@tanstack/react-query';
 import type { ChildrenResponse } from '@/lib/api/znodes';
+import { joinPath } from '@/lib/protocol/path';
 import { request } from './fetcher';
 import { apiPaths } from './paths';
 
@@ -25,7 +26,7 @@ export function completionQuery(
             return names
               .filter((name) => name.toLowerCase().startsWith(lower))
               .slice(0, shownMax)
-              .map((name) => (parent === '/' ? `/${name}` : `${parent}/${name}`));
+              .map((name) => joinPath(parent, name));
           },
     retry: false,
     placeholderData: keepPreviousData,

@@ -1,5 +1,6 @@
 import type { DroppedEvent, WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import type { StatView } from '@/lib/api/common';
+import { isWithin } from '@/lib/protocol/path';
 
 /** A page's live feed: a bounded list of events, newest first, with gap rows for dropped events. */
 
@@ -62,11 +63,9 @@ function statBefore(feed: FeedState, path: string): StatView | null {
 
 /** Whether one of the targets covers the path. Events about a znode's list of children have that znode's path. */
 export function coveredBy(targets: readonly WatchTarget[], path: string): boolean {
-  return targets.some((target) => {
-    if (target.path === path) return true;
-    if (target.mode === 'node') return false;
-    return target.path === '/' || path.startsWith(`${target.path}/`);
-  });
+  return targets.some((target) =>
+    target.mode === 'node' ? target.path === path : isWithin(path, target.path),
+  );
 }
 
 /** Events within this time are rendered as one batch, because there can be hundreds per second. */

@@ -5,7 +5,7 @@ import type { WatchEvent } from '@/lib/client/session-client';
 import type { WatchOwner } from '@/lib/client/watch-registry';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { joinPath, nodeName, parentPath, pathDepth, relativePath } from '@/lib/protocol/path';
 import { readWhenPossible } from './wait-for';
 
 /** A copy of a subtree, kept up to date with one-time watches, which every server version supports. */
@@ -207,9 +207,7 @@ export class Cache {
   // --- cached state -----------------------------------------------------------------------------------------------
 
   private depthOf(path: string): number {
-    if (path === this.path) return 0;
-    const rest = this.path === '/' ? path : path.slice(this.path.length);
-    return rest.split('/').length - 1;
+    return pathDepth(relativePath(this.path, path));
   }
 
   private siblingsOf(path: string): Set<string> | undefined {

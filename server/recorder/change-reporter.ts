@@ -1,5 +1,6 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import { stat as statRecord, type Stat } from '@/lib/protocol/data';
+import { parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { type HistoryBounds, HistoryWriter } from '@/lib/data/history/writer';
@@ -76,13 +77,13 @@ export class ChangeReporter {
     if (this.nodes.has(path) || this.isInSubtree(path))
       this.put(path, kinds[kind], zxid, after ?? before ?? null);
     if (kind === 'set' || kind === 'acl' || path === '/') return;
-    const parent = path.slice(0, path.lastIndexOf('/')) || '/';
+    const parent = parentPath(path);
     if (this.nodes.has(parent)) this.put(parent, 'childrenChanged', zxid, undefined);
   }
 
   private isInSubtree(path: string): boolean {
     if (this.subtrees.size === 0) return false;
-    for (let at = path; ; at = at.slice(0, at.lastIndexOf('/')) || '/') {
+    for (let at = path; ; at = parentPath(at)) {
       if (this.subtrees.has(at)) return true;
       if (at === '/') return false;
     }

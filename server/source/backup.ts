@@ -14,7 +14,7 @@ import { openBackup } from '@/lib/data/backup/read';
 import { isGzip, linesOf } from '@/lib/data/backup/text-lines';
 import { aclOf } from '@/lib/protocol/acl';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
-import { parentPath, pathError } from '@/lib/protocol/path';
+import { absolutePath, parentPath, pathError } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { gunzipUntilDamage } from '@/server/storage/snapshot-compression';
 import { closedAcl, openAclId } from '@/server/tree/acl-cache';
@@ -52,7 +52,7 @@ class BackupTree {
   }
 
   private fullPath(relative: string): string {
-    return (this.head.root === '/' ? relative : this.head.root + relative.replace(/^\/$/, '')) || '/';
+    return absolutePath(this.head.root, relative);
   }
 
   /** Creates missing ancestors, such as those of the backup's root, without a value. */

@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { commandFor, expandSiblingsMax, typeAhead } from '@/components/tree/tree-keys';
 import {
-  ancestors,
   countRows,
   nearestRow,
   visibleRows,
@@ -12,6 +11,7 @@ import {
   type TreeInput,
   type TreeRow,
 } from '@/components/tree/tree-model';
+import { ancestorPaths } from '@/lib/protocol/path';
 
 type Shape = { readonly [name: string]: Shape };
 
@@ -56,7 +56,7 @@ describe('visible rows', () => {
         const paths = ['/', ...allPaths(tree)];
         const rows = visibleRows(input(tree, paths));
         expect(nodes(rows).map((row) => row.path)).toEqual(paths);
-        for (const row of nodes(rows)) expect(row.level).toBe(ancestors(row.path).length + 1);
+        for (const row of nodes(rows)) expect(row.level).toBe(ancestorPaths(row.path).length + 1);
       }),
     );
   });

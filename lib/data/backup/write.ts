@@ -4,6 +4,7 @@ import type { Acl } from '@/lib/protocol/data';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { pathSuffix } from '@/lib/protocol/path';
 import { backupVersion, type BackupNode } from './format';
 
 /** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
@@ -25,11 +26,6 @@ export interface BackupSource {
   readonly nodes: AsyncIterable<readonly WalkedZnode[]>;
   /** Describes a failure while reading, for the last line of the file. If this is absent, the error is thrown. */
   readonly describeFailure?: (error: unknown) => string;
-}
-
-/** Returns the path relative to the root, which is empty for the root itself. */
-export function pathBelow(path: string, root: string): string {
-  return root === '/' ? (path === '/' ? '' : path) : path.slice(root.length);
 }
 
 /** Returns the fields for a znode's kind. A plain persistent znode has none. */
@@ -61,7 +57,7 @@ export function aclAndKindFormatter(): (node: WalkedZnode) => string {
 
 /** Builds the JSON by hand, which is several times faster than `JSON.stringify` of an object. */
 function lineOf(node: WalkedZnode, root: string, aclAndKindOf: (node: WalkedZnode) => string): string {
-  const path = JSON.stringify(pathBelow(node.path, root));
+  const path = JSON.stringify(pathSuffix(root, node.path));
   if (!node.readable) return `{"path":${path},"unread":true}\n`;
   const { stat, data } = node;
   const value = data === null ? 'null' : `"${data.toString('base64')}"`;

@@ -7,8 +7,7 @@ import { wholeOf } from '@/lib/data/imports/file-parts';
 import { storeHint, type ImportNode, type ParsedImport } from '@/lib/data/imports/imported';
 import { parseImport } from '@/lib/data/imports/parse';
 import { aclOf } from '@/lib/protocol/acl';
-import { parentPath } from '@/lib/protocol/path';
-import { isBelow } from '@/lib/data/subtree/roots';
+import { parentPath, relativePathIfWithin } from '@/lib/protocol/path';
 import type { Content, ContentKind } from './contents';
 import { ChunkBuilder, type SortedChunk } from './store/records';
 
@@ -114,13 +113,6 @@ export async function openFileSide(file: string, name = file): Promise<FileSide>
   return { root: null, hasAcls: found.nodes.some(({ acl }) => acl !== null), parts: partsOf(found) };
 }
 
-/** Returns the path relative to `root`, or null if it is outside. */
-export function pathWithin(path: string, root: string): string | null {
-  if (root === '/') return path;
-  if (path === root) return '/';
-  return isBelow(path, root) ? path.slice(root.length) : null;
-}
-
 export async function* partsWithin(parts: FileSide['parts'], root: string): AsyncGenerator<FilePart> {
   for await (const { contents, unread } of parts)
     yield {
@@ -128,11 +120,11 @@ export async function* partsWithin(parts: FileSide['parts'], root: string): Asyn
         root === '/'
           ? contents
           : contents.flatMap((one) => {
-              const path = pathWithin(one.path, root);
+              const path = relativePathIfWithin(root, one.path);
               return path === null ? [] : [{ ...one, path }];
             }),
       unread: unread.flatMap(
-        (path) => pathWithin(path, root) ?? (pathWithin(root, path) === null ? [] : '/'),
+        (path) => relativePathIfWithin(root, path) ?? (relativePathIfWithin(path, root) === null ? [] : '/'),
       ),
     };
 }

@@ -1,3 +1,4 @@
+import { parentPath } from '@/lib/protocol/path';
 import type { StoredChange } from './changes';
 
 /**
@@ -27,8 +28,6 @@ function hashKey(text: string): number {
   return ((high >>> 0) & 0xfffff) * 0x1_0000_0000 + (low >>> 0);
 }
 
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
-
 export function lookupKeysOf(changes: readonly Pick<StoredChange, 'path' | 'kind' | 'session'>[]): number[] {
   const own = new Set<string>();
   const parents = new Set<string>();
@@ -36,12 +35,12 @@ export function lookupKeysOf(changes: readonly Pick<StoredChange, 'path' | 'kind
   for (const { path, kind, session } of changes) {
     own.add(path);
     sessions.add(session);
-    if (kind !== 'set' && kind !== 'acl' && path !== '/') parents.add(parentOf(path));
+    if (kind !== 'set' && kind !== 'acl' && path !== '/') parents.add(parentPath(path));
   }
   const ancestors = new Set<string>();
   for (const path of own)
     for (let up = path; up !== '/';) {
-      up = parentOf(up);
+      up = parentPath(up);
       // The higher ancestors were already added.
       if (ancestors.has(up)) break;
       ancestors.add(up);

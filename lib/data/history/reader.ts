@@ -1,4 +1,5 @@
 import { existsSync } from 'node:fs';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { DamagedBlockError, imageOf } from './block';
 import { recordedKinds, type ZnodeImage, type RecordedKind, type StoredChange } from './changes';
 import { Periods, type Period, type PeriodKind } from './periods';
@@ -43,10 +44,6 @@ const cachedBlocksMax = 8;
 /** Later than every id and time. */
 const farFuture = Number.MAX_SAFE_INTEGER;
 
-const isBelow = (path: string, top: string): boolean => top === '/' || path.startsWith(`${top}/`);
-const parentOf = (path: string): string | null =>
-  path === '/' ? null : path.slice(0, path.lastIndexOf('/')) || '/';
-
 function lookupKeysFor({ path, scope = 'own', znodes, sessions }: HistoryQuery): number[][] {
   const keys: number[][] = [];
   if (znodes !== undefined)
@@ -72,10 +69,10 @@ export function matches(query: HistoryQuery, change: StoredChange): boolean {
 }
 
 function matchesPath({ path, scope = 'own', znodes }: HistoryQuery, changed: string): boolean {
-  if (znodes !== undefined) return znodes.has(changed) || znodes.has(parentOf(changed) ?? '');
+  if (znodes !== undefined) return znodes.has(changed) || znodes.has(parentPath(changed));
   if (path === undefined) return true;
-  if (scope === 'children') return parentOf(changed) === path;
-  return changed === path || (scope === 'below' && isBelow(changed, path));
+  if (scope === 'children') return changed !== '/' && parentPath(changed) === path;
+  return scope === 'below' ? isWithin(changed, path) : changed === path;
 }
 
 export class HistoryReader {

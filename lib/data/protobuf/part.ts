@@ -1,7 +1,7 @@
 import { create, fromBinary, toBinary } from '@bufbuild/protobuf';
 import { FileDescriptorSetSchema, type DescriptorProto } from '@bufbuild/protobuf/wkt';
 import type { ClusterPermissions } from '@/lib/access/roles';
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, pathNames } from '@/lib/protocol/path';
 
 /** Filters the protobuf settings for a user who sees only part of the tree. Pure. */
 
@@ -13,10 +13,7 @@ export function matchesReadablePath(access: ClusterPermissions, path: string): b
     if (shown !== null && name === '*') return [...shown].some((child) => step(joinPath(at, child), rest));
     return (shown === null || shown.has(name)) && step(joinPath(at, name), rest);
   };
-  return step(
-    '/',
-    path.split('/').filter((name) => name !== ''),
-  );
+  return step('/', pathNames(path));
 }
 
 const namesIn = (prefix: string, { name, nestedType }: DescriptorProto): string[] => [

@@ -1,9 +1,5 @@
 import { parentPath } from '@/lib/protocol/path';
 
-export function isBelow(path: string, root: string): boolean {
-  return root === '/' ? path !== '/' : path.startsWith(`${root}/`);
-}
-
 /** Removes duplicates, and paths that are below another one. */
 export function topmost(paths: readonly string[]): string[] {
   const all = new Set(paths);

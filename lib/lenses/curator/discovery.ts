@@ -271,7 +271,7 @@ export async function discoveryReport(
         command: null,
       })),
       {
-        at: `${root === '/' ? '' : root}/*`,
+        at: joinPath(root, '*'),
         tone: 'warn' as const,
         text: say('Clients find the instances of this service here.', '客户端在此查找该服务的实例。'),
         command: null,

@@ -1,4 +1,4 @@
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, nodeName } from '@/lib/protocol/path';
 import { say, type Finding, type LensReader } from '../lens';
 import { changedAt, utf8Text } from '../values';
 import { listSome, shorten } from '../phrases';
@@ -31,9 +31,7 @@ export async function ruleFindings(reader: LensReader, root: string): Promise<Fi
   const found = rules.filter((znode) => isInForce(utf8Text(znode)) && switchesOff(utf8Text(znode)));
   const [first] = found;
   if (first === undefined) return [];
-  const names = listSome(
-    found.map(({ path }) => shorten(path.slice(path.lastIndexOf('/') + 1, -'.configurators'.length))),
-  );
+  const names = listSome(found.map(({ path }) => shorten(nodeName(path).slice(0, -'.configurators'.length))));
   return [
     {
       kind: 'rule',

@@ -6,7 +6,7 @@ import { toChange, toRead, type Cluster } from './cluster';
 
 function kraftWarning(root: string, kraft: number): Warning {
   return {
-    at: `${root === '/' ? '' : root}/**`,
+    at: joinPath(root, '**'),
     tone: 'danger',
     text: say(
       `The KRaft controller ${kraft} is in charge of this Kafka cluster. It overwrites changes made here, or fails because of them.`,

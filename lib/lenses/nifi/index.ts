@@ -1,4 +1,4 @@
-import { joinPath } from '@/lib/protocol/path';
+import { joinPath, nodeName } from '@/lib/protocol/path';
 import { always, harmless } from '../command';
 import { ifAllowed } from '../hidden';
 import { say, type Cell, type Finding, type Lens, type LensReader, type Report, type Znode } from '../lens';
@@ -45,7 +45,7 @@ async function componentRows(reader: LensReader, components: readonly Znode[]): 
     const entries = Object.entries(fieldsOf(text === null ? null : jsonOf(text)) ?? {});
     const shown = entries.map(([key, value]) => `${key} = ${textOf(value) ?? ''}`).join('; ');
     rows.push([
-      { text: znode.path.slice(znode.path.lastIndexOf('/') + 1), path: znode.path },
+      { text: nodeName(znode.path), path: znode.path },
       {
         text: text === null ? say('not readable', '无法读取') : shorten(shown, 300),
         tone: text === null ? 'warn' : undefined,

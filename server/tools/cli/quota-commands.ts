@@ -1,6 +1,7 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { isSystem, parentPath } from '@/lib/protocol/path';
 import {
   limitsName,
   limitsPath,
@@ -49,7 +50,7 @@ async function createWithParents(client: ZooKeeperClient, path: string, data: Bu
 
 /** Rejects a quota above or below another one, because the server would count only one of them. */
 async function checkBranch(client: ZooKeeperClient, path: string): Promise<void> {
-  for (let at = path.slice(0, path.lastIndexOf('/')); at !== ''; at = at.slice(0, at.lastIndexOf('/')))
+  for (let at = parentPath(path); at !== '/'; at = parentPath(at))
     if ((await client.exists(limitsPath(at))).value !== null)
       throw new CommandError(`${path} has a parent ${at} which has a quota`);
   const own = `${quotaRoot}${path}`;
@@ -63,8 +64,7 @@ async function checkBranch(client: ZooKeeperClient, path: string): Promise<void>
 
 async function setQuota(client: ZooKeeperClient, given: Arguments): Promise<CliResult> {
   const path = pathOf(given);
-  if (path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'))
-    throw new CommandError(`cannot set a quota on ${path}`);
+  if (path === '/' || isSystem(path)) throw new CommandError(`cannot set a quota on ${path}`);
   if (given.values.size === 0)
     throw new CommandError(
       'Missing required option: [-n num soft quota, -b bytes soft quota, -N num hard quota, -B bytes hard quota]',
@@ -115,7 +115,7 @@ async function listQuota(client: ZooKeeperClient, given: Arguments): Promise<Cli
 
 /** Deletes the empty ancestors of a removed quota, up to the quota root. */
 async function trim(client: ZooKeeperClient, from: string): Promise<void> {
-  for (let at = from; at.length > quotaRoot.length; at = at.slice(0, at.lastIndexOf('/'))) {
+  for (let at = from; at.length > quotaRoot.length; at = parentPath(at)) {
     try {
       await client.delete(at, -1);
     } catch (error) {

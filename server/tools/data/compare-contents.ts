@@ -4,7 +4,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BackupError } from '@/lib/data/backup/error';
 import { ScratchFile } from '@/lib/data/backup/scratch-file';
-import { pathBelow } from '@/lib/data/backup/write';
 import { parseConnectionString } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
@@ -22,8 +21,8 @@ import type { Versions } from '@/lib/data/compare/plan';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import { pairsOf, SortedSide, type Pair } from '@/lib/data/compare/store/sorted-side';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { relativePathIfWithin } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { StorageError } from '@/server/storage/errors';
 import type { NodeRecord } from './compare';
 import type { Credential } from './cluster-client';
@@ -96,9 +95,6 @@ function kindOf({ ephemeralOwner: owner }: NodeRecord, isFolder: boolean): Pick<
   return nodeKindOf(owner);
 }
 
-const below = (path: string, root: string): string | null =>
-  path === root || isBelow(path, root) ? pathBelow(path, root) || '/' : null;
-
 const contentOf = (record: NodeRecord, path: string, isFolder: boolean): Content => ({
   path,
   data: record.data && Buffer.from(record.data),
@@ -114,7 +110,7 @@ async function folderSide(
   if (tree.find(root) === null) throw new StorageError(`${folder} has no znode ${root}.`);
   function* contents(): Iterable<Content> {
     for (const record of tree.records()) {
-      const path = below(record.path, root);
+      const path = relativePathIfWithin(root, record.path);
       if (path !== null) yield contentOf(record, path, true);
     }
   }

@@ -16,7 +16,7 @@ import {
 import type { CompareRules } from '@/lib/data/compare/rules';
 import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-write';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { absolutePath, parentPath, pathDepth } from '@/lib/protocol/path';
 import { StorageError } from '@/server/storage/errors';
 import { openClusterClient, type ClusterClientOptions } from './cluster-client';
 import type { SideContent } from './compare-contents';
@@ -25,7 +25,7 @@ import { counted } from './progress';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
 
-const depthOf = ({ path }: PlannedLine): number => (path === '/' ? 0 : path.split('/').length - 1);
+const depthOf = ({ path }: PlannedLine): number => pathDepth(path);
 
 export class ComparePlan {
   private readonly lines: PlannedLine[] = [];
@@ -163,7 +163,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
     for await (const lines of planLines(fs.createReadStream(file)))
       for (const one of lines) {
         const line = plannedOf(one);
-        const path = line.path === '/' ? root : `${root === '/' ? '' : root}${line.path}`;
+        const path = absolutePath(root, line.path);
         await cluster.pace.wait(2);
         const why = await cluster
           .run((client) => apply(client, path, line, dry))

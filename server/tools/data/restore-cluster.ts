@@ -5,7 +5,7 @@ import { openBackup } from '@/lib/data/backup/read';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath, pathError } from '@/lib/protocol/path';
+import { ancestorPaths, pathError } from '@/lib/protocol/path';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
@@ -150,10 +150,7 @@ class Restore {
 
   /** The ancestors of the backup's root are not in the file. */
   private async makeParents(target: string): Promise<void> {
-    const ancestors: string[] = [];
-    for (let at = parentPath(target); at !== '/' && target !== '/'; at = parentPath(at))
-      ancestors.unshift(at);
-    for (const path of ancestors)
+    for (const path of ancestorPaths(target).slice(1))
       await this.cluster.run((client) =>
         client.create(path, null, openAcl, 'persistent').catch(async (error: unknown) => {
           if (isKeeperError(error, 'NODEEXISTS')) return;

@@ -1,9 +1,9 @@
 import type { Acl } from '@/lib/protocol/data';
 import { ops } from '@/lib/protocol/ops';
-import { isBelow } from '@/lib/data/subtree/roots';
 import type { Database } from '@/server/processors/database';
 import { touchedBy, type Touch } from '@/server/tree/touched';
 import type { Txn } from '@/server/tree/txn';
+import { isWithin } from '@/lib/protocol/path';
 import { treeOf } from './directory-tree';
 import type { ComparedTree, NodeRecord } from './compare';
 
@@ -21,8 +21,6 @@ export interface ZnodeChange {
   readonly before: Content | null | undefined;
   readonly after: Content | null;
 }
-
-const isWithin = (path: string, top: string): boolean => path === top || isBelow(path, top);
 
 const copyOf = ({ data, acl }: NodeRecord): Content => ({ data: data && Buffer.from(data), acl });
 

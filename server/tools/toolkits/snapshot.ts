@@ -1,5 +1,6 @@
 import { statPersisted } from '@/lib/protocol/data';
 import { readSnapshot } from '@/server/storage/snapshot-reader';
+import { isWithin, nodeName, pathDepth } from '@/lib/protocol/path';
 import type { LineOutput } from '../data/output';
 import { snapshotFile } from '../data/data-location';
 import { printSnapshot } from '../data/snapshot-print';
@@ -46,8 +47,6 @@ async function eachNode(file: string, visit: (node: Sized) => void): Promise<voi
   });
 }
 
-const depthOf = (path: string): number => path.split('/').length - 1;
-
 /** Prints the format of `ncdu -f`, where a znode with children is a list that starts with the znode itself. */
 async function printSizes(file: string, out: LineOutput): Promise<void> {
   const head = { progname: 'SnapshotFormatter.java', progver: '0.01', timestamp: Date.now() };
@@ -55,12 +54,12 @@ async function printSizes(file: string, out: LineOutput): Promise<void> {
   let inode = 1000;
   const print = (next: Sized | null): void => {
     if (held === null) return;
-    const name = held.path === '' ? '/' : held.path.slice(held.path.lastIndexOf('/') + 1);
+    const name = held.path === '' ? '/' : nodeName(held.path);
     inode += 1;
     const entry = { name, asize: held.dataBytes, dsize: held.dataBytes, dev: 0, ino: inode };
-    const deeper = (next === null ? 0 : depthOf(next.path)) - depthOf(held.path);
+    const deeper = (next === null ? 0 : pathDepth(next.path)) - pathDepth(held.path);
     const isParent = next !== null && deeper === 1;
-    const closed = next === null ? depthOf(held.path) : Math.max(-deeper, 0);
+    const closed = next === null ? pathDepth(held.path) : Math.max(-deeper, 0);
     out.line(`,${isParent ? '[' : ''}${JSON.stringify(entry)}${']'.repeat(closed)}`);
   };
   out.line(`[1,0,${JSON.stringify(head)}`);
@@ -86,9 +85,9 @@ export const summary: Toolkit = async (words, out, complain) => {
   const levelsMax = Number(depth) === 0 ? Infinity : Number(depth);
   const sums = new Map<string, { children: number; dataBytes: number; isParent: boolean }>();
   await eachNode(file!, ({ path, dataBytes }) => {
-    if (path !== root && !path.startsWith(`${root}/`)) return;
+    if (!isWithin(path, root)) return;
     for (let at = path; ; at = at.slice(0, at.lastIndexOf('/'))) {
-      const shown = depthOf(at) - depthOf(root) <= levelsMax;
+      const shown = pathDepth(at) - pathDepth(root) <= levelsMax;
       const sum = sums.get(at) ?? { children: -1, dataBytes: 0, isParent: false };
       if (shown) sums.set(at, sum);
       sum.children += 1;
@@ -103,7 +102,7 @@ export const summary: Toolkit = async (words, out, complain) => {
   }
   for (const [path, { children, dataBytes, isParent }] of sums) {
     if (!isParent) continue;
-    const tab = '--'.repeat(depthOf(path) - depthOf(root));
+    const tab = '--'.repeat(pathDepth(path) - pathDepth(root));
     out.line(`${tab} ${path || '/'}\n${tab}   children: ${children}\n${tab}   data: ${dataBytes}`);
   }
   return exitDone;

@@ -1,6 +1,20 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
+import {
+  absolutePath,
+  ancestorPaths,
+  isDescendant,
+  isWithin,
+  joinPath,
+  nodeName,
+  parentPath,
+  pathDepth,
+  pathError,
+  pathNames,
+  pathSuffix,
+  relativePath,
+  relativePathIfWithin,
+} from '@/lib/protocol/path';
 
 test.each(['/', '/a', '/a/b.c', '/a/.hidden', '/a/...', '/a b/c~', '/日本', '/\u00a0', '/a/b..'])(
   '%s is a path',
@@ -38,5 +52,52 @@ test('whatever the characters, a path is what joining its parent and its name gi
       expect(path).not.toMatch(/\/\/|\/\.{1,2}(\/|$)|.\/$/);
     }),
     { numRuns: 500 },
+  );
+});
+
+/** The names are prefixes of each other, because a comparison of text confuses `/a` with `/ab`. */
+const nameLists = fc.array(fc.constantFrom('a', 'ab', 'a b', 'b', '日'), { maxLength: 4 });
+const pathOf = (names: readonly string[]): string => `/${names.join('/')}`;
+const seeded = { seed: 1, numRuns: 2000 };
+
+test('the parts of a path agree with its list of names', () => {
+  fc.assert(
+    fc.property(nameLists, (names) => {
+      const path = pathOf(names);
+      expect(pathNames(path)).toEqual(names);
+      expect(pathDepth(path)).toBe(names.length);
+      expect(ancestorPaths(path)).toEqual(names.map((_, depth) => pathOf(names.slice(0, depth))));
+      expect(nodeName(path)).toBe(names.at(-1) ?? '');
+      expect(joinPath(path, 'c')).toBe(pathOf([...names, 'c']));
+      expect(parentPath(pathOf([...names, 'c']))).toBe(path);
+    }),
+    seeded,
+  );
+});
+
+test('a path is within a root exactly if the names of the root come first', () => {
+  fc.assert(
+    fc.property(nameLists, nameLists, (names, rootNames) => {
+      const [path, root] = [pathOf(names), pathOf(rootNames)];
+      const isPrefix = rootNames.every((name, at) => names[at] === name);
+      expect(isWithin(path, root)).toBe(isPrefix);
+      expect(isDescendant(path, root)).toBe(isPrefix && names.length > rootNames.length);
+      expect(relativePathIfWithin(root, path)).toBe(isPrefix ? pathOf(names.slice(rootNames.length)) : null);
+    }),
+    seeded,
+  );
+});
+
+test('relative and absolute paths convert in both directions', () => {
+  fc.assert(
+    fc.property(nameLists, nameLists, (rootNames, names) => {
+      const [root, path] = [pathOf(rootNames), pathOf([...rootNames, ...names])];
+      const suffix = names.map((name) => `/${name}`).join('');
+      expect(relativePath(root, path)).toBe(pathOf(names));
+      expect(pathSuffix(root, path)).toBe(suffix);
+      expect(absolutePath(root, pathOf(names))).toBe(path);
+      expect(absolutePath(root, suffix)).toBe(path);
+    }),
+    seeded,
   );
 });

@@ -273,7 +273,7 @@ export function useJobActions(
         id: 'quota',
         icon: Gauge,
         label: `${quota('menu')}…`,
-        disabled: missing || path === '/' || path === '/zookeeper' || path.startsWith('/zookeeper/'),
+        disabled: missing || path === '/' || isSystem(path),
         run: () => onDialog({ kind: 'quota', path }),
       },
       {

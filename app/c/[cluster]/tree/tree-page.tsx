@@ -21,7 +21,7 @@ import { useWatchActions } from '@/components/watches/use-watch-actions';
 import { WatchButton } from '@/components/watches/watch-button';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobRequest } from '@/lib/api/jobs';
-import { parentPath } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { useCluster } from '@/lib/queries/clusters';
 import { PointInTimeProvider, usePointInTime } from '@/lib/queries/point-in-time';
 import { pagePaths } from '@/lib/queries/paths';
@@ -322,7 +322,7 @@ function NodeDialogs(props: NodeDialogsProps) {
           // Return to the present, where the restored znodes now exist.
           if (request.kind === 'undoChanges') void setTime(null);
           if (request.kind !== 'deleteTree') return;
-          const gone = request.paths.find((one) => path === one || path.startsWith(`${one}/`));
+          const gone = request.paths.find((one) => isWithin(path, one));
           if (gone !== undefined) onGo(parentPath(gone));
         }}
       />

@@ -10,6 +10,7 @@ import { Select } from '@/components/ui/select';
 import { ErrorNote } from '@/components/ui/states';
 import { useToast } from '@/components/ui/toast';
 import type { ProtobufResponse } from '@/lib/api/protobuf';
+import { ancestorPaths } from '@/lib/protocol/path';
 import { useChangeProtobuf, useProtobuf } from '@/lib/queries/protobuf';
 import { fromBase64 } from '@/lib/data/values/bytes';
 import { ruleFor } from '@/lib/data/values/proto/rules';
@@ -165,9 +166,7 @@ function Choice({ messages, message, onMessage, scopes, place, onScope }: Choice
 
 /** Returns the path and its ancestors, nearest first. The result has at least two items. */
 function pathAndAncestors(path: string): string[] {
-  const names = path.split('/').filter((name) => name !== '');
-  const scopes = names.map((_, index) => `/${names.slice(0, names.length - index).join('/')}`);
-  return [...scopes, '/', ...(scopes.length === 0 ? ['/'] : [])];
+  return path === '/' ? ['/', '/'] : [path, ...ancestorPaths(path).reverse()];
 }
 
 /** Previews the current value as the selected message, before anything is saved. */

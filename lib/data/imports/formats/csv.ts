@@ -1,6 +1,6 @@
 import { CsvQuoteError, csvRecords } from '@/lib/base/csv';
 import { isTtlMs } from '@/lib/protocol/owners';
-import { nodeName } from '@/lib/protocol/path';
+import { isWithin, nodeName } from '@/lib/protocol/path';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { CellError, valueOf } from '../csv-values';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
@@ -95,9 +95,7 @@ class Table {
     if (path === '/') return '';
     if (root === null || root === '/') return checkedPath(path, line);
     // People and programs can change the case of the header, or trim it.
-    const top = [root, root.trimEnd()].find((one) =>
-      `${path}/`.toLowerCase().startsWith(`${one}/`.toLowerCase()),
-    );
+    const top = [root, root.trimEnd()].find((one) => isWithin(path.toLowerCase(), one.toLowerCase()));
     if (top === undefined) throw importError(`${path.slice(0, 200)} is not below ${root}`, line);
     return checkedPath(path.slice(top.length), line);
   }

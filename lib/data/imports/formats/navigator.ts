@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { base64, permissionNames } from '@/lib/api/common';
-import { nodeName } from '@/lib/protocol/path';
+import { isWithin, nodeName } from '@/lib/protocol/path';
 import { importError, type ParsedImport } from '../imported';
 import { invalidEntryError, SavedTree } from './saved-tree';
 
@@ -32,9 +32,7 @@ export async function parseNavigator(roots: readonly unknown[]): Promise<ParsedI
     if (depth > depthMax) throw importError(`it is more than ${depthMax} levels deep`);
     const { h, t } = parsed.data;
     const top = root ?? h.path;
-    const prefix = top === '/' ? '' : top;
-    if (h.path !== top && !h.path.startsWith(`${prefix}/`))
-      throw importError(`${h.path.slice(0, 200)} is not below ${top}`);
+    if (!isWithin(h.path, top)) throw importError(`${h.path.slice(0, 200)} is not below ${top}`);
     const path = top === '/' ? h.path : `/${nodeName(top)}${h.path.slice(top.length)}`;
     await all.add({ path, data: Buffer.from(h.data, 'base64'), acl: h.acl });
     for (const child of t) await add(child, top, depth + 1);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isWithin } from '@/lib/protocol/path';
 import { importError, type ParsedImport } from '../imported';
 import { aclEntries, invalidEntryError, savedAcl, savedOwner, SavedTree } from './saved-tree';
 
@@ -39,7 +40,7 @@ export async function parseMigrator([first, ...rest]: readonly unknown[]): Promi
     const node = entry.safeParse(item);
     if (!node.success) throw invalidEntryError(`znode ${index + 1}`, 'NiFi’s zk-migrator', node.error);
     const { data, acls, ephemeralOwner: owner } = node.data;
-    const path = `${node.data.path}/`.startsWith(`${root}/`) ? node.data.path.slice(root.length) : null;
+    const path = isWithin(node.data.path, root) ? node.data.path.slice(root.length) : null;
     if (path === null) throw importError(`${node.data.path.slice(0, 200)} is not below ${root}`);
     const bytes = data === null ? null : Buffer.from(data);
     await tree.add({ path: path || '/', data: bytes, acl: aclEntries(acls), owner });

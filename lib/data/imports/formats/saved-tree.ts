@@ -3,6 +3,7 @@ import type { AclEntry } from '@/lib/api/common';
 import type { ApiError } from '@/lib/api/errors';
 import { aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { isSystem } from '@/lib/protocol/path';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { checkCount, checkedPath, importError, type ImportNode, type ParsedImport } from '../imported';
 
@@ -54,7 +55,7 @@ export class SavedTree {
 
   async add({ path, data, acl, owner = '0' }: SavedNode): Promise<void> {
     await this.slice.yieldIfDue();
-    if (path === '/zookeeper' || path.startsWith('/zookeeper/')) {
+    if (isSystem(path)) {
       this.left.push({ path, why: 'system' });
       return;
     }

@@ -1,5 +1,4 @@
-import { joinPath } from '@/lib/protocol/path';
-import { isBelow } from '../roots';
+import { isWithin, joinPath } from '@/lib/protocol/path';
 
 /** The result of measuring a tree: exact totals for its largest subtrees, in bounded memory. */
 
@@ -57,8 +56,6 @@ export interface TreeUsage {
   /** Some writes, oldest first. They date deletions, of which a Stat has only the zxid. */
   readonly writes: readonly (readonly [zxid: bigint, at: number])[];
 }
-
-export const isWithin = (path: string, root: string): boolean => path === root || isBelow(path, root);
 
 export const exceeds = (size: Size, floor: Size): boolean =>
   size.bytes > floor.bytes || size.znodes > floor.znodes || size.ephemerals > floor.ephemerals;

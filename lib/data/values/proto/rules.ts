@@ -1,3 +1,5 @@
+import { pathNames } from '@/lib/protocol/path';
+
 export interface Rule {
   readonly path: string;
   readonly message: string;
@@ -5,10 +7,10 @@ export interface Rule {
 
 /** Returns the most specific matching rule. On a tie, the later one wins. */
 export function ruleFor<Any extends Rule>(rules: readonly Any[], path: string): Any | null {
-  const names = namesOf(path);
+  const names = pathNames(path);
   let [best, bestScore] = [null as Any | null, -1];
   for (const rule of rules) {
-    const wanted = namesOf(rule.path);
+    const wanted = pathNames(rule.path);
     const fits =
       wanted.length <= names.length && wanted.every((name, index) => name === '*' || name === names[index]);
     // A longer path always wins. At equal length, fewer wildcards win.
@@ -17,5 +19,3 @@ export function ruleFor<Any extends Rule>(rules: readonly Any[], path: string): 
   }
   return best;
 }
-
-const namesOf = (path: string): string[] => path.split('/').filter((name) => name !== '');

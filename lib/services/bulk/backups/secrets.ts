@@ -6,6 +6,7 @@ import { openBackup } from '@/lib/data/backup/read';
 import { consoleHost } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isSign, possibleRoots } from '@/lib/lenses/secrets';
+import { absolutePath } from '@/lib/protocol/path';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -20,7 +21,7 @@ async function* znodesIn(file: OpenFile): AsyncGenerator<{ path: string; hasValu
   for await (const { nodes } of batches) {
     await slice.yieldIfDue();
     yield nodes.map(({ node }) => ({
-      path: `${head.root === '/' ? '' : head.root}${node.path}` || '/',
+      path: absolutePath(head.root, node.path),
       hasValue: (node.data ?? '') !== '',
     }));
   }

@@ -12,8 +12,8 @@ import { isPlainlyDifferent } from '@/lib/data/compare/plainly-different';
 import { compareRules, hasRules, type CompareRules } from '@/lib/data/compare/rules';
 import type { StoredNode } from '@/lib/data/compare/store/records';
 import type { Pair } from '@/lib/data/compare/store/sorted-side';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
+import { isDescendant } from '@/lib/protocol/path';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { FoundList, Positions } from './found-list';
 import type { ComparisonStore, SideName } from './pairs';
@@ -37,7 +37,7 @@ class ClosedSubtrees {
 
   /** Znodes arrive parents first, so only one subtree needs to be tracked at a time. */
   has(path: string): boolean {
-    return this.root !== null && isBelow(path, this.root);
+    return this.root !== null && isDescendant(path, this.root);
   }
 
   enter(path: string, node: StoredNode | null): void {

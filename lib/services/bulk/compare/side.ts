@@ -57,14 +57,6 @@ export const newSideState = (side: ComparedSide): SideState => ({
   zxid: null,
 });
 
-/** Converts a path relative to the root of a side to the cluster's path. */
-export const absolutePathOf = (root: string, path: string): string =>
-  path === '/' ? root : root === '/' ? path : `${root}${path}`;
-
-/** The inverse of `absolutePathOf`, for a path at or below the root. */
-export const relativePathOf = (root: string, path: string): string =>
-  root === '/' ? path : path === root ? '/' : path.slice(root.length);
-
 export function isOneTreeAtTwoTimes(left: ComparedSide, right: ComparedSide): boolean {
   if (left.kind !== 'tree' || right.kind !== 'tree' || left.at === right.at) return false;
   return left.cluster === right.cluster && left.path === right.path;

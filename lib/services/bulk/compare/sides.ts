@@ -5,6 +5,7 @@ import { ApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
 import { hideValue, pathsIn } from '@/lib/data/compare/store/records';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { absolutePath } from '@/lib/protocol/path';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { notHidden, type ValueGate } from '@/lib/services/core/redaction/gate';
 import { findFile, withLocalCopy } from '../backups/files';
@@ -15,7 +16,7 @@ import { requirePath } from '@/lib/services/core/clusters/views';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseFile } from '@/lib/services/core/parser-pool/parse';
 import { uploadedFile } from '../transfer/uploads';
-import { newSideState, absolutePathOf, type SideWriter, type Side, type SideState } from './side';
+import { newSideState, type SideWriter, type Side, type SideState } from './side';
 import { openTreeSide } from './tree-side';
 
 const checkedAtOnce = 1_000;
@@ -25,7 +26,7 @@ async function hideMasked(chunk: Buffer, root: string, gate: ValueGate): Promise
   const slice = new TimeSlice();
   let count = 0;
   for (const { path, at } of pathsIn(chunk)) {
-    const hides = gate.hides(absolutePathOf(root, path));
+    const hides = gate.hides(absolutePath(root, path));
     if (hides !== notHidden && (await hides)) hideValue(chunk, at);
     count += 1;
     if (count % checkedAtOnce === 0) await slice.yieldIfDue();
@@ -45,7 +46,7 @@ async function readFileSide(
       state.file = { name, root: head.root };
       if (into.cancelled()) return;
       if (chunk === null) continue;
-      if (gate !== null) await hideMasked(chunk.bytes, absolutePathOf(head.root ?? '/', path), gate);
+      if (gate !== null) await hideMasked(chunk.bytes, absolutePath(head.root ?? '/', path), gate);
       await into.addChunk(chunk);
     }
   } catch (error) {

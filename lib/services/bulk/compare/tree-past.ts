@@ -4,6 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { absolutePath, relativePath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { SideNode } from '@/lib/data/compare/store/records';
 import type { ZnodeImage } from '@/lib/data/history/changes';
@@ -17,7 +18,7 @@ import { imageOf } from '@/lib/services/core/journal/image';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
 import { requireRecorderInSync, requirePointInTime } from '@/lib/services/history/recorder/time-range';
-import { absolutePathOf, relativePathOf, type SideWriter, type SideState } from './side';
+import { type SideWriter, type SideState } from './side';
 
 /** Builds a side at a point in time: the current tree, with changed znodes replaced from the history. */
 
@@ -55,7 +56,7 @@ const unknownNode = (path: string): SideNode => ({
 /** Returns a function that marks current znodes as unknown if the recorder did not cover them since `at`. */
 export function recordedOnly({ cluster, path }: PastTree, at: number | null) {
   const coverage = Coverage.of(recordedHistoryOf(cluster));
-  const covered = (place: string) => coverage.of(fromChroot(cluster, absolutePathOf(path, place)), at);
+  const covered = (place: string) => coverage.of(fromChroot(cluster, absolutePath(path, place)), at);
   const isAll = covered('/') === 'all';
   return (nodes: readonly SideNode[]): readonly SideNode[] =>
     isAll ? nodes : nodes.map((node) => (covered(node.path) === 'all' ? node : unknownNode(node.path)));
@@ -91,7 +92,7 @@ async function nodeFromTrail(
   gate: ValueGate,
 ) {
   const history = recordedHistoryOf(tree.cluster);
-  const place = relativePathOf(tree.path, path);
+  const place = relativePath(tree.path, path);
   const last = history.get(trail.newest)?.images();
   const image = end === 'after' ? last?.after : history.get(trail.oldest)?.images().before;
   if (!image) return image === null ? null : unknownNode(place);
@@ -152,7 +153,7 @@ export async function rewindSides(tree: PastTree, sides: readonly PastSide[]): P
       await slice.yieldIfDue();
       if (into.cancelled()) return;
       const path = belowChroot(cluster, full)!;
-      const place = relativePathOf(root, path);
+      const place = relativePath(root, path);
       const past = rewinds[index]?.at(full);
       const other = rewinds[1 - index]?.at(full);
       for (const reason of past?.reasons ?? []) doubts.add(reason);

@@ -2,6 +2,7 @@ import 'server-only';
 import type { ComparedSide } from '@/lib/api/comparisons';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { absolutePath, relativePath } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { visibleRoots } from '@/lib/access/visibility';
 import type { SideNode } from '@/lib/data/compare/store/records';
@@ -17,14 +18,7 @@ import { withApiErrors } from '@/lib/services/core/clusters/failures';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { countOf } from '@/lib/services/tree/edit/count';
-import {
-  newSideState,
-  absolutePathOf,
-  relativePathOf,
-  type SideWriter,
-  type Side,
-  type SideState,
-} from './side';
+import { newSideState, type SideWriter, type Side, type SideState } from './side';
 import { recordedOnly, rewindSides, type PastTree } from './tree-past';
 
 interface TreeRoot {
@@ -41,7 +35,7 @@ function kindOf({ stat }: WalkedZnode): SideNode['kind'] {
 function sideNode(node: WalkedZnode, root: string, isSystem: boolean, isMasked: boolean): SideNode {
   const { path, stat, acl, data, readable } = node;
   return {
-    path: relativePathOf(root, path),
+    path: relativePath(root, path),
     data,
     acl,
     kind: kindOf(node),
@@ -153,7 +147,7 @@ export async function openTreeSide(side: ComparedSide & { kind: 'tree' }): Promi
   return {
     state,
     cluster,
-    sees: (one) => sees(absolutePathOf(path, one)),
+    sees: (one) => sees(absolutePath(path, one)),
     read: (into) => asPurpose(cluster.id, 'search', () => readTree(root, state, at, into)),
     readWith: (other, into, otherInto) =>
       asPurpose(cluster.id, 'search', async () => {

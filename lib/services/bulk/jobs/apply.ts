@@ -5,6 +5,7 @@ import { isConnectionFault } from '@/lib/client/faults';
 import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
 import { failureOf, type MultiOp, type MultiResult } from '@/lib/protocol/multi';
+import { isDescendant } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
@@ -206,8 +207,10 @@ async function transact(client: ZooKeeperClient, items: readonly PreparedItem[])
     const isDependent = (one: PreparedItem) =>
       !gone &&
       (culprit.item.op === 'create'
-        ? one.item.path.startsWith(`${culprit.item.path}/`)
-        : culprit.item.op === 'delete' && culprit.item.path.startsWith(`${one.item.path}/`));
+        ? isDescendant(one.item.path, culprit.item.path)
+        : culprit.item.op === 'delete' &&
+          one.item.path !== '/' &&
+          isDescendant(culprit.item.path, one.item.path));
     const rest = left.filter((one) => one !== culprit);
     out.push(...rest.filter(isDependent).map((one) => notDone(one, dependencyFailure(culprit.item.path))));
     left = rest.filter((one) => !isDependent(one));

@@ -1,6 +1,5 @@
 import type { Acl } from '@/lib/protocol/data';
-import { parentPath } from '@/lib/protocol/path';
-import { isBelow } from '@/lib/data/subtree/roots';
+import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
 import type { ImportNode } from '@/lib/data/imports/imported';
 
 /** Tracks the ancestors of the znode that an import is planning. Znodes arrive parents first, so no others are held. */
@@ -26,12 +25,6 @@ interface Frame extends Ancestor {
   made: number;
 }
 
-/** Converts a path in the file to its destination. */
-export function destinationOf(target: string, path: string): string {
-  if (path === '') return target;
-  return target === '/' ? path : `${target}${path}`;
-}
-
 export class ImportAncestors {
   private readonly frames: Frame[] = [];
   /** The last znode, and its ancestors up to the target. */
@@ -46,8 +39,8 @@ export class ImportAncestors {
   /** Returns a znode of the file, preceded by the ancestors that the file omits, with their destination paths. */
   withImplied(node: ImportNode): TargetNode[] {
     const { target } = this;
-    const path = destinationOf(target, node.path);
-    while (this.chain.length > 0 && !isBelow(path, this.chain.at(-1)!)) this.chain.pop();
+    const path = absolutePath(target, node.path);
+    while (this.chain.length > 0 && !isDescendant(path, this.chain.at(-1)!)) this.chain.pop();
     const nearest = this.chain.at(-1) ?? parentPath(target);
     const missing: TargetNode[] = [];
     for (let above = path; above !== '/' && above !== target;) {
@@ -67,7 +60,7 @@ export class ImportAncestors {
 
   /** Moves on to a znode and returns its parent, or null for the topmost one. */
   enter(path: string): Ancestor | null {
-    while (this.frames.length > 0 && !isBelow(path, this.frames.at(-1)!.path)) this.pop();
+    while (this.frames.length > 0 && !isDescendant(path, this.frames.at(-1)!.path)) this.pop();
     return this.frames.at(-1) ?? null;
   }
 

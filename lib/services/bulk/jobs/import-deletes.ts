@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { pathBelow } from '@/lib/data/backup/write';
+import { pathSuffix } from '@/lib/protocol/path';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import type { Staging } from '../transfer/staging';
@@ -34,7 +34,7 @@ export async function pruneTrees(
   const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
   await plan.visit(cluster, roots, { acl: true, skip: (path) => client.isSystem(path) }, async (node) => {
     const { path, place, stat, acl, readable } = node;
-    const at = pathBelow(path, target);
+    const at = pathSuffix(target, path);
     const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
     const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
     // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.

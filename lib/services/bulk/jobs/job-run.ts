@@ -2,6 +2,7 @@ import 'server-only';
 import type { JobState } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isDescendant } from '@/lib/protocol/path';
 import { readParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
@@ -146,8 +147,7 @@ export class JobRun {
   private failedDependencyOf(item: JobItem): string | null {
     if (item.op !== 'create' && item.op !== 'delete') return null;
     for (const path of this.failedPaths.get(item.op) ?? []) {
-      const depends =
-        item.op === 'create' ? item.path.startsWith(`${path}/`) : path.startsWith(`${item.path}/`);
+      const depends = item.op === 'create' ? isDescendant(item.path, path) : isDescendant(path, item.path);
       if (depends) return path;
     }
     return null;

@@ -4,9 +4,9 @@ import { BackupError } from '@/lib/data/backup/error';
 import { planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { importError } from '@/lib/data/imports/imported';
+import { relativePath } from '@/lib/protocol/path';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
-import { relativePathOf } from '../compare/side';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -62,7 +62,7 @@ function lineOf({ op, path, args, data }: JobItem, root: string): string {
   const { acl, version, aversion, czxid, kind } = args;
   return planLineText({
     op,
-    path: relativePathOf(root, path),
+    path: relativePath(root, path),
     ...(data !== undefined && { data }),
     ...(acl !== undefined && { acl }),
     ...(version !== undefined && { version }),

@@ -4,8 +4,8 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
+import { absolutePath, isDescendant } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
@@ -14,7 +14,7 @@ import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile, type StagedImport } from '../transfer/stage';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
-import { ImportAncestors, destinationOf, type Ancestor, type TargetNode } from './import-ancestors';
+import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
 import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
@@ -43,13 +43,13 @@ export async function planImport(
   const work = async (staged: StagedImport): Promise<void> => {
     const { staging, left, deletes, lacksAcls } = staged;
     const { path } = options;
-    for (const one of left) plan.skip(destinationOf(path, one.path), one.why);
-    for (const one of staging.unread()) plan.skip(destinationOf(path, one), 'unread');
+    for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
+    for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
     plan.facts.expected = staging.count;
     const acls = await PlannedAcls.of(cluster, await plan.treeOf(cluster));
     await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
-    const roots = deletes.map((one) => destinationOf(path, one));
+    const roots = deletes.map((one) => absolutePath(path, one));
     // If the file was not read to the end, it is not known which znodes it lacks.
     if (plan.cancelled()) return;
     const pruned = { cluster, target: path, staging };
@@ -102,7 +102,7 @@ class ImportComparison {
 
   /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
   private isSystem(node: ImportNode): boolean {
-    const path = destinationOf(this.options.path, node.path);
+    const path = absolutePath(this.options.path, node.path);
     const isSystem = clusterSession(this.cluster).use().isSystem(path);
     if (isSystem) this.plan.skip(path, 'system');
     return isSystem;
@@ -112,7 +112,7 @@ class ImportComparison {
   private async read(wanted: readonly TargetNode[]): Promise<ReadonlyMap<string, ImageParts | null>> {
     const { cluster, plan } = this;
     const missing = this.ancestors.missing;
-    const toRead = wanted.filter(({ path }) => missing === null || !isBelow(path, missing));
+    const toRead = wanted.filter(({ path }) => missing === null || !isDescendant(path, missing));
     if (toRead.length === 0) return new Map();
     const paths = toRead.map(({ path }) => path);
     const found = await readZnodes(await plan.treeOf(cluster), paths, { acl: true, data: true });

@@ -6,11 +6,10 @@ import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules } from '@/lib/data/compare/rules';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { parentPath } from '@/lib/protocol/path';
+import { absolutePath, parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
 import type { FoundList } from '../compare/found-list';
-import { absolutePathOf } from '../compare/side';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from './job-items';
@@ -54,7 +53,7 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
   return {
     cluster: cluster.id,
     op,
-    path: absolutePathOf(root, path || '/'),
+    path: absolutePath(root, path),
     args: {
       ...(acl !== undefined && { acl }),
       ...(version !== undefined && { version }),
@@ -146,7 +145,7 @@ export async function planSync(
         if (plan.cancelled()) return;
         plan.facts.read += 1;
         const skipReason = brought === null ? 'parserLimit' : brought.stays;
-        if (skipReason !== null) plan.skip(absolutePathOf(request.path, row.path), skipReason);
+        if (skipReason !== null) plan.skip(absolutePath(request.path, row.path), skipReason);
         if (brought === null) continue;
         page.items.push(
           ...brought.lines.map((line) => withNotes(itemOf(cluster, request.path, line), brought)),

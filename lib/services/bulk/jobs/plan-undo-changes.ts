@@ -2,7 +2,7 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { isSystem, parentPath } from '@/lib/protocol/path';
+import { isSystem, parentPath, pathDepth } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import {
@@ -65,7 +65,7 @@ function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): S
       list.push({ path, net, keepsAcl });
     }
   }
-  const depth = ({ path }: Step): number => path.split('/').length;
+  const depth = ({ path }: Step): number => pathDepth(path);
   steps.deletes.sort((one, other) => depth(other) - depth(one));
   // Parents were deleted after their children. This order also reads values together that were stored together.
   steps.creates.sort((one, other) => other.net.newest - one.net.newest);

@@ -9,8 +9,7 @@ import type {
   JobView,
 } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isBelow } from '@/lib/data/subtree/roots';
-import { parentPath } from '@/lib/protocol/path';
+import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { underWay, type JobRecord } from './job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
@@ -45,7 +44,7 @@ function changesZnode({ id, cluster, kind, path: root, facts }: JobRecord, path:
   const [first] = kind === 'change' ? store.items.sample(id, 1) : [];
   if (first?.op === 'create' && parentPath(first.path) === path) return true;
   // A move has items outside its root, and a create may add parents above it.
-  const isNear = facts.copy !== null || path === root || isBelow(path, root) || isBelow(root, path);
+  const isNear = facts.copy !== null || isWithin(path, root) || isDescendant(root, path);
   return isNear && store.items.has(id, cluster, path);
 }
 

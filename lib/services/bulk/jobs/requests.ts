@@ -3,7 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { JobKind, JobRequest } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { KeeperError } from '@/lib/protocol/errors';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { journal } from '@/lib/services/core/journal/journal';
 import { withApiErrors } from '@/lib/services/core/clusters/failures';
@@ -31,7 +31,7 @@ import { requirePast } from '@/lib/services/history/recorder/time-range';
 import { jobs } from './registry';
 import { requireJobs, seesJob, touchedBy } from './touched';
 import { planAcl, planCopy, planDelete, type Copied } from './plan-trees';
-import { isBelow, commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
+import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 
 export function rootsOf(request: JobRequest): string[] {
   switch (request.kind) {
@@ -226,7 +226,7 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
     requireNotSystem(cluster, copy.to);
     if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two znodes would have the path ${copy.to}.`);
     names.add(copy.to);
-    if (source.id === cluster.id && (copy.to === copy.from || isBelow(copy.to, copy.from))) {
+    if (source.id === cluster.id && isWithin(copy.to, copy.from)) {
       throw new ApiError(
         'BAD_REQUEST',
         `${copy.to} is ${copy.from} itself or below it, so it cannot go there.`,

@@ -2,10 +2,10 @@ import 'server-only';
 import { Zip, ZipDeflate } from 'fflate';
 import { ApiError } from '@/lib/api/errors';
 import { ownValueName } from '@/lib/base/file-trees';
-import { pathBelow } from '@/lib/data/backup/write';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { pathSuffix } from '@/lib/protocol/path';
 import type { ExportContent } from './exports';
 
 /**
@@ -61,7 +61,7 @@ export async function exportFiles(
   for await (const found of content.nodes({ data: true })) {
     for (const node of found) {
       if (!node.readable || isEphemeral(node.stat?.ephemeralOwner ?? 0n)) continue;
-      files += addTo(zip, pathBelow(node.path, root).slice(1), node);
+      files += addTo(zip, pathSuffix(root, node.path).slice(1), node);
       if (files > filesMax)
         throw new ApiError('TOO_MANY', `A zip holds at most ${filesMax} files. Export a backup instead.`);
       await send();

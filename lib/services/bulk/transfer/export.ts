@@ -1,9 +1,10 @@
 import 'server-only';
 import type { ExportFormat } from '@/lib/api/transfer';
 import { gzipText } from '@/lib/data/backup/pack';
-import { aclAndKindFormatter, backupText, pathBelow } from '@/lib/data/backup/write';
+import { aclAndKindFormatter, backupText } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
+import { pathSuffix } from '@/lib/protocol/path';
 import { dataView } from '@/lib/services/core/clusters/views';
 import { exportCsv } from './export-csv';
 import { exportFiles } from './export-files';
@@ -43,7 +44,7 @@ async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
   await emit(`${JSON.stringify(head)}\n`);
   const aclAndKindOf = aclAndKindFormatter();
   const lineOf = (node: WalkedZnode): string =>
-    `{"path":${JSON.stringify(pathBelow(node.path, root))},"data":${JSON.stringify(dataView(node.data))},${aclAndKindOf(node)}}\n`;
+    `{"path":${JSON.stringify(pathSuffix(root, node.path))},"data":${JSON.stringify(dataView(node.data))},${aclAndKindOf(node)}}\n`;
   let nodes = 0;
   let unreadable = 0;
   const unreadablePaths: string[] = [];
@@ -53,7 +54,7 @@ async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
     nodes += readable.length;
     unreadable += hidden.length;
     if (unreadable <= unreadableNamedMax)
-      unreadablePaths.push(...hidden.map(({ path }) => pathBelow(path, root)));
+      unreadablePaths.push(...hidden.map(({ path }) => pathSuffix(root, path)));
     if (readable.length > 0) await emit(readable.map(lineOf).join(''));
   }
   const named = unreadable > unreadableNamedMax ? {} : { unreadablePaths };

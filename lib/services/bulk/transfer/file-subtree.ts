@@ -1,5 +1,5 @@
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
-import { isBelow } from '@/lib/data/subtree/roots';
+import { isDescendant, isWithin, pathSuffix } from '@/lib/protocol/path';
 
 /** Selects the subtree of a file to import. The resulting paths are relative, and empty for its root. */
 export class FileSubtree {
@@ -9,7 +9,7 @@ export class FileSubtree {
   private pathOf(path: string): string | null {
     const { root } = this;
     if (root === '/') return path;
-    return path === root || isBelow(path, root) ? path.slice(root.length) : null;
+    return isWithin(path, root) ? pathSuffix(root, path) : null;
   }
 
   take<Entry extends Pick<ImportNode, 'path'>>(entry: Entry): Entry[] {
@@ -19,7 +19,7 @@ export class FileSubtree {
 
   /** Maps paths that represent whole subtrees. An ancestor of the root covers everything. */
   takeTrees(paths: readonly string[]): string[] {
-    return paths.flatMap((path) => this.pathOf(path) ?? (isBelow(this.root, path) ? '' : []));
+    return paths.flatMap((path) => this.pathOf(path) ?? (isDescendant(this.root, path) ? '' : []));
   }
 
   /** With `prune`, an import of a misspelled subtree would delete everything at its target. */

@@ -7,7 +7,6 @@ import type { TreeOrigin } from '@/lib/data/subtree/source';
 import { baselines, growthSince, type Growth, type GrowthSpan } from '@/lib/data/subtree/usage/growth';
 import {
   idleSubtrees,
-  isWithin,
   measures,
   outline,
   type OutlineLimits,
@@ -16,7 +15,7 @@ import {
   type Subtree,
   type TreeUsage,
 } from '@/lib/data/subtree/usage/subtree';
-import { isSystem, joinPath } from '@/lib/protocol/path';
+import { isSystem, isWithin, joinPath } from '@/lib/protocol/path';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { readSummary, type SummaryHead } from './summaries';
 import { firstOf } from './summary-format';

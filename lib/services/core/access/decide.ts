@@ -4,6 +4,7 @@ import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeRefusal } from '@/lib/api/clusters';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { joinPath } from '@/lib/protocol/path';
 import { currentActor, type Actor } from './actor';
 import { mayChangeSettings, needsLogin, permissionsFor } from './person';
 
@@ -72,7 +73,7 @@ function firstPath(
   if (typeof where === 'string') return undefined;
   if ('at' in where) return where.at.find((path) => !permissions.at(right, path));
   const path = where.below.find((one) => !permissions.below(right, one));
-  return path === undefined ? undefined : `${path === '/' ? '' : path}/**`;
+  return path === undefined ? undefined : joinPath(path, '**');
 }
 
 function missingAt(

@@ -1,7 +1,6 @@
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
-import { isSystem } from '@/lib/protocol/path';
-import { isBelow } from '@/lib/data/subtree/roots';
+import { isDescendant, isSystem, isWithin } from '@/lib/protocol/path';
 
 /** Tracks znodes that members did not let the console read, as users or background reads encounter them. */
 
@@ -23,9 +22,9 @@ export class DeniedReads {
   note(path: string, now = clock.now()): void {
     if (isSystem(path) || this.checked.has(path)) return;
     // An unreadable znode may have many unreadable descendants. Only the topmost is tracked.
-    const above = [...this.entries.values()].find((one) => path === one.path || isBelow(path, one.path));
+    const above = [...this.entries.values()].find((one) => isWithin(path, one.path));
     if (above !== undefined) return void this.entries.set(above.path, { ...above, at: now });
-    for (const below of this.entries.keys()) if (isBelow(below, path)) this.entries.delete(below);
+    for (const below of this.entries.keys()) if (isDescendant(below, path)) this.entries.delete(below);
     if (this.entries.size < entriesMax) this.entries.set(path, { path, since: now, at: now });
   }
 

@@ -3,13 +3,13 @@ import { memberName } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isDescendant } from '@/lib/protocol/path';
 import {
   namespaceReadsFromJson,
   parseNamespaceReads,
   type NamespaceReads,
 } from '@/lib/services/core/command-output/namespace-reads';
 import { parseSessionId } from '@/lib/protocol/session-id';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { largeZnodes } from '@/lib/services/core/clusters/large-znodes';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -141,11 +141,11 @@ class ClientWatch {
     this.walkedAt.set(name, now);
     const { cluster } = this;
     const path = `/${name}`;
-    const top = belowChroot(cluster, path) ?? (cluster.chroot.startsWith(`${path}/`) ? '/' : null);
+    const top = belowChroot(cluster, path) ?? (isDescendant(cluster.chroot, path) ? '/' : null);
     if (top === null) return void this.large.set(name, { top, znodes: [], isWhole: false });
     const known = largeZnodes(cluster.id)
       .list()
-      .flatMap((near) => (isBelow(near.path, top) ? [near.path] : []));
+      .flatMap((near) => (isDescendant(near.path, top) ? [near.path] : []));
     this.large.set(name, await largeBelow(growthTreeReader(cluster), top, known));
   }
 }

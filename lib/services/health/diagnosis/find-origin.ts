@@ -8,10 +8,9 @@ import { ownReadBytesMax, sessionsBytes, watchesBytes } from '@/lib/base/reading
 import { groupBy } from '@/lib/base/group-by';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
-import { isBelow } from '@/lib/data/subtree/roots';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { belowChroot, fromChroot } from '@/lib/services/core/clusters/chroot';
 import { isTooLongList } from '@/lib/services/core/clusters/long-lists';
@@ -312,7 +311,7 @@ async function growingWatchesOrigin(cluster: ClusterSettings, problem: Problem):
     );
     const client = last && holderView(byHost(last, (id) => counts.get(id) ?? 0));
     const below = [...after.byPath].filter(([path]) =>
-      isBelow(path, fromChroot(cluster, place?.path ?? '/')),
+      isDescendant(path, fromChroot(cluster, place?.path ?? '/')),
     );
     const owned = last && byHost(last, (id) => after.bySession.get(id)?.length ?? 0);
     return {

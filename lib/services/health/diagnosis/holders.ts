@@ -1,4 +1,4 @@
-import { parentPath } from '@/lib/protocol/path';
+import { isDescendant, parentPath } from '@/lib/protocol/path';
 
 /** Finds the client or the subtree that accounts for most of a total. Pure. */
 
@@ -33,7 +33,7 @@ export function mainSubtree(weights: ReadonlyMap<string, number>): Share<string>
   for (const [of, count] of sums) {
     if (count < total * mostShare || total === 0) continue;
     // The deeper path is more specific.
-    const isLower = found === null || of.startsWith(`${found.of}/`);
+    const isLower = found === null || isDescendant(of, found.of);
     if (isLower) found = { of, count };
   }
   return found;

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
+import { absolutePath } from '@/lib/protocol/path';
 import { limitsName, parseLimits, quotaRoot, statsName } from '@/lib/protocol/quota';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { readSmallTree } from '@/lib/services/core/clusters/walk';
@@ -34,7 +35,7 @@ export async function readQuotas(cluster: ClusterSettings): Promise<QuotaUse[]> 
 /** Reads one quota. Returns nothing if it was removed. */
 export async function readQuota(cluster: ClusterSettings, path: string): Promise<QuotaUse[]> {
   const client = clusterSession(cluster).use();
-  const quotaPath = `${quotaRoot}${path === '/' ? '' : path}`;
+  const quotaPath = absolutePath(quotaRoot, path);
   const textOf = async (name: string) =>
     (await client.getData(`${quotaPath}${name}`)).value.data?.toString('utf8') ?? '';
   try {

@@ -16,6 +16,7 @@ import type { Locale } from '@/lib/i18n/locale';
 import { explanation, localize } from '@/lib/i18n/localize';
 import type { Command } from '@/lib/lenses/command';
 import type { Cell, LensText, Warning } from '@/lib/lenses/lens';
+import { isDescendant } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -173,8 +174,6 @@ function appliesTo(warning: Warning, path: string): boolean {
   return patternMatchesPath(pattern, path);
 }
 
-const isAbove = (path: string, root: string): boolean => path === '/' || root.startsWith(`${path}/`);
-
 /** Returns each system's most specific warning for the path, and a warning for each system below the path. */
 export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: Locale): LensWarnings {
   const roots = visibleRoots(cluster, currentPermissions(cluster.id));
@@ -187,7 +186,8 @@ export function lensWarningsOf(cluster: ClusterSettings, path: string, locale: L
         { system, name, tone: own.tone, text: textIn(locale, own.text), ...commandIn(locale, command) },
       ];
     }
-    if (report === null || !isAbove(path, root)) return [];
+    // The root also gets the warning of a system that uses the root itself.
+    if (report === null || (path !== '/' && !isDescendant(root, path))) return [];
     const text = localize('lenses.rootBelow', { name, root });
     return [{ system, name, tone: 'danger', text: textIn(locale, text), ...noCommand }];
   });

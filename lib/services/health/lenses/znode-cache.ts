@@ -5,7 +5,7 @@ import { listMax, type Znode } from '@/lib/lenses/lens';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { isMaskedByUser } from '@/lib/services/core/redaction/gate';
 import { readZnodes, readZnodeStats } from '@/lib/data/subtree/read-znodes';
@@ -25,8 +25,6 @@ const cachedMax = 300_000;
 type PathCache<T> = Map<string, Promise<T>>;
 /** Returns one result for each path. An error concerns only that path. */
 type ReadAll<T> = (tree: TreeSource, paths: readonly string[]) => Promise<(T | HiddenZnodeError)[]>;
-const isBelow = (path: string, top: string): boolean =>
-  path === top || path.startsWith(`${top === '/' ? '' : top}/`);
 
 export class LensZnodeCache {
   /** Reads since the console started. */
@@ -78,7 +76,7 @@ export class LensZnodeCache {
       return;
     }
     for (const cache of [this.values, this.statCache, this.lists])
-      for (const path of cache.keys()) if (!tops.some((top) => isBelow(path, top))) cache.delete(path);
+      for (const path of cache.keys()) if (!tops.some((top) => isWithin(path, top))) cache.delete(path);
   }
 
   znodes(paths: readonly string[]): Promise<(Znode | null)[]> {

@@ -4,6 +4,7 @@ import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isFrozen } from '@/lib/config/snapshot';
 import { isEphemeral } from '@/lib/protocol/owners';
+import { isDescendant } from '@/lib/protocol/path';
 import { parseZxid, formatZxid } from '@/lib/protocol/zxid';
 import { firstIdAt } from '@/lib/data/history/change-ids';
 import { currentVisibility } from '@/lib/services/core/access/visibility';
@@ -12,7 +13,6 @@ import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history'
 import { listChanges, visibleChange } from '@/lib/services/core/journal/visible-changes';
 import { isOfEphemeral } from '@/lib/services/core/journal/change-facts';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
-import { isBelow } from '@/lib/data/subtree/roots';
 import type { StoredChange } from '@/lib/data/history/changes';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { historyQuery, rowOf } from '../recorder/recorded-rows';
@@ -38,7 +38,7 @@ const slackMs = 1_000;
 type Steps = AsyncGenerator<Step<ChangeRow>, void>;
 
 const isHiddenPath = ({ hide = [] }: ChangesQuery, path: string): boolean =>
-  hide.some((root) => path === root || (root.startsWith('/') && isBelow(path, root)));
+  hide.some((root) => path === root || (root.startsWith('/') && isDescendant(path, root)));
 
 function isHiddenChange(cluster: ClusterSettings, query: ChangesQuery, change: StoredChange): boolean {
   const owner = (change.after ?? change.before)?.stat.ephemeralOwner ?? 0n;

@@ -2,10 +2,10 @@ import 'server-only';
 import type { ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
+import { isDescendant } from '@/lib/protocol/path';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ReadChange } from '@/lib/data/history/reader';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
 import { journal } from '@/lib/services/core/journal/journal';
 import {
@@ -107,7 +107,8 @@ export class OwnRows {
   has(row: ChangeRow): boolean {
     const { from = 0, to = Infinity, kinds, zxid, path, below } = this.query;
     if (row.at < from || row.at >= to) return false;
-    if (path !== undefined && row.path !== path && (below === '0' || !isBelow(row.path, path))) return false;
+    if (path !== undefined && row.path !== path && (below === '0' || !isDescendant(row.path, path)))
+      return false;
     if (kinds !== undefined && !(kinds as readonly string[]).includes(row.kind)) return false;
     if (this.sessions !== null && !this.sessions.has(row.session ?? '')) return false;
     // A job has many transactions.

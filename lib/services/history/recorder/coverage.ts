@@ -1,7 +1,7 @@
 import { marginAt } from '@/lib/data/history/leader-clock';
 import { watchedRoots, type Period } from '@/lib/data/history/periods';
 import type { HistoryReader } from '@/lib/data/history/reader';
-import { isBelow } from '@/lib/data/subtree/roots';
+import { isDescendant, isWithin } from '@/lib/protocol/path';
 import { everywhere } from './unreadable';
 
 /** Which znodes a history recorded at which times, and how precisely. Paths include the chroot. Pure. */
@@ -29,7 +29,8 @@ export class Coverage {
   lacksUnreadable(path: string, scope: 'children' | 'below', fromMs: number): boolean {
     return this.unreadable.some(
       ({ key, toMs }) =>
-        toMs! >= fromMs && (key === everywhere || key === path || (scope === 'below' && isBelow(key, path))),
+        toMs! >= fromMs &&
+        (key === everywhere || key === path || (scope === 'below' && isDescendant(key, path))),
     );
   }
 
@@ -47,8 +48,8 @@ export class Coverage {
     for (const watch of this.watches) {
       if (fromMs === null || (watch.toMs ?? Infinity) < fromMs) continue;
       const roots = watchedRoots(watch);
-      if (roots.some((root) => root === path || isBelow(path, root))) continue;
-      if (!roots.some((root) => isBelow(root, path))) return 'none';
+      if (roots.some((root) => isWithin(path, root))) continue;
+      if (!roots.some((root) => isDescendant(root, path))) return 'none';
       covered = 'way';
     }
     return covered;

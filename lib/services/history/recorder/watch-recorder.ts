@@ -10,14 +10,13 @@ import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { parentPath } from '@/lib/protocol/path';
+import { isWithin, parentPath } from '@/lib/protocol/path';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import type { ChangeDraft, ZnodeImage } from '@/lib/data/history/changes';
 import { closeSpans } from '@/lib/data/history/closed-spans';
 import { toleranceMs } from '@/lib/data/history/leader-clock';
 import { HistoryWriter } from '@/lib/data/history/writer';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { walkTree } from '@/lib/data/subtree/walk';
 import type { RecorderPhase, RecorderStatus } from '@/lib/data/history/recorder-messages';
 import { fromChroot } from '@/lib/services/core/clusters/chroot';
@@ -365,7 +364,7 @@ export class WatchRecorder {
 
   /** Checks for changes that watches do not report. */
   private check(node: string, stat: Stat): void {
-    if (!this.roots.some((root) => root === node || isBelow(node, root))) return;
+    if (!this.roots.some((root) => isWithin(node, root))) return;
     this.unreadable.check(node, stat);
     const known = stat.aversion === 0 ? null : this.known.get(node);
     if (known !== null && known.stat.aversion !== stat.aversion) this.waiting.forceRead(node);

@@ -1,4 +1,4 @@
-import { parentPath } from '@/lib/protocol/path';
+import { parentPath, pathDepth } from '@/lib/protocol/path';
 
 /** Chooses a cover: one recursive watch that replaces many single ones. */
 
@@ -17,7 +17,7 @@ export function coverOf(paths: readonly string[]): string {
   let best = '/';
   let depth = 0;
   for (const [path, count] of counts) {
-    const parts = path === '/' ? 0 : path.split('/').length - 1;
+    const parts = pathDepth(path);
     if (count < least || parts < depth || (parts === depth && count <= counts.get(best)!)) continue;
     best = path;
     depth = parts;

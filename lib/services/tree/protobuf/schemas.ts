@@ -10,6 +10,7 @@ import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
+import { pathNames } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { parseOne, requireParsed, type Result } from '@/lib/services/core/parser-pool/parse';
 import { configuredFiles } from './configured';
@@ -105,10 +106,7 @@ export async function schemasByPath(cluster: ClusterSettings): Promise<Schemas> 
   const hints = rules.map(({ path }) =>
     pathPrefixSource(
       cluster.chroot,
-      path
-        .split('/')
-        .filter((name) => name !== '')
-        .map((name) => (name === '*' ? null : name)),
+      pathNames(path).map((name) => (name === '*' ? null : name)),
     ),
   );
   return { set, messageAt, hints };

@@ -5,7 +5,7 @@ import { memberName } from '@/lib/base/connection-string';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isKeeperError } from '@/lib/protocol/errors';
-import { isSystem, parentPath } from '@/lib/protocol/path';
+import { absolutePath, ancestorPaths, isSystem, parentPath } from '@/lib/protocol/path';
 import { limitsName, limitsPath, quotaRoot, type Limits } from '@/lib/protocol/quota';
 import { isKeeper } from '@/lib/services/core/clusters/member-versions';
 import { requirePath } from '@/lib/services/core/clusters/views';
@@ -27,8 +27,7 @@ export function requireQuotaPath(cluster: ClusterSettings, path: string): void {
 }
 
 export async function quotaAbove(client: ZooKeeperClient, path: string): Promise<string | null> {
-  const above: string[] = [];
-  for (let at = parentPath(path); at !== '/'; at = parentPath(at)) above.push(at);
+  const above = ancestorPaths(path).slice(1).reverse();
   const found = await Promise.all(above.map(async (at) => (await client.exists(limitsPath(at))).value));
   return above[found.findIndex((stat) => stat !== null)] ?? null;
 }
@@ -37,7 +36,7 @@ export async function quotaAbove(client: ZooKeeperClient, path: string): Promise
 export async function quotasBelow(tree: TreeSource, path: string, max = quotasBelowMax): Promise<string[]> {
   const below: string[] = [];
   const own = limitsPath(path);
-  for await (const nodes of tree.walk([path === '/' ? quotaRoot : `${quotaRoot}${path}`], {})) {
+  for await (const nodes of tree.walk([absolutePath(quotaRoot, path)], {})) {
     for (const { path: at } of nodes)
       if (at !== own && at.endsWith(limitsName)) below.push(at.slice(quotaRoot.length, -limitsName.length));
     if (below.length >= max) break;

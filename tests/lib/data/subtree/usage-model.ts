@@ -1,8 +1,7 @@
 import { dayMs } from '@/lib/base/duration';
-import { isWithin } from '@/lib/data/subtree/usage/subtree';
 import type { Stat } from '@/lib/protocol/data';
 import { containerOwner } from '@/lib/protocol/owners';
-import { joinPath, parentPath } from '@/lib/protocol/path';
+import { isWithin, joinPath, parentPath } from '@/lib/protocol/path';
 
 /** A tree that changes at random, and knows when each znode or its list of children last changed. */
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { dayMs } from '@/lib/base/duration';
 import { UsageFold, type FoldLimits } from '@/lib/data/subtree/usage/fold';
-import { idleSubtrees, isWithin, subtreeAt, type Subtree } from '@/lib/data/subtree/usage/subtree';
-import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { idleSubtrees, subtreeAt, type Subtree } from '@/lib/data/subtree/usage/subtree';
+import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { Random } from '../../../sim/random';
 import { sizeOf, UsageModel, type ModelZnode } from './usage-model';
 

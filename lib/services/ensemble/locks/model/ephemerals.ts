@@ -1,3 +1,4 @@
+import { nodeName, parentPath } from '@/lib/protocol/path';
 import type { HeldLock } from './deadlocks';
 import { recognise } from './names';
 import { type Candidate, queuesOf } from './queue';
@@ -13,10 +14,9 @@ export function locksAmong(
     for (const serverPath of paths) {
       const path = shown(serverPath);
       if (path === null) continue;
-      const cut = path.lastIndexOf('/');
-      const name = path.slice(cut + 1);
+      const name = nodeName(path);
       if (recognise(name) === null) continue;
-      const parent = path.slice(0, cut) || '/';
+      const parent = parentPath(path);
       const candidates = parents.get(parent) ?? [];
       parents.set(parent, candidates);
       candidates.push({ name, owner, createdAt: null });

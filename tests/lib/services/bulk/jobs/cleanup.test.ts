@@ -3,8 +3,8 @@ import { afterEach, expect, test, vi } from 'vitest';
 import type { JobRequest } from '@/lib/api/jobs';
 import { dayMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { isBelow } from '@/lib/data/subtree/roots';
 import { openAcl } from '@/lib/protocol/data';
+import { isWithin } from '@/lib/protocol/path';
 import { readPlanCommands } from '@/lib/services/bulk/jobs/plan-commands';
 import { reportOf } from '@/lib/services/bulk/jobs/read-jobs';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -66,7 +66,7 @@ test('a child is deleted with its whole subtree, and only if it is old and has n
 
       const expected = (await childrenOf(root)).flatMap((name) => {
         const top = `${root}/${name}`;
-        const subtree = nodes.filter(({ path }) => path === top || isBelow(path, top));
+        const subtree = nodes.filter(({ path }) => isWithin(path, top));
         const isKept = subtree.some(({ path, state }) =>
           ageOf === 'subtree' ? state !== 'old' : state === 'ephemeral' || (state === 'new' && path === top),
         );
