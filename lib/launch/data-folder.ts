@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
+import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { StartupError } from './startup-error';
 
 /**
@@ -10,10 +10,10 @@ import { StartupError } from './startup-error';
 export function lockDataFolder(dataDir: string): () => void {
   const folder = path.join(dataDir, 'console');
   const holderFile = path.join(folder, 'holder.txt');
-  let database: InstanceType<typeof Database> | null = null;
+  let database: Db | null = null;
   try {
     makeFolder(folder);
-    database = new Database(path.join(folder, 'hold.db'), { timeout: 0 });
+    database = connectDatabase(path.join(folder, 'hold.db'), { timeout: 0 });
     database.exec('PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE');
     writeFileSync(holderFile, String(process.pid));
   } catch (cause) {

@@ -1,8 +1,8 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import Database from 'libsql';
 import { metricRanges } from '@/lib/api/metrics';
 import { apiPaths } from '@/lib/queries/paths';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startChild } from '../support/child';
 import type { RunningConsole } from '../support/console';
 import { root, type Member } from '../support/member';
@@ -53,7 +53,7 @@ function lineOf(what: string, took: readonly number[]): Line {
 
 /** A week of rows, as the console would have made them. */
 function fillWeek(console: RunningConsole, cluster: string, member: string): void {
-  const db = new Database(path.join(console.dataDir, 'console', 'metrics.db'), { timeout: 10_000 });
+  const db = connectDatabase(path.join(console.dataDir, 'console', 'metrics.db'), { timeout: 10_000 });
   const insert = db.prepare(
     `INSERT OR IGNORE INTO minutes (period, source, member, at, fields)
      SELECT CAST(?3 AS INTEGER) / ${minuteMs}, id, ?2, ?3, ?4 FROM sources WHERE cluster = ?1`,

@@ -49,6 +49,13 @@ test('the server knows nothing of React, Next or the console', () => {
   expect(wrong).toEqual([]);
 });
 
+test('only one module imports the SQLite driver', () => {
+  const importers = projectFiles()
+    .filter((file) => /\.(tsx?|m?js)$/.test(file))
+    .filter((file) => importsOf(file).some((name) => /^@?libsql(\/|$)/.test(name)));
+  expect(importers).toEqual(['lib/store/sqlite/driver.ts']);
+});
+
 test('the browser-safe folders import no Node module', () => {
   const browserSafe = /^(components|lib\/(base|api|queries|i18n))\//;
   const wrong = sources()

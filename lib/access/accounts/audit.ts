@@ -1,5 +1,5 @@
 import { parseStoredOrNull } from '@/lib/base/stored-json';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf } from './hashes';
 import { storedAuditDetails } from './stored';
 

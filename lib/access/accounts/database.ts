@@ -1,6 +1,7 @@
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import path from 'node:path';
-import { openDatabase, type Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { openDatabase } from '@/lib/store/sqlite/open';
 import { disableAutoCheckpoints } from '@/lib/store/sqlite/shared-wal';
 
 /**

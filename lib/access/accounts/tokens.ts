@@ -1,6 +1,6 @@
 import type { RolePermission } from '../permissions';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, newToken } from './hashes';
 import type { LoginMethod } from './logins';
 import { storedGroups, storedTokenLimits } from './stored';

@@ -1,5 +1,5 @@
 import { parseStored } from '@/lib/base/stored-json';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { hashOf, hashPassword, isPassword } from './hashes';
 import { storedGroups } from './stored';
 

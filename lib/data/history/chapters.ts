@@ -1,4 +1,4 @@
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { bloomFilterOf, bloomFilterMayHave } from './bloom-filter';
 
 /**

@@ -1,4 +1,4 @@
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /** Time ranges that determine how far the history's changes can be trusted. Times are by the console's clock. */
 

@@ -1,5 +1,6 @@
 import { renameSync, statSync } from 'node:fs';
-import { openDatabase, type Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { openDatabase } from '@/lib/store/sqlite/open';
 import { DamagedBlockError, readBody, readHead, writeBlock, type BlockBody } from './block';
 import { chaptersTable, ChapterWriter, spansToRead, type ChangeIdRange } from './chapters';
 import { recordedKinds, type DraftWithId, type RecordedKind, type StoredChange } from './changes';

@@ -1,11 +1,11 @@
 import { closeSync, openSync, readFileSync, readSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
 import { accountMigrations } from '@/lib/access/accounts/database';
 import { escapeProperty } from '@/lib/base/properties';
 import { segmentMigrations } from '@/lib/data/history/segment';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
 import type { Manifest } from './format';
@@ -54,7 +54,7 @@ function requireKnownSchema(file: string, name: string, known: number): void {
 /** Schedules name their folder by its absolute path. The archive may come from a system with the other separator. */
 function moveSchedules(file: string, from: string, to: string): void {
   const before = [path.posix, path.win32].map((system) => sqlText(system.join(from, 'backups')));
-  const db = new Database(file);
+  const db = connectDatabase(file);
   try {
     db.exec(
       `UPDATE backupSchedules SET settings = json_set(settings, '$.folder', ${sqlText(path.join(to, 'backups'))})

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import Database from 'libsql';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
 import { copyLog } from './copy-log';
@@ -54,7 +54,7 @@ export function filesAt(root: string, name: string): string[] {
 function copyDatabase(from: string, to: string): void {
   try {
     // This mode does not create a file that a recorder has just deleted.
-    const db = new Database(`${pathToFileURL(from).href}?mode=rw`, { timeout: 10_000 });
+    const db = connectDatabase(`${pathToFileURL(from).href}?mode=rw`, { timeout: 10_000 });
     try {
       db.exec(`VACUUM INTO ${sqlText(to)}`);
     } finally {

@@ -1,8 +1,6 @@
 import { mkdirSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
-
-export type Db = InstanceType<typeof Database>;
+import { connectDatabase, type Db } from './driver';
 
 /**
  * Opens a database, or `:memory:`, and applies pending migrations. Each raises SQLite's `user_version` by one, so the
@@ -10,7 +8,7 @@ export type Db = InstanceType<typeof Database>;
  */
 export function openDatabase(file: string, migrations: readonly string[]): Db {
   if (file !== ':memory:') mkdirSync(path.dirname(file), { recursive: true });
-  const db = new Database(file, { timeout: 2_000 });
+  const db = connectDatabase(file, { timeout: 2_000 });
   db.exec('PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; PRAGMA temp_store = MEMORY');
   const version = versionOf(db);
   if (version > migrations.length) {

@@ -1,6 +1,5 @@
 import { statSync } from 'node:fs';
-import Database from 'libsql';
-import type { Db } from './open';
+import { connectDatabase, type Db } from './driver';
 
 /**
  * The write-ahead log of a database that several processes write. In SQLite before 3.51.3, a commit during another connection's checkpoint
@@ -23,7 +22,7 @@ export class SharedWal {
     private readonly db: Db,
     private readonly file: string,
   ) {
-    this.lock = new Database(file, { timeout: 0 });
+    this.lock = connectDatabase(file, { timeout: 0 });
   }
 
   /** Checkpoints the log, unless it is small or another process is writing. Call it between transactions. */

@@ -5,7 +5,7 @@ import type { BackupSettings } from '@/lib/api/backups';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 
 import type { BackupRunHistory, StoredBackupRun } from './due';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
 /** Stores the schedules created in the console, and the results of all backups, including configured schedules. */

@@ -7,7 +7,7 @@ import { consoleHost } from '@/lib/config/host';
 import type { NodeKind } from '@/lib/protocol/owners';
 
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { storedItemArgs } from './stored-job';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */

@@ -6,7 +6,7 @@ import type { Actor } from '@/lib/services/core/access/actor';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 
 import { JobItems } from './job-items';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { storedError, storedFacts } from './stored-job';
 
 /**

@@ -1,15 +1,14 @@
 import 'server-only';
 import { rmSync } from 'node:fs';
 import path from 'node:path';
-import Database from 'libsql';
 import { z } from 'zod';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { parentPath } from '@/lib/protocol/path';
 
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
 import { importError, type ImportNode } from '@/lib/data/imports/imported';
+import { connectDatabase, type Db } from '@/lib/store/sqlite/driver';
 import { makePrivateFolder } from './uploads';
-import type { Db } from '@/lib/store/sqlite/open';
 import { storedAcl, storedNodeKind } from '@/lib/services/core/databases/stored-values';
 
 /**
@@ -70,7 +69,7 @@ export class Staging {
 
   constructor(private readonly file: string) {
     makePrivateFolder(path.dirname(file));
-    this.db = new Database(file);
+    this.db = connectDatabase(file);
     this.db.exec(`${pragmas} ${schema} BEGIN`);
     this.insert = this.db.prepare('INSERT INTO nodes (key, line, data, acl, more) VALUES (?, ?, ?, ?, ?)');
     this.findNode = this.db.prepare('SELECT 1 FROM nodes WHERE key >= ? AND key < ? LIMIT 1');

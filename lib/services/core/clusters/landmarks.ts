@@ -3,7 +3,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
  * Landmarks are a few of a cluster's oldest top-level znodes, with their creation zxid and time. If different znodes

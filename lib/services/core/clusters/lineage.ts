@@ -12,7 +12,7 @@ import { EventStore } from '../databases/events';
 import { Landmarks } from './landmarks';
 import { journalDatabase } from '../databases/journal-database';
 import { writeLater } from '../databases/write-batch';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
  * Detects that a cluster was replaced or rolled back. An ensemble has no name, but its zxids only grow. A leader behind

@@ -4,7 +4,7 @@ import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from './stored-values';
 
 /**

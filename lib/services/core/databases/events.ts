@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ClusterEvent } from '@/lib/api/overview';
 import { consoleHost } from '@/lib/config/host';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /** Stores member and session events. A database error (a full disk) loses the event, but does not fail the caller. */
 

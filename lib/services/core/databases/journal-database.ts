@@ -6,7 +6,7 @@ import { openDatabase } from './database';
 import { keepClusterRowsAssigned } from './ensembles';
 import { flushWrites } from './write-batch';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
  * The database of changes and jobs, `<data>/console/changes.db`. If the file cannot be opened, the database is in memory and the

@@ -1,7 +1,7 @@
 import { leaderDeparture, type LeaderTerm } from '@/lib/api/overview';
 import { parseStoredOrNull } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { writeLater } from './write-batch';
 
 /** Stores leader terms, limited by age and by count per cluster. A database error loses only the record. */

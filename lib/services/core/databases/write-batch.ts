@@ -1,7 +1,7 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
 import { singleton } from '@/lib/config/singleton';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { every } from '../periodic/every';
 
 /**

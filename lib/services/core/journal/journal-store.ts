@@ -19,7 +19,7 @@ import type { JournaledWrite } from '../clusters/journaled-writes';
 import { countWithin } from '../databases/within-bytes';
 import { imageFingerprint, type IntendedResult, type SentChange } from './outcome-of';
 import { imageFrom, storedImage, type StoredImage } from './stored-image';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { copyFrom, intendedFrom } from './stored-change';
 
 /**

@@ -1,7 +1,7 @@
 import 'server-only';
 import { metricRanges } from '@/lib/api/metrics';
 import { hourMs, minuteMs } from '@/lib/base/duration';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import type { FolderSizes } from './reported-sizes';
 
 /** Stores the sizes of data folders. Equal readings in succession share a row, so an idle member needs only one. */

@@ -21,7 +21,7 @@ import { sampledAt } from './sampler';
 import { gapIntervals, gridOf, seriesOf, timesOf } from './series';
 import { SharedAnswers } from './shared-answers';
 import { seriesNames } from '@/lib/api/measures';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
  * Serves the charts from stored rows: raw samples for short recent ranges, one row per minute for longer ones, and

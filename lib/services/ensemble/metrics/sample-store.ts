@@ -6,7 +6,7 @@ import { singleton } from '@/lib/config/singleton';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { mergeEvery, mergeMinutes, type SampleRow } from './fields';
 import { storedSample, storedText } from './stored-sample';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /**
  * Stores raw samples for a day, one row per minute for two days, and one per five minutes for a week. Coarser rows are

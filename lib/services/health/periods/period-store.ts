@@ -4,7 +4,7 @@ import { problem as storedProblem } from '@/lib/api/problems';
 import { parseStored } from '@/lib/base/stored-json';
 
 import type { Period } from './periods';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /** Stores problems with their start and end, limited by age and by count per cluster. */
 

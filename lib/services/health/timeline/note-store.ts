@@ -1,6 +1,6 @@
 import type { Note, NoteInput } from '@/lib/api/timeline';
 import type { Actor } from '@/lib/services/core/access/actor';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 
 /** Operators' notes on the timeline. A removed note can be restored for a day. */
 

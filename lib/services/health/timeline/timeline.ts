@@ -25,7 +25,7 @@ import { PeriodStore } from '../periods/period-store';
 import { periodGapMaxMs } from '../periods/periods';
 import { electionsOf, outageEntriesOf } from './outage-entries';
 import { withRestarts } from './restart-entries';
-import type { Db } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
 import { storedStrings } from '@/lib/services/core/databases/stored-values';
 
 /** Builds the timeline of a cluster for a time range from stored data. No member is queried. */

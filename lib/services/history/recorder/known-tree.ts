@@ -3,7 +3,8 @@ import { JuteReader } from '@/lib/jute/reader';
 import { JuteWriter } from '@/lib/jute/writer';
 import { readAcl, stat as statRecord, type Stat, writeAcl } from '@/lib/protocol/data';
 import type { ZnodeImage } from '@/lib/data/history/changes';
-import { type Db, openDatabase } from '@/lib/store/sqlite/open';
+import type { Db } from '@/lib/store/sqlite/driver';
+import { openDatabase } from '@/lib/store/sqlite/open';
 
 /**
  * The last known state of watched znodes. A watch only reports that a znode changed, and this store has its previous

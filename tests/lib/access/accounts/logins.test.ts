@@ -23,7 +23,7 @@ test('only the id of a login opens its ID token', () => {
     null,
     null,
   ]);
-  db.pragma('wal_checkpoint(TRUNCATE)');
+  db.exec('PRAGMA wal_checkpoint(TRUNCATE)');
   const kept = readFileSync(path.join(dir, 'console', 'access.db'), 'latin1');
   expect(kept).toContain('ann');
   expect(kept).not.toContain('claims-of-ann');

@@ -1,12 +1,12 @@
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { randomBytes } from 'node:crypto';
 import path from 'node:path';
-import Database from 'libsql';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { ChangeDraft } from '@/lib/data/history/changes';
 import { HistoryReader, type HistoryQuery } from '@/lib/data/history/reader';
 import { HistoryWriter, type HistoryBounds } from '@/lib/data/history/writer';
+import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { Random } from '../../../sim/random';
 import { below, draft, someDrafts, withTempDir } from './drafts';
 
@@ -237,7 +237,7 @@ describe('damage', () => {
       for (const change of rare(9_000)) writer.add(change);
       writer.flush(9_000n);
       writer.close();
-      const db = new Database(
+      const db = connectDatabase(
         path.join(
           folder,
           readdirSync(folder).find((name) => name.endsWith('.db'))!,
