@@ -1,5 +1,6 @@
 import type { ChildProcess, SerializationType } from 'node:child_process';
 import type { ConsoleSettings } from './settings';
+import type { StopHook, StopHooks, StopPhase } from './stop-hooks';
 
 /**
  * The launcher passes the settings, the log and lifecycle hooks to the code that Next runs. The launcher and Next's
@@ -28,8 +29,7 @@ export interface ConsoleHost {
   readonly log: Log;
   /** Calls `start` when the console starts serving, or at once if it does. The bundled members are ready by then. */
   readonly onStart: (start: () => void) => void;
-  /** Called concurrently when the console stops. Each must settle within a second or two. */
-  readonly onStop: (() => void | Promise<void>)[];
+  readonly stopHooks: StopHooks;
 }
 
 /** The client's address. The console's HTTP server sets this header, and overwrites any value from the client. */
@@ -62,7 +62,7 @@ export function consoleHost(): ConsoleHost {
   return shared.host;
 }
 
-/** Closes a database when the console stops, after the other stop hooks have been called. They store their last state in it. */
-export function closeOnStop(close: () => void): void {
-  consoleHost().onStop.push(() => Promise.resolve().then(close));
+/** Calls `hook` in that phase of the console's shutdown. */
+export function onStop(phase: StopPhase, hook: StopHook): void {
+  consoleHost().stopHooks.add(phase, hook);
 }

@@ -1,4 +1,4 @@
-import { consoleHost } from './host';
+import { consoleHost, onStop } from './host';
 import { endCluster, forgetCluster } from './per-cluster';
 import { isSameSetting } from './same-setting';
 import type { ClusterSettings, ConsoleSettings } from './settings';
@@ -37,7 +37,7 @@ interface LiveSettings {
 const endWaitMs = 5_000;
 
 const live = singleton<LiveSettings>('liveSettings', () => {
-  consoleHost().onStop.push(() => live.drop());
+  onStop('caches', live.drop);
   return {
     first: new Set(),
     listeners: new Set(),

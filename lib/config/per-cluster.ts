@@ -1,6 +1,7 @@
-import { consoleHost } from './host';
+import { consoleHost, onStop } from './host';
 import type { ClusterSettings } from './settings';
 import { singleton } from './singleton';
+import type { StopPhase } from './stop-hooks';
 
 /** One object per cluster and process, created on first use. */
 export interface PerCluster<Cluster extends string | ClusterSettings, Value> {
@@ -44,23 +45,29 @@ export function forgetCluster(id: string): void {
   for (const { made } of tables().values()) made.delete(id);
 }
 
+/** One object that fails must not keep the others from ending, or end the wait for them. */
+async function endAll<Value>(objects: readonly Value[], end: End<Value>): Promise<void> {
+  for (const result of await Promise.allSettled(objects.map(async (one) => end(one))))
+    if (result.status === 'rejected') throw result.reason;
+}
+
 /**
- * `name` is the name of a singleton. `make` receives what the caller passes: the cluster's settings or its id. `end`
- * is called when the console stops, or when the cluster is removed or gets another address. Pass `forget` for objects
- * that must not outlive a database.
+ * `name` is the name of a singleton. `make` receives what the caller passes: the cluster's settings or its id. `ending`
+ * is called in `phase` of the console's shutdown, or when the cluster is removed or gets another address. Pass `forget`
+ * for objects that must not outlive a database.
  */
 export function perCluster<Cluster extends string | ClusterSettings, Value>(
   name: string,
   make: (cluster: Cluster) => Value,
   ending?: End<Value> | 'forget',
+  phase: StopPhase = 'work',
 ): PerCluster<Cluster, Value> {
   const end = ending === 'forget' ? undefined : ending;
   const all = singleton(name, () => {
     const made = new Map<string, Value>();
     tables().set(name, { made, end });
-    if (ending === 'forget') consoleHost().onStop.push(() => all.drop());
-    else if (end !== undefined)
-      consoleHost().onStop.push(async () => void (await Promise.all([...made.values()].map(end))));
+    if (ending === 'forget') onStop('caches', all.drop);
+    else if (end !== undefined) onStop(phase, () => endAll([...made.values()], end));
     return made;
   });
   const of = (cluster: Cluster): Value => {

@@ -25,8 +25,6 @@ import { StaticFiles } from './static-files';
  * live as long as the console. This file filters requests and sets the headers of every response.
  */
 
-const stopHookTimeoutMs = 3_000;
-
 type Responder = (
   request: IncomingMessage,
   response: ServerResponse,
@@ -83,8 +81,7 @@ export class ConsoleServer {
     const { http, host } = this;
     if (!http.server.listening) return;
     const closed = http.close();
-    const hooks = Promise.allSettled(host.onStop.map(async (hook) => hook()));
-    await Promise.race([hooks, new Promise((resolve) => setTimeout(resolve, stopHookTimeoutMs).unref())]);
+    await host.stopHooks.run();
     const timer = setTimeout(() => http.server.closeAllConnections(), 1_000);
     await closed;
     clearTimeout(timer);

@@ -6,6 +6,7 @@ import { installBundledControl } from '@/lib/config/bundled-control';
 import { type ConsoleHost, installHost } from '@/lib/config/host';
 import { installReloader } from '@/lib/config/reloader';
 import type { ConsoleSettings } from '@/lib/config/settings';
+import { StopHooks } from '@/lib/config/stop-hooks';
 import { snapshotsFolder } from '@/lib/snapshot/opened-snapshot';
 import { announce, consoleUrl, printLine } from './announce';
 import { startBundledEnsemble } from './bundled-ensemble';
@@ -172,7 +173,7 @@ function hostOf(
     log,
     startProgram: (...args) => startProgram(root, ...args),
     onStart: hooks.add,
-    onStop: [],
+    stopHooks: new StopHooks(log),
   };
   installHost(host);
   return host;

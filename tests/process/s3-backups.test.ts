@@ -185,11 +185,9 @@ test('errors name their cause, and a private CA is trusted', async () => {
 test('a new console finds the backups in the bucket, compares and restores them, and never expires them', async () => {
   const old = await stored();
   const { id: oldId } = await idle();
-  const { onStop } = consoleHost();
-  const registered = onStop.length;
   await host.stop();
   // Services that stop may open the database again. A real console's process would end with it.
-  for (const stop of onStop.slice(registered)) await stop();
+  expect(await consoleHost().stopHooks.run()).toEqual([]);
   await client.setData('/app/settings', Buffer.from('timeout=broken'), -1);
   await startConsole();
   expect((await idle()).id).not.toBe(oldId);

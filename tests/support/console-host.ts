@@ -9,6 +9,7 @@ import { openAccess } from '@/lib/config/resolve-access';
 import { defaultRestartSettings } from '@/lib/config/restart-schema';
 import { Secret } from '@/lib/config/secret';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { StopHooks } from '@/lib/config/stop-hooks';
 import { startProgram } from '@/lib/launch/program';
 import type { RouteHandler } from '@/lib/services/http';
 import { root } from './member';
@@ -97,7 +98,7 @@ export function startServices(
   const warnings: string[] = [];
   const note = (fields: object) => void warnings.push(String((fields as { event?: unknown }).event));
   const log: Log = { info: () => undefined, warn: note, error: note };
-  const onStop: (() => void | Promise<void>)[] = [];
+  const stopHooks = new StopHooks(log);
   installHost({
     version: '0.0.0-test',
     root,
@@ -120,15 +121,16 @@ export function startServices(
     },
     log,
     onStart: () => {},
-    onStop,
+    stopHooks,
   });
   return {
     warnings,
     dataDir,
     async stop() {
-      await Promise.all(onStop.map((stop) => stop()));
+      const errors = await stopHooks.run();
       hasStopped = true;
       rmSync(dataDir, { recursive: true, force: true });
+      if (errors.length > 0) throw new AggregateError(errors, 'A stop hook failed.');
     },
   };
 }

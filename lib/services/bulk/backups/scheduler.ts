@@ -1,6 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import type { SubtreeBackupProgress } from '@/lib/data/backup/make';
@@ -172,7 +172,7 @@ class Scheduler {
 /** Returns the scheduler of this process. The first call starts it. */
 export const backupScheduler = singleton<Scheduler>('backupScheduler', () => {
   const scheduler = new Scheduler();
-  consoleHost().onStop.push(async () => {
+  onStop('work', async () => {
     backupScheduler.drop();
     await scheduler.stop();
   });

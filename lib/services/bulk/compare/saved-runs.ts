@@ -1,7 +1,7 @@
 import 'server-only';
 import type { SavedResponse, SavedRun } from '@/lib/api/saved-comparisons';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { asActor } from '@/lib/services/core/access/actor';
@@ -116,7 +116,7 @@ class SavedRuns {
 
 const runs = singleton('savedComparisons', () => {
   const own = new SavedRuns();
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     runs.drop();
     own.stop();
   });

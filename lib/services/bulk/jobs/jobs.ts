@@ -139,7 +139,7 @@ function jobErrorOf(cluster: ClusterSettings, job: JobRecord, error: unknown): N
   return { code: 'INTERNAL', message: 'An internal error occurred. See the console log for details.' };
 }
 
-/** Stores a job. During shutdown the database may be closed: the job is then interrupted, or must be planned again. */
+/** Stores a job. A shutdown waits only briefly before it closes the database: the job is then interrupted, or must be planned again. */
 function saveJob(store: JobStore, job: JobRecord): void {
   try {
     store.put(job);
@@ -292,6 +292,7 @@ async function work(
       error: jobErrorOf(cluster, job, error),
     };
   }
+  if (active.isInterrupted && ended.state === 'cancelled') ended = { ...ended, state: 'interrupted' };
   try {
     saveJob(store, ended);
     settleHead(store, ended, sent);

@@ -1,7 +1,7 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { jobListedMax, type JobView, type UndoScope } from '@/lib/api/jobs';
-import { consoleHost } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -20,6 +20,8 @@ import type { PlanBuilder } from './plan';
 
 export interface ActiveJob {
   stopAsked: boolean;
+  /** The stop comes from the console's shutdown, and not from a user. */
+  isInterrupted?: true;
 }
 
 interface Jobs {
@@ -29,11 +31,14 @@ interface Jobs {
 
 export const jobs = singleton<Jobs>('jobs', () => {
   const busy = new Map<string, ActiveJob>();
-  // Ask jobs to stop between chunks. One that ends in the middle of a chunk is marked as interrupted.
-  consoleHost().onStop.push(() => {
-    jobs.drop();
-    for (const one of busy.values()) one.stopAsked = true;
+  // Ask jobs to stop between chunks. `unfinishedWork` waits for them.
+  onStop('work', () => {
+    for (const one of busy.values()) {
+      if (!one.stopAsked) one.isInterrupted = true;
+      one.stopAsked = true;
+    }
   });
+  onStop('databases', jobs.drop);
   return { store: new JobStore(journalDatabase()), busy };
 });
 

@@ -7,7 +7,7 @@ import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { UploadView } from '@/lib/api/transfer';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { callerKey } from '@/lib/services/core/access/caller';
@@ -104,9 +104,9 @@ class Uploads {
 
 /** Also called at startup, to delete what an earlier process left. */
 export const uploads = singleton<Uploads>('uploads', () => {
-  const { settings, onStop } = consoleHost();
+  const { settings } = consoleHost();
   const own = new Uploads(path.join(settings.dataDir, 'console', 'uploads'));
-  onStop.push(() => {
+  onStop('work', () => {
     uploads.drop();
     own.clear();
   });

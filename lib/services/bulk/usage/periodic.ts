@@ -1,7 +1,7 @@
 import 'server-only';
 import { hourMs, minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -48,7 +48,7 @@ export function startUsageSummaries(): void {
       if (!cancelled() && isDue(cluster)) await summarize(cluster, cancelled);
     }
   });
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     isStopped = true;
     loop.stop();
   });

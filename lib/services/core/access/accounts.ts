@@ -4,7 +4,7 @@ import { accountsFile, openAccounts } from '@/lib/access/accounts/database';
 import { Logins } from '@/lib/access/accounts/logins';
 import { Tokens } from '@/lib/access/accounts/tokens';
 import { Users } from '@/lib/access/accounts/users';
-import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { SharedWal } from '@/lib/store/sqlite/shared-wal';
 
@@ -12,7 +12,7 @@ const opened = singleton('accounts', () => {
   const { settings } = consoleHost();
   const db = openAccounts(settings.dataDir);
   const wal = new SharedWal(db, accountsFile(settings.dataDir));
-  closeOnStop(() => {
+  onStop('databases', () => {
     opened.drop();
     wal.close();
     db.close();

@@ -3,7 +3,7 @@ import { write } from 'node:fs';
 import { promisify } from 'node:util';
 import type { Audit } from '@/lib/access/accounts/audit';
 import type { AuditTarget } from '@/lib/config/audit-schema';
-import { consoleHost, type Log } from '@/lib/config/host';
+import { consoleHost, type Log, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { accounts } from '../access/accounts';
 import { every } from '../periodic/every';
@@ -101,10 +101,10 @@ const forwarders = singleton('auditForwarders', () => {
 });
 
 export function startForwarding(): void {
-  const { settings, onStop } = consoleHost();
+  const { settings } = consoleHost();
   if (settings.audit.targets.length === 0) return;
   forwardLines();
-  onStop.push(every('auditForwarding', pollEveryMs, forwardLines).stop);
+  onStop('work', every('auditForwarding', pollEveryMs, forwardLines).stop);
 }
 
 /** Called after each new line. */

@@ -1,5 +1,5 @@
 import 'server-only';
-import { consoleHost } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Actor } from '../access/actor';
 import { recordAuditEvent, auditNameOf, type AuditEvent } from './note';
@@ -65,7 +65,7 @@ export class DeniedRequestLog {
 
 export const deniedRequestLog = singleton<DeniedRequestLog>('auditRefusals', () => {
   const log = new DeniedRequestLog(recordAuditEvent);
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     deniedRequestLog.drop();
     log.flush();
   });

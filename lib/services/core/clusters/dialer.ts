@@ -25,6 +25,7 @@ export const clusterTunnels = perCluster(
   (cluster: ClusterSettings) => new Tunnels(cluster, directTransport(cluster)),
   // The console's session closes at the same time, and its last request still needs the tunnel.
   (tunnels) => void setTimeout(() => tunnels.close(), 2_000).unref(),
+  'connections',
 );
 
 export const hasTunnel = ({ ssh, socks5 }: ClusterSettings): boolean => ssh !== null || socks5 !== null;

@@ -253,4 +253,5 @@ export const clusterSession = perCluster(
   'sessions',
   (settings: ClusterSettings) => new ClusterSession(settings),
   (session) => session.end(),
+  'connections',
 );

@@ -1,6 +1,6 @@
 import 'server-only';
 import path from 'node:path';
-import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { openDatabase as openAny } from '@/lib/store/sqlite/open';
@@ -41,7 +41,7 @@ export const metricsDatabase = singleton<Db>('database', () => {
     log.error({ event: 'metricsNotKept', file, err: error }, 'metrics are kept in memory only');
     db = openDatabase(':memory:');
   }
-  closeOnStop(() => {
+  onStop('databases', () => {
     flushWrites(db);
     db.close();
   });

@@ -1,6 +1,6 @@
 import 'server-only';
 import path from 'node:path';
-import { closeOnStop, consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { openDatabase } from './database';
 import { keepClusterRowsAssigned } from './ensembles';
@@ -37,7 +37,7 @@ function open(): Opened {
     db = openFile(':memory:');
     durable = false;
   }
-  closeOnStop(() => {
+  onStop('databases', () => {
     flushWrites(db);
     opened.drop();
     db.close();

@@ -5,7 +5,7 @@ import { outcomeCheckOf } from '@/lib/api/outcome-check';
 import type { OutcomeCheck } from '@/lib/api/znodes';
 import { isConnectionFault } from '@/lib/client/faults';
 import { clock } from '@/lib/config/clock';
-import { consoleHost, closeOnStop } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -21,7 +21,7 @@ import type { IntendedResult } from './outcome-of';
 /** Returns this process's journal, which is written before and after each change. */
 
 export const journal = singleton<JournalStore>('journal', () => {
-  closeOnStop(() => journal.drop());
+  onStop('databases', journal.drop);
   return new JournalStore(journalDatabase(), undefined, noteChange);
 });
 

@@ -38,4 +38,5 @@ export const recordedHistoryOf = perCluster(
   'recordedHistory',
   (cluster: ClusterSettings) => new HistoryReader(path.join(recorderFolder(cluster), 'changes')),
   (reader) => reader.close(),
+  'databases',
 );

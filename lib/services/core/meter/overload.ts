@@ -1,7 +1,7 @@
 import 'server-only';
 import { median } from '@/lib/base/median';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 
 /** Decides whether the console is overloaded: it keeps falling behind, or cannot open connections. */
@@ -80,7 +80,7 @@ class OverloadMonitor {
 
 const monitor = singleton<OverloadMonitor>('overload', () => {
   const made = new OverloadMonitor();
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     clearInterval(made.timer);
     monitor.drop();
   });

@@ -1,5 +1,5 @@
 import 'server-only';
-import { consoleHost } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -22,5 +22,5 @@ export function forEachClusterInTurn(name: string, start: (cluster: ClusterSetti
     waiting.push(cluster);
     if (loop.isIdle) loop.runIn(0);
   });
-  consoleHost().onStop.push(loop.stop);
+  onStop('work', loop.stop);
 }

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { consoleHost } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton, type Singleton } from '@/lib/config/singleton';
@@ -23,7 +23,7 @@ export class Runner<One extends Run> {
   ) {
     this.all = singleton(name, () => {
       const all = new Map<string, One>();
-      consoleHost().onStop.push(() => {
+      onStop('work', () => {
         this.all.drop();
         // Not `stop()`, because a download gets a grace period to finish (lib/launch/console-server.ts).
         for (const run of all.values()) {

@@ -1,6 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { onSettingsChange } from '@/lib/config/live-settings';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -163,7 +163,7 @@ const runningSampler = singleton('sampler', () => {
   processFigures();
   overload();
   if (isLargeFleet()) limitHeapGrowth();
-  const { settings, log, onStop } = consoleHost();
+  const { settings, log } = consoleHost();
   const db = metricsDatabase();
   const sampler = new Sampler(settings.sampleEveryMs, new SampleStore(db), [
     new EventStore(db),
@@ -182,7 +182,7 @@ const runningSampler = singleton('sampler', () => {
     sampler.add(added.map(sampled));
     if (isLargeFleet()) limitHeapGrowth();
   });
-  onStop.push(() => sampler.stop());
+  onStop('work', () => sampler.stop());
   return sampler;
 });
 

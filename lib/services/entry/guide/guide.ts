@@ -4,7 +4,7 @@ import type { GuideResponse, SceneRun } from '@/lib/api/guide';
 import { sceneIds, sceneOf, type SceneId } from '@/lib/base/scenes';
 import { bundledControl, type BundledControl } from '@/lib/config/bundled-control';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
@@ -33,7 +33,7 @@ interface GuideState {
 
 const guideState = singleton<GuideState>('guide', () => {
   const state: GuideState = { playing: null };
-  consoleHost().onStop.push(() => state.playing?.end.abort());
+  onStop('work', () => state.playing?.end.abort());
   return state;
 });
 

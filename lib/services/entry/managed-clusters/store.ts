@@ -6,7 +6,7 @@ import { z } from 'zod';
 import { ApiError } from '@/lib/api/errors';
 import type { FormEntry } from '@/lib/api/managed-clusters';
 import { parseStored } from '@/lib/base/stored-json';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 import { readStoredClusters, type StoredCluster, storedClustersFile } from '@/lib/config/stored-clusters';
 import { replaceFile } from '@/lib/store/files/durable-file';
@@ -137,7 +137,7 @@ class ClusterStore {
 }
 
 export const clusterStore = singleton<ClusterStore>('clusterStore', () => {
-  const { settings, onStop } = consoleHost();
-  onStop.push(() => clusterStore.drop());
+  const { settings } = consoleHost();
+  onStop('caches', clusterStore.drop);
   return new ClusterStore(settings.dataDir);
 });

@@ -8,7 +8,7 @@ import { ApiError, isApiError } from '@/lib/api/errors';
 import { snapshotUploadBytesMax } from '@/lib/api/limits';
 import { snapshotClusterId, type SnapshotUploadQuery, type SnapshotUploadView } from '@/lib/api/snapshots';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
 import { diskFull, isDiskFull } from '@/lib/services/bulk/transfer/uploads';
@@ -152,7 +152,7 @@ class Upload {
 
 const pending = singleton('snapshotUpload', () => {
   const slot: { upload: Upload | null } = { upload: null };
-  consoleHost().onStop.push(async () => {
+  onStop('work', async () => {
     await slot.upload?.drop();
     if (openedSnapshot()?.origin === 'upload') await openedSnapshot()?.discard();
     pending.drop();

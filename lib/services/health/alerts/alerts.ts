@@ -2,7 +2,7 @@ import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { problemPage } from '@/lib/api/problem-page';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -93,7 +93,7 @@ export const sendsAlerts = (): boolean => consoleHost().settings.alerts.length >
 
 const alertLoop = singleton('alerts', () => {
   const loop = every('alerts', everyMs, async () => void (await runAlertRound()));
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     loop.stop();
     alertLoop.drop();
   });

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { AlertTarget } from '@/lib/config/alert-targets';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { isSameSetting } from '@/lib/config/same-setting';
 import type { ConsoleSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -62,7 +62,7 @@ function follow(before: readonly ActiveTarget[], { alerts, clusters }: ConsoleSe
 }
 
 const targetState = singleton('alertTargets', () => {
-  consoleHost().onStop.push(() => targetState.drop());
+  onStop('caches', targetState.drop);
   return { settings: null as ConsoleSettings | null, targets: [] as readonly ActiveTarget[] };
 });
 

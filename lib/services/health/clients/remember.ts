@@ -4,7 +4,7 @@ import { dayMs } from '@/lib/base/duration';
 import { readingEveryMs } from '@/lib/base/readings';
 import type { System } from '@/lib/base/systems';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { Report } from '@/lib/lenses/lens';
@@ -139,5 +139,5 @@ export function startRememberingClients(): void {
   const loop = every('rememberClients', readingEveryMs / 2, () => {
     for (const cluster of consoleHost().settings.clusters) memoryOf(cluster).update();
   });
-  consoleHost().onStop.push(() => loop.stop());
+  onStop('work', () => loop.stop());
 }

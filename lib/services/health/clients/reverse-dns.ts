@@ -2,7 +2,7 @@ import 'server-only';
 import { Resolver } from 'node:dns/promises';
 import { isLoopback } from '@/lib/base/loopback';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { onStop } from '@/lib/config/host';
 import { singleton } from '@/lib/config/singleton';
 
 /** Returns the PTR records of an address. */
@@ -75,7 +75,7 @@ export class ReverseDns {
 export const reverseDns = singleton<ReverseDns>('reverseDns', () => {
   const resolver = new Resolver({ timeout: 2_000, tries: 2 });
   const names = new ReverseDns((address) => resolver.reverse(address));
-  consoleHost().onStop.push(() => {
+  onStop('work', () => {
     reverseDns.drop();
     names.stop();
     resolver.cancel();

@@ -1,6 +1,6 @@
 import 'server-only';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -72,7 +72,7 @@ class ProblemRecorder {
 
 const problemRecorder = singleton('problemKeeper', () => {
   const recorder = new ProblemRecorder(new PeriodStore(metricsDatabase()));
-  consoleHost().onStop.push(() => recorder.stop());
+  onStop('work', () => recorder.stop());
   return recorder;
 });
 

@@ -3,7 +3,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { RecorderFailure, RecorderRequest, RecorderView } from '@/lib/api/recorder';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { forEachCluster, onClusterChange } from '@/lib/config/live-settings';
 import { hasEnded, perCluster } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -427,5 +427,5 @@ export function startRecorders(): void {
     forEachCluster(startIfWanted);
     onClusterChange(['history', 'juteMaxBuffer', 'ssh', 'socks5'], (cluster) => void restart(cluster));
   };
-  consoleHost().onStop.push(clock.after(startAfterMs, begin));
+  onStop('work', clock.after(startAfterMs, begin));
 }

@@ -6,7 +6,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { RecoveryBuild, RecoveryBuildRequest } from '@/lib/api/recovery-builds';
 import { minuteMs } from '@/lib/base/duration';
 import { clock } from '@/lib/config/clock';
-import { consoleHost } from '@/lib/config/host';
+import { consoleHost, onStop } from '@/lib/config/host';
 import { hasEnded } from '@/lib/config/per-cluster';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
@@ -42,7 +42,7 @@ const parentFolder = (): string => path.join(consoleHost().settings.dataDir, 'co
 export const recoveryBuilds = singleton<Map<string, Retained>>('recoveryBuilds', () => {
   const all = new Map<string, Retained>();
   rmSync(parentFolder(), { recursive: true, force: true });
-  consoleHost().onStop.push(async () => {
+  onStop('work', async () => {
     recoveryBuilds.drop();
     await Promise.all([...all.values()].map((one) => remove(one, all)));
   });

@@ -21,11 +21,7 @@ test('the newest zxid is stored at a stop, although its database was opened befo
   journalDatabase();
   const { zxid } = await clusterSession(main).use().create('/a', null, openAcl, 'persistent');
 
-  await Promise.all(
-    consoleHost()
-      .onStop.splice(0)
-      .map((stop) => stop()),
-  );
+  await consoleHost().stopHooks.run();
 
   expect(host.warnings).toEqual([]);
   lineageOf.forget('c');

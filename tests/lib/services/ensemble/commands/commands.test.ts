@@ -14,6 +14,7 @@ import { until } from '../../../../support/wait';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { z } from 'zod';
 import { defaultRestartSettings } from '@/lib/config/restart-schema';
+import { StopHooks } from '@/lib/config/stop-hooks';
 
 let fake: FakeMember;
 let cluster: ClusterSettings;
@@ -87,7 +88,7 @@ beforeEach(async () => {
     },
     log: { info: log, warn: log, error: log },
     onStart: () => {},
-    onStop: [],
+    stopHooks: new StopHooks({ info: log, warn: log, error: log }),
   });
   logged.length = 0;
 });

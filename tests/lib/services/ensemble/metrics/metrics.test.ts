@@ -4,6 +4,7 @@ import { metricRanges, metricsResponse, pointsMax } from '@/lib/api/metrics';
 import { installHost } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
 import { defaultAudit } from '@/lib/config/audit-schema';
+import { StopHooks } from '@/lib/config/stop-hooks';
 import { minuteMs } from '@/lib/base/duration';
 import { mergeMinutes, type Sample, type SampleRow } from '@/lib/services/ensemble/metrics/fields';
 import { readMetrics } from '@/lib/services/ensemble/metrics/metrics';
@@ -190,7 +191,7 @@ describe('what is kept', () => {
     const told: string[] = [];
     const note = (fields: object) => void told.push((fields as { event: string }).event);
     const log = { info: note, warn: note, error: note };
-    const onStop: (() => void | Promise<void>)[] = [];
+    const stopHooks = new StopHooks(log);
     const settings = {
       ...{
         host: '127.0.0.1',
@@ -216,13 +217,13 @@ describe('what is kept', () => {
       settings,
       log,
       onStart: () => {},
-      onStop,
+      stopHooks,
     });
     const store = new SampleStore(metricsDatabase());
     store.add('main', [row(0, { znodes: 5 })]);
     expect(store.samples('main', start, start)).toHaveLength(1);
     expect(told).toEqual(['metricsNotKept']);
-    await Promise.all(onStop.map((stop) => stop()));
+    expect(await stopHooks.run()).toEqual([]);
     await removeDir(folder);
   });
 
