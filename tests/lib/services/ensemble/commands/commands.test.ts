@@ -226,7 +226,7 @@ test('a reply lets nothing out that its schema does not name', async () => {
 test('a mutating route refuses other origins, read-only clusters, wrong bodies and wrong types', async () => {
   const work = vi.fn(() => ({}));
   const options = {
-    right: 'edit',
+    permission: 'edit',
     where: 'everywhere',
     reply: z.object({}),
     body: z.object({ n: z.int() }),
