@@ -5,9 +5,9 @@ import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import type { Me } from '@/lib/api/login';
+import { apiUrl } from '@/lib/queries/api';
 import { loginGate } from '@/lib/queries/login-gate';
 import { readMe } from '@/lib/queries/login';
-import { apiPaths } from '@/lib/queries/paths';
 import { onLogin, broadcastLogin } from './login-channel';
 import { LoginForm } from './login-form';
 import { useTopmost } from './use-topmost';
@@ -62,7 +62,13 @@ export function LoginDialog({ open }: { readonly open: boolean }) {
             key={id}
             tone={ways.password ? 'default' : 'primary'}
             className="!h-9"
-            onClick={() => window.open(apiPaths.logInBy(id, '/logged-in'), '_blank', 'width=520,height=680')}
+            onClick={() =>
+              window.open(
+                apiUrl(`GET login/${id}`, { query: { next: '/logged-in' } }),
+                '_blank',
+                'width=520,height=680',
+              )
+            }
           >
             {login('by', { provider: label })}
           </Button>

@@ -3,7 +3,8 @@
 import { useTranslations } from 'use-intl';
 import { buttonClass } from '@/components/ui/button';
 import { Logo } from '@/components/ui/logo';
-import { apiPaths, basePath } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
+import { basePath } from '@/lib/queries/paths';
 import { LoginAlert, LoginForm } from './login-form';
 import { useVisitor } from './visitor';
 
@@ -38,7 +39,7 @@ export function LoginPage({ next, fault }: LoginPageProps) {
       {ways.providers.map(({ id, label }) => (
         <a
           key={id}
-          href={apiPaths.logInBy(id, next)}
+          href={apiUrl(`GET login/${id}`, { query: { next } })}
           className={buttonClass(ways.password ? 'default' : 'primary', '!h-9')}
         >
           {t('by', { provider: label })}

@@ -21,7 +21,8 @@ export function useAccessUrlState() {
     user: user ?? undefined,
     groups: groups ?? undefined,
     cluster: cluster ?? undefined,
-    right: right ?? undefined,
+    // The server rejects an unknown permission, and the page shows that error.
+    right: (right ?? undefined) as AccessParams['right'],
     path: path ?? undefined,
   };
   return {

@@ -12,9 +12,10 @@ import { EmptyState, ErrorState } from '@/components/ui/states';
 import { CopyLine } from '@/components/ui/values';
 import type { ApiDescription } from '@/lib/api/description';
 import type { Messages } from '@/lib/i18n/messages';
+import { apiUrl } from '@/lib/queries/api';
 import { useClusters } from '@/lib/queries/clusters';
 import { useDescription } from '@/lib/queries/description';
-import { apiPaths, basePath } from '@/lib/queries/paths';
+import { basePath } from '@/lib/queries/paths';
 import type { Call } from './code';
 import { RouteDetails } from './route-details';
 
@@ -39,7 +40,7 @@ export function ApiPage() {
   return (
     <Page>
       <PageHeader title={t('title')} note={t('about')}>
-        <a href={apiPaths.description()} className={buttonClass()}>
+        <a href={apiUrl('GET openapi.json')} className={buttonClass()}>
           <FileJson aria-hidden size={14} />
           {t('file')}
         </a>

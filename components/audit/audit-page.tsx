@@ -9,8 +9,8 @@ import { useNow } from '@/components/ui/now';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import type { AuditLineView } from '@/lib/api/audit';
+import { apiUrl } from '@/lib/queries/api';
 import { useAudit, type AuditFilters } from '@/lib/queries/audit';
-import { apiPaths } from '@/lib/queries/paths';
 import { AuditFilter } from './audit-filter';
 import { withoutFinishedStarts } from './line-details';
 import { LineDialog } from './line-dialog';
@@ -26,7 +26,7 @@ function filtersOf({ query }: AuditUrlState, now: number): AuditFilters {
     text: trimmed(q),
     who: trimmed(who),
     act: trimmed(act),
-    result: trimmed(result),
+    result: result ?? undefined,
     cluster: trimmed(cluster),
     path: trimmed(path)?.replace(/(.)\/+$/, '$1'),
     from: periodStartOf(since, now),
@@ -86,7 +86,7 @@ export function AuditPage() {
 function DownloadMenu({ filters }: { readonly filters: AuditFilters }) {
   const t = useTranslations('audit');
   const save = (format: 'jsonl' | 'csv') =>
-    window.location.assign(apiPaths.audit({ ...filters, limit: 'all', format }));
+    window.location.assign(apiUrl('GET audit', { query: { ...filters, limit: 'all', format } }));
   return (
     <Menu align="end" trigger={<Button icon={Download}>{t('download')}</Button>}>
       <MenuItem onSelect={() => save('jsonl')}>{t('asJson')}</MenuItem>

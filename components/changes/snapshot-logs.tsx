@@ -6,6 +6,7 @@ import { useEffect, useRef } from 'react';
 import { useTranslations } from 'use-intl';
 import { EmptyState } from '@/components/ui/states';
 import type { SnapshotHistory } from '@/lib/api/snapshots';
+import { invalidate } from '@/lib/queries/api';
 import { useCluster } from '@/lib/queries/clusters';
 
 /** Returns null unless the cluster is a read-only snapshot. Loads the list again when its logs have been read. */
@@ -16,7 +17,8 @@ export function useSnapshotHistory(cluster: string): SnapshotHistory | null {
   const isReading = history?.state === 'reading';
   const wasReading = useRef(false);
   useEffect(() => {
-    if (wasReading.current && !isReading) void client.invalidateQueries({ queryKey: ['changes', cluster] });
+    if (wasReading.current && !isReading)
+      void invalidate(client, ['GET clusters/[cluster]/changes'], { cluster });
     wasReading.current = isReading;
   }, [isReading, client, cluster]);
   return history;

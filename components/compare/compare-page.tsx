@@ -13,7 +13,7 @@ import { isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { SavedView } from '@/lib/api/saved-comparisons';
 import { useClusters } from '@/lib/queries/clusters';
-import { useComparison, useComparisonStep, useStartComparison } from '@/lib/queries/comparisons';
+import { useComparison } from '@/lib/queries/comparisons';
 import type { CompareChoice } from './compare-form';
 import { CompareSetup } from './compare-setup';
 import type { NewRule } from './difference-view';
@@ -35,9 +35,7 @@ export interface ComparePageProps {
 function useComparing(cluster: string) {
   const { address, setAddress, choice, isAsked } = useCompareParams(cluster);
   const isKnown = useClusters().data !== undefined;
-  const start = useStartComparison(cluster);
-  const step = useComparisonStep(cluster);
-  const query = useComparison(cluster, address.run);
+  const { query, start, stop, setRules } = useComparison(cluster, address.run);
   const view = start.isPending ? undefined : query.data;
   const isForgotten = isApiError(query.error, 'UNKNOWN_JOB');
   const { mutate } = start;
@@ -54,10 +52,9 @@ function useComparing(cluster: string) {
     void setAddress(paramsOf(next));
     const { ignore, substitute, all } = requestOf(next);
     if (view !== undefined)
-      step.mutate({
-        step: 'rules',
+      setRules.mutate({
         id: view.id,
-        rules: { ignore: [...(ignore ?? [])], substitute: [...(substitute ?? [])], all: all ?? false },
+        body: { ignore: [...(ignore ?? [])], substitute: [...(substitute ?? [])], all: all ?? false },
       });
   };
   const add = ({ ignore = '', substitute = '' }: NewRule): void =>
@@ -77,7 +74,8 @@ function useComparing(cluster: string) {
     apply,
     add,
     start,
-    step,
+    stop,
+    setRules,
     error: isForgotten ? null : query.error,
   };
 }
@@ -86,7 +84,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
   const t = useTranslations('compare');
   const { address, setAddress, choice, isAsked, isKnown, view, compare, apply, add, ...comparing } =
     useComparing(cluster);
-  const { start, step, error } = comparing;
+  const { start, stop, setRules, error } = comparing;
   const [isSaving, setSaving] = useState(false);
   const open = ({ left, right, ignore, substitute, all }: SavedView): void =>
     compare({ left, right, ignore: ignore.join('\n'), substitute: substitute.join('\n'), all });
@@ -126,7 +124,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
       ) : (
         <Skeleton className={isAsked ? 'h-11' : 'h-72'} />
       )}
-      {[start.error, step.error, error].map(
+      {[start.error, stop.error, setRules.error, error].map(
         (error, index) => error !== null && <ErrorNote key={index} error={error} className="mt-3" />,
       )}
       {isStarting && <Skeleton className="mt-3 h-40" />}
@@ -140,7 +138,7 @@ export function ComparePage({ cluster, valueChange, onSync }: ComparePageProps) 
           onList={(list) => void setAddress({ list, node: null })}
           onNode={(node) => void setAddress({ node })}
           onRule={add}
-          onStop={() => step.mutate({ step: 'stop', id: view.id })}
+          onStop={() => stop.mutate(view.id)}
           onSync={(target, request) => onSync(target, request, () => compare(choice))}
           valueChange={valueChange}
         />

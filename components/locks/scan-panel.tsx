@@ -12,7 +12,7 @@ import { ErrorNote } from '@/components/ui/states';
 import { Table, type Column } from '@/components/ui/table';
 import { Num } from '@/components/ui/values';
 import type { ScanView } from '@/lib/api/locks';
-import { useCancelLockScan, useLockScan } from '@/lib/queries/locks';
+import { useLockScan } from '@/lib/queries/locks';
 import { LockAge } from './lock-age';
 import { Deadlock } from './deadlock';
 
@@ -36,8 +36,8 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
   const t = useTranslations('locks');
   const common = useTranslations('common');
   const { locale } = useDisplay();
-  const { data: scan, error } = useLockScan(cluster, id);
-  const cancel = useCancelLockScan(cluster);
+  const { query, stop } = useLockScan(cluster, id);
+  const { data: scan, error } = query;
   const columns = useColumns(onOpen);
   if (scan === undefined) {
     return error === null ? (
@@ -65,7 +65,7 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
       }
       actions={
         running ? (
-          <Button icon={Ban} busy={cancel.isPending} onClick={() => cancel.mutate(scan.id)}>
+          <Button icon={Ban} busy={stop.isPending} onClick={() => stop.mutate(scan.id)}>
             {t('cancel')}
           </Button>
         ) : (

@@ -12,6 +12,7 @@ import { RefreshControl } from '@/components/ui/refresh-control';
 import { EmptyState, ErrorNote, ErrorState } from '@/components/ui/states';
 import { Time } from '@/components/ui/time';
 import type { MetricsResponse } from '@/lib/api/metrics';
+import { invalidate } from '@/lib/queries/api';
 import { chartsPollMs, useMetrics } from '@/lib/queries/metrics';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { useTimeline } from '@/lib/queries/timeline';
@@ -90,7 +91,9 @@ function MetricsRefresh({ cluster, state }: { readonly cluster: string; readonly
   const client = useQueryClient();
   const { data, isFetching, dataUpdatedAt } = useMetrics(cluster, { ...state, refresh });
   const refetch = () =>
-    ['metrics', 'timeline'].forEach((name) => void client.invalidateQueries({ queryKey: [name, cluster] }));
+    void invalidate(client, ['GET clusters/[cluster]/metrics', 'GET clusters/[cluster]/timeline'], {
+      cluster,
+    });
   return (
     <RefreshControl
       at={dataUpdatedAt}

@@ -14,7 +14,7 @@ import type { useSizes } from '@/lib/queries/sizes';
 /** Measures the subtree on request. Shows the progress, then the totals and how much of them is new. */
 export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useSizes> }) {
   const t = useTranslations('node.children.sizes');
-  const { view, start, stop, usageHref } = sizes;
+  const { view, start, stop, path, usageHref } = sizes;
   return (
     <>
       <span className="ml-auto flex items-center gap-2">
@@ -31,7 +31,12 @@ export function SubtreeSizes({ sizes }: { readonly sizes: ReturnType<typeof useS
             </Button>
           </>
         ) : (
-          <Button icon={Sigma} title={t('cost')} busy={start.isPending} onClick={() => start.mutate()}>
+          <Button
+            icon={Sigma}
+            title={t('cost')}
+            busy={start.isPending}
+            onClick={() => start.mutate({ path })}
+          >
             {t(view?.state === 'done' ? 'again' : 'start')}
           </Button>
         )}

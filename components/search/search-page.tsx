@@ -12,7 +12,7 @@ import { EmptyState, ErrorNote } from '@/components/ui/states';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { isApiError } from '@/lib/api/errors';
 import type { SearchView } from '@/lib/api/searches';
-import { useSearch, useStartSearch, useStopSearch } from '@/lib/queries/searches';
+import { useRun } from '@/lib/queries/run';
 import { SearchForm, type SearchChoice } from './search-form';
 import { CsvButton, SearchResults } from './search-results';
 
@@ -28,9 +28,7 @@ export function SearchPage({ cluster }: { readonly cluster: string }) {
     case: parseAsBoolean.withDefault(false),
   });
   const [run, setRun] = useQueryState('run', parseAsString);
-  const start = useStartSearch(cluster);
-  const stop = useStopSearch(cluster);
-  const query = useSearch(cluster, run ?? undefined);
+  const { query, start, stop } = useRun('clusters/[cluster]/searches', cluster, run);
   const view = start.isPending ? undefined : query.data;
   // The console keeps only the latest searches.
   const isExpired = isApiError(query.error, 'UNKNOWN_JOB');

@@ -3,14 +3,12 @@
 import { useQuery } from '@tanstack/react-query';
 import { useState, useSyncExternalStore } from 'react';
 import { useVisitor } from '@/components/account/visitor';
+import { clusterApi } from '@/lib/queries/api';
 import { browserStore } from '@/lib/queries/browser-store';
 import { clusterQuery } from '@/lib/queries/clusters';
-import { request } from '@/lib/queries/fetcher';
 import { useInvalidateTree } from '@/lib/queries/jobs';
 import { useLive } from '@/lib/queries/live';
 import type { LiveClient } from '@/lib/queries/live-client';
-import { apiPaths } from '@/lib/queries/paths';
-import type { Send } from './commands/context';
 import { parseHistory, storedHistory } from './commands/history';
 import { Terminal, type TerminalState } from './commands/terminal';
 
@@ -23,15 +21,14 @@ export function useTerminal(cluster: string): readonly [Terminal, TerminalState]
   const { client: live } = useLive();
   const version = useQuery(clusterQuery(cluster)).data?.version ?? '';
   const key = `${cluster}:${useVisitor().person?.name ?? ''}`;
-  const invalidate = useInvalidateTree(cluster);
+  const invalidateTree = useInvalidateTree(cluster);
   const [terminal] = useState(() => {
     const existing = terminals.get(live);
     if (existing !== undefined) return existing;
-    const send: Send = (resource, { query, ...options } = {}) =>
-      request(apiPaths.of(cluster, resource, query), options);
+    const send = clusterApi(cluster);
     const onIdle = (history: readonly string[]): void => {
       histories.write(key, storedHistory(history));
-      invalidate();
+      invalidateTree();
     };
     const created = new Terminal({ cluster, version, send, live, history: histories.read(key), onIdle });
     terminals.set(live, created);

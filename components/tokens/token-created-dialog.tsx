@@ -5,7 +5,7 @@ import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
 import { CopyLine } from '@/components/ui/values';
 import type { NewTokenResponse } from '@/lib/api/tokens';
-import { apiPaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
 
 export interface TokenCreatedDialogProps {
   readonly created: NewTokenResponse;
@@ -15,7 +15,7 @@ export interface TokenCreatedDialogProps {
 /** Shows a new token. This is the only time that it can be read. */
 export function TokenCreatedDialog({ created: { text, token }, onClose }: TokenCreatedDialogProps) {
   const t = useTranslations('tokens.made');
-  const command = `curl -H 'Authorization: Bearer ${text}' '${window.location.origin}${apiPaths.clusters()}'`;
+  const command = `curl -H 'Authorization: Bearer ${text}' '${window.location.origin}${apiUrl('GET clusters')}'`;
   return (
     <Dialog
       open

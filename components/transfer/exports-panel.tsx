@@ -10,13 +10,7 @@ import { formatBytes, formatNumber } from '@/lib/base/format';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ExportView } from '@/lib/api/transfer';
-import {
-  forgetExport,
-  useExport,
-  useStartExport,
-  useStopExport,
-  type FollowedExport,
-} from '@/lib/queries/exports';
+import { forgetExport, useExport, useStartExport, type FollowedExport } from '@/lib/queries/exports';
 
 /** A complete export is dismissed after this time. */
 const doneShownMs = 8_000;
@@ -42,8 +36,8 @@ export function ExportsPanel({ exports }: { readonly exports: readonly FollowedE
 
 function ExportRow({ item }: { readonly item: FollowedExport }) {
   const t = useTranslations('transfer.exports');
-  const { data: view, error } = useExport(item);
-  const stop = useStopExport(item);
+  const { query, stop } = useExport(item);
+  const { data: view, error } = query;
   const restart = useStartExport();
   const path = view?.path ?? item.paths[0] ?? '/';
   const state = error === null ? (view?.state ?? 'waiting') : 'failed';
@@ -83,7 +77,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
         )}
       </div>
       {!isOver && (
-        <Button busy={stop.isPending} onClick={() => stop.mutate()}>
+        <Button busy={stop.isPending} onClick={() => stop.mutate(item.id)}>
           {t('stop')}
         </Button>
       )}

@@ -56,6 +56,5 @@ export const auditLine = z.object({
 export type AuditLineView = z.infer<typeof auditLine>;
 
 /** The response for `format=json`. */
-export interface AuditPage {
-  readonly lines: readonly AuditLineView[];
-}
+export const auditPage = z.object({ lines: z.array(auditLine) });
+export type AuditPage = z.infer<typeof auditPage>;

@@ -64,3 +64,7 @@ export type DroppedEvent = z.infer<typeof droppedEvent>;
 /** The members were probed again, so pages should refetch the overview. */
 export const overviewEvent = z.object({ at: epochMs });
 export type OverviewEvent = z.infer<typeof overviewEvent>;
+
+export const eventsQuery = z.object({
+  lastEventId: z.string().optional().describe('Resumes after this event, like the Last-Event-ID header'),
+});

@@ -47,3 +47,7 @@ export const logoutResponse = z.object({
   next: z.string().nullable(),
 });
 export type LogoutResponse = z.infer<typeof logoutResponse>;
+
+export const providerLoginQuery = z.object({
+  next: z.string().optional().describe('The page to open after the login'),
+});

@@ -1,21 +1,12 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
-import type { AccessResponse } from '@/lib/api/access';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { apiQuery } from './api';
+import type { RouteQuery } from './routes';
 
-export interface AccessParams {
-  readonly user?: string | undefined;
-  readonly groups?: string | undefined;
-  readonly cluster?: string | undefined;
-  readonly right?: string | undefined;
-  readonly path?: string | undefined;
-}
+export type AccessParams = RouteQuery<'GET access'>;
 
-export function useAccess(params: AccessParams) {
-  const query = { ...params };
+export function useAccess(query: AccessParams) {
   return useQuery({
-    queryKey: ['access', query],
-    queryFn: ({ signal }) => request<AccessResponse>(apiPaths.access(query), { signal }),
+    ...apiQuery('GET access', { query }),
     placeholderData: keepPreviousData,
   });
 }

@@ -1,10 +1,9 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { ApiError, errorStatus, type ApiErrorCode } from '@/lib/api/errors';
-import type { ApprovalRequest, JobRequest, JobsResponse, JobView } from '@/lib/api/jobs';
+import type { ApprovalRequest, JobRequest, JobView } from '@/lib/api/jobs';
 import { nodeName } from '@/lib/protocol/path';
-import { request } from './fetcher';
+import { api, apiQuery } from './api';
 import { isInProgress, showJob, useInvalidateTree, waitingPollMs } from './jobs';
-import { apiPaths } from './paths';
 import { pollBackoffMs } from './poll-backoff';
 
 /** Requests approval for a change, follows the requests of a znode, and decides on them. */
@@ -26,7 +25,7 @@ async function settled(first: JobView): Promise<JobView> {
   for (let polls = 1; isInProgress(view); polls += 1) {
     const waitMs = pollBackoffMs(planPollMaxMs, { dataUpdateCount: polls });
     await new Promise((resolve) => setTimeout(resolve, waitMs));
-    view = await request<JobView>(apiPaths.of(view.cluster, `jobs/${view.id}`));
+    view = await api('GET clusters/[cluster]/jobs/[id]', { cluster: view.cluster, id: view.id });
   }
   const failure = view.error ?? view.faults[0];
   if (failure === undefined) return view;
@@ -41,8 +40,8 @@ async function submit(
   cluster: string,
   { request: body, reason, allowLockout, emergency }: ApprovalSubmission,
 ) {
-  const created = await request<JobView>(apiPaths.of(cluster, 'jobs'), { method: 'POST', body });
-  const url = apiPaths.of(cluster, `jobs/${created.id}`);
+  const created = await api('POST clusters/[cluster]/jobs', { cluster, body });
+  const job = { cluster, id: created.id };
   let submitted: JobView;
   try {
     const { state, needsApproval, left, roots, path } = await settled(created);
@@ -52,12 +51,12 @@ async function submit(
       throw new ApiError('BAD_REQUEST', `The plan has no change that needs approval.${why}`);
     }
     const confirm = roots === 1 ? nodeName(path) || '/' : String(roots);
-    const run = { without: emergency === true ? 'emergency' : 'ask', confirm, allowLockout };
-    submitted = await request<JobView>(url, { method: 'POST', body: run, reason });
+    const run = { without: emergency === true ? 'emergency' : 'ask', confirm, allowLockout } as const;
+    submitted = await api('POST clusters/[cluster]/jobs/[id]', { ...job, body: run, reason });
   } catch (error) {
     // After a lost response the request may be waiting, and must not be withdrawn.
     if (error instanceof ApiError && error.code !== 'OUTCOME_UNKNOWN')
-      await request(url, { method: 'DELETE' }).catch(() => undefined);
+      await api('DELETE clusters/[cluster]/jobs/[id]', job).catch(() => undefined);
     throw error;
   }
   return settled(submitted);
@@ -77,8 +76,7 @@ export function useRequestApproval(cluster: string) {
 /** The approval requests that change a znode, newest first, including those that were decided. */
 export function useApprovalRequests(cluster: string, path: string, enabled = true) {
   return useQuery({
-    queryKey: ['jobs', cluster, path],
-    queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs', { path }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/jobs', { cluster, query: { path } }),
     enabled,
     staleTime: 0,
     refetchInterval: ({ state }) =>
@@ -92,7 +90,7 @@ export function useDecision(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, ...body }: ApprovalRequest & { readonly id: string }) =>
-      request<JobView>(apiPaths.of(cluster, `jobs/${id}/approval`), { method: 'POST', body }),
+      api('POST clusters/[cluster]/jobs/[id]/approval', { cluster, id, body }),
     onSuccess: (view) => showJob(client, view),
   });
 }

@@ -1,9 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { BackupSettings, BackupsResponse } from '@/lib/api/backups';
-import type { UploadView } from '@/lib/api/transfer';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiQuery, apiUrl, invalidate } from './api';
 import { dropUpload } from './uploads';
 
 /** Queries and mutations for a cluster's scheduled backups. Each mutation returns the whole list. */
@@ -20,10 +18,11 @@ export interface RestoredFile {
   readonly zxid: string | null;
 }
 
+const backupsQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/backups', { cluster });
+
 export function useBackups(cluster: string) {
   return useQuery({
-    queryKey: ['backups', cluster],
-    queryFn: ({ signal }) => request<BackupsResponse>(apiPaths.of(cluster, 'backups'), { signal }),
+    ...backupsQuery(cluster),
     refetchInterval: ({ state }) =>
       state.data?.schedules.some(({ running, asked, loading }) => running !== null || asked || loading) ||
       state.data?.buckets.some(({ loading }) => loading)
@@ -38,14 +37,9 @@ export type BackupStep =
   | { readonly step: 'run' | 'stop' | 'remove'; readonly id: string }
   | { readonly step: 'deleteFile'; readonly id: string; readonly file: string };
 
-const fileResource = (id: string, file: string): string => `backups/${id}/files/${encodeURIComponent(file)}`;
-
 /** Also starts the first backup, which would otherwise wait for the scheduler's next round. */
 async function add(cluster: string, settings: BackupSettings): Promise<BackupsResponse> {
-  const backups = await request<BackupsResponse>(apiPaths.of(cluster, 'backups'), {
-    method: 'POST',
-    body: settings,
-  });
+  const backups = await api('POST clusters/[cluster]/backups', { cluster, body: settings });
   const added = backups.schedules.find(({ name }) => name === settings.name);
   // A manual backup that reuses a name has earlier runs, and would not be due.
   const isDue = added?.running === null && (added.last === null || settings.when === 'manually');
@@ -54,18 +48,18 @@ async function add(cluster: string, settings: BackupSettings): Promise<BackupsRe
 
 function send(cluster: string, step: BackupStep): Promise<BackupsResponse> {
   if (step.step === 'add') return add(cluster, step.settings);
-  const url = apiPaths.of(cluster, `backups/${step.id}`);
+  const schedule = { cluster, id: step.id };
   switch (step.step) {
     case 'change':
-      return request(url, { method: 'PUT', body: step.settings });
+      return api('PUT clusters/[cluster]/backups/[id]', { ...schedule, body: step.settings });
     case 'run':
-      return request(url, { method: 'POST', body: {} });
+      return api('POST clusters/[cluster]/backups/[id]', { ...schedule, body: {} });
     case 'stop':
-      return request(`${url}/run`, { method: 'DELETE' });
+      return api('DELETE clusters/[cluster]/backups/[id]/run', schedule);
     case 'remove':
-      return request(url, { method: 'DELETE' });
+      return api('DELETE clusters/[cluster]/backups/[id]', schedule);
     case 'deleteFile':
-      return request(apiPaths.of(cluster, fileResource(step.id, step.file)), { method: 'DELETE' });
+      return api('DELETE clusters/[cluster]/backups/[id]/files/[name]', { ...schedule, name: step.file });
   }
 }
 
@@ -74,14 +68,14 @@ export function useBackupStep(cluster: string) {
   return useMutation({
     mutationFn: (step: BackupStep) => send(cluster, step),
     onSuccess: (backups) => {
-      client.setQueryData(['backups', cluster], backups);
-      void client.invalidateQueries({ queryKey: ['overview', cluster] });
+      client.setQueryData(backupsQuery(cluster).queryKey, backups);
+      void invalidate(client, ['GET clusters/[cluster]/overview'], { cluster });
     },
   });
 }
 
 export function backupFileUrl(cluster: string, id: string, file: string): string {
-  return apiPaths.of(cluster, fileResource(id, file));
+  return apiUrl('GET clusters/[cluster]/backups/[id]/files/[name]', { cluster, id, name: file });
 }
 
 /** Copies a backup to an upload for an import. The copy is deleted on unmount, unless `take` was called. */
@@ -97,8 +91,10 @@ export function useBackupUpload(cluster: string) {
   }, [cluster]);
   const { mutate, data, error } = useMutation({
     mutationFn: async ({ id, file }: { readonly id: string; readonly file: string }) => {
-      const view = await request<UploadView>(apiPaths.of(cluster, fileResource(id, file)), {
-        method: 'POST',
+      const view = await api('POST clusters/[cluster]/backups/[id]/files/[name]', {
+        cluster,
+        id,
+        name: file,
         body: {},
         timeoutMs: uploadTimeoutMs,
       });

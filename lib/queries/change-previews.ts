@@ -1,8 +1,7 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { previewIdsMax } from '@/lib/api/change-limits';
-import type { ChangePreview, PreviewsResponse } from '@/lib/api/changes';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { ChangePreview } from '@/lib/api/changes';
+import { api, apiKey } from './api';
 
 /** Loads old → new for the rows on screen. Their requests are combined, and sent one batch at a time. */
 
@@ -25,7 +24,7 @@ async function drain(cluster: string, queue: Wanted[]): Promise<void> {
     if (batch.length === 0) continue;
     const ids = batch.map(({ id }) => id).join();
     try {
-      const { previews } = await request<PreviewsResponse>(apiPaths.of(cluster, 'changes/previews', { ids }));
+      const { previews } = await api('GET clusters/[cluster]/changes/previews', { cluster, query: { ids } });
       for (const { id, resolve } of batch) resolve(previews.find((one) => one.id === id) ?? null);
     } catch (error) {
       for (const { reject } of batch) reject(error);
@@ -47,7 +46,7 @@ function readPreview(cluster: string, id: number, signal: AbortSignal): Promise<
 /** A row of repeats keeps the preview of its previous change until the next one has loaded. */
 export function useChangePreview(cluster: string, id: number): ChangePreview | null {
   const { data } = useQuery({
-    queryKey: ['changePreview', cluster, id],
+    queryKey: apiKey('GET clusters/[cluster]/changes/previews', { cluster, query: { ids: String(id) } }),
     queryFn: ({ signal }) => readPreview(cluster, id, signal),
     staleTime: Infinity,
     gcTime: 60_000,

@@ -1,9 +1,8 @@
 import { skipToken, useInfiniteQuery, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ChangeResponse, ChangesQuery, ChangesResponse, UndoResponse } from '@/lib/api/changes';
+import type { ChangesQuery, ChangesResponse } from '@/lib/api/changes';
 import { changesPageMax } from '@/lib/api/limits';
 import { refreshEvery } from '@/lib/base/refresh';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiKey, apiQuery, invalidate } from './api';
 import { useRefreshChoice } from './refresh';
 import { invalidateNode, type WithReason } from './znodes';
 import { parentPath } from '@/lib/protocol/path';
@@ -41,15 +40,15 @@ function readChanges(
   signal: AbortSignal,
 ): Promise<ChangesResponse> {
   const lists = { kinds: kinds?.join(), hide: hide?.join('\n') };
-  const query = { ...filter, below: below === true ? 1 : undefined, ...lists, ...page };
-  return request<ChangesResponse>(apiPaths.of(cluster, 'changes', query), { signal });
+  const query = { ...filter, below: below === true ? '1' : undefined, ...lists, ...page } as const;
+  return api('GET clusters/[cluster]/changes', { cluster, query, signal });
 }
 
 /** `everyMs` is the default poll interval, or false to keep the list as it is. */
 export function useChanges(cluster: string, filter: ChangesFilter, everyMs: number | false) {
   const choice = useRefreshChoice();
   return useInfiniteQuery({
-    queryKey: ['changes', cluster, filter],
+    queryKey: [...apiKey('GET clusters/[cluster]/changes', { cluster }), filter],
     queryFn: ({ pageParam, signal }) =>
       readChanges(cluster, filter, { before: pageParam, limit: pageRows }, signal),
     initialPageParam: undefined as number | undefined,
@@ -75,7 +74,7 @@ export function useNewestChanges(
   { mark = null, again }: NewestOptions = {},
 ) {
   return useQuery({
-    queryKey: ['changes', cluster, 'newest', filter, limit, mark],
+    queryKey: [...apiKey('GET clusters/[cluster]/changes', { cluster }), 'newest', filter, limit, mark],
     queryFn: filter === null ? skipToken : ({ signal }) => readChanges(cluster, filter, { limit }, signal),
     staleTime: 0,
     refetchInterval: ({ state }) =>
@@ -85,8 +84,7 @@ export function useNewestChanges(
 
 export function useChange(cluster: string, id: number) {
   return useQuery({
-    queryKey: ['change', cluster, id],
-    queryFn: ({ signal }) => request<ChangeResponse>(apiPaths.of(cluster, `changes/${id}`), { signal }),
+    ...apiQuery('GET clusters/[cluster]/changes/[id]', { cluster, id }),
     staleTime: 0,
   });
 }
@@ -95,9 +93,7 @@ export function useChange(cluster: string, id: number) {
 export function useGroupStart(cluster: string, id: number, enabled: boolean) {
   return useQuery({
     enabled,
-    queryKey: ['groupStart', cluster, id],
-    queryFn: ({ signal }) =>
-      request<ChangeResponse>(apiPaths.of(cluster, `changes/${id}`, { group: 1 }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/changes/[id]', { cluster, id, query: { group: '1' } }),
     select: ({ group }) => group,
   });
 }
@@ -107,11 +103,14 @@ export function useUndo(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ id, reason }: { id: number; path: string } & WithReason) =>
-      request<UndoResponse>(apiPaths.of(cluster, `changes/${id}/undo`), { method: 'POST', reason }),
+      api('POST clusters/[cluster]/changes/[id]/undo', { cluster, id, reason }),
     onSettled: (_answer, _error, { id, path }) =>
       Promise.all([
-        client.invalidateQueries({ queryKey: ['changes', cluster] }),
-        client.invalidateQueries({ queryKey: ['change', cluster, id] }),
+        invalidate(client, ['GET clusters/[cluster]/changes'], { cluster }),
+        client.invalidateQueries({
+          queryKey: apiKey('GET clusters/[cluster]/changes/[id]', { cluster, id }),
+          exact: true,
+        }),
         invalidateNode(client, cluster, path),
         invalidateNode(client, cluster, parentPath(path)),
       ]),

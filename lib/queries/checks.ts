@@ -1,17 +1,18 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { Check, CheckResult, ChecksResponse, CheckView } from '@/lib/api/checks';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { skipToken, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import type { Check } from '@/lib/api/checks';
+import { api, apiKey, apiQuery, invalidate } from './api';
 
 /** Queries for a cluster's checks. The server localizes their findings, so the locale is part of each key. */
 
 /** The delay before a preview. */
 const debounceMs = 400;
 
+export const checksQuery = (cluster: string, locale: string) =>
+  apiQuery('GET clusters/[cluster]/checks', { cluster }, locale);
+
 export function useChecks(cluster: string, locale: string) {
   return useQuery({
-    queryKey: ['checks', cluster, locale],
-    queryFn: ({ signal }) => request<ChecksResponse>(apiPaths.of(cluster, 'checks'), { signal }),
+    ...checksQuery(cluster, locale),
     refetchInterval: 3_000,
   });
 }
@@ -19,27 +20,33 @@ export function useChecks(cluster: string, locale: string) {
 export function useCheckPreview(cluster: string, check: Check | null, locale: string) {
   const body = check && { name: 'preview', path: check.path, expect: check.expect };
   return useQuery({
-    queryKey: ['checkPreview', cluster, body, locale],
-    queryFn: async ({ signal }) => {
-      await new Promise((resolve) => setTimeout(resolve, debounceMs));
-      signal.throwIfAborted();
-      return request<CheckResult>(apiPaths.of(cluster, 'checks/preview'), { method: 'POST', body });
-    },
-    enabled: body !== null,
+    queryKey: [...apiKey('POST clusters/[cluster]/checks/preview', { cluster }), body, locale],
+    queryFn:
+      body === null
+        ? skipToken
+        : async ({ signal }) => {
+            await new Promise((resolve) => setTimeout(resolve, debounceMs));
+            signal.throwIfAborted();
+            return api('POST clusters/[cluster]/checks/preview', { cluster, body });
+          },
     gcTime: 0,
     retry: false,
   });
 }
 
+type CheckChange =
+  | { readonly id?: string; readonly check: Check }
+  | { readonly id: string; readonly check?: undefined };
+
 /** Adds (no `id`), updates, or removes (no `check`) a check. */
 export function useCheckChange(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: ({ id, check }: { readonly id?: string; readonly check?: Check }) =>
-      request<CheckView>(apiPaths.of(cluster, id === undefined ? 'checks' : `checks/${id}`), {
-        method: id === undefined ? 'POST' : check === undefined ? 'DELETE' : 'PUT',
-        body: check,
-      }),
-    onSettled: () => client.invalidateQueries({ queryKey: ['checks', cluster] }),
+    mutationFn: ({ id, check }: CheckChange) => {
+      if (check === undefined) return api('DELETE clusters/[cluster]/checks/[id]', { cluster, id });
+      if (id === undefined) return api('POST clusters/[cluster]/checks', { cluster, body: check });
+      return api('PUT clusters/[cluster]/checks/[id]', { cluster, id, body: check });
+    },
+    onSettled: () => invalidate(client, ['GET clusters/[cluster]/checks'], { cluster }),
   });
 }

@@ -1,9 +1,8 @@
 import { queryOptions, useQueries, useQuery, type QueryClient } from '@tanstack/react-query';
 import type { StatView } from '@/lib/api/common';
-import type { ChildrenResponse } from '@/lib/api/znodes';
-import { request } from './fetcher';
+import { api } from './api';
 import { usePointInTime } from './point-in-time';
-import { apiPaths } from './paths';
+import { childrenKey } from './tree-keys';
 
 /**
  * Loads complete lists of children. The first page is shown immediately, and further pages are appended in the
@@ -23,20 +22,6 @@ export interface ChildList {
   readonly stat: StatView | null;
 }
 
-/** The key prefix of all lists, either live or at a point in time. */
-export const listsKey = (cluster: string, at: number | null): readonly unknown[] =>
-  at === null ? ['children', cluster] : ['childrenAt', cluster, at];
-
-/** The key of one list. The filter comes last, so that a prefix matches all lists of a znode. */
-export function childrenKey(
-  cluster: string,
-  path: string,
-  filter?: string,
-  at: number | null = null,
-): readonly unknown[] {
-  return [...listsKey(cluster, at), path, ...(filter === undefined ? [] : [filter])];
-}
-
 interface ListRequest {
   readonly cluster: string;
   readonly path: string;
@@ -52,7 +37,7 @@ function readPage({ cluster, path, filter, at }: ListRequest, offset: number, si
     filter: filter === '' ? undefined : filter,
     at: at ?? undefined,
   };
-  return request<ChildrenResponse>(apiPaths.of(cluster, 'children', query), { signal, timeoutMs: 60_000 });
+  return api('GET clusters/[cluster]/children', { cluster, query, signal, timeoutMs: 60_000 });
 }
 
 export function childrenQuery(

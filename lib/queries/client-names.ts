@@ -1,10 +1,9 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import type { ClientNamesResponse, ClientReference, KnownName } from '@/lib/api/clients';
 import { namedClientsMax } from '@/lib/base/client-limits';
+import { api } from './api';
 import { useCluster } from './clusters';
-import { request } from './fetcher';
 import { loginGate } from './login-gate';
-import { apiPaths } from './paths';
 import { usePermissions } from './permissions';
 
 /** The names of all clients on a page share one request and one timer. A query for each would have a timer of its own. */
@@ -94,8 +93,7 @@ function storeOf(cluster: string): ClientNames {
     new ClientNames(async (clients) => {
       // A POST would reopen a login dialog that the user has dismissed.
       if (loginGate.get() !== 'open') return null;
-      const options = { method: 'POST', body: { clients } } as const;
-      return request<ClientNamesResponse>(apiPaths.of(cluster, 'client-names'), options).catch(() => null);
+      return api('POST clusters/[cluster]/client-names', { cluster, body: { clients } }).catch(() => null);
     });
   stores.set(cluster, store);
   return store;

@@ -1,32 +1,23 @@
 import { keepPreviousData, queryOptions, skipToken, useQuery, type QueryClient } from '@tanstack/react-query';
 import type { ClustersResponse, ClusterView, SessionView } from '@/lib/api/clusters';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiKey, apiQuery } from './api';
 
 export const clustersPollMs = 5_000;
 
 /** All clusters. Only the fleet page and the open switcher poll this, because its cost grows with their number. */
-export const clustersQuery = queryOptions({
-  queryKey: ['clusters'],
-  queryFn: ({ signal }) => request<ClustersResponse>(apiPaths.clusters(), { signal }),
-});
+export const clustersQuery = apiQuery('GET clusters', {});
 
 /** The list of one cluster, which is empty if the user can see no such cluster. */
 export const clusterQuery = (id: string | undefined) =>
   queryOptions({
-    queryKey: ['clusters', id],
-    queryFn:
-      id === undefined
-        ? skipToken
-        : ({ signal }) => request<ClustersResponse>(apiPaths.clusters({ id }), { signal }),
+    // The id is second, as in the keys of the cluster's own routes.
+    queryKey: [...apiKey('GET clusters'), id],
+    queryFn: id === undefined ? skipToken : ({ signal }) => api('GET clusters', { query: { id }, signal }),
     refetchInterval: clustersPollMs,
   });
 
 const partQuery = (query: { readonly limit: number; readonly name?: string }) =>
-  queryOptions({
-    queryKey: ['clusters', query],
-    queryFn: ({ signal }) => request<ClustersResponse>(apiPaths.clusters(query), { signal }),
-  });
+  apiQuery('GET clusters', { query });
 
 const suggestedMax = 20;
 

@@ -1,8 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
-import type { CommandRequest, CommandResponse } from '@/lib/api/commands';
-import { request } from './fetcher';
+import type { CommandRequest } from '@/lib/api/commands';
+import { api, apiKey } from './api';
 import type { WithReason } from './znodes';
-import { apiPaths } from './paths';
 
 /**
  * Runs a four-letter command on a member. The result is cached for the life of the tab and never refetched
@@ -10,9 +9,8 @@ import { apiPaths } from './paths';
  */
 export function useCommand(cluster: string, { reason, ...body }: CommandRequest & WithReason, auto: boolean) {
   return useQuery({
-    queryKey: ['command', cluster, body.member, body.word],
-    queryFn: ({ signal }) =>
-      request<CommandResponse>(apiPaths.commands(cluster), { method: 'POST', body, signal, reason }),
+    queryKey: [...apiKey('POST clusters/[cluster]/commands', { cluster }), body.member, body.word],
+    queryFn: ({ signal }) => api('POST clusters/[cluster]/commands', { cluster, body, signal, reason }),
     enabled: auto,
     retry: false,
     retryOnMount: false,

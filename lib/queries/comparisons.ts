@@ -1,62 +1,22 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type {
-  ComparisonList,
-  ComparisonRequest,
-  ComparisonRules,
-  ComparisonView,
-  DifferenceResponse,
-  DifferencesResponse,
-} from '@/lib/api/comparisons';
-import type { SavedComparison, SavedResponse } from '@/lib/api/saved-comparisons';
-import { request } from './fetcher';
-import { pollBackoffMs } from './poll-backoff';
-import { apiPaths } from './paths';
+import type { ComparisonList, ComparisonRules, ComparisonView } from '@/lib/api/comparisons';
+import type { SavedComparison } from '@/lib/api/saved-comparisons';
+import { api, apiQuery } from './api';
+import { useRun } from './run';
 
 const pollMaxMs = 500;
 const idlePollMs = 15_000;
 const savedPollMs = 1_000;
 const startTimeoutMs = 60_000;
 
-export function useStartComparison(cluster: string) {
-  return useMutation({
-    mutationFn: (body: ComparisonRequest) =>
-      request<ComparisonView>(apiPaths.of(cluster, 'comparisons'), {
-        method: 'POST',
-        body,
-        timeoutMs: startTimeoutMs,
-      }),
-  });
-}
-
 export function useComparison(cluster: string, id: string | null) {
-  return useQuery({
-    queryKey: ['comparison', cluster, id],
-    queryFn: ({ signal }) =>
-      request<ComparisonView>(apiPaths.of(cluster, `comparisons/${id ?? ''}`), { signal }),
-    enabled: id !== null,
-    staleTime: 0,
-    retry: false,
-    refetchInterval: ({ state }) => state.data?.state === 'running' && pollBackoffMs(pollMaxMs, state),
+  const { show, ...run } = useRun('clusters/[cluster]/comparisons', cluster, id, { startTimeoutMs });
+  const setRules = useMutation({
+    mutationFn: (change: { readonly id: string; readonly body: ComparisonRules }) =>
+      api('PUT clusters/[cluster]/comparisons/[id]', { cluster, ...change }),
+    onSuccess: show,
   });
-}
-
-export type ComparisonStep =
-  | { readonly step: 'stop'; readonly id: string }
-  | { readonly step: 'rules'; readonly id: string; readonly rules: ComparisonRules };
-
-export function useComparisonStep(cluster: string) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: (step: ComparisonStep) => {
-      const url = apiPaths.of(cluster, `comparisons/${step.id}`);
-      if (step.step === 'stop') return request<ComparisonView>(url, { method: 'DELETE' });
-      return request<ComparisonView>(url, { method: 'PUT', body: step.rules });
-    },
-    onSuccess: (view) => {
-      client.setQueryData(['comparison', cluster, view.id], view);
-      void client.invalidateQueries({ queryKey: ['comparison', cluster, view.id] });
-    },
-  });
+  return { ...run, setRules };
 }
 
 export interface DifferencesPageRequest {
@@ -80,15 +40,16 @@ export function useDifferences(
     text: text === '' ? undefined : text,
     after,
     limit: differencesPerPage,
-    preview: 1,
-    partial: isPartial ? 1 : undefined,
-  };
+    preview: '1',
+    partial: isPartial ? '1' : undefined,
+  } as const;
   return useQuery({
-    queryKey: ['differences', cluster, view.id, view.rules, query, isPartial && view.state],
-    queryFn: ({ signal }) =>
-      request<DifferencesResponse>(apiPaths.of(cluster, `comparisons/${view.id}/differences`, query), {
-        signal,
-      }),
+    ...apiQuery(
+      'GET clusters/[cluster]/comparisons/[id]/differences',
+      { cluster, id: view.id, query },
+      view.rules,
+      isPartial && view.state,
+    ),
     enabled: view.counts !== null || isPartial,
     // A full page does not change when more differences are found.
     refetchInterval: ({ state }) =>
@@ -100,20 +61,21 @@ export function useDifferences(
 /** Keeps the earlier answer until `isListed` confirms that the znode still differs under new rules. */
 export function useDifference(cluster: string, view: ComparisonView, node: string, isListed: boolean) {
   return useQuery({
-    queryKey: ['difference', cluster, view.id, view.rules, node],
-    queryFn: ({ signal }) =>
-      request<DifferenceResponse>(apiPaths.of(cluster, `comparisons/${view.id}/difference`, { node }), {
-        signal,
-      }),
+    ...apiQuery(
+      'GET clusters/[cluster]/comparisons/[id]/difference',
+      { cluster, id: view.id, query: { node } },
+      view.rules,
+    ),
     enabled: isListed,
     placeholderData: keepPreviousData,
   });
 }
 
+const savedQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/saved-comparisons', { cluster });
+
 export function useSavedComparisons(cluster: string) {
   return useQuery({
-    queryKey: ['savedComparisons', cluster],
-    queryFn: ({ signal }) => request<SavedResponse>(apiPaths.of(cluster, 'saved-comparisons'), { signal }),
+    ...savedQuery(cluster),
     refetchInterval: ({ state }) =>
       state.data?.comparisons.some(({ running }) => running) ? savedPollMs : idlePollMs,
   });
@@ -127,14 +89,17 @@ export function useSavedStep(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (step: SavedStep) => {
-      const all = apiPaths.of(cluster, 'saved-comparisons');
+      if (step.step === 'save') {
+        const { id, settings: body } = step;
+        return id === null
+          ? api('POST clusters/[cluster]/saved-comparisons', { cluster, body })
+          : api('PUT clusters/[cluster]/saved-comparisons/[id]', { cluster, id, body });
+      }
       const { id } = step;
-      const one = id === null ? all : `${all}/${id}`;
-      if ('settings' in step)
-        return request<SavedResponse>(one, { method: id === null ? 'POST' : 'PUT', body: step.settings });
-      if (step.step === 'remove') return request<SavedResponse>(one, { method: 'DELETE' });
-      return request<SavedResponse>(one, { method: 'POST', body: {} });
+      return step.step === 'remove'
+        ? api('DELETE clusters/[cluster]/saved-comparisons/[id]', { cluster, id })
+        : api('POST clusters/[cluster]/saved-comparisons/[id]', { cluster, id, body: {} });
     },
-    onSuccess: (saved) => client.setQueryData(['savedComparisons', cluster], saved),
+    onSuccess: (saved) => client.setQueryData(savedQuery(cluster).queryKey, saved),
   });
 }

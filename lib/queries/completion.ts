@@ -1,8 +1,6 @@
 import { keepPreviousData, queryOptions, skipToken } from '@tanstack/react-query';
-import type { ChildrenResponse } from '@/lib/api/znodes';
 import { joinPath } from '@/lib/protocol/path';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api } from './api';
 
 const shownMax = 10;
 /** The server's filter matches anywhere in a name. The prefix matches are picked from this many results. */
@@ -20,8 +18,8 @@ export function completionQuery(
         ? skipToken
         : async ({ signal }) => {
             const { parent, prefix } = completion;
-            const url = apiPaths.of(cluster, 'children', { path: parent, filter: prefix, limit: readMax });
-            const { names } = await request<ChildrenResponse>(url, { signal });
+            const query = { path: parent, filter: prefix, limit: readMax };
+            const { names } = await api('GET clusters/[cluster]/children', { cluster, query, signal });
             const lower = prefix.toLowerCase();
             return names
               .filter((name) => name.toLowerCase().startsWith(lower))

@@ -1,11 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
 import type { ApiDescription } from '@/lib/api/description';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { apiQuery } from './api';
+import type { RouteQuery } from './routes';
 
-export const useDescription = (locale: string) =>
+export const useDescription = (lang: RouteQuery<'GET openapi.json'>['lang']) =>
   useQuery({
-    queryKey: ['description', locale],
-    queryFn: ({ signal }) => request<ApiDescription>(apiPaths.description(locale), { signal }),
+    ...apiQuery('GET openapi.json', { query: { lang } }),
+    // The route's schema does not describe OpenAPI itself.
+    select: (document) => document as unknown as ApiDescription,
     staleTime: Infinity,
   });

@@ -1,10 +1,8 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { useMutation } from '@tanstack/react-query';
 import { useSyncExternalStore } from 'react';
-import { isApiError } from '@/lib/api/errors';
-import type { ExportFormat, ExportView } from '@/lib/api/transfer';
-import { request } from './fetcher';
-import { pollBackoffMs } from './poll-backoff';
-import { apiPaths } from './paths';
+import type { ExportFormat } from '@/lib/api/transfer';
+import { api, apiUrl } from './api';
+import { useRun } from './run';
 
 /** Tracks this tab's exports, because a browser shows neither their progress nor why one failed. */
 
@@ -70,39 +68,13 @@ function download(url: string): void {
 export function useStartExport() {
   return useMutation({
     mutationFn: async ({ cluster, paths, format }: ExportParams) => {
-      const { id } = await request<ExportView>(apiPaths.of(cluster, 'exports'), {
-        method: 'POST',
-        body: { paths },
-      });
+      const { id } = await api('POST clusters/[cluster]/exports', { cluster, body: { paths } });
       set([...current(), { cluster, paths, format, id }]);
       // The URL omits the paths, because a long list would exceed the URL limit of proxies.
-      download(apiPaths.of(cluster, 'export', { format, id }));
+      download(apiUrl('GET clusters/[cluster]/export', { cluster, query: { format, id } }));
     },
   });
 }
 
-const exportPath = ({ cluster, id }: FollowedExport): string => apiPaths.of(cluster, `exports/${id}`);
-
-export function useExport(item: FollowedExport) {
-  return useQuery({
-    queryKey: ['export', item.cluster, item.id],
-    queryFn: ({ signal }) => request<ExportView>(exportPath(item), { signal }),
-    staleTime: 0,
-    refetchInterval: ({ state }) => {
-      // A restarted console does not know earlier exports.
-      if (isApiError(state.error, 'UNKNOWN_JOB')) return false;
-      if (state.error !== null) return pollMaxMs;
-      return (
-        ['waiting', 'running'].includes(state.data?.state ?? 'waiting') && pollBackoffMs(pollMaxMs, state)
-      );
-    },
-  });
-}
-
-export function useStopExport(item: FollowedExport) {
-  const client = useQueryClient();
-  return useMutation({
-    mutationFn: () => request<ExportView>(exportPath(item), { method: 'DELETE' }),
-    onSuccess: (view) => client.setQueryData(['export', item.cluster, item.id], view),
-  });
-}
+export const useExport = ({ cluster, id }: FollowedExport) =>
+  useRun('clusters/[cluster]/exports', cluster, id, { pollMaxMs });

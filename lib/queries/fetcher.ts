@@ -3,7 +3,7 @@ import { reasonHeader } from '@/lib/api/reason';
 import { noteConsoleTime } from '@/lib/base/console-clock';
 import { loginGate } from './login-gate';
 
-/** The browser's client for the console's HTTP API. Error responses become an ApiError with the body's code. */
+/** The transport below the typed client (api.ts). Error responses become an ApiError with the body's code. */
 
 export const requestTimeoutMs = 20_000;
 
@@ -25,14 +25,14 @@ export interface RequestOptions {
 }
 
 /** Sends a request and returns its JSON. If the login has expired, waits for a new login and sends it again. */
-export async function request<Result>(url: string, options: RequestOptions = {}): Promise<Result> {
+export async function request(url: string, options: RequestOptions = {}): Promise<unknown> {
   try {
-    return await send<Result>(url, options);
+    return await send(url, options);
   } catch (error) {
     if (!isApiError(error, 'LOGIN_REQUIRED')) throw error;
     const { method = 'GET', signal } = options;
     if (!(await loginGate.wait(method !== 'GET')) || signal?.aborted === true) throw error;
-    return send<Result>(url, options);
+    return send(url, options);
   }
 }
 
@@ -40,7 +40,7 @@ export async function request<Result>(url: string, options: RequestOptions = {})
  * Throws ApiError, or ConsoleUnreachableError if a read does not reach the console. A change whose response was lost
  * throws OUTCOME_UNKNOWN, because it may have been applied.
  */
-async function send<Result>(url: string, options: RequestOptions): Promise<Result> {
+async function send(url: string, options: RequestOptions): Promise<unknown> {
   const { method = 'GET', body, bytes, reason = '', signal, timeoutMs = requestTimeoutMs } = options;
   const deadline = signalWithTimeout(signal, timeoutMs);
   let response: Response;
@@ -66,7 +66,7 @@ async function send<Result>(url: string, options: RequestOptions): Promise<Resul
   } finally {
     deadline.clear();
   }
-  if (response.ok) return (text === '' ? undefined : JSON.parse(text)) as Result;
+  if (response.ok) return text === '' ? undefined : JSON.parse(text);
   const error = errorOf(response.status, text);
   // An open page treats a console that is starting like one that is down, and waits for it.
   if (method === 'GET' && error.code === 'STARTING') throw new ConsoleUnreachableError(error.message);

@@ -1,34 +1,30 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { GuideResponse } from '@/lib/api/guide';
 import type { SceneId } from '@/lib/base/scenes';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiQuery } from './api';
 
 const playingPollMs = 500;
 /** The available scenes depend on the state of the sample. */
 const idlePollMs = 5_000;
-const keyOf = (cluster: string) => ['guide', cluster] as const;
+const guideQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/guide', { cluster });
 
 export function useGuide(cluster: string) {
   return useQuery({
-    queryKey: keyOf(cluster),
-    queryFn: ({ signal }) => request<GuideResponse>(apiPaths.of(cluster, 'guide'), { signal }),
+    ...guideQuery(cluster),
     refetchInterval: ({ state }) => (state.data?.run?.state === 'running' ? playingPollMs : idlePollMs),
   });
 }
 
-const methods = { play: 'POST', cue: 'PUT', end: 'DELETE' } as const;
+const reason = 'guided scene';
 
 /** Plays a scene, continues one that waits for the user (`cue`), or ends it. */
 export function usePlay(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (what: { readonly play: SceneId } | 'cue' | 'end') =>
-      request<GuideResponse>(apiPaths.of(cluster, 'guide'), {
-        method: methods[typeof what === 'string' ? what : 'play'],
-        body: typeof what === 'string' ? undefined : { scene: what.play },
-        reason: 'guided scene',
-      }),
-    onSuccess: (guide) => client.setQueryData(keyOf(cluster), guide),
+    mutationFn: (what: { readonly play: SceneId } | 'cue' | 'end') => {
+      if (what === 'cue') return api('PUT clusters/[cluster]/guide', { cluster, reason });
+      if (what === 'end') return api('DELETE clusters/[cluster]/guide', { cluster, reason });
+      return api('POST clusters/[cluster]/guide', { cluster, body: { scene: what.play }, reason });
+    },
+    onSuccess: (guide) => client.setQueryData(guideQuery(cluster).queryKey, guide),
   });
 }

@@ -1,18 +1,8 @@
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import type {
-  JobEffects,
-  JobItemResponse,
-  JobItemsResponse,
-  JobOp,
-  JobRequest,
-  JobRunRequest,
-  JobsResponse,
-  JobView,
-} from '@/lib/api/jobs';
-import type { CommandList } from '@/lib/api/commands';
-import { request } from './fetcher';
+import type { JobOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
+import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
-import { apiPaths } from './paths';
+import { listsKey, nodesKey } from './tree-keys';
 import type { WithReason } from './znodes';
 
 const pollMaxMs = 400;
@@ -28,15 +18,14 @@ export function isInProgress(view: JobView | undefined): boolean {
 export function usePlanJob(cluster: string) {
   return useMutation({
     mutationFn: (body: JobRequest) =>
-      request<JobView>(apiPaths.of(cluster, 'jobs'), { method: 'POST', body, timeoutMs: 60_000 }),
+      api('POST clusters/[cluster]/jobs', { cluster, body, timeoutMs: 60_000 }),
   });
 }
 
 /** The jobs of a cluster, newest first. */
 export function useJobs(cluster: string) {
   return useQuery({
-    queryKey: ['jobs', cluster],
-    queryFn: ({ signal }) => request<JobsResponse>(apiPaths.of(cluster, 'jobs'), { signal }),
+    ...apiQuery('GET clusters/[cluster]/jobs', { cluster }),
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data?.jobs.some((view) => isInProgress(view) || view.state === 'waiting')
@@ -48,9 +37,7 @@ export function useJobs(cluster: string) {
 /** Polls a job while it is being planned, waits for approval or is running. */
 export function useJob(cluster: string, id: string | undefined) {
   return useQuery({
-    queryKey: ['job', cluster, id],
-    queryFn: ({ signal }) => request<JobView>(apiPaths.of(cluster, `jobs/${id ?? ''}`), { signal }),
-    enabled: id !== undefined,
+    ...apiQuery('GET clusters/[cluster]/jobs/[id]', id === undefined ? null : { cluster, id }),
     staleTime: 0,
     refetchInterval: ({ state }) =>
       state.data?.state === 'waiting'
@@ -69,12 +56,11 @@ export interface JobItemsFilter {
 
 export function useJobItems(cluster: string, id: string, filter: JobItemsFilter) {
   return useQuery({
-    queryKey: ['jobItems', cluster, id, filter],
-    queryFn: ({ signal }) =>
-      request<JobItemsResponse>(
-        apiPaths.of(cluster, `jobs/${id}/items`, { ...filter, limit: itemsPerPage }),
-        { signal },
-      ),
+    ...apiQuery('GET clusters/[cluster]/jobs/[id]/items', {
+      cluster,
+      id,
+      query: { ...filter, limit: itemsPerPage },
+    }),
     staleTime: 0,
   });
 }
@@ -82,17 +68,14 @@ export function useJobItems(cluster: string, id: string, filter: JobItemsFilter)
 /** Returns one item with its details, based on the znode's current state. */
 export function useJobItem(cluster: string, id: string, seq: number) {
   return useQuery({
-    queryKey: ['jobItem', cluster, id, seq],
-    queryFn: ({ signal }) =>
-      request<JobItemResponse>(apiPaths.of(cluster, `jobs/${id}/items/${seq}`), { signal }),
+    ...apiQuery('GET clusters/[cluster]/jobs/[id]/items/[seq]', { cluster, id, seq }),
     staleTime: 0,
   });
 }
 
 export function useJobCommands(cluster: string, id: string) {
   return useQuery({
-    queryKey: ['jobCommands', cluster, id],
-    queryFn: ({ signal }) => request<CommandList>(apiPaths.of(cluster, `jobs/${id}/commands`), { signal }),
+    ...apiQuery('GET clusters/[cluster]/jobs/[id]/commands', { cluster, id }),
     staleTime: Infinity,
   });
 }
@@ -101,24 +84,35 @@ export type JobStep =
   | ({ readonly id: string; readonly step: 'run' } & JobRunRequest & WithReason)
   | { readonly id: string; readonly step: 'stop' };
 
+/** The list of clusters counts the jobs that wait for approval. */
+const jobLists = [
+  'GET clusters/[cluster]/jobs',
+  'GET clusters/[cluster]/jobs/[id]/items',
+  'GET clusters',
+] as const;
+
 /** Updates everything that shows a job whose state has just changed. */
 export async function showJob(client: QueryClient, view: JobView): Promise<void> {
   const { cluster, id } = view;
+  const { queryKey } = apiQuery('GET clusters/[cluster]/jobs/[id]', { cluster, id });
   // A poll that is under way could bring back the earlier state.
-  await client.cancelQueries({ queryKey: ['job', cluster, id] });
-  client.setQueryData(['job', cluster, id], view);
-  for (const queryKey of [['jobs', cluster], ['jobItems', cluster], ['clusters']])
-    void client.invalidateQueries({ queryKey });
+  await client.cancelQueries({ queryKey });
+  client.setQueryData(queryKey, view);
+  void invalidate(client, jobLists, { cluster });
 }
 
 export function useJobStep(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (step: JobStep) => {
-      const url = apiPaths.of(cluster, `jobs/${step.id}`);
-      if (step.step === 'stop') return request<JobView>(url, { method: 'DELETE' });
+      const job = { cluster, id: step.id };
+      if (step.step === 'stop') return api('DELETE clusters/[cluster]/jobs/[id]', job);
       const { confirm, allowLockout, without, reason } = step;
-      return request<JobView>(url, { method: 'POST', body: { confirm, allowLockout, without }, reason });
+      return api('POST clusters/[cluster]/jobs/[id]', {
+        ...job,
+        body: { confirm, allowLockout, without },
+        reason,
+      });
     },
     onSuccess: (view) => showJob(client, view),
   });
@@ -126,8 +120,7 @@ export function useJobStep(cluster: string) {
 
 export function useJobEffects(cluster: string, id: string) {
   return useMutation({
-    mutationFn: () =>
-      request<JobEffects>(apiPaths.of(cluster, `jobs/${id}/effects`), { method: 'POST', body: {} }),
+    mutationFn: () => api('POST clusters/[cluster]/jobs/[id]/effects', { cluster, id }),
   });
 }
 
@@ -135,20 +128,21 @@ export function useJobEffects(cluster: string, id: string) {
 export function useInvalidateTree(cluster: string): () => void {
   const client = useQueryClient();
   return () => {
-    for (const queryKey of [
-      ...['node', 'children', 'changes', 'jobs', 'jobItems', 'jobItem'].map((key) => [key, cluster]),
-      ['clusters'],
-    ]) {
+    for (const queryKey of [nodesKey(cluster), listsKey(cluster, null)])
       void client.invalidateQueries({ queryKey });
-    }
+    void invalidate(
+      client,
+      [...jobLists, 'GET clusters/[cluster]/jobs/[id]/items/[seq]', 'GET clusters/[cluster]/changes'],
+      { cluster },
+    );
   };
 }
 
 /** The plan as a file, to be run later. */
 export function jobPlanUrl(cluster: string, id: string): string {
-  return apiPaths.of(cluster, `jobs/${id}/plan`);
+  return apiUrl('GET clusters/[cluster]/jobs/[id]/plan', { cluster, id });
 }
 
 export function jobReportUrl(cluster: string, id: string): string {
-  return apiPaths.of(cluster, `jobs/${id}/report`);
+  return apiUrl('GET clusters/[cluster]/jobs/[id]/report', { cluster, id });
 }

@@ -1,7 +1,6 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { LensesResponse, LensNames, LensReport, LensWarnings } from '@/lib/api/lenses';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { LensNames } from '@/lib/api/lenses';
+import { api, apiQuery, invalidate } from './api';
 
 const pollMs = 10_000;
 /** While a scan or a verdict is pending. */
@@ -11,8 +10,7 @@ const namesMs = 60_000;
 
 export function useLenses(cluster: string) {
   return useQuery({
-    queryKey: ['lenses', cluster],
-    queryFn: ({ signal }) => request<LensesResponse>(apiPaths.of(cluster, 'lenses'), { signal }),
+    ...apiQuery('GET clusters/[cluster]/lenses', { cluster }),
     refetchInterval: ({ state: { data } }) =>
       data?.isScanning === true || data?.lenses.some(({ isPending }) => isPending) === true
         ? waitingMs
@@ -24,16 +22,17 @@ export function useLenses(cluster: string) {
 export function useLensScan(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () => request<LensesResponse>(apiPaths.of(cluster, 'lenses', { scan: 1 })),
-    onSuccess: () => client.invalidateQueries({ queryKey: ['lenses', cluster] }),
+    mutationFn: () => api('GET clusters/[cluster]/lenses', { cluster, query: { scan: '1' } }),
+    onSuccess: () =>
+      invalidate(client, ['GET clusters/[cluster]/lenses', 'GET clusters/[cluster]/lenses/report'], {
+        cluster,
+      }),
   });
 }
 
 export function useLensReport(cluster: string, system: string, path: string) {
   return useQuery({
-    queryKey: ['lenses', cluster, system, path],
-    queryFn: ({ signal }) =>
-      request<LensReport>(apiPaths.of(cluster, 'lenses/report', { system, path }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/lenses/report', { cluster, query: { system, path } }),
     refetchInterval: ({ state }) => (state.data?.isPending === true ? waitingMs : pollMs),
   });
 }
@@ -41,8 +40,7 @@ export function useLensReport(cluster: string, system: string, path: string) {
 /** Returns readable labels by path. Empty while loading. */
 export function useLensNames(cluster: string): LensNames['names'] {
   const { data } = useQuery({
-    queryKey: ['lensNames', cluster],
-    queryFn: ({ signal }) => request<LensNames>(apiPaths.of(cluster, 'lenses/names'), { signal }),
+    ...apiQuery('GET clusters/[cluster]/lenses/names', { cluster }),
     refetchInterval: namesMs,
     refetchOnWindowFocus: false,
   });
@@ -52,9 +50,7 @@ const none = {};
 
 export function useLensWarnings(cluster: string, path: string) {
   return useQuery({
-    queryKey: ['lensWarnings', cluster, path],
-    queryFn: ({ signal }) =>
-      request<LensWarnings>(apiPaths.of(cluster, 'lenses/warnings', { path }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/lenses/warnings', { cluster, query: { path } }),
     // The effect of a deletion depends on which clients are alive right now.
     staleTime: 0,
   });

@@ -1,9 +1,8 @@
 import type { StatView } from '@/lib/api/common';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import type { AncestorOnlyResponse, ChildrenResponse, NodeResponse, StatsResponse } from '@/lib/api/znodes';
+import type { ChildrenResponse, NodeResponse } from '@/lib/api/znodes';
 import { nodeName, parentPath } from '@/lib/protocol/path';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api } from './api';
 
 /**
  * The reads behind a user's watches. They use the tree's routes, so roles, ACLs and masks apply. Each returns null for
@@ -30,23 +29,20 @@ function missingOrRefused(error: unknown): null | undefined {
 
 export function watchReads(cluster: string): WatchReads {
   const node: WatchReads['node'] = (path) =>
-    request<NodeResponse | AncestorOnlyResponse>(apiPaths.of(cluster, 'node', { path })).then(
+    api('GET clusters/[cluster]/node', { cluster, query: { path } }).then(
       (answer) => ('isWay' in answer ? undefined : answer),
       missingOrRefused,
     );
   return {
     node,
     children: (path, limit) =>
-      request<ChildrenResponse>(apiPaths.of(cluster, 'children', { path, limit })).catch(missingOrRefused),
+      api('GET clusters/[cluster]/children', { cluster, query: { path, limit } }).catch(missingOrRefused),
     async stats(paths) {
       const [first] = paths;
       if (first === undefined) return [];
       if (first === '/') return [(await node(first))?.stat];
       const body = { path: parentPath(first), names: paths.map(nodeName) };
-      const answer = await request<StatsResponse>(apiPaths.of(cluster, 'stats'), {
-        method: 'POST',
-        body,
-      }).catch(missingOrRefused);
+      const answer = await api('POST clusters/[cluster]/stats', { cluster, body }).catch(missingOrRefused);
       if (answer === null || answer === undefined) return paths.map(() => answer);
       return answer.children.map(({ stat, fault }) => {
         if (stat !== null) return stat;

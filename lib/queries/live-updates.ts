@@ -4,14 +4,15 @@ import type { WatchTarget, ZnodeEvent } from '@/lib/api/live';
 import { isApiError } from '@/lib/api/errors';
 import type { NodeResponse } from '@/lib/api/znodes';
 import { parentPath } from '@/lib/protocol/path';
-import { childrenKey, type ChildList } from './children';
+import { apiKey } from './api';
+import type { ChildList } from './children';
 import { writeZxid } from './clusters';
 import { Coalescer } from './coalescer';
 import type { LiveMessage } from './live-client';
 import { refreshChoice } from './refresh';
 import type { RowStats } from './row-stats';
 import { childrenDiffer, nodeDiffers, noOlder } from './stat-compare';
-import { nodeKey } from './znodes';
+import { childrenKey, listsKey, nodeKey, nodesKey } from './tree-keys';
 
 /**
  * Keeps the cached queries up to date. Each Stat from an event or a row is compared with the cached znode and its
@@ -40,7 +41,7 @@ export class LiveUpdates {
         // Refetches only in `auto` refresh mode and in a visible tab. Otherwise the overview is only marked as stale.
         return this.nodes.request('overview', () =>
           this.client.invalidateQueries({
-            queryKey: ['overview', this.cluster],
+            queryKey: apiKey('GET clusters/[cluster]/overview', { cluster: this.cluster }),
             refetchType: refreshChoice() === 'auto' && !document.hidden ? 'active' : 'none',
           }),
         );
@@ -102,8 +103,8 @@ export class LiveUpdates {
 
   private resync(): void {
     this.rows().expire();
-    void this.client.invalidateQueries({ queryKey: ['node', this.cluster] });
-    void this.client.invalidateQueries({ queryKey: ['children', this.cluster], predicate: mayRefetch });
+    void this.client.invalidateQueries({ queryKey: nodesKey(this.cluster) });
+    void this.client.invalidateQueries({ queryKey: listsKey(this.cluster, null), predicate: mayRefetch });
   }
 
   private readNode(path: string): void {
@@ -117,7 +118,7 @@ export class LiveUpdates {
   }
 
   private readHistory(): void {
-    const queryKey = ['changes', this.cluster];
+    const queryKey = apiKey('GET clusters/[cluster]/changes', { cluster: this.cluster });
     this.lists.request('history', () => this.client.invalidateQueries({ queryKey }));
   }
 

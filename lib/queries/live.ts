@@ -12,17 +12,16 @@ import {
   useSyncExternalStore,
   type ReactNode,
 } from 'react';
-import type { WatchTarget, WatchesResponse } from '@/lib/api/live';
+import type { WatchTarget } from '@/lib/api/live';
 import { refreshEvery } from '@/lib/base/refresh';
+import { api, apiUrl } from './api';
+import { ensureBrowserId } from './browser-name';
 import { writeSession } from './clusters';
-import { request } from './fetcher';
-import { loginGate } from './login-gate';
 import { LiveClient, initialLiveState, watchKey, type LiveMessage, type LiveState } from './live-client';
 import { FeedStore, coveredBy } from './live-feed';
 import { LiveUpdates } from './live-updates';
-import { ensureBrowserId } from './browser-name';
+import { loginGate } from './login-gate';
 import { usePointInTime } from './point-in-time';
-import { apiPaths } from './paths';
 import { ReconnectRefetcher } from './reconnect-refetcher';
 import { useRefreshChoice } from './refresh';
 import { RowStats } from './row-stats';
@@ -79,12 +78,9 @@ export function LiveProvider({
 function newLive(cluster: string, rows: RowStats, updates: LiveUpdates): Live {
   const client = new LiveClient({
     eventsUrl: (lastEventId) =>
-      apiPaths.of(cluster, 'events', { lastEventId: lastEventId === null ? undefined : lastEventId }),
+      apiUrl('GET clusters/[cluster]/events', { cluster, query: { lastEventId: lastEventId ?? undefined } }),
     setWatches: (stream, watches) =>
-      request<WatchesResponse>(apiPaths.of(cluster, `events/${encodeURIComponent(stream)}`), {
-        method: 'PUT',
-        body: { watches },
-      }),
+      api('PUT clusters/[cluster]/events/[stream]', { cluster, stream, body: { watches } }),
     open: (url) => {
       ensureBrowserId();
       return new EventSource(url);

@@ -1,18 +1,17 @@
 import type { LogoutResponse, Me } from '@/lib/api/login';
+import { api } from './api';
 import { drafts } from './drafts';
-import { request } from './fetcher';
 import { loginGate } from './login-gate';
-import { apiPaths } from './paths';
 
 /** The password was correct, but the browser did not send the session cookie back. */
 export class CookieLostError extends Error {
   override readonly name = 'CookieLostError';
 }
 
-export const readMe = (): Promise<Me> => request<Me>(apiPaths.me());
+export const readMe = (): Promise<Me> => api('GET me');
 
 export async function logIn(name: string, password: string): Promise<Me> {
-  await request<Me>(apiPaths.logIn(), { method: 'POST', body: { name, password } });
+  await api('POST login', { body: { name, password } });
   const me = await readMe();
   if (me.person === null) throw new CookieLostError('The browser did not keep the login.');
   return me;
@@ -22,7 +21,7 @@ export async function logIn(name: string, password: string): Promise<Me> {
 export const watchLogName = 'watch-log';
 
 export async function logOut(): Promise<LogoutResponse> {
-  const answer = await request<LogoutResponse>(apiPaths.logOut(), { method: 'POST' });
+  const answer = await api('POST logout');
   loginGate.isLeaving = true;
   forgetWatchLogs();
   drafts.clear();

@@ -1,16 +1,9 @@
-import { keepPreviousData, queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { KerberosResponse } from '@/lib/api/kerberos';
-import type { MembersResponse, RestartResponse } from '@/lib/api/members';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { api, apiQuery } from './api';
 
 /** The last result of reading the members. Only `useReadMembers` queries the members themselves. */
 
-const membersQuery = (cluster: string) =>
-  queryOptions({
-    queryKey: ['ensemble', cluster],
-    queryFn: ({ signal }) => request<MembersResponse>(apiPaths.of(cluster, 'ensemble'), { signal }),
-  });
+const membersQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/ensemble', { cluster });
 
 export function useMembers(cluster: string, enabled: boolean) {
   return useQuery({ ...membersQuery(cluster), enabled });
@@ -19,8 +12,7 @@ export function useMembers(cluster: string, enabled: boolean) {
 export function useReadMembers(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () =>
-      request<MembersResponse>(apiPaths.of(cluster, 'ensemble'), { method: 'POST', body: {} }),
+    mutationFn: () => api('POST clusters/[cluster]/ensemble', { cluster }),
     onSuccess: (response) => client.setQueryData(membersQuery(cluster).queryKey, response),
   });
 }
@@ -28,8 +20,7 @@ export function useReadMembers(cluster: string) {
 /** Tests Kerberos with a new login at each member. */
 export function useKerberosTest(cluster: string) {
   return useMutation({
-    mutationFn: () =>
-      request<KerberosResponse>(apiPaths.of(cluster, 'kerberos'), { method: 'POST', body: {} }),
+    mutationFn: () => api('POST clusters/[cluster]/kerberos', { cluster }),
   });
 }
 
@@ -38,11 +29,7 @@ const restartPollMs = 3_000;
 /** Polls the restart order, which follows the latest probes. `since` is when the user began restarting. */
 export function useRestartOrder(cluster: string, since: number) {
   return useQuery({
-    queryKey: ['restart', cluster, since],
-    queryFn: ({ signal }) =>
-      request<RestartResponse>(apiPaths.of(cluster, 'ensemble/restart', { since }), {
-        signal,
-      }),
+    ...apiQuery('GET clusters/[cluster]/ensemble/restart', { cluster, query: { since } }),
     refetchInterval: restartPollMs,
     placeholderData: keepPreviousData,
   });

@@ -2,8 +2,8 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
 import type { SeriesName } from '@/lib/api/measures';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { apiQuery } from './api';
+import type { RouteQuery } from './routes';
 
 export interface MetricsOptions {
   readonly range: MetricRange;
@@ -33,12 +33,11 @@ export function chartsPollMs(range: MetricRange, metrics: MetricsResponse | unde
 function useMetricsRoute(
   cluster: string,
   { range, from, to, refresh }: MetricsOptions,
-  selection: Readonly<Record<string, string | undefined>>,
+  selection: Pick<RouteQuery<'GET clusters/[cluster]/metrics'>, 'series' | 'key' | 'keys'>,
 ) {
-  const query = { range, from: from ?? undefined, to: to ?? undefined, fit: 'true', ...selection };
+  const query = { range, from: from ?? undefined, to: to ?? undefined, fit: 'true', ...selection } as const;
   return useQuery({
-    queryKey: ['metrics', cluster, query],
-    queryFn: ({ signal }) => request<MetricsResponse>(apiPaths.of(cluster, 'metrics', query), { signal }),
+    ...apiQuery('GET clusters/[cluster]/metrics', { cluster, query }),
     refetchInterval: ({ state }) => to === null && refreshEvery(refresh, chartsPollMs(range, state.data)),
     refetchOnWindowFocus: refresh !== 'off',
     placeholderData: keepPreviousData,

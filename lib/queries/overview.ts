@@ -1,17 +1,13 @@
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
-import type { OverviewResponse } from '@/lib/api/overview';
 import type { Silence } from '@/lib/api/problems';
-import type { SampleResponse } from '@/lib/api/znodes';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiQuery, invalidate } from './api';
 
 export const overviewPollMs = 5_000;
 
 export function overviewQuery(cluster: string, refresh: RefreshChoice) {
   return queryOptions({
-    queryKey: ['overview', cluster],
-    queryFn: ({ signal }) => request<OverviewResponse>(apiPaths.overview(cluster), { signal }),
+    ...apiQuery('GET clusters/[cluster]/overview', { cluster }),
     refetchInterval: refreshEvery(refresh, overviewPollMs),
     refetchOnWindowFocus: refresh !== 'off',
   });
@@ -26,8 +22,8 @@ export function useRemoveSample(cluster: string, bundled: boolean) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: () =>
-      request<SampleResponse>(bundled ? apiPaths.of(cluster, 'living') : apiPaths.sample(cluster), {
-        method: 'DELETE',
+      api(bundled ? 'DELETE clusters/[cluster]/living' : 'DELETE clusters/[cluster]/sample', {
+        cluster,
         reason: 'remove the sample',
       }),
     onSettled: () => client.invalidateQueries(),
@@ -38,10 +34,8 @@ export function useRemoveSample(cluster: string, bundled: boolean) {
 export function useSilence(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: Silence) => request(apiPaths.of(cluster, 'silences'), { method: 'POST', body }),
+    mutationFn: (body: Silence) => api('POST clusters/[cluster]/silences', { cluster, body }),
     onSettled: () =>
-      Promise.all(
-        ['overview', 'alerts'].map((name) => client.invalidateQueries({ queryKey: [name, cluster] })),
-      ),
+      invalidate(client, ['GET clusters/[cluster]/overview', 'GET clusters/[cluster]/alerts'], { cluster }),
   });
 }

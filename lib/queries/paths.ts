@@ -20,9 +20,9 @@ export interface ChangesLink {
 export const basePath = process.env.ZOODECK_BUILT_BASE_PATH ?? '';
 
 /** Lists are not allowed, because proxies reject long URLs. */
-type Query = Readonly<Record<string, string | number | undefined>>;
+export type Query = Readonly<Record<string, string | number | undefined>>;
 
-function withQuery(path: string, query: Query): string {
+export function withQuery(path: string, query: Query): string {
   const params = new URLSearchParams();
   for (const [name, value] of Object.entries(query)) {
     if (value !== undefined) params.append(name, String(value));
@@ -124,33 +124,5 @@ export const pagePaths = {
     withQuery(page(cluster, 'changes'), { path, ...filter }),
 } as const;
 
-const resource = (cluster: string, name: string) => `${basePath}/api/clusters/${encode(cluster)}/${name}`;
-
 /** Equals `samplePath`. It is not imported, because the API module would add its parser to the bundle. */
 export const sampleTreePath: typeof samplePath = '/zoodeck-sample';
-
-export const apiPaths = {
-  zstd: () => `${basePath}/api/zstd`,
-  console: (query: Query = {}) => withQuery(`${basePath}/api/console`, query),
-  me: () => `${basePath}/api/me`,
-  access: (query: Query) => withQuery(`${basePath}/api/access`, query),
-  logIn: () => `${basePath}/api/login`,
-  /** The browser navigates here. The provider authenticates the user and redirects back to `next`. */
-  logInBy: (provider: string, next: string) =>
-    withQuery(`${basePath}/api/login/${encode(provider)}`, { next }),
-  logOut: () => `${basePath}/api/logout`,
-  clusters: (query: Query = {}) => withQuery(`${basePath}/api/clusters`, query),
-  overview: (cluster: string) => resource(cluster, 'overview'),
-  metrics: (cluster: string, range: MetricRange, to?: number) =>
-    withQuery(resource(cluster, 'metrics'), { range, to }),
-  audit: (query: Query) => withQuery(`${basePath}/api/audit`, query),
-  tokens: () => `${basePath}/api/tokens`,
-  token: (id: string) => `${basePath}/api/tokens/${encode(id)}`,
-  description: (lang?: string) => withQuery(`${basePath}/api/openapi.json`, { lang }),
-  /** A resource below `/api/settings`. Each part is one segment of the path. */
-  settings: (...parts: string[]) => [`${basePath}/api/settings`, ...parts.map(encode)].join('/'),
-  commands: (cluster: string) => resource(cluster, 'commands'),
-  sample: (cluster: string) => resource(cluster, 'sample'),
-  /** Any other resource of a cluster, with its query. */
-  of: (cluster: string, name: string, query: Query = {}) => withQuery(resource(cluster, name), query),
-} as const;

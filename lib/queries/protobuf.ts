@@ -1,16 +1,15 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { AddProtobufFiles, ProtobufResponse, SetProtobufPath } from '@/lib/api/protobuf';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { AddProtobufFiles, SetProtobufPath } from '@/lib/api/protobuf';
+import { api, apiQuery } from './api';
+import { nodesKey } from './tree-keys';
 
 /** A cluster's protobuf definitions and path rules, which all users share. */
 
-const keyOf = (cluster: string) => ['protobuf', cluster] as const;
+const protobufQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/protobuf', { cluster });
 
 export function useProtobuf(cluster: string) {
   return useQuery({
-    queryKey: keyOf(cluster),
-    queryFn: ({ signal }) => request<ProtobufResponse>(apiPaths.of(cluster, 'protobuf'), { signal }),
+    ...protobufQuery(cluster),
     staleTime: 0,
   });
 }
@@ -24,18 +23,14 @@ export function useChangeProtobuf(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (change: ProtobufChange) => {
-      if ('remove' in change) {
-        const url = apiPaths.of(cluster, 'protobuf', { name: change.remove });
-        return request<ProtobufResponse>(url, { method: 'DELETE' });
-      }
-      const [method, body] =
-        'add' in change ? (['POST', change.add] as const) : (['PUT', change.set] as const);
-      return request<ProtobufResponse>(apiPaths.of(cluster, 'protobuf'), { method, body });
+      if ('add' in change) return api('POST clusters/[cluster]/protobuf', { cluster, body: change.add });
+      if ('set' in change) return api('PUT clusters/[cluster]/protobuf', { cluster, body: change.set });
+      return api('DELETE clusters/[cluster]/protobuf', { cluster, query: { name: change.remove } });
     },
     onSuccess: async (now) => {
-      client.setQueryData(keyOf(cluster), now);
+      client.setQueryData(protobufQuery(cluster).queryKey, now);
       // Each znode's response names the message of its value.
-      await client.invalidateQueries({ queryKey: ['node', cluster] });
+      await client.invalidateQueries({ queryKey: nodesKey(cluster) });
     },
   });
 }

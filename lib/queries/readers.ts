@@ -1,17 +1,15 @@
 import { useMutation } from '@tanstack/react-query';
 import { useEffect } from 'react';
-import type { ReadersResponse } from '@/lib/api/readers';
 import { ownReadBytesMax } from '@/lib/base/readings';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
-import { useWatchesBytes } from './read-on-open';
+import { api } from './api';
 import { usePermissions } from './permissions';
+import { useWatchesBytes } from './read-on-open';
 
 /** Queries the members' watches to find the sessions that have read a znode again since a change. */
 export function useReaders(cluster: string) {
   return useMutation({
     mutationFn: (query: { readonly path: string; readonly at?: number }) =>
-      request<ReadersResponse>(apiPaths.of(cluster, 'readers', query), { method: 'POST', body: {} }),
+      api('POST clusters/[cluster]/readers', { cluster, query }),
   });
 }
 

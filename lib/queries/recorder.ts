@@ -1,19 +1,17 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { RecorderRequest, RecorderState, RecorderView } from '@/lib/api/recorder';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiQuery, invalidate } from './api';
 
 const transitionPollMs = 1_000;
 const stablePollMs = 15_000;
 
 const stableStates: ReadonlySet<RecorderState> = new Set<RecorderState>(['off', 'level', 'paused']);
 
-const recorderKey = (cluster: string) => ['recorder', cluster] as const;
+const recorderQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/recorder', { cluster });
 
 export function useRecorder(cluster: string) {
   return useQuery({
-    queryKey: recorderKey(cluster),
-    queryFn: ({ signal }) => request<RecorderView>(apiPaths.of(cluster, 'recorder'), { signal }),
+    ...recorderQuery(cluster),
     refetchInterval: ({ state }) =>
       state.data === undefined || stableStates.has(state.data.state) ? stablePollMs : transitionPollMs,
   });
@@ -22,11 +20,10 @@ export function useRecorder(cluster: string) {
 export function useSetRecorder(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: RecorderRequest) =>
-      request<RecorderView>(apiPaths.of(cluster, 'recorder'), { method: 'PUT', body }),
+    mutationFn: (body: RecorderRequest) => api('PUT clusters/[cluster]/recorder', { cluster, body }),
     onSuccess: (view) => {
-      client.setQueryData(recorderKey(cluster), view);
-      void client.invalidateQueries({ queryKey: ['changes', cluster] });
+      client.setQueryData(recorderQuery(cluster).queryKey, view);
+      void invalidate(client, ['GET clusters/[cluster]/changes'], { cluster });
     },
   });
 }

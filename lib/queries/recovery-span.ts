@@ -1,10 +1,8 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
 import { isApiError } from '@/lib/api/errors';
-import type { RecoveryBuild, RecoveryBuildRequest } from '@/lib/api/recovery-builds';
-import type { RecoverySpan } from '@/lib/api/recovery-span';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { RecoveryBuildRequest } from '@/lib/api/recovery-builds';
+import { api, apiQuery, apiUrl } from './api';
 import { pollBackoffMs } from './poll-backoff';
 
 const spanPollMs = 5_000;
@@ -12,13 +10,12 @@ const buildPollMs = 1_000;
 /** The console removes an archive that nobody asks about. */
 const readyPollMs = 30_000;
 
-const spanKey = (cluster: string) => ['recoverySpan', cluster] as const;
+const spanQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/recovery/span', { cluster });
 
 export function useRecoverySpan(cluster: string, enabled = true) {
   return useQuery({
     enabled,
-    queryKey: spanKey(cluster),
-    queryFn: ({ signal }) => request<RecoverySpan>(apiPaths.of(cluster, 'recovery/span'), { signal }),
+    ...spanQuery(cluster),
     staleTime: 0,
     refetchInterval: spanPollMs,
   });
@@ -28,15 +25,13 @@ export function useSetRetention(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: { readonly hours: number; readonly bytes: number }) =>
-      request<RecoverySpan>(apiPaths.of(cluster, 'recovery-retention'), { method: 'PUT', body }),
-    onSuccess: (span) => client.setQueryData(spanKey(cluster), span),
+      api('PUT clusters/[cluster]/recovery-retention', { cluster, body }),
+    onSuccess: (span) => client.setQueryData(spanQuery(cluster).queryKey, span),
   });
 }
 
-const buildPath = (cluster: string, id: string): string => apiPaths.of(cluster, `recovery-builds/${id}`);
-
 export const buildFileUrl = (cluster: string, id: string): string =>
-  apiPaths.of(cluster, `recovery-builds/${id}/file`);
+  apiUrl('GET clusters/[cluster]/recovery-builds/[id]/file', { cluster, id });
 
 interface OwnBuild {
   isWanted: boolean;
@@ -68,20 +63,15 @@ export function useRecoveryBuild(cluster: string) {
   const start = useMutation({
     mutationFn: async (body: RecoveryBuildRequest) => {
       await dropped.current;
-      const build = await request<RecoveryBuild>(apiPaths.of(cluster, 'recovery-builds'), {
-        method: 'POST',
-        body,
-      });
-      own.current.url = buildPath(cluster, build.id);
+      const build = await api('POST clusters/[cluster]/recovery-builds', { cluster, body });
+      own.current.url = apiUrl('DELETE clusters/[cluster]/recovery-builds/[id]', { cluster, id: build.id });
       if (!own.current.isWanted) void drop(own.current);
       return build;
     },
   });
   const id = start.data?.id;
   const followed = useQuery({
-    queryKey: ['recoveryBuild', cluster, id],
-    queryFn: ({ signal }) => request<RecoveryBuild>(buildPath(cluster, id!), { signal }),
-    enabled: id !== undefined,
+    ...apiQuery('GET clusters/[cluster]/recovery-builds/[id]', id === undefined ? null : { cluster, id }),
     refetchIntervalInBackground: true,
     refetchInterval: ({ state }) => {
       if (state.data?.state === 'failed' || isApiError(state.error, 'UNKNOWN_JOB')) return false;

@@ -1,12 +1,9 @@
 import { useQuery } from '@tanstack/react-query';
-import type { RecoveryResponse } from '@/lib/api/recovery';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { apiQuery } from './api';
 
 export function useRecovery(cluster: string) {
   return useQuery({
-    queryKey: ['recovery', cluster],
-    queryFn: ({ signal }) => request<RecoveryResponse>(apiPaths.of(cluster, 'recovery'), { signal }),
+    ...apiQuery('GET clusters/[cluster]/recovery', { cluster }),
     refetchInterval: ({ state }) => (state.data?.situation === 'healthy' ? 3_000 : 1_500),
   });
 }

@@ -1,24 +1,21 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { RestartOptions, RestartPreview, RestartsResponse } from '@/lib/api/restarts';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { RestartOptions } from '@/lib/api/restarts';
+import { api, apiQuery, invalidate } from './api';
 
 /** The server localizes the texts of rolling restarts, so the locale is part of each key. */
 
 export function useNewestRestart(cluster: string, locale: string, enabled: boolean) {
   return useQuery({
     enabled,
-    queryKey: ['restarts', cluster, locale],
-    queryFn: async ({ signal }) =>
-      (await request<RestartsResponse>(apiPaths.of(cluster, 'restarts'), { signal })).restarts[0] ?? null,
-    refetchInterval: ({ state }) => (state.data?.state === 'running' ? 1_000 : 5_000),
+    ...apiQuery('GET clusters/[cluster]/restarts', { cluster }, locale),
+    select: ({ restarts }) => restarts[0] ?? null,
+    refetchInterval: ({ state }) => (state.data?.restarts[0]?.state === 'running' ? 1_000 : 5_000),
   });
 }
 
 export function useRestartPreview(cluster: string, locale: string) {
   return useQuery({
-    queryKey: ['restartPreview', cluster, locale],
-    queryFn: ({ signal }) => request<RestartPreview>(apiPaths.of(cluster, 'restarts/plan'), { signal }),
+    ...apiQuery('GET clusters/[cluster]/restarts/plan', { cluster }, locale),
     gcTime: 0,
   });
 }
@@ -37,18 +34,22 @@ export function useRestartAction(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (action: RestartAction) => {
-      const url = apiPaths.of(cluster, action.id === null ? 'restarts' : `restarts/${action.id}`);
-      if (action.act === 'run')
-        return request(url, { method: 'POST', body: action.options, reason: action.reason });
+      if (action.act === 'run') {
+        const { id, options: body, reason } = action;
+        return id === null
+          ? api('POST clusters/[cluster]/restarts', { cluster, body, reason })
+          : api('POST clusters/[cluster]/restarts/[id]', { cluster, id, body, reason });
+      }
+      const { id } = action;
       return action.act === 'stop'
-        ? request(url, { method: 'DELETE' })
-        : request(`${url}/close`, { method: 'POST' });
+        ? api('DELETE clusters/[cluster]/restarts/[id]', { cluster, id })
+        : api('POST clusters/[cluster]/restarts/[id]/close', { cluster, id });
     },
     onSettled: () => {
       // The top bar and the member table show the progress too.
-      void client.invalidateQueries({ queryKey: ['clusters'] });
-      void client.invalidateQueries({ queryKey: ['overview', cluster] });
-      return client.invalidateQueries({ queryKey: ['restarts', cluster] });
+      void invalidate(client, ['GET clusters']);
+      void invalidate(client, ['GET clusters/[cluster]/overview'], { cluster });
+      return invalidate(client, ['GET clusters/[cluster]/restarts'], { cluster });
     },
   });
 }

@@ -1,8 +1,7 @@
 import type { StatView } from '@/lib/api/common';
-import type { ChildSummary, StatsResponse } from '@/lib/api/znodes';
+import type { ChildSummary } from '@/lib/api/znodes';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api } from './api';
 import { statsPageMax } from '@/lib/api/limits';
 
 /** Caches the Stats of visible rows, and reads them in batches. When full, it evicts the least recently updated row. */
@@ -86,8 +85,8 @@ export class RowStats {
         this.stale.delete(path);
       }
       try {
-        const answer = await request<StatsResponse>(apiPaths.of(this.cluster, 'stats'), {
-          method: 'POST',
+        const answer = await api('POST clusters/[cluster]/stats', {
+          cluster: this.cluster,
           body: { path: parent, names: batch, at: this.at ?? undefined },
         });
         for (const child of answer.children) {

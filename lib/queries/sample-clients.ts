@@ -1,17 +1,15 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { SampleClientsResponse, SampleRole, SampleSourceResponse } from '@/lib/api/sample';
+import type { SampleRole } from '@/lib/api/sample';
 import { refreshEvery, type RefreshChoice } from '@/lib/base/refresh';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api, apiQuery } from './api';
 
 const pollMs = 1_000;
-const keyOf = (cluster: string) => ['living', cluster] as const;
+const clientsQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/living', { cluster });
 
 /** Returns the activity of the sample's clients. The console tracks it, so no member is queried. */
 export function useSampleClients(cluster: string, refresh: RefreshChoice) {
   return useQuery({
-    queryKey: keyOf(cluster),
-    queryFn: ({ signal }) => request<SampleClientsResponse>(apiPaths.of(cluster, 'living'), { signal }),
+    ...clientsQuery(cluster),
     refetchInterval: refreshEvery(refresh, pollMs),
   });
 }
@@ -20,21 +18,15 @@ export function useSampleClients(cluster: string, refresh: RefreshChoice) {
 export function useStartSampleClients(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () =>
-      request<SampleClientsResponse>(apiPaths.of(cluster, 'living'), {
-        method: 'POST',
-        reason: 'start the sample',
-      }),
-    onSuccess: (living) => client.setQueryData(keyOf(cluster), living),
+    mutationFn: () => api('POST clusters/[cluster]/living', { cluster, reason: 'start the sample' }),
+    onSuccess: (living) => client.setQueryData(clientsQuery(cluster).queryKey, living),
     onSettled: () => client.invalidateQueries(),
   });
 }
 
 export function useSampleClientSource(cluster: string, role: SampleRole) {
   return useQuery({
-    queryKey: ['livingSource', role],
-    queryFn: ({ signal }) =>
-      request<SampleSourceResponse>(apiPaths.of(cluster, 'living/source', { role }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/living/source', { cluster, query: { role } }),
     staleTime: Infinity,
   });
 }

@@ -1,26 +1,19 @@
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import type { ConfigurationStatus } from '@/lib/api/configuration';
-import type {
-  ClusterRequest,
-  ConnectionTestResponse,
-  ManagedCluster,
-  ManagedClustersResponse,
-} from '@/lib/api/managed-clusters';
+import type { ClusterRequest } from '@/lib/api/managed-clusters';
+import { api, apiKey, apiQuery, invalidate } from './api';
 import { clusterQuery } from './clusters';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
 
 const statusPollMs = 5_000;
 /** A test waits for each step's timeout, for many members. */
 const connectionTestTimeoutMs = 90_000;
 
-const statusKey = ['settings', 'configuration'];
+const statusQuery = apiQuery('GET settings/reload', {});
 
 /** Waits for the new lists, so that the next page knows the cluster when it opens. */
 export async function refetchClusters(client: QueryClient): Promise<void> {
   await Promise.all([
-    client.invalidateQueries({ queryKey: ['settings', 'clusters'], refetchType: 'all' }),
-    client.invalidateQueries({ queryKey: ['clusters'], refetchType: 'all' }),
+    client.invalidateQueries({ queryKey: apiKey('GET settings/clusters'), refetchType: 'all' }),
+    client.invalidateQueries({ queryKey: apiKey('GET clusters'), refetchType: 'all' }),
   ]);
 }
 
@@ -31,9 +24,8 @@ export function forgetReads(client: QueryClient, cluster: string): void {
 
 export const useManagedClusters = () =>
   useQuery({
-    queryKey: ['settings', 'clusters'],
     refetchOnMount: 'always',
-    queryFn: ({ signal }) => request<ManagedClustersResponse>(apiPaths.settings('clusters'), { signal }),
+    ...apiQuery('GET settings/clusters', {}),
   });
 
 /** Adds a cluster if `id` is null. */
@@ -41,9 +33,7 @@ export function useClusterSave(id: string | null) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: (body: ClusterRequest) =>
-      id === null
-        ? request<ManagedCluster>(apiPaths.settings('clusters'), { method: 'POST', body })
-        : request<ManagedCluster>(apiPaths.settings('clusters', id), { method: 'PUT', body }),
+      id === null ? api('POST settings/clusters', { body }) : api('PUT settings/clusters/[id]', { id, body }),
     onSuccess: () => refetchClusters(client),
   });
 }
@@ -51,7 +41,7 @@ export function useClusterSave(id: string | null) {
 export function useClusterRemoval() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (id: string) => request(apiPaths.settings('clusters', id), { method: 'DELETE' }),
+    mutationFn: (id: string) => api('DELETE settings/clusters/[id]', { id }),
     onSuccess: () => refetchClusters(client),
   });
 }
@@ -59,22 +49,18 @@ export function useClusterRemoval() {
 export const useConnectionTest = () =>
   useMutation({
     mutationFn: (body: ClusterRequest) =>
-      request<ConnectionTestResponse>(apiPaths.settings('connection-test'), {
-        method: 'POST',
-        body,
-        timeoutMs: connectionTestTimeoutMs,
-      }),
+      api('POST settings/connection-test', { body, timeoutMs: connectionTestTimeoutMs }),
   });
 
 /** Also refetches the clusters when the console has loaded a changed file. */
 export function useConfigurationStatus() {
   const client = useQueryClient();
   return useQuery({
-    queryKey: statusKey,
+    queryKey: statusQuery.queryKey,
     refetchInterval: statusPollMs,
     queryFn: async ({ signal }) => {
-      const before = client.getQueryData<ConfigurationStatus>(statusKey);
-      const status = await request<ConfigurationStatus>(apiPaths.settings('reload'), { signal });
+      const before = client.getQueryData(statusQuery.queryKey);
+      const status = await api('GET settings/reload', { signal });
       if (before !== undefined && before.loadedAt !== status.loadedAt) void refetchClusters(client);
       return status;
     },
@@ -84,8 +70,14 @@ export function useConfigurationStatus() {
 export function useReload() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () => request<ConfigurationStatus>(apiPaths.settings('reload'), { method: 'POST' }),
-    onSettled: () => client.invalidateQueries({ queryKey: ['settings'] }),
+    mutationFn: () => api('POST settings/reload'),
+    onSettled: () =>
+      invalidate(client, [
+        'GET settings/reload',
+        'GET settings/clusters',
+        'GET settings/users',
+        'GET settings/roles',
+      ]),
   });
 }
 

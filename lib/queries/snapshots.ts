@@ -1,8 +1,7 @@
 import { useMutation, useQueryClient, type QueryClient } from '@tanstack/react-query';
 import { useEffect, useRef, useState } from 'react';
-import type { snapshotClusterId, SnapshotUploadView } from '@/lib/api/snapshots';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { snapshotClusterId } from '@/lib/api/snapshots';
+import { api, apiKey } from './api';
 import { refetchClusters } from './settings';
 import { uploadInParts } from './uploads';
 
@@ -11,8 +10,9 @@ export const snapshotId: typeof snapshotClusterId = 'snapshot';
 
 /** Nothing that was read from one snapshot may be shown for the next. */
 function forgetSnapshot(client: QueryClient): Promise<void> {
+  const [clusters] = apiKey('GET clusters');
   client.removeQueries({
-    predicate: ({ queryKey }) => queryKey[0] !== 'clusters' && queryKey.includes(snapshotId),
+    predicate: ({ queryKey }) => queryKey[0] !== clusters && queryKey[1] === snapshotId,
   });
   return refetchClusters(client);
 }
@@ -28,11 +28,7 @@ export function useSnapshotUpload() {
       const { signal } = (running.current = new AbortController());
       return uploadInParts(file, signal, (at, part) => {
         setSent(at + part.bytes.size);
-        const query = new URLSearchParams({ name: file.name, size: String(file.size), at: String(at) });
-        return request<SnapshotUploadView>(`${apiPaths.settings('snapshot')}?${query}`, {
-          method: 'PUT',
-          ...part,
-        });
+        return api('PUT settings/snapshot', { query: { name: file.name, size: file.size, at }, ...part });
       });
     },
     onSuccess: () => forgetSnapshot(client),
@@ -47,7 +43,7 @@ export function useSnapshotUpload() {
 export function useSnapshotClosing() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: () => request(apiPaths.settings('snapshot'), { method: 'DELETE' }),
+    mutationFn: () => api('DELETE settings/snapshot'),
     onSuccess: () => forgetSnapshot(client),
   });
 }

@@ -1,9 +1,8 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { Note, NoteInput, TimelineEntry, TimelineResponse } from '@/lib/api/timeline';
 import { refreshEvery } from '@/lib/base/refresh';
-import { request } from './fetcher';
+import { api, apiQuery, invalidate } from './api';
 import { metricsPollMs, type MetricsOptions } from './metrics';
-import { apiPaths } from './paths';
 
 /** A cluster's events and operator notes, over the same ranges as its charts. */
 
@@ -22,12 +21,10 @@ function withRestartsFolded({ entries, ...rest }: TimelineResponse): Timeline {
 
 export function useTimeline(cluster: string, { range, from, to, refresh }: MetricsOptions) {
   return useQuery({
-    queryKey: ['timeline', cluster, range, from, to],
-    queryFn: ({ signal }) =>
-      request<TimelineResponse>(
-        apiPaths.of(cluster, 'timeline', { range, from: from ?? undefined, to: to ?? undefined }),
-        { signal },
-      ),
+    ...apiQuery('GET clusters/[cluster]/timeline', {
+      cluster,
+      query: { range, from: from ?? undefined, to: to ?? undefined },
+    }),
     select: withRestartsFolded,
     refetchInterval: to === null && refreshEvery(refresh, Math.max(pollMinMs, metricsPollMs[range])),
     refetchOnWindowFocus: refresh !== 'off',
@@ -40,16 +37,23 @@ export type NoteChange =
   | { readonly does: 'change'; readonly id: number; readonly input: NoteInput }
   | { readonly does: 'remove' | 'restore'; readonly id: number };
 
-const methods = { add: 'POST', change: 'PUT', remove: 'DELETE', restore: 'POST' } as const;
+function sendChange(cluster: string, change: NoteChange): Promise<{ note: Note }> {
+  switch (change.does) {
+    case 'add':
+      return api('POST clusters/[cluster]/notes', { cluster, body: change.input });
+    case 'change':
+      return api('PUT clusters/[cluster]/notes/[id]', { cluster, id: change.id, body: change.input });
+    case 'remove':
+      return api('DELETE clusters/[cluster]/notes/[id]', { cluster, id: change.id });
+    case 'restore':
+      return api('POST clusters/[cluster]/notes/[id]', { cluster, id: change.id });
+  }
+}
 
 export function useNoteChange(cluster: string) {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (change: NoteChange) =>
-      request<{ note: Note }>(apiPaths.of(cluster, change.does === 'add' ? 'notes' : `notes/${change.id}`), {
-        method: methods[change.does],
-        ...('input' in change && { body: change.input }),
-      }),
-    onSettled: () => client.invalidateQueries({ queryKey: ['timeline', cluster] }),
+    mutationFn: (change: NoteChange) => sendChange(cluster, change),
+    onSettled: () => invalidate(client, ['GET clusters/[cluster]/timeline'], { cluster }),
   });
 }

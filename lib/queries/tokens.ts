@@ -1,29 +1,23 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { NewTokenRequest, NewTokenResponse, TokensResponse } from '@/lib/api/tokens';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { NewTokenRequest } from '@/lib/api/tokens';
+import { api, apiQuery, invalidate } from './api';
 
-const queryKey = ['tokens'];
+const tokensQuery = apiQuery('GET tokens', {});
 
-export const useTokens = () =>
-  useQuery({
-    queryKey,
-    queryFn: ({ signal }) => request<TokensResponse>(apiPaths.tokens(), { signal }),
-  });
+export const useTokens = () => useQuery(tokensQuery);
 
 export function useNewToken() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (body: NewTokenRequest) =>
-      request<NewTokenResponse>(apiPaths.tokens(), { method: 'POST', body }),
-    onSuccess: () => client.invalidateQueries({ queryKey }),
+    mutationFn: (body: NewTokenRequest) => api('POST tokens', { body }),
+    onSuccess: () => invalidate(client, ['GET tokens']),
   });
 }
 
 export function useTokenRemoval() {
   const client = useQueryClient();
   return useMutation({
-    mutationFn: (id: string) => request<TokensResponse>(apiPaths.token(id), { method: 'DELETE' }),
-    onSuccess: (tokens) => client.setQueryData(queryKey, tokens),
+    mutationFn: (id: string) => api('DELETE tokens/[id]', { id }),
+    onSuccess: (tokens) => client.setQueryData(tokensQuery.queryKey, tokens),
   });
 }

@@ -2,8 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import { ApiError, isApiError } from '@/lib/api/errors';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api } from './api';
 
 /** Uploads import files of any size in parts. A part is small enough for proxies, and is retried on network errors. */
 
@@ -22,9 +21,6 @@ export function nextPartBytes(size: number, tookMs: number, largest = largestByt
   if (tookMs < quickMs) return Math.min(size * 2, largest);
   return tookMs > slowMs ? Math.max(size / 2, smallestBytes) : size;
 }
-
-const pathOf = (cluster: string, id?: string, at?: number): string =>
-  apiPaths.of(cluster, id === undefined ? 'uploads' : `uploads/${id}`, { at });
 
 /** Returns the HTTP status if the error came from a proxy in front of the console. */
 const proxyStatus = (error: unknown): unknown => (isApiError(error) ? error.details['status'] : undefined);
@@ -79,8 +75,8 @@ function upload(
 ): Promise<UploadView> {
   return uploadInParts<UploadView>(file, signal, async (at, part, before) => {
     const view = await (before === null
-      ? request<UploadView>(pathOf(cluster), { method: 'POST', ...part })
-      : request<UploadView>(pathOf(cluster, before.id, at), { method: 'PUT', ...part }));
+      ? api('POST clusters/[cluster]/uploads', { cluster, ...part })
+      : api('PUT clusters/[cluster]/uploads/[id]', { cluster, id: before.id, query: { at }, ...part }));
     onProgress(view);
     return view;
   });
@@ -88,7 +84,7 @@ function upload(
 
 export function dropUpload(cluster: string, id: string): void {
   // Errors are ignored, because an upload expires after an hour anyway.
-  void request(pathOf(cluster, id), { method: 'DELETE' }).catch(() => undefined);
+  void api('DELETE clusters/[cluster]/uploads/[id]', { cluster, id }).catch(() => undefined);
 }
 
 /** Deletes an import's upload once its plan is closed. The plan contains all of the file's data. */

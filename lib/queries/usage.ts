@@ -1,32 +1,26 @@
-import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
+import { keepPreviousData, useQuery, useQueryClient } from '@tanstack/react-query';
 import { useEffect, useRef } from 'react';
-import type { SizesRequest, SizesView } from '@/lib/api/sizes';
-import type { UsageQuery, UsageView, WritesQuery, WritesView } from '@/lib/api/usage';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import type { UsageQuery, WritesQuery } from '@/lib/api/usage';
+import { apiQuery, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
+import { useRun } from './run';
 
 const pollMaxMs = 600;
 
 /** Returns the latest figures of a subtree. If that costs little, it measures the subtree when they are old or sparse. */
 export function useUsage(cluster: string, query: UsageQuery) {
   const client = useQueryClient();
-  const reload = () => client.invalidateQueries({ queryKey: ['usage', cluster] });
+  const reload = () => invalidate(client, ['GET clusters/[cluster]/usage'], { cluster });
   const usage = useQuery({
-    queryKey: ['usage', cluster, query],
-    queryFn: ({ signal }) => request<UsageView>(apiPaths.of(cluster, 'usage', query), { signal }),
+    ...apiQuery('GET clusters/[cluster]/usage', { cluster, query }),
     placeholderData: keepPreviousData,
     staleTime: 0,
     refetchInterval: ({ state }) => state.data?.run?.state === 'running' && pollBackoffMs(pollMaxMs, state),
   });
-  const start = useMutation({
-    mutationFn: (body: SizesRequest) =>
-      request<SizesView>(apiPaths.of(cluster, 'sizes'), { method: 'POST', body }),
-    onSuccess: reload,
-  });
-  const stop = useMutation({
-    mutationFn: (id: string) => request<SizesView>(apiPaths.of(cluster, `sizes/${id}`), { method: 'DELETE' }),
-    onSuccess: reload,
+  // The usage includes the run's view, so the run needs no poll of its own.
+  const { start, stop } = useRun('clusters/[cluster]/sizes', cluster, null, {
+    onStart: reload,
+    onStop: reload,
   });
 
   const view = usage.isPlaceholderData || usage.isFetching ? undefined : usage.data;
@@ -47,8 +41,7 @@ export function useUsage(cluster: string, query: UsageQuery) {
 /** `at` is the time of the page's other figures, with which these are read again. */
 export function useMostWritten(cluster: string, query: WritesQuery, at: number) {
   return useQuery({
-    queryKey: ['mostWritten', cluster, query, at],
-    queryFn: ({ signal }) => request<WritesView>(apiPaths.of(cluster, 'usage/writes', query), { signal }),
+    ...apiQuery('GET clusters/[cluster]/usage/writes', { cluster, query }, at),
     placeholderData: keepPreviousData,
   });
 }

@@ -1,47 +1,33 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { RolesResponse } from '@/lib/api/roles';
 import type {
   NewUserRequest,
   PasswordChangeRequest,
-  PasswordChangeResponse,
   UsersResponse,
   UserUpdateRequest,
 } from '@/lib/api/users';
-import { request } from './fetcher';
-import { apiPaths, basePath } from './paths';
+import { api, apiQuery } from './api';
 
-const queryKey = ['settings', 'users'];
+const usersQuery = apiQuery('GET settings/users', {});
 
-export const useUsers = () =>
-  useQuery({
-    queryKey,
-    queryFn: ({ signal }) => request<UsersResponse>(apiPaths.settings('users'), { signal }),
-  });
+export const useUsers = () => useQuery(usersQuery);
 
 function useUsersMutation<Input>(mutationFn: (input: Input) => Promise<UsersResponse>) {
   const client = useQueryClient();
-  return useMutation({ mutationFn, onSuccess: (users) => client.setQueryData(queryKey, users) });
+  return useMutation({ mutationFn, onSuccess: (users) => client.setQueryData(usersQuery.queryKey, users) });
 }
 
 export const useNewUser = () =>
-  useUsersMutation((body: NewUserRequest) => request(apiPaths.settings('users'), { method: 'POST', body }));
+  useUsersMutation((body: NewUserRequest) => api('POST settings/users', { body }));
 
 export const useUserUpdate = (name: string) =>
-  useUsersMutation((body: UserUpdateRequest) =>
-    request(apiPaths.settings('users', name), { method: 'PUT', body }),
-  );
+  useUsersMutation((body: UserUpdateRequest) => api('PUT settings/users/[name]', { name, body }));
 
 export const useUserRemoval = () =>
-  useUsersMutation((name: string) => request(apiPaths.settings('users', name), { method: 'DELETE' }));
+  useUsersMutation((name: string) => api('DELETE settings/users/[name]', { name }));
 
 export const usePasswordChange = () =>
   useMutation({
-    mutationFn: (body: PasswordChangeRequest) =>
-      request<PasswordChangeResponse>(`${basePath}/api/me/password`, { method: 'PUT', body }),
+    mutationFn: (body: PasswordChangeRequest) => api('PUT me/password', { body }),
   });
 
-export const useRoles = () =>
-  useQuery({
-    queryKey: ['settings', 'roles'],
-    queryFn: ({ signal }) => request<RolesResponse>(apiPaths.settings('roles'), { signal }),
-  });
+export const useRoles = () => useQuery(apiQuery('GET settings/roles', {}));

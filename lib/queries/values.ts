@@ -1,14 +1,12 @@
-import type { ProtobufHint, ProtobufResponse } from '@/lib/api/protobuf';
-import type { ZstdResponse } from '@/lib/api/values';
+import type { ProtobufHint } from '@/lib/api/protobuf';
 import { fromBase64, toBase64 } from '@/lib/data/values/bytes';
 import type { Schema } from '@/lib/data/values/decoded-value';
-import { request } from './fetcher';
-import { apiPaths } from './paths';
+import { api } from './api';
 
 /** Decompresses Zstandard on the console's server, which applies the same size limit as the page. */
 export async function unpackOnServer(bytes: Uint8Array): Promise<Uint8Array> {
   const body = { data: toBase64(bytes) };
-  const { data } = await request<ZstdResponse>(apiPaths.zstd(), { method: 'POST', body });
+  const { data } = await api('POST zstd', { body });
   return fromBase64(data);
 }
 
@@ -33,7 +31,7 @@ export async function schemaFor(cluster: string, hint: ProtobufHint): Promise<Sc
 async function loadSchemas(cluster: string) {
   const [{ openSchemas, schemaOf }, { set }] = await Promise.all([
     import('@/lib/data/values/proto/schemas'),
-    request<ProtobufResponse>(apiPaths.of(cluster, 'protobuf')),
+    api('GET clusters/[cluster]/protobuf', { cluster }),
   ]);
   const registry = openSchemas(fromBase64(set));
   return (message: string) => schemaOf(registry, message);

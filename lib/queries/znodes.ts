@@ -2,7 +2,6 @@ import { useCallback } from 'react';
 import {
   keepPreviousData,
   queryOptions,
-  skipToken,
   useMutation,
   useQuery,
   useQueryClient,
@@ -10,33 +9,15 @@ import {
   type UseQueryResult,
 } from '@tanstack/react-query';
 import { ApiError, isApiError } from '@/lib/api/errors';
-import type {
-  CreateModesResponse,
-  CreateNodeRequest,
-  CreateNodeResponse,
-  MissingParentsResponse,
-  NodeResponse,
-  SetAclRequest,
-  SetAclResponse,
-  SetDataRequest,
-  SetDataResponse,
-  AncestorOnlyResponse,
-} from '@/lib/api/znodes';
+import type { CreateNodeRequest, NodeResponse, SetAclRequest, SetDataRequest } from '@/lib/api/znodes';
 import { parentPath } from '@/lib/protocol/path';
-import { childrenKey } from './children';
-import { request } from './fetcher';
+import { api, apiQuery } from './api';
 import { usePointInTime } from './point-in-time';
-import { apiPaths } from './paths';
+import { childrenKey, listsKey, nodeKey } from './tree-keys';
 
 /** The reason for a change, which the journal stores. */
 export interface WithReason {
   readonly reason?: string;
-}
-
-/** The query key of one znode. Lists of children are in `children.ts`, and row Stats in `row-stats.ts`. */
-
-export function nodeKey(cluster: string, path: string) {
-  return ['node', cluster, path] as const;
 }
 
 /** Whether the read failed because the znode is only an ancestor of the paths that the user may see. */
@@ -50,10 +31,14 @@ async function readNode(
   signal?: AbortSignal,
 ): Promise<NodeResponse> {
   const { full = false, sync = false, reveal = false, at } = how;
-  const query = { path, full: full ? 1 : 0, sync: sync ? 1 : 0, ...(reveal && { reveal: 1 }), at };
-  const node = await request<NodeResponse | AncestorOnlyResponse>(apiPaths.of(cluster, 'node', query), {
-    signal,
-  });
+  const query = {
+    path,
+    full: full ? '1' : '0',
+    sync: sync ? '1' : '0',
+    reveal: reveal ? '1' : undefined,
+    at,
+  } as const;
+  const node = await api('GET clusters/[cluster]/node', { cluster, query, signal });
   if ('isWay' in node) throw new ApiError('FORBIDDEN', `Your roles grant only znodes below ${path}.`, node);
   return node;
 }
@@ -109,7 +94,7 @@ export function useSetData(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: SetDataRequest & WithReason) =>
-      request<SetDataResponse>(apiPaths.of(cluster, 'data'), { method: 'PUT', body, reason }),
+      api('PUT clusters/[cluster]/data', { cluster, body, reason }),
     onSettled: (_answer, _error, body) => client.invalidateQueries({ queryKey: nodeKey(cluster, body.path) }),
   });
 }
@@ -118,7 +103,7 @@ export function useSetAcl(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: SetAclRequest & WithReason) =>
-      request<SetAclResponse>(apiPaths.of(cluster, 'acl'), { method: 'PUT', body, reason }),
+      api('PUT clusters/[cluster]/acl', { cluster, body, reason }),
     onSettled: (_answer, _error, body) => client.invalidateQueries({ queryKey: nodeKey(cluster, body.path) }),
   });
 }
@@ -127,16 +112,14 @@ export function useSetAcl(cluster: string) {
 export function useDigest(cluster: string) {
   return useMutation({
     mutationFn: (body: { user: string; password: string }) =>
-      request<{ id: string }>(apiPaths.of(cluster, 'digest'), { method: 'POST', body }),
+      api('POST clusters/[cluster]/digest', { cluster, body }),
     gcTime: 0,
   });
 }
 
 export function createModesQuery(cluster: string, path: string) {
   return queryOptions({
-    queryKey: ['createModes', cluster, path],
-    queryFn: ({ signal }) =>
-      request<CreateModesResponse>(apiPaths.of(cluster, 'create-modes', { path }), { signal }),
+    ...apiQuery('GET clusters/[cluster]/create-modes', { cluster, query: { path } }),
     // The response has the parent's ACL, which no watch reports.
     staleTime: 0,
     gcTime: 0,
@@ -146,12 +129,10 @@ export function createModesQuery(cluster: string, path: string) {
 /** Returns the ancestors of the path that do not exist. Disabled while `path` is null. */
 export function missingParentsQuery(cluster: string, path: string | null) {
   return queryOptions({
-    queryKey: ['missingParents', cluster, path],
-    queryFn:
-      path === null
-        ? skipToken
-        : ({ signal }) =>
-            request<MissingParentsResponse>(apiPaths.of(cluster, 'missing-parents', { path }), { signal }),
+    ...apiQuery(
+      'GET clusters/[cluster]/missing-parents',
+      path === null ? null : { cluster, query: { path } },
+    ),
     staleTime: 0,
     placeholderData: keepPreviousData,
   });
@@ -164,10 +145,10 @@ export function useCreateNode(cluster: string) {
   const client = useQueryClient();
   return useMutation({
     mutationFn: ({ reason, ...body }: CreateNodeRequest & WithReason) =>
-      request<CreateNodeResponse>(apiPaths.of(cluster, 'node'), { method: 'POST', body, reason }),
+      api('POST clusters/[cluster]/node', { cluster, body, reason }),
     onSettled: (_answer, _error, { path, parents }) => {
       // The topmost new parent changes the children of a znode further up, so all lists are invalidated.
-      if (parents === true) return client.invalidateQueries({ queryKey: ['children', cluster] });
+      if (parents === true) return client.invalidateQueries({ queryKey: listsKey(cluster, null) });
       return invalidateNode(client, cluster, parentPath(path));
     },
   });

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { z } from 'zod';
+import type { Contract } from '@/lib/api/contract';
 import {
   ApiError,
   type ApiErrorBody,
@@ -79,8 +80,10 @@ export interface RouteSpec {
 type DescribedPermission = RolePermission | ((input: never) => RolePermission);
 
 type Context = { params: Promise<Record<string, string>> };
-export type RouteHandler = ((request: Request, context: Context) => Promise<Response>) & {
+export type RouteHandler<Types = unknown> = ((request: Request, context: Context) => Promise<Response>) & {
   readonly spec: RouteSpec;
+  /** Never set. It carries the types from which the browser's client is derived (lib/queries/routes.ts). */
+  readonly contract?: Types;
 };
 type Parsed<Schema> = Schema extends z.ZodType ? z.output<Schema> : undefined;
 
@@ -225,7 +228,7 @@ export function route<
   handle: (
     input: RouteInput<Parsed<Query>, Parsed<Body>>,
   ) => Promise<z.input<Reply> | Response> | z.input<Reply>,
-): RouteHandler {
+): RouteHandler<Contract<Query, Body, Reply>> {
   const { around = (_, work) => work() } = options;
   const respond = async (request: Request, context: Context): Promise<Response> => {
     const params = await context.params;
@@ -259,7 +262,7 @@ export function settingsRoute<
     readonly requires?: () => void;
   },
   handle: (input: RouteInput<Parsed<Query>, Parsed<Body>>) => Promise<z.input<Reply>> | z.input<Reply>,
-): RouteHandler {
+): RouteHandler<Contract<Query, Body, Reply>> {
   const around = async (request: Request, work: () => Promise<Response>): Promise<Response> => {
     const auditContext = currentAuditContext();
     auditContext.act = options.act ?? 'settings';
@@ -315,7 +318,7 @@ export function clusterGet<Reply extends z.ZodType, Query extends z.ZodType = z.
   options: Omit<RouteOptions<Query, z.ZodUndefined, Reply>, 'body'> &
     RequiredPermission<RouteInput<Parsed<Query>, undefined>>,
   handle: ClusterHandler<Query, z.ZodUndefined, Reply>,
-): RouteHandler {
+): RouteHandler<Contract<Query, z.ZodUndefined, Reply>> {
   return clusterRoute<Reply, Query>({ ...options, act: 'read' }, handle);
 }
 
@@ -331,7 +334,7 @@ export function clusterRoute<
       readonly act: ClusterAction | ((body: Parsed<Body>) => ClusterAction);
     },
   handle: ClusterHandler<Query, Body, Reply>,
-): RouteHandler {
+): RouteHandler<Contract<Query, Body, Reply>> {
   return route<Reply, Query, Body>({ ...options, auth: 'people' }, async (input) => {
     const cluster = clusterOf(input.params);
     const auditContext = currentAuditContext();
@@ -355,15 +358,26 @@ export function clusterRoute<
   });
 }
 
-/** Used only for the API description. The handler validates its own input. */
-type Described = Pick<RouteSpec, 'query' | 'body' | 'type'>;
+/** Used only for the API description and the client's types. The handler validates its own input. */
+interface Described<Query, Body = z.ZodUndefined> extends Pick<RouteSpec, 'type'> {
+  readonly query?: Query;
+  readonly body?: Body;
+}
 
 /** Wraps a read-only handler that returns a stream or a file instead of JSON. */
-export function rawRoute(
+export function rawRoute<
+  Query extends z.ZodType = z.ZodUndefined,
+  Body extends z.ZodType = z.ZodUndefined,
+  Reply extends z.ZodType = z.ZodUndefined,
+>(
   auth: RouteAuth,
   handle: (request: Request, params: Readonly<Record<string, string>>) => Promise<Response> | Response,
-  described: Described & Pick<RouteSpec, 'permission'> = {},
-): RouteHandler {
+  described: Described<Query, Body> &
+    Pick<RouteSpec, 'permission'> & {
+      /** The reply's schema, if the query can ask for JSON. */
+      readonly json?: Reply;
+    } = {},
+): RouteHandler<Contract<Query, Body, Reply>> {
   const handler = (request: Request, context: Context): Promise<Response> =>
     handleRequest(request, auth, async () => {
       const response = await handle(request, await context.params);
@@ -377,7 +391,10 @@ export function rawRoute(
  * Wraps a GET to which another site, such as a login provider, may redirect the browser. That does not prove the user's
  * intent, so the handler must verify where the flow began. Other cross-site requests are still rejected.
  */
-export function visitRoute(handle: (request: Request) => Promise<Response> | Response): RouteHandler {
+export function visitRoute<Query extends z.ZodType = z.ZodUndefined>(
+  handle: (request: Request) => Promise<Response> | Response,
+  { query }: Described<Query> = {},
+): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined>> {
   const handler = async (request: Request): Promise<Response> => {
     try {
       if (request.headers.get('sec-fetch-mode') !== 'navigate') requireSameOrigin(request);
@@ -386,18 +403,20 @@ export function visitRoute(handle: (request: Request) => Promise<Response> | Res
       return toErrorResponse(error, request);
     }
   };
-  return Object.assign(handler, { spec: { auth: 'everybody', reply: null, type: 'text/html' } as const });
+  return Object.assign(handler, {
+    spec: { auth: 'everybody', query, reply: null, type: 'text/html' } as const,
+  });
 }
 
 /** Like `rawRoute`, for `/api/clusters/[cluster]/…`. */
-export function rawClusterRoute(
-  needs: RequiredPermission<Request> & Described,
+export function rawClusterRoute<Query extends z.ZodType = z.ZodUndefined>(
+  needs: RequiredPermission<Request> & Described<Query>,
   handle: (
     cluster: ClusterSettings,
     request: Request,
     params: Readonly<Record<string, string>>,
   ) => Promise<Response> | Response,
-): RouteHandler {
+): RouteHandler<Contract<Query, z.ZodUndefined, z.ZodUndefined>> {
   const handler = (request: Request, params: Readonly<Record<string, string>>) => {
     const cluster = clusterOf(params);
     authorize(cluster, needs, request, new URL(request.url).searchParams.getAll('path'));

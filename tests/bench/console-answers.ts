@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { metricRanges } from '@/lib/api/metrics';
-import { apiPaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { startChild } from '../support/child';
 import type { RunningConsole } from '../support/console';
@@ -93,7 +93,9 @@ export async function benchAnswers(
     const burst = await waits(console, setAtPace(connection, AbortSignal.timeout(phaseMs), pace));
     fillWeek(console, cluster, member.address);
     const open = async () => {
-      const answer = await fetch(`${console.url}${apiPaths.metrics(cluster, '7d')}`);
+      const answer = await fetch(
+        `${console.url}${apiUrl('GET clusters/[cluster]/metrics', { cluster, query: { range: '7d' } })}`,
+      );
       if (!answer.ok) throw new Error(`a chart: ${answer.status} ${await answer.text()}`);
       await answer.arrayBuffer();
     };

@@ -3,7 +3,6 @@ import path from 'node:path';
 import { Readable } from 'node:stream';
 import type { JobView } from '@/lib/api/jobs';
 import type { UploadView } from '@/lib/api/transfer';
-import { apiPaths } from '@/lib/queries/paths';
 import { startConsole, type RunningConsole } from '../support/console';
 import { mntr } from '../support/four-letter';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
@@ -38,7 +37,7 @@ export type Ask = <Reply>(name: string, init?: RequestInit) => Promise<Reply>;
 
 export function askedOf(running: RunningConsole): Ask {
   return async <Reply>(name: string, init: RequestInit = {}): Promise<Reply> => {
-    const response = await fetch(`${running.url}${apiPaths.of(cluster, name)}`, init);
+    const response = await fetch(`${running.url}/api/clusters/${cluster}/${name}`, init);
     if (!response.ok) throw new Error(await response.text());
     return (await response.json()) as Reply;
   };

@@ -4,7 +4,8 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from 'playwright-core';
 import type { ConsoleResponse } from '@/lib/api/console';
-import { apiPaths, pagePaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
+import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
 import { startChild } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
@@ -142,7 +143,7 @@ function linesOf(browsers: number, rate: number, loaded: readonly Pair[], idle: 
 
 /** What the console itself counts, over a minute in which nothing held it. */
 async function requestsOf(console: RunningConsole): Promise<Line> {
-  const response = await fetch(`${console.url}${apiPaths.console()}`);
+  const response = await fetch(`${console.url}${apiUrl('GET console')}`);
   const report = (await response.json()) as ConsoleResponse;
   const cost = report.clusters.find(({ id }) => id === cluster)!;
   const rates = cost.requests

@@ -1,5 +1,4 @@
 import type { JobView } from '@/lib/api/jobs';
-import { apiPaths } from '@/lib/queries/paths';
 import type { RunningConsole } from '../support/console';
 import type { Member } from '../support/member';
 import { until } from '../support/wait';
@@ -39,7 +38,7 @@ export async function benchJobs(
   let slowest = 0;
   const ask = async (path: string, method: string, body?: object): Promise<JobView> => {
     const began = performance.now();
-    const response = await fetch(`${running.url}${apiPaths.of(cluster, path)}`, {
+    const response = await fetch(`${running.url}/api/clusters/${cluster}/${path}`, {
       method,
       headers: { 'content-type': 'application/json', origin: running.url },
       ...(body && { body: JSON.stringify(body) }),

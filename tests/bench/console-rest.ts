@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { consoleResponse } from '@/lib/api/console';
-import { apiPaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
 import { startConsole, type RunningConsole } from '../support/console';
 import { startChild } from '../support/child';
 import { startFakeMember } from '../support/fake-member';
@@ -33,7 +33,7 @@ const refusal = (word: string) =>
   Buffer.from(`${word} is not executed because it is not in the whitelist.\n`);
 
 async function processOf(console: RunningConsole) {
-  const reply = await fetch(`${console.url}${apiPaths.console()}`);
+  const reply = await fetch(`${console.url}${apiUrl('GET console')}`);
   return consoleResponse.parse(await reply.json()).process;
 }
 

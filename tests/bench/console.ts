@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
-import { apiPaths, pagePaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
+import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
 import { mntr } from '../support/four-letter';
@@ -167,7 +168,7 @@ async function upstream(member: Member): Promise<Upstream> {
 
 /** Watches one node by a stream of its own, as one more browser does. */
 async function watchLikeABrowser(console: RunningConsole, stop: AbortSignal): Promise<void> {
-  const response = await fetch(`${console.url}${apiPaths.of(cluster, 'events')}`, {
+  const response = await fetch(`${console.url}${apiUrl('GET clusters/[cluster]/events', { cluster })}`, {
     headers: { accept: 'text/event-stream' },
     signal: stop,
   });
@@ -180,12 +181,15 @@ async function watchLikeABrowser(console: RunningConsole, stop: AbortSignal): Pr
     text += Buffer.from(value).toString('utf8');
     stream = /"stream":"([^"]+)"/.exec(text)?.[1];
   }
-  const watched = await fetch(`${console.url}${apiPaths.of(cluster, `events/${stream}`)}`, {
-    method: 'PUT',
-    headers: { 'content-type': 'application/json', origin: console.url },
-    body: JSON.stringify({ watches: [{ path: '/shown', mode: 'node' }] }),
-    signal: stop,
-  });
+  const watched = await fetch(
+    `${console.url}${apiUrl('PUT clusters/[cluster]/events/[stream]', { cluster, stream })}`,
+    {
+      method: 'PUT',
+      headers: { 'content-type': 'application/json', origin: console.url },
+      body: JSON.stringify({ watches: [{ path: '/shown', mode: 'node' }] }),
+      signal: stop,
+    },
+  );
   if (!watched.ok) throw new Error(`watching: ${watched.status} ${await watched.text()}`);
   void (async () => {
     while (!(await reader.read()).done);

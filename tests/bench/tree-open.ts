@@ -1,4 +1,5 @@
-import { apiPaths, pagePaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
+import { pagePaths } from '@/lib/queries/paths';
 import { launchBrowser, openPage } from '../support/browser';
 import { startChild } from '../support/child';
 import { root } from '../support/member';
@@ -15,7 +16,9 @@ export async function openSnapshotMs(file: string): Promise<number> {
   const child = startChild(process.execPath, args, { cwd: root });
   try {
     const answers = async () => {
-      const reply = await fetch(url + apiPaths.of('snapshot', 'node', { path: '/m' }));
+      const reply = await fetch(
+        url + apiUrl('GET clusters/[cluster]/node', { cluster: 'snapshot', query: { path: '/m' } }),
+      );
       return (reply.ok && reply.headers.get('content-type')?.includes('json')) || undefined;
     };
     await until('the snapshot is open', answers, 600_000, 100);

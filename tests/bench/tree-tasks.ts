@@ -7,7 +7,7 @@ import type { ComparisonView } from '@/lib/api/comparisons';
 import type { SearchField, SearchView } from '@/lib/api/searches';
 import type { SizesView } from '@/lib/api/sizes';
 import type { ExportView } from '@/lib/api/transfer';
-import { apiPaths } from '@/lib/queries/paths';
+import { apiUrl } from '@/lib/queries/api';
 import { startConsole, type RunningConsole } from '../support/console';
 import type { Member } from '../support/member';
 import { until } from '../support/wait';
@@ -138,7 +138,8 @@ export class TreeConsole {
     return this.timed(async () => {
       const { id } = await this.ask<ExportView>('exports', post({ paths: ['/m'] }));
       const { body } = await fetch(
-        this.running.url + apiPaths.of(cluster, 'export', { id, format: 'backup' }),
+        this.running.url +
+          apiUrl('GET clusters/[cluster]/export', { cluster, query: { id, format: 'backup' } }),
       );
       await pipeline(Readable.fromWeb(body as ReadableStream), createWriteStream(file));
       const view = await this.ask<ExportView>(`exports/${id}`);

@@ -10,6 +10,7 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
+import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { otherClient } from '../support/other-client';
@@ -35,7 +36,7 @@ afterAll(async () => {
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
 describe.each(memberKinds)('over %s', (kind) => {
-  const get = (route: typeof node.GET, query: Record<string, string | number> = {}) =>
+  const get = (route: RouteHandler, query: Record<string, string | number> = {}) =>
     callRoute(route, 'GET', kind, { query });
   const newest = async (path: string) => (await get(changes.GET, { path })).body.changes[0] as ChangeRow;
   async function planned(body: object): Promise<string> {

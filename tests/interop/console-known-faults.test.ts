@@ -19,6 +19,7 @@ import { JuteReader } from '@/lib/jute/reader';
 import { openAcl } from '@/lib/protocol/data';
 import { readMultiRequest } from '@/lib/protocol/multi';
 import { opName, ops } from '@/lib/protocol/ops';
+import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { fourLetter } from '../support/four-letter';
 import { memberKinds, startMember, type Member } from '../support/member';
@@ -179,7 +180,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
       if (op === 'multi') for (const one of readMultiRequest(reader)) take(one.op, one);
       else if (op !== null && ops[op].write) take(op, ops[op].request!.read(reader) as object);
     });
-    const post = (route: typeof node.POST, method: string, body: object) =>
+    const post = (route: RouteHandler, method: string, body: object) =>
       callRoute(route, method, id, { body });
     await post(node.POST, 'POST', { path: '/d5', data: base64('a=b'), mode: 'persistent', acl: null });
     expect(created).toEqual(['/d5']);

@@ -3,6 +3,7 @@ import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import { openAcl } from '@/lib/protocol/data';
+import type { RouteHandler } from '@/lib/services/http';
 import { callRoute } from '../support/console-host';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
@@ -25,7 +26,7 @@ describe.each(memberKinds)('a moment on %s', (kind) => {
     while (Date.now() <= at) await new Promise((resolve) => setImmediate(resolve));
     return at;
   };
-  const at = (route: typeof node.GET, path: string, when: number, more: object = {}) =>
+  const at = (route: RouteHandler, path: string, when: number, more: object = {}) =>
     callRoute(route, 'GET', kind, { query: { path, at: when, ...more } });
 
   test('a value, children and Stats are as they were, also of what is gone', async () => {

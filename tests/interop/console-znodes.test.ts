@@ -12,6 +12,7 @@ import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import * as clusters from '@/app/api/clusters/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import type { RouteHandler } from '@/lib/services/http';
 import { connectTo } from '../support/connect';
 import {
   callRoute,
@@ -46,7 +47,7 @@ describe.each(memberKinds)('the console on %s', (kind) => {
     await member?.stop();
   });
 
-  const get = (route: typeof node.GET, path: string, query: CallOptions['query'] = {}, id: string = kind) =>
+  const get = (route: RouteHandler, path: string, query: CallOptions['query'] = {}, id: string = kind) =>
     callRoute(route, 'GET', id, { query: { path, ...query } });
   const create = (path: string, value: string | null = '', more: object = {}, id: string = kind) =>
     callRoute(node.POST, 'POST', id, {

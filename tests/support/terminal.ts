@@ -1,7 +1,8 @@
 import { isApiError } from '@/lib/api/errors';
+import type { ClusterApi } from '@/lib/queries/api';
 import { errorOf } from '@/lib/queries/fetcher';
 import { LiveClient, type LiveTransport } from '@/lib/queries/live-client';
-import type { Output, Send } from '@/components/terminal/commands/context';
+import type { Output } from '@/components/terminal/commands/context';
 import { Terminal } from '@/components/terminal/commands/terminal';
 import { askRoute, routes } from './routes';
 
@@ -14,20 +15,40 @@ export type Answer = string | (() => Promise<string>);
 
 const find = (wanted: string) => routes.find(({ id }) => id === wanted)!;
 
-export function sendTo(cluster: string, headers: Headers = {}): Send {
-  return async (resource, { method = 'GET', query = {}, body, reason = '' } = {}) => {
+interface Sent {
+  readonly id?: string;
+  readonly query?: Readonly<Record<string, string | number>>;
+  readonly body?: unknown;
+  readonly reason?: string;
+}
+
+async function send(route: string, cluster: string, headers: Headers, sent: Sent = {}) {
+  const { id = 'none', query = {}, body, reason = '' } = sent;
+  const { status, text } = await askRoute(find(route), {
+    headers: { ...headers, 'x-zoodeck-reason': encodeURIComponent(reason) },
+    params: { cluster, id },
+    query: new URLSearchParams(query as Record<string, string>).toString(),
+    body,
+  });
+  if (status !== 200) throw errorOf(status, text);
+  return JSON.parse(text);
+}
+
+export function apiOf(cluster: string, headers: Headers = {}): ClusterApi {
+  return ((route: string, sent?: Sent) => send(route, cluster, headers, sent)) as ClusterApi;
+}
+
+/** Sends unchecked requests to a cluster's resources, such as `jobs/1f/approval`. */
+export function sendTo(cluster: string, headers: Headers = {}) {
+  return <Reply>(
+    resource: string,
+    { method = 'GET', ...sent }: Sent & { method?: string } = {},
+  ): Promise<Reply> => {
     const [, id = 'none'] = /\/([\da-f-]+)(\/|$)/.exec(resource) ?? [];
-    const { status, text } = await askRoute(
-      find(`${method} clusters/[cluster]/${resource.replace(id, '[id]')}`),
-      {
-        headers: { ...headers, 'x-zoodeck-reason': encodeURIComponent(reason) },
-        params: { cluster, id },
-        query: new URLSearchParams(query as Record<string, string>).toString(),
-        body,
-      },
-    );
-    if (status !== 200) throw errorOf(status, text);
-    return JSON.parse(text);
+    return send(`${method} clusters/[cluster]/${resource.replace(id, '[id]')}`, cluster, headers, {
+      ...sent,
+      id,
+    });
   };
 }
 
@@ -49,7 +70,7 @@ export async function typeInto(
 ): Promise<string> {
   const { clusters, version } = JSON.parse((await askRoute(find('GET clusters'), { headers })).text);
   const live = new LiveClient({} as LiveTransport);
-  const terminal = new Terminal({ cluster, version, send: sendTo(cluster, headers), live, history: [] });
+  const terminal = new Terminal({ cluster, version, send: apiOf(cluster, headers), live, history: [] });
   const left = [...answers];
   terminal.subscribe(() => {
     if (terminal.getState().question === null) return;

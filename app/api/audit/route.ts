@@ -1,5 +1,5 @@
 import { parsed, rawRoute } from '@/lib/services/http';
-import { auditQuery, type AuditLineView, type AuditPage } from '@/lib/api/audit';
+import { auditPage, auditQuery, type AuditLineView, type AuditPage } from '@/lib/api/audit';
 import { csvMark } from '@/lib/base/csv';
 import { csvHead, csvOf, jsonLine, viewOf } from '@/lib/services/core/audit/line-text';
 import { auditLines, auditVisibility } from '@/lib/services/core/audit/read';
@@ -44,5 +44,5 @@ export const GET = rawRoute(
     for await (const line of lines) text += textOf(line);
     return new Response(text, { headers: { 'content-type': type, 'cache-control': 'no-store' } });
   },
-  { query: auditQuery, type: 'application/x-ndjson', permission: 'audit' },
+  { query: auditQuery, json: auditPage, type: 'application/x-ndjson', permission: 'audit' },
 );

@@ -1,9 +1,8 @@
+import type { ClusterApi } from '@/lib/queries/api';
 import { offeredWords } from '@/lib/api/four-letter-words';
-import type { ChildrenResponse } from '@/lib/api/znodes';
 import { joinPath } from '@/lib/protocol/path';
 import { quoted } from '@/lib/shell/lines';
 import { wordsIn } from '@/lib/shell/words';
-import type { Send } from './context';
 import { usages } from './help';
 
 /** The result of tab completion for the text before the cursor. */
@@ -37,10 +36,10 @@ function commonPrefix([first = '', ...others]: readonly string[]): string {
   return start;
 }
 
-async function pathsFor(send: Send, word: string): Promise<Completion> {
+async function pathsFor(send: ClusterApi, word: string): Promise<Completion> {
   const slash = word.lastIndexOf('/');
   const [path, filter] = [word.slice(0, slash) || '/', word.slice(slash + 1)];
-  const { names, matching } = await send<ChildrenResponse>('children', {
+  const { names, matching } = await send('GET clusters/[cluster]/children', {
     query: { path, filter, limit: namesReadMax },
   });
   const choices = names.filter((name) => name.startsWith(filter));
@@ -52,7 +51,11 @@ async function pathsFor(send: Send, word: string): Promise<Completion> {
   return below.choices.length === 0 ? { text: word, choices } : below;
 }
 
-export async function complete(send: Send, members: readonly string[], text: string): Promise<Completion> {
+export async function complete(
+  send: ClusterApi,
+  members: readonly string[],
+  text: string,
+): Promise<Completion> {
   const { word, from } = lastWord(text);
   const before = text.slice(0, from);
   const command = before.slice(before.lastIndexOf('\n') + 1).trim();

@@ -43,18 +43,19 @@ export async function runPlan(
   check?: (plan: JobView) => Promise<unknown>,
 ): Promise<void> {
   const { cluster, send, print } = context;
-  const created = await send<JobView>('jobs', { method: 'POST', body: request });
-  const resource = `jobs/${created.id}`;
-  const href = pagePaths.jobs(cluster.id, created.id);
+  const created = await send('POST clusters/[cluster]/jobs', { body: request });
+  const { id } = created;
+  const poll = (method: 'GET' | 'DELETE') => send(`${method} clusters/[cluster]/jobs/[id]`, { id });
+  const href = pagePaths.jobs(cluster.id, id);
   // Discards the plan. Returns false if somebody has started it from its page in the meantime.
   const discard = async (): Promise<boolean> => {
-    const { state, done } = await send<JobView>(resource);
-    if (state === 'planned') await send(resource, { method: 'DELETE' });
+    const { state, done } = await poll('GET');
+    if (state === 'planned') await poll('DELETE');
     return done === 0 && state !== 'running' && state !== 'waiting';
   };
   let started: JobView;
   try {
-    const plan = await pollUntilDone(context, 'jobs', created);
+    const plan = await pollUntilDone(context, created, poll);
     throwIfFailed(plan.error);
     await check?.(plan);
     if (plan.items === 0) {
@@ -64,13 +65,17 @@ export async function runPlan(
       return;
     }
     const reason = await consentToPlan(context, plan);
-    const body = { confirm: nodeName(plan.path), allowLockout: plan.lockout.length > 0, without: 'ask' };
-    started = await send<JobView>(resource, { method: 'POST', body, reason });
+    const body = {
+      confirm: nodeName(plan.path),
+      allowLockout: plan.lockout.length > 0,
+      without: 'ask',
+    } as const;
+    started = await send('POST clusters/[cluster]/jobs/[id]', { id, body, reason });
   } catch (error) {
     throw (await discard().catch(() => true)) ? error : new TerminalRefusal({ note: 'begun', href });
   }
   if (started.state === 'waiting') throw new TerminalRefusal({ note: 'waits', href });
-  const { state, leftCount, faultCount } = await pollUntilDone(context, 'jobs', started, (job) =>
+  const { state, leftCount, faultCount } = await pollUntilDone(context, started, poll, (job) =>
     print({ job }),
   );
   if (state !== 'done' || leftCount + faultCount > 0) throw new TerminalRefusal({ note: 'unfinished', href });

@@ -1,7 +1,7 @@
 import type { ClusterView } from '@/lib/api/clusters';
 import type { JobView } from '@/lib/api/jobs';
 import type { terminal } from '@/lib/i18n/en/terminal';
-import type { RequestOptions } from '@/lib/queries/fetcher';
+import type { ClusterApi } from '@/lib/queries/api';
 import type { Arguments } from '@/lib/shell/words';
 
 /** The context of a terminal command. It uses only the pages' own routes, so it can do nothing that a page cannot. */
@@ -29,17 +29,11 @@ export class TerminalRefusal extends Error {
   }
 }
 
-export interface SendOptions extends Omit<RequestOptions, 'signal'> {
-  readonly query?: Readonly<Record<string, string | number>>;
-}
-
-export type Send = <Reply>(resource: string, options?: SendOptions) => Promise<Reply>;
-
 export type WatchKind = 'data' | 'children' | 'persistent' | 'persistentRecursive';
 
 export interface TerminalContext {
   readonly cluster: ClusterView;
-  readonly send: Send;
+  readonly send: ClusterApi;
   readonly watches: {
     add(path: string, kind: WatchKind, signal: AbortSignal): Promise<() => void>;
     remove(path: string, kind: WatchKind | 'any'): boolean;
@@ -60,9 +54,9 @@ const pauseMaxMs = 400;
 
 /** Polls a background task until it ends, and stops it if the user cancels. */
 export async function pollUntilDone<View extends { readonly id: string; readonly state: string }>(
-  { send, signal }: TerminalContext,
-  resource: string,
+  { signal }: TerminalContext,
   first: View,
+  send: (method: 'GET' | 'DELETE', id: string) => Promise<View>,
   onProgress?: (view: View) => void,
 ): Promise<View> {
   let view = first;
@@ -73,7 +67,7 @@ export async function pollUntilDone<View extends { readonly id: string; readonly
   ) {
     onProgress?.(view);
     await new Promise((resolve) => setTimeout(resolve, ms));
-    view = await send<View>(`${resource}/${view.id}`, { method: signal.aborted ? 'DELETE' : 'GET' });
+    view = await send(signal.aborted ? 'DELETE' : 'GET', view.id);
   }
   onProgress?.(view);
   signal.throwIfAborted();

@@ -1,5 +1,4 @@
-import type { CommandResponse } from '@/lib/api/commands';
-import type { ConfigRole, ReconfigDone, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
+import type { ConfigRole, ReconfigRequest, ReconfigResponse } from '@/lib/api/reconfig';
 import { costOf, type FourLetterWord } from '@/lib/api/four-letter-words';
 import { pagePaths } from '@/lib/queries/paths';
 import { usageOf } from '@/lib/shell/grammar';
@@ -31,7 +30,7 @@ export const config: Run = async (context, args) => {
   const { flags } = args;
   if (cluster.chroot === '' && !flags.has('c'))
     return reads.get(context, { ...args, operands: [configPath] });
-  const current = await send<ReconfigResponse>('reconfig');
+  const current = await send('GET clusters/[cluster]/reconfig');
   const clients = current.members.flatMap(({ client }) => client ?? []).join(',');
   print({ text: [flags.has('c') ? `${current.version ?? ''} ${clients}` : configText(current)] });
   if (!flags.has('s') && !flags.has('w')) return;
@@ -47,13 +46,13 @@ export const reconfig: Run = async (context, { values, flags }) => {
   const listed = (option: string): string[] => values.get(option)?.toLowerCase().split(',') ?? [];
   const [joining, leaving] = [listed('add').map(joiningOf), listed('remove')];
   if (joining.length + leaving.length === 0) throw new CommandError(usageOf('reconfig'));
-  const current = await send<ReconfigResponse>('reconfig');
+  const current = await send('GET clusters/[cluster]/reconfig');
   if (current.version === null) throw new TerminalRefusal({ note: 'standalone' });
   print({ text: [configText(current)] });
   print({ note: 'membersNow', href });
   const body = { joining, leaving, version: listed('v')[0] ?? current.version };
   const reason = await consent(context, true);
-  const done = await send<ReconfigDone>('reconfig', { method: 'POST', body, reason, timeoutMs: 60_000 });
+  const done = await send('POST clusters/[cluster]/reconfig', { body, reason, timeoutMs: 60_000 });
   print({ text: [`Committed new configuration:\n${configText(done)}`] });
   if (flags.has('s') && cluster.chroot === '') printStat(context, (await nodeAt(context, configPath)).stat);
 };
@@ -66,8 +65,7 @@ export async function sendWord(
   const href = pagePaths.commands(context.cluster.id, { member, word });
   context.print({ text: [{ text: member, href }] });
   const reason = costOf(word) === 'mutating' ? await consent(context, true) : '';
-  const { raw } = await context.send<CommandResponse>('commands', {
-    method: 'POST',
+  const { raw } = await context.send('POST clusters/[cluster]/commands', {
     body: { member, word },
     reason,
   });

@@ -10,7 +10,7 @@ import { printChanged } from './writes';
 const none: QuotaLimits = { count: null, bytes: null, countHard: null, bytesHard: null };
 
 const quotaOf = ({ send }: TerminalContext, args: Arguments): Promise<QuotaResponse> =>
-  send('quota', { query: { path: pathOf(args) } });
+  send('GET clusters/[cluster]/quota', { query: { path: pathOf(args) } });
 
 async function save(
   context: TerminalContext,
@@ -20,8 +20,7 @@ async function save(
   const { path, version, czxid } = quota;
   const wanted = { ...none, ...quota.limits, ...change };
   const limits = Object.values(wanted).every((limit) => limit === null) ? null : wanted;
-  await context.send('quota', {
-    method: 'PUT',
+  await context.send('PUT clusters/[cluster]/quota', {
     body: { path, limits, version, czxid },
     reason: await consent(context),
   });

@@ -1,7 +1,4 @@
-import type { OwnEphemerals, OwnIdentities } from '@/lib/api/commands';
-import type { SearchView } from '@/lib/api/searches';
-import type { SizesView } from '@/lib/api/sizes';
-import type { ChildrenResponse, NodeResponse, AncestorOnlyResponse } from '@/lib/api/znodes';
+import type { NodeResponse } from '@/lib/api/znodes';
 import { aclOf } from '@/lib/protocol/acl';
 import { joinPath } from '@/lib/protocol/path';
 import { pagePaths } from '@/lib/queries/paths';
@@ -21,8 +18,12 @@ import {
   throwIfFailed,
 } from './output';
 
-export async function nodeAt({ send }: TerminalContext, path: string, sync = 0): Promise<NodeResponse> {
-  const node = await send<NodeResponse | AncestorOnlyResponse>('node', { query: { path, sync } });
+export async function nodeAt(
+  { send }: TerminalContext,
+  path: string,
+  sync: '0' | '1' = '0',
+): Promise<NodeResponse> {
+  const node = await send('GET clusters/[cluster]/node', { query: { path, sync } });
   if ('isWay' in node) throw new TerminalRefusal({ note: 'onlyBelow' });
   return node;
 }
@@ -45,11 +46,11 @@ async function withWatch<Read>(
 /** Lists a subtree with a search that matches every path. The search is rate-limited and stops at its result limit. */
 async function listBelow(context: TerminalContext, path: string): Promise<void> {
   const { cluster, send, print } = context;
-  const body = { path, text: '/', places: ['path'] };
+  const body = { path, text: '/', places: ['path'] } as const;
   const { results, full, unreadable, error } = await pollUntilDone(
     context,
-    'searches',
-    await send<SearchView>('searches', { method: 'POST', body }),
+    await send('POST clusters/[cluster]/searches', { body }),
+    (method, id) => send(`${method} clusters/[cluster]/searches/[id]`, { id }),
   );
   throwIfFailed(error);
   const paths = results.map((found) => found.path).sort();
@@ -70,7 +71,7 @@ const ls: Run = async (context, args) => {
     throw new TerminalRefusal({ note: 'together', values: { options: '-R -w' } });
   if (args.flags.has('R')) return listBelow(context, path);
   const { names, total, stat } = await withWatch(context, args, 'children', () =>
-    send<ChildrenResponse>('children', { query: { path, limit: namesShownMax } }),
+    send('GET clusters/[cluster]/children', { query: { path, limit: namesShownMax } }),
   );
   const links = names.map((name) => linkTo(cluster.id, joinPath(path, name), name));
   print({ text: ['[', ...joinSpans(links, ', '), ']'] });
@@ -108,25 +109,27 @@ export const reads = {
     if (args.flags.has('s')) printStat(context, stat);
   },
   async sync(context, args) {
-    await nodeAt(context, pathOf(args), 1);
+    await nodeAt(context, pathOf(args), '1');
     context.print({ text: ['Sync is OK'] });
   },
   async getAllChildrenNumber(context, args) {
     const { path } = await nodeAt(context, pathOf(args));
-    const started = await context.send<SizesView>('sizes', { method: 'POST', body: { path } });
-    const { total, unreadable, error } = await pollUntilDone(context, 'sizes', started);
+    const started = await context.send('POST clusters/[cluster]/sizes', { body: { path } });
+    const { total, unreadable, error } = await pollUntilDone(context, started, (method, id) =>
+      context.send(`${method} clusters/[cluster]/sizes/[id]`, { id }),
+    );
     throwIfFailed(error);
     context.print({ text: [String(Math.max(0, total.znodes - 1))] });
     if (unreadable > 0) context.print({ note: 'unreadable', values: { count: unreadable } });
   },
   async getEphemerals({ cluster, send, print }, args) {
     const prefix = args.operands.length === 0 ? '/' : pathOf(args);
-    const { paths } = await send<OwnEphemerals>('own-session/ephemerals');
+    const { paths } = await send('GET clusters/[cluster]/own-session/ephemerals');
     const links = paths.filter((path) => path.startsWith(prefix)).map((path) => linkTo(cluster.id, path));
     print({ text: ['[', ...joinSpans(links, ', '), ']'] });
   },
   async whoami({ send, print }) {
-    const { identities } = await send<OwnIdentities>('own-session/identities');
+    const { identities } = await send('GET clusters/[cluster]/own-session/identities');
     print({ text: ['Auth scheme: User', ...identities.map(({ scheme, id }) => `\n${scheme}: ${id}`)] });
   },
   async addWatch({ watches, signal, print }, args) {

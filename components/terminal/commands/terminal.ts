@@ -1,3 +1,4 @@
+import type { ClusterApi } from '@/lib/queries/api';
 import type { ClusterView } from '@/lib/api/clusters';
 import type { LiveClient } from '@/lib/queries/live-client';
 import { readCommand, type CommandName } from '@/lib/shell/grammar';
@@ -5,14 +6,7 @@ import { apacheWords, netcatLine, terminalLines, zkCliLines } from '@/lib/shell/
 import { NeedsShell } from '@/lib/shell/posix';
 import { readRunbook, type Runbook } from '@/lib/shell/runbook';
 import { CommandError, trimLine } from '@/lib/shell/words';
-import {
-  TerminalRefusal,
-  type TerminalContext,
-  type TerminalNote,
-  type Output,
-  type Run,
-  type Send,
-} from './context';
+import { TerminalRefusal, type TerminalContext, type TerminalNote, type Output, type Run } from './context';
 import { isOfferedWord, sessionCommands, usages } from './help';
 import { historyMax } from './history';
 import { config, reconfig, sendWord } from './members';
@@ -42,7 +36,7 @@ export interface TerminalState {
 export interface TerminalOptions {
   readonly cluster: string;
   readonly version: string;
-  readonly send: Send;
+  readonly send: ClusterApi;
   readonly live: LiveClient;
   readonly history: readonly string[];
   /** Called when all entered lines have finished. */

@@ -1,8 +1,6 @@
 import type { StatView } from '@/lib/api/common';
 import { isApiError } from '@/lib/api/errors';
 import type { PlannedChange } from '@/lib/api/jobs';
-import type { LensWarnings } from '@/lib/api/lenses';
-import type { CreateNodeResponse } from '@/lib/api/znodes';
 import { aclView } from '@/lib/protocol/acl';
 import { pagePaths } from '@/lib/queries/paths';
 import { creationOf, pathOf, versionOf } from '@/lib/shell/operands';
@@ -47,7 +45,7 @@ const create: Run = async (context, args) => {
   const reason = await consent(context);
   await writeOrPlan(context, mode === 'persistent' ? { op: 'create', path, data, acl } : null, async () => {
     const body = { path, data, acl, mode, ttlMs };
-    const created = await context.send<CreateNodeResponse>('node', { method: 'POST', body, reason });
+    const created = await context.send('POST clusters/[cluster]/node', { body, reason });
     context.print({ text: ['Created ', linkTo(context.cluster.id, created.path)] });
     if (mode.startsWith('ephemeral')) context.print({ note: 'ephemeral' });
   });
@@ -61,7 +59,7 @@ async function expectedOf(
   typed: number,
 ): Promise<{ readonly version: number; readonly czxid?: string }> {
   try {
-    const { stat } = await nodeAt(context, path, 1);
+    const { stat } = await nodeAt(context, path, '1');
     return { version: typed === -1 ? stat[field] : typed, czxid: stat.czxid };
   } catch (error) {
     if (typed === -1 || !isApiError(error, 'NO_AUTH')) throw error;
@@ -73,11 +71,11 @@ const set: Run = async (context, args) => {
   const [path, wanted] = [pathOf(args), versionOf(args, 2)];
   const expected = await expectedOf(context, path, 'version', wanted);
   const body = { path, data: toBase64(valueToSet(args)), ...expected };
-  const { warnings } = await context.send<LensWarnings>('lenses/warnings', { query: { path } });
+  const { warnings } = await context.send('GET clusters/[cluster]/lenses/warnings', { query: { path } });
   for (const { name, text } of warnings) context.print({ text: [`${name}: ${text}`] });
   const reason = await consent(context, warnings.length > 0);
   await writeOrPlan(context, { op: 'set', ...body }, async () =>
-    printSaved(context, args, await context.send<Saved>('data', { method: 'PUT', body, reason })),
+    printSaved(context, args, await context.send('PUT clusters/[cluster]/data', { body, reason })),
   );
 };
 
@@ -90,7 +88,10 @@ const setAcl: Run = async (context, args) => {
   const { version: aversion, czxid } = await expectedOf(context, path, 'aversion', args.version);
   const reason = await consent(context);
   const save = (allowLockout: boolean) =>
-    context.send<Saved>('acl', { method: 'PUT', body: { path, acl, aversion, czxid, allowLockout }, reason });
+    context.send('PUT clusters/[cluster]/acl', {
+      body: { path, acl, aversion, czxid, allowLockout },
+      reason,
+    });
   await writeOrPlan(context, { op: 'acl', path, acl, aversion, czxid }, async () => {
     const saved = await save(false).catch(async (error: unknown) => {
       if (!isApiError(error, 'LOCKOUT')) throw error;

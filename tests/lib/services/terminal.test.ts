@@ -13,7 +13,7 @@ import { createChildren } from '../../support/other-client';
 import { asUser, rulesWith } from '../../support/people';
 import { askRoute, routes } from '../../support/routes';
 import { serviceScene } from '../../support/service-scene';
-import { sendTo, typeInto, type Answer } from '../../support/terminal';
+import { apiOf, sendTo, typeInto, type Answer } from '../../support/terminal';
 
 const scene = serviceScene(
   'terminal',
@@ -181,7 +181,7 @@ test('the terminal follows roles, parts of the tree and read-only clusters', asy
     expect(await pat(line), line).toContain('FORBIDDEN');
     expect(await typing('ann', 'frozen')(line), line).toContain('READ_ONLY_CLUSTER');
   }
-  expect(await complete(sendTo('main', asUser('pat')), [], 'ls /')).toEqual({ text: 'ls /app', choices: [] });
+  expect(await complete(apiOf('main', asUser('pat')), [], 'ls /')).toEqual({ text: 'ls /app', choices: [] });
 });
 
 test('production asks before each change, and the history has the reason', async () => {
@@ -215,7 +215,7 @@ test.each([
   ['ls /none/', 'ls /none/', []],
   ['mntr ', 'mntr zk:1 ', []],
 ])('Tab makes %j into %j', async (typed, text, choices) => {
-  expect(await complete(send, ['zk:1'], typed)).toEqual({ text, choices });
+  expect(await complete(apiOf('main', asUser('ann')), ['zk:1'], typed)).toEqual({ text, choices });
 });
 
 const shown = ({ commands, why }: CommandList): string => why ?? terminalLines(commands)!;

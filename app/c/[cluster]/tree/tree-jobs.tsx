@@ -29,7 +29,8 @@ import { useRowStats } from '@/lib/queries/live';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
 import { dropUploadOf } from '@/lib/queries/uploads';
-import { nodeKey, nodeQuery } from '@/lib/queries/znodes';
+import { nodeKey } from '@/lib/queries/tree-keys';
+import { nodeQuery } from '@/lib/queries/znodes';
 import { ValueChange } from '../value-change';
 
 const CopyDialog = dynamic(

@@ -9,6 +9,7 @@ import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import type { ChangeRow } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { noteClients } from '@/lib/services/history/recorder/session-clients';
+import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory } from '../../../../support/recorded-history';
@@ -47,7 +48,7 @@ beforeAll(async () => {
   noteClients('main', [{ session: '0x7', address: '192.0.2.9', user: 'deployer' }]);
 });
 
-const get = (route: typeof node.GET, who: Record<string, string>, query: object) =>
+const get = (route: RouteHandler, who: Record<string, string>, query: object) =>
   callRoute(route, 'GET', 'main', { query: { ...query }, headers: who });
 const list = async (who: Record<string, string>, query: object = {}): Promise<ChangeRow[]> =>
   (await get(changes.GET, who, { by: 'all', ...query })).body.changes;

@@ -8,6 +8,7 @@ import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
+import type { RouteHandler } from '@/lib/services/http';
 import {
   changeKinds,
   jobEnded,
@@ -38,7 +39,7 @@ const askerOf =
     const { pathname, searchParams } = new URL(resource, 'http://console/');
     const [name, id, verb] = pathname.slice(1).split('/') as [string, string?, string?];
     const route = id === undefined ? routes[name]! : verb === undefined ? job : undo;
-    const handler = (route as Record<string, typeof node.GET>)[method]!;
+    const handler = (route as Record<string, RouteHandler>)[method]!;
     const query = Object.fromEntries(searchParams);
     return callRoute(handler, method, of, { body, query, params: id === undefined ? {} : { id } });
   };

@@ -16,6 +16,7 @@ import { callRoute, cluster, type RouteReply } from '../../../../support/console
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
+import type { RouteHandler } from '@/lib/services/http';
 
 /**
  * The disk of the console is full: SQLite may not make its file longer, which is the same error. Values are random, because the
@@ -57,7 +58,7 @@ test('a change whose znode cannot be kept is not made, and is made once there is
 test('no kind of change is made that cannot be kept', async () => {
   const ask: Ask = (method, resource, body) => {
     const routes: Readonly<Record<string, object>> = { acl, data, node };
-    const handler = (routes[resource] as Record<string, typeof data.PUT>)[method]!;
+    const handler = (routes[resource] as Record<string, RouteHandler>)[method]!;
     return callRoute(handler, method, 'c', { body });
   };
   await callRoute(changes.GET, 'GET', 'c', {});
