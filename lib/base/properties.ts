@@ -1,6 +1,7 @@
-/** Java's .properties syntax, which zoo.cfg uses. If a key appears twice, the later line wins. */
+/** The parser of Java's .properties syntax, for zoo.cfg, imports and the editor. If a key appears twice, the later line wins. */
 
-const separators = /[=:\s]/;
+/** For Java, no other character is white space, not even a no-break space. */
+const separators = /[=: \t\f]/;
 
 interface LogicalLine {
   readonly text: string;
@@ -23,7 +24,8 @@ function logicalLines(text: string): LogicalLine[] {
   for (const [index, raw] of text.split(/\r\n|\n|\r/).entries()) {
     const part = raw.replace(/^[ \t\f]+/, '');
     if (parts.length === 0) {
-      if (part === '' || part.startsWith('#') || part.startsWith('!')) continue;
+      // After a line that has only a backslash, Java still skips comments and blank lines.
+      if (part === '' || part === '\\' || part.startsWith('#') || part.startsWith('!')) continue;
       first = index + 1;
     }
     const continues = isContinued(part);
@@ -59,13 +61,20 @@ function character(hex: string): string {
   );
 }
 
-/** Returns the index of the first unescaped separator. */
-function keyEnd(line: string): number {
-  for (let at = 0; at < line.length; at += 1) {
-    if (line[at] === '\\') at += 1;
-    else if (separators.test(line[at]!)) return at;
-  }
-  return line.length;
+/** Returns the offsets of the key and the value in a line that begins an entry. */
+export function entryOffsets(line: string): { keyStart: number; keyEnd: number; valueStart: number } {
+  const keyStart = /^[ \t\f]*/.exec(line)![0].length;
+  let at = keyStart;
+  while (at < line.length && !separators.test(line[at]!)) at += line[at] === '\\' ? 2 : 1;
+  const keyEnd = Math.min(at, line.length);
+  const separator = /^[ \t\f]*[=:]?[ \t\f]*/.exec(line.slice(keyEnd))![0];
+  return { keyStart, keyEnd, valueStart: keyEnd + separator.length };
+}
+
+/** Returns the key of a line as it is written, for code that keeps or replaces whole lines. */
+export function writtenKey(line: string): string {
+  const { keyStart, keyEnd } = entryOffsets(line);
+  return line.slice(keyStart, keyEnd).replace(/^\ufeff/, '');
 }
 
 export interface PropertyLine {
@@ -77,10 +86,9 @@ export interface PropertyLine {
 /** Returns the entries in file order, and ignores a BOM. Like Java, throws on a `\u` without four hex digits. */
 export function propertyLines(text: string): PropertyLine[] {
   return logicalLines(text.replace(/^\ufeff/, '')).map(({ text: whole, line }) => {
-    const end = keyEnd(whole);
-    const value = whole.slice(end).replace(/^[ \t\f]*[=:]?[ \t\f]*/, '');
+    const { keyStart, keyEnd, valueStart } = entryOffsets(whole);
     try {
-      return { key: unescape(whole.slice(0, end)), value: unescape(value), line };
+      return { key: unescape(whole.slice(keyStart, keyEnd)), value: unescape(whole.slice(valueStart)), line };
     } catch (error) {
       if (error instanceof PropertiesError) error.line = line;
       throw error;

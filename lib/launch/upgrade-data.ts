@@ -5,6 +5,7 @@ import type { BundledMember } from '@/lib/config/bundled';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { singleFolder } from './bundled-server';
 import { StartupError } from './startup-error';
+import { separateLogLine } from './zoo-cfg';
 
 /**
  * Converts a standalone server's data folder to an ensemble's. Every member, including the observer, starts with the
@@ -103,7 +104,7 @@ async function adopt(folder: string): Promise<void> {
 /** A transaction log in another folder would not be copied. */
 function refuseSeparateLog(configFile: string): void {
   if (!existsSync(configFile)) return;
-  const line = /^\s*dataLogDir\s*[=:].*$/m.exec(readFileSync(configFile, 'utf8'))?.[0].trim();
+  const line = separateLogLine(readFileSync(configFile, 'utf8'));
   if (line === undefined) return;
   throw new StartupError(
     `${configFile} keeps the log elsewhere (${line}), so its data cannot be copied to an ensemble. ` +

@@ -1,4 +1,4 @@
-import { escapeProperty } from '@/lib/base/properties';
+import { escapeProperty, writtenKey } from '@/lib/base/properties';
 import { bundledHost, type BundledMember } from '@/lib/config/bundled';
 
 /**
@@ -33,10 +33,6 @@ function addressLines(address: BundledAddress): Line[] {
   ];
 }
 
-function keyOf(line: string): string {
-  return line.split(/[=:]/)[0]?.trim() ?? '';
-}
-
 function linesOf(before: string | null): string[] {
   return before === null ? [header, ...initial] : before.replace(/\r?\n$/, '').split(/\r?\n/);
 }
@@ -53,7 +49,7 @@ export function zooCfg(before: string | null, address: BundledAddress): string {
   const owned = addressLines(address);
   const names = new Set(owned.map(([key]) => key));
   return text(
-    linesOf(before).filter((line) => !names.has(keyOf(line))),
+    linesOf(before).filter((line) => !names.has(writtenKey(line))),
     owned,
   );
 }
@@ -77,13 +73,22 @@ export function memberZooCfg(
 ): string {
   if (before !== null && !before.startsWith(mark)) return before;
   const lines = linesOf(before);
-  if (lines.some((line) => keyOf(line) === 'dynamicConfigFile')) return before!;
+  if (lines.some((line) => writtenKey(line) === 'dynamicConfigFile')) return before!;
   const address = { host: bundledHost, port: self.clientPort, dataDir };
   const role: Line[] = self.role === 'observer' ? [['peerType', 'observer']] : [];
   const owned = [...addressLines(address), ...role, ...members.map(serverLine)];
   const names = new Set(['peerType', ...owned.map(([key]) => key)]);
-  const kept = lines.filter((line) => !names.has(keyOf(line)) && !/^server\.\d+$/.test(keyOf(line)));
-  const present = new Set(kept.map(keyOf));
+  const kept = lines.filter(
+    (line) => !names.has(writtenKey(line)) && !/^server\.\d+$/.test(writtenKey(line)),
+  );
+  const present = new Set(kept.map(writtenKey));
   const missing = Object.entries(ensembleLines).filter(([key]) => !present.has(key));
   return text([...kept, ...missing.map(([key, value]) => `${key}=${value}`)], owned);
 }
+
+/** Returns the line that puts the transaction log outside the data folder, if there is one. */
+export const separateLogLine = (config: string): string | undefined =>
+  config
+    .split(/[\r\n]/)
+    .find((line) => writtenKey(line) === 'dataLogDir')
+    ?.trim();

@@ -1,3 +1,4 @@
+import { entryOffsets, isContinued, writtenKey } from '@/lib/base/properties';
 import type { ServerConfig } from '@/server/config/server-config';
 import { environment } from './environment';
 
@@ -7,13 +8,15 @@ const secretKey = /(password|passwd|superDigest)$/i;
 const hidden = '***';
 
 /** Returns zoo.cfg as it was at startup, with passwords masked. Null if there was no file. */
-export function maskedConfigText({ fileText }: ServerConfig): string | null {
-  const line = /^([ \t]*([^\s=:#!]+)[ \t]*[=:][ \t]*)(.+)$/gm;
-  return (
-    fileText?.replace(line, (whole, head: string, key: string) =>
-      secretKey.test(key) ? `${head}${hidden}` : whole,
-    ) ?? null
-  );
+export function maskedConfigText({ fileText }: Pick<ServerConfig, 'fileText'>): string | null {
+  if (fileText === null) return null;
+  let continuesSecret = false;
+  return fileText.replace(/([^\r\n]*)(\r\n|\r|\n|$)/g, (whole, line: string, end: string) => {
+    const isSecret = continuesSecret || (!/^\s*[#!]/.test(line) && secretKey.test(writtenKey(line)));
+    const valueStart = continuesSecret ? 0 : entryOffsets(line).valueStart;
+    continuesSecret = isSecret && isContinued(line);
+    return isSecret && valueStart < line.length ? `${line.slice(0, valueStart)}${hidden}${end}` : whole;
+  });
 }
 
 /** Returns the equivalents of Java's built-in system properties and the configured ones, sorted by name. */

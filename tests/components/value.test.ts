@@ -17,7 +17,8 @@ import {
 import { formatText } from '@/components/node/value/format-text';
 import { lineEndings, lineSeparatorOf } from '@/components/node/value/line-separator';
 import { openValue, shapeOf } from '@/components/node/value/open-value';
-import { looksLikeProperties, parseProperties } from '@/components/node/value/properties';
+import { looksLikeProperties } from '@/components/node/value/properties';
+import { propertyLines } from '@/lib/base/properties';
 
 const bytes = fc.uint8Array({ maxLength: 300 });
 const awkwardText = fc
@@ -216,7 +217,7 @@ describe('formatting and checking', () => {
 describe('properties', () => {
   test('keys, separators, escapes and continued lines as java.util.Properties reads them', () => {
     const text = '# note\na=1\nb : two\\\n   words\nc\\ d=\\u0041\\n\nempty=\n! also\nbare';
-    expect(parseProperties(text)).toEqual([
+    expect(propertyLines(text)).toEqual([
       { key: 'a', value: '1', line: 2 },
       { key: 'b', value: 'twowords', line: 3 },
       { key: 'c d', value: 'A\n', line: 5 },

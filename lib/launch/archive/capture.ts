@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { sqlText } from '@/lib/store/sqlite/text';
 import { StartupError } from '../startup-error';
+import { separateLogLine } from '../zoo-cfg';
 import { copyLog } from './copy-log';
 import { isLockFile, isServerFolder } from './format';
 
@@ -121,7 +122,7 @@ class Capture {
 
 function keepsDataElsewhere(folder: string): boolean {
   const config = path.join(folder, 'zoo.cfg');
-  return existsSync(config) && /^\s*dataLogDir\s*[=:]/m.test(readFileSync(config, 'utf8'));
+  return existsSync(config) && separateLogLine(readFileSync(config, 'utf8')) !== undefined;
 }
 
 /** Returns the top-level folders that it copied. Stored backups never change, so they need no copy. */

@@ -126,6 +126,8 @@ describe("a standalone server's data", () => {
     giveSingleData();
     write(inside('server', 'zoo.cfg'), 'dataLogDir=/elsewhere\n');
     await expect(carry()).rejects.toThrow('keeps the log elsewhere (dataLogDir=/elsewhere)');
+    write(inside('server', 'zoo.cfg'), 'dataLogDir /elsewhere\n');
+    await expect(carry()).rejects.toThrow('keeps the log elsewhere (dataLogDir /elsewhere)');
     write(inside('server', 'zoo.cfg'), '');
     write(inside('zk2', 'version-2', 'log.1'), '');
     await expect(carry()).rejects.toThrow(/holds both a single server's data .* and an ensemble's \(zk2 …\)/);

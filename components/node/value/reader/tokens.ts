@@ -1,3 +1,4 @@
+import { isContinued } from '@/lib/base/properties';
 import { lineSeparatorOf } from '../line-separator';
 import type { Shape } from '../open-value';
 
@@ -136,6 +137,6 @@ function* propertiesTokens(text: string): Generator<Token> {
     if (name > 0) yield { from, to: from + name, kind: 'name' };
     const value = continued ? from : Math.min(to, from + name + 1);
     if (value < to) yield { from: value, to, kind: 'string' };
-    continued = /(?<!\\)(?:\\\\)*\\$/.test(line);
+    continued = isContinued(line);
   }
 }
