@@ -14,6 +14,7 @@ import { type BundledServers, startBundledServer } from './bundled-server';
 import { isCommand, runCommand } from './cli/commands';
 import { ConsoleServer } from './console-server';
 import { lockDataFolder, refuseInterruptedRestore } from './data-folder';
+import { followWatcher, runAndRestart } from './dev-restart';
 import { type ConsoleLog, createLog } from './log';
 import { OpenCommand } from './open/command';
 import { type Installation, parseOptions, type StartOptions } from './options';
@@ -51,6 +52,11 @@ export async function main(argv: readonly string[], builder: Builder): Promise<v
     : () => userDataDir(process.platform, process.env, homedir);
   if (isCommand(argv)) return runCommand(argv, { start: builder.start, workingDir, defaultDataDir });
   const options = parseOptions(argv, version, builder);
+  if (options.dev && !(await followWatcher())) {
+    const args = [...process.execArgv, path.join(builder.root, 'lib', 'launch', 'start.mjs'), ...argv];
+    const { signal } = stopSignal(process.env);
+    process.exit(await runAndRestart({ root: builder.root, args, signal, printLine }));
+  }
   const open = options.open && new OpenCommand({ ...options, open: options.open }, workingDir);
   const config = open
     ? readConfig({ ...options, withServer: open.hasServers }, process.env, workingDir, undefined, open.adjust)
