@@ -32,7 +32,7 @@ const needsConsole = chosen(buildStep).length > 0 || files.some(({ project }) =>
 if (!needsConsole && files.length > 0) await (await import('../lib/launch/build.mjs')).buildBundles();
 
 const run = new Run();
-// The build writes types, which are checked with the sources' own.
+// The build generates types, which are checked together with the sources.
 await Promise.all([
   run.inTurn([...(needsConsole ? [buildStep] : []), ...chosen(typecheck)]),
   run.inTurn(chosen(lint, format, deadcode)),

@@ -14,7 +14,7 @@ import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** `zoodeck backup` of a console under writes, and a console on what `zoodeck restore` makes of it. */
+/** Runs `zoodeck backup` while a console receives writes, then starts a console on the result of `zoodeck restore`. */
 
 async function loggedIn(url: string): Promise<ConsoleApi> {
   const visitor = new ConsoleApi(url);
@@ -24,7 +24,7 @@ async function loggedIn(url: string): Promise<ConsoleApi> {
   return api;
 }
 
-test('an archive that is taken under writes restores users, the audit log, the history and the bundled znodes', async () => {
+test('an archive taken during writes restores users, the audit log, history and bundled znodes', async () => {
   const folder = await tempDir('archive');
   onTestFinished(() => removeDir(folder));
   const file = path.join(folder, 'console.zip');
@@ -80,7 +80,7 @@ test('an archive that is taken under writes restores users, the audit log, the h
   await api.send('POST', `changes/${changes[0]!.id}/undo`);
   expect(await api.value('/own')).toBe('old');
 
-  // The recorded history lacks nothing: undoing it removes every znode of the other client.
+  // The recorded history is complete: undoing it removes every znode that the other client created.
   await api.planAndRun({ kind: 'undoChanges', path: '/others', kinds: ['create'] });
   expect(await api.value('/others')).toBeNull();
 });

@@ -55,7 +55,7 @@ test.each(pageNames)('the page %s is rendered, and its scripts and styles are se
     ).toBe(200);
 });
 
-test('each GET route of the OpenAPI document answers, or refuses with an error body', async () => {
+test('each GET route of the OpenAPI document succeeds or returns a 4xx error body', async () => {
   const { paths } = await (await fetch(`${running.url}/api/openapi.json`)).json();
   const readable = Object.keys(paths).filter((path) => 'get' in paths[path]);
   expect(readable.length).toBeGreaterThan(60);
@@ -89,7 +89,7 @@ test.each(Object.entries(changeKinds))(
   },
 );
 
-test('a write that names an old version is refused, and a job deletes a subtree', async () => {
+test('rejects a write with a stale version, and deletes a subtree with a job', async () => {
   for (const path of ['/old', '/old/a', '/old/a/b']) await writer.create(path);
   await writer.set('/old', 'theirs');
   const late = await ask('PUT', 'data', { path: '/old', data: btoa('mine'), version: 0 });
@@ -114,7 +114,7 @@ test('a watch reports the changes of other clients as server-sent events', async
     .toMatchObject({ kind: 'dataChanged', path: '/watched', own: false });
 });
 
-test('in two minutes of its clock the console samples each member, and finds that a check fails', async () => {
+test('samples each member and reports a failing check within two simulated minutes', async () => {
   await writer.create('/needed');
   await ask('GET', 'node?path=/needed&sync=1');
   const check = { name: 'Needed', path: '/needed', expect: { exists: true } };

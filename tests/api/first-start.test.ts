@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { openEvents } from '../support/event-stream';
 import { startHeldBuild } from '../support/held-build';
 
-/** The console's port while `npm start` builds it. tests/e2e/first-start.test.ts has the page in a browser. */
+/**
+ * Tests the console's port while `npm start` builds the console. tests/e2e/first-start.test.ts tests the page in a
+ * browser.
+ */
 
 test('during the build, pages show the progress and the API answers 503; then the same port serves the console', async () => {
   const { url, child, endBuild } = await startHeldBuild();

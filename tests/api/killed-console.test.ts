@@ -8,9 +8,9 @@ import { startMember } from '../support/member';
 import { startTcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
-/** The console is killed while the answer to a change is awaited, or while the change is on its way to the member. */
+/** Kills the console while it waits for the reply to a change, or before the request reaches the member. */
 
-test('after a kill the history says what was changed, and undo brings back what was there', async () => {
+test('after a kill, the history shows the outcome of each change, and undo restores the old state', async () => {
   const member = await startMember('zoodeck');
   const client = connectTo(member.port);
   const cases = await Promise.all(
@@ -42,7 +42,7 @@ test('after a kill the history says what was changed, and undo brings back what 
       else proxy.swallowReplies(true);
       waiting.delete(id);
     });
-    // It is never answered.
+    // This request never gets a reply.
     kind.make(askerOf(running, id), root).catch(() => undefined);
   }
   await until('all changes are sent', () => (waiting.size === 0 ? true : undefined));

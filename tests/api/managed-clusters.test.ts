@@ -5,7 +5,7 @@ import { startConsole } from '../support/console';
 import { ConsoleApi, zoodeck } from '../support/console-api';
 import { until } from '../support/wait';
 
-test('an ensemble is found from one member, recorded, and still there after the console was killed', async () => {
+test('discovers an ensemble from one member, and keeps recording it after the console is killed', async () => {
   const running = await startConsole({ ensemble: true, config: 'manage: { hosts: [127.0.0.0/8] }\n' });
   onTestFinished(() => running.stop());
   const api = new ConsoleApi(running.url);

@@ -99,7 +99,7 @@ clusters:
   await expect.poll(annEvents.unread, { timeout: 60_000 }).toContain('"created","path":"/after"');
   expect(await (await ann.fetch('GET', '/audit')).text()).toContain('clusters, roles');
 
-  // Without a request, the console finds the change by itself.
+  // The console detects the changed file without a reload request.
   writeFileSync(file, `${config('/new', '/open')}  - { id: third, conect: '127.0.0.1:1' }\n`);
   const status = await ann.when<ConfigurationStatus>('/settings/reload', ({ invalid }) => invalid !== null);
   expect(status.invalid!.issues).toMatchObject([{ line: 10 }, { line: 10 }]);

@@ -5,7 +5,7 @@ import { startMember, type MemberKind } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { apacheHeapMb, fill } from './memory';
 
-/** What zkData needs to back up a large tree and to restore it: as a table of its own. */
+/** Measures the time and memory that zkData needs to back up and restore a large tree. The results get their own table. */
 
 const heapMb = 64;
 
@@ -15,7 +15,7 @@ async function succeed(...args: readonly string[]): Promise<ToolRun> {
   return run;
 }
 
-/** Makes a tree on a server of its own and a backup of it. Returns how many znodes it has. */
+/** Creates a tree on a dedicated server and backs it up. Returns the number of znodes. */
 export async function backupOf(
   kind: MemberKind,
   nodes: number,

@@ -19,11 +19,11 @@ import {
   type workloads,
 } from './throughput';
 
-/** Runs c-client.c on the tree of `prepare`. */
+/** Runs c-client.c against the tree that `prepare` creates. */
 
 export interface ClientLoad {
   readonly workload: (typeof workloads)[number];
-  /** One connection with one request outstanding; only then latency is measured. */
+  /** One connection with one outstanding request. Latency is measured only in this mode. */
   readonly isAlone: boolean;
 }
 
@@ -42,7 +42,7 @@ export async function runClient(
 ): Promise<Throughput & Latency> {
   const args = [workload, ...(isAlone ? [1, 1] : [connectionsCount, outstanding]), ...target.ports];
   const child = spawn(binary, args.map(String), { stdio: ['pipe', 'pipe', 'inherit'] });
-  // The missing line reports a client that has ended.
+  // If the client has exited, the missing output line reports it.
   child.stdin.on('error', () => {});
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   const numbers = async (): Promise<number[]> => {
@@ -71,7 +71,7 @@ export async function runClient(
   };
 }
 
-/** Removes what one connection created, so that every round meets the same tree. */
+/** Deletes the znodes that one connection created, so that every round starts with the same tree. */
 async function remove(target: Target, index: number, count: number): Promise<void> {
   const connection = await LoadConnection.open(portOf(target, index));
   await sendAll(connection, deleteTemplate(`/bench/c${index}/x`), count);

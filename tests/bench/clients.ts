@@ -8,8 +8,8 @@ import type { Results } from './table';
 import { prepare, throughput, workloads, type Target } from './throughput';
 
 /**
- * The same operations sent in both ways, to the same servers: by Apache's C client, each request in a packet of its own, and
- * packed by the bench's own generator. Both kinds of server run all the time, and are loaded in turns.
+ * Sends the same operations to the same servers in two ways: with Apache's C client (one packet per request), and
+ * batched by the benchmark's own load generator. Both kinds of server keep running and take the load in turn.
  */
 
 interface Case extends ClientLoad {
@@ -21,7 +21,7 @@ interface Running {
   stop(): Promise<void>;
 }
 
-/** Before the first round, so that Java's and Node's compilers have seen each case. */
+/** Warm-up before the first round, so that the JIT compilers of Java and Node have seen each case. */
 const firstWarmMs = 2_500;
 const warmMs = 500;
 
@@ -39,7 +39,7 @@ async function start(kind: MemberKind, size: 1 | 3): Promise<Running> {
   }
   const ensemble = await startThree(kind);
   const leader = await ensemble.leader();
-  // A client that is alone goes to the first: a follower, from which a write has the longer way.
+  // A single client connects to the first member. That is a follower, where a write takes the longer route.
   const members = [...ensemble.members.filter((member) => member !== leader), leader];
   const target = { ports: members.map(({ port }) => port), pids: members.map(({ pid }) => pid) };
   return { target, stop: () => ensemble.stop() };
@@ -83,7 +83,7 @@ async function benchSize(results: Results, options: ServerBenchOptions, size: 1 
     for (let round = 0; round < options.rounds; round += 1) {
       const order = round % 2 === 0 ? [...running] : [...running].reverse();
       for (const load of chosen) {
-        // Not beside the snapshots that the load before has caused.
+        // Wait for the snapshots that the previous load triggered.
         if (load.isAlone) await untilIdle(pids);
         for (const [kind, { target }] of order)
           await measure(results, kind, target, load, options.seconds * 1000);

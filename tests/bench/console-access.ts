@@ -13,8 +13,9 @@ import type { Line } from './console-line';
 import { percentile } from './median';
 
 /**
- * What it costs to decide who may do what: the same requests, in turns, where nobody has to log in, and where there are many roles and
- * a proxy sends many groups. The console's services run in this process, so that neither a browser nor HTTP adds its noise.
+ * Measures the cost of permission checks. The same requests alternate between a setup without login and a setup with
+ * many roles, where a proxy sends many groups. The console's services run in this process, to avoid noise from a
+ * browser or HTTP.
  */
 
 const rolesCount = 100;
@@ -39,7 +40,7 @@ interface Asker {
   readonly headers: Readonly<Record<string, string>>;
 }
 
-/** How long the fastest tenth takes, asked in turns: other programs slow down the rest. */
+/** Returns each caller's 10th percentile latency, because other programs slow down the rest. The callers take turns. */
 async function inTurns(handler: RouteHandler, path: string, askers: readonly Asker[]): Promise<number[]> {
   const settings = consoleHost().settings as { access: AccessSettings };
   const took: number[][] = askers.map(() => []);

@@ -14,7 +14,7 @@ import { percentile } from './median';
 import { createTemplate, pathDigits, plainCreate } from './requests';
 import { sendAll } from './throughput';
 
-/** How long the console lets others wait while 100 browsers follow a subtree, and while 20 open charts of seven days. */
+/** Measures the console's response time while 100 browsers watch a subtree, and while 20 open seven-day charts. */
 
 const browsers = 100;
 const watchesEach = 20;
@@ -26,7 +26,7 @@ const askEveryMs = 50;
 const waitMaxMs = 1_000;
 const minuteMs = 60_000;
 
-/** Asks for the console's health all the time that something takes; returns how long each answer took. */
+/** Polls the health endpoint until `during` settles. Returns the duration of each request. */
 async function waits(console: RunningConsole, during: Promise<unknown>): Promise<number[]> {
   const took: number[] = [];
   let isOver = false;
@@ -51,7 +51,7 @@ function lineOf(what: string, took: readonly number[]): Line {
   };
 }
 
-/** A week of rows, as the console would have made them. */
+/** Inserts a week of metric rows in the console's own format. */
 function fillWeek(console: RunningConsole, cluster: string, member: string): void {
   const db = connectDatabase(path.join(console.dataDir, 'console', 'metrics.db'), { timeout: 10_000 });
   const insert = db.prepare(

@@ -13,7 +13,7 @@ import type { Line } from './console-line';
 import { apacheHeapMb } from './memory';
 import { peakResidentMb } from './proc';
 
-/** A backup of any size, restored through the console: how long it takes, and the most memory it has meanwhile. */
+/** Measures the time and peak memory of restoring a backup of any size through the console. */
 
 const cluster = 'bench';
 const memoryMaxMb = 512;
@@ -43,7 +43,7 @@ export function askedOf(running: RunningConsole): Ask {
   };
 }
 
-/** The id of the upload. */
+/** Uploads the file and returns the upload id. */
 export async function uploaded(ask: Ask, file: string): Promise<string> {
   const { id } = await ask<UploadView>('uploads', {
     ...{ method: 'POST', headers: { 'content-type': 'application/octet-stream' }, duplex: 'half' },

@@ -9,12 +9,15 @@ import { LoadConnection } from './load-connection';
 import { createTemplate, plainCreate, setTemplate } from './requests';
 import { sendAll } from './throughput';
 
-/** A tab open on a feed of 500 events a second: its heap after collection over time, and what it shows of the events. */
+/**
+ * Keeps a tab open on a feed of 500 events per second. Measures its heap after garbage collection over time, and how
+ * many events it shows.
+ */
 
 const eventsPerSecond = 500;
 const paths = 500;
 const beatMs = 50;
-/** A heap that a collector leaves differs by this much from one time to the next. */
+/** The heap size after garbage collection varies by this much between readings. */
 const slackMb = 3;
 const readings = 6;
 
@@ -25,7 +28,7 @@ async function heapMb(session: CDPSession): Promise<number> {
   return usedSize / 1_048_576;
 }
 
-/** Sets one znode after the other, at that pace, until told to stop; returns how many it set. */
+/** Sets the znodes in turn at the given rate until `stop` aborts. Returns the number of writes. */
 export async function setAtPace(
   connection: LoadConnection,
   stop: AbortSignal,
@@ -69,7 +72,7 @@ export async function benchFeed(
   const sending = setAtPace(connection, stop.signal, {
     ...{ prefix: '/feed/n', paths, perSecond: eventsPerSecond },
   });
-  // Until the feed is full and everything that is made once is made.
+  // Wait until the feed is full and all one-time allocations are done.
   await page
     .getByText(/older live changes dropped/)
     .first()

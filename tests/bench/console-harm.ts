@@ -18,32 +18,33 @@ import { OfferedLoad } from './offered-load';
 import { cpuOf, mixWritten, prepare, throughput, type Target } from './throughput';
 
 /**
- * What 200 browsers on one console cost Apache's three members under load. All members have one core, everything else the
- * others, and each window with the console is beside one without (SIGSTOP), in changing order.
+ * Measures how much 200 browsers on one console cost three Apache members under load. The members share one core, and
+ * everything else runs on the other cores. Each window with the console is paired with one without it (SIGSTOP), in
+ * alternating order.
  *
- * Members that need their whole core lose as large a share of their throughput as the console takes of that core's time,
- * and that share is what is measured: the processor time that they need besides while a fixed load, well below their
- * limit, is offered, and while nothing else asks them anything, where it shows exactly. Only the members' own time counts,
- * neither other work on the machine nor a slow load generator. Their throughput at the limit itself would tell less: it
- * wanders by tens of percent from window to window. Three members on one core is the strictest case: each on a core of
- * its own loses its part of the sum.
+ * Members that need their whole core lose the same share of throughput as the console takes of that core's time. So
+ * this benchmark measures that share: the members' extra CPU time under a fixed load well below their limit, and with
+ * no other load, where the result is exact. Only the members' own CPU time counts, so other work on the machine or a
+ * slow load generator has no effect. Peak throughput would be a worse measure, because it varies by tens of percent
+ * between windows. Three members on one core is the worst case: with one core each, a member loses only its part of the
+ * total.
  */
 
 const cluster = 'harm';
 const lossMax = 0.02;
 const realBrowsers = 2;
-/** Of the console's readings while browsers look, and of its sampling, each a whole number goes into one window. */
+/** A multiple of both the console's polling interval (while browsers are open) and its sampling interval. */
 const windowMs = 10_000;
-/** After the console was let go: what came due meanwhile is asked at once, and must not count twice. */
+/** After it resumes, the console sends all overdue requests at once. They must not count twice. */
 const settleMs = 2_000;
 const warmMs = 60_000;
-/** What the console's rates are over. */
+/** The period over which the console computes its rates. */
 const countedMs = 60_000;
-/** Few enough that what differs from window to window by itself does not hide what is looked for. */
+/** Low enough that the noise between windows does not hide the measured effect. */
 const offeredPerSecond = 500;
 /** Idle members differ little from window to window. */
 const idlePairs = 8;
-/** Snapshots come every few minutes at this load and cost more than is looked for; none falls into a window. */
+/** At this load a snapshot is due every few minutes and costs more than the measured effect, so snapshots are turned off. */
 const memberOptions = { heapMb: 256, flags: ['-XX:+UseSerialGC', '-Dzookeeper.snapCount=100000000'] };
 
 /** This process and all that it starts from now on run on these cores. */
@@ -52,7 +53,7 @@ function runOn(cores: string): void {
 }
 
 export interface HarmOptions {
-  /** Pairs of windows, with the console and without, under load. */
+  /** The number of window pairs (with and without the console) under load. */
   readonly pairs: number;
   readonly browsers: number;
 }
@@ -93,7 +94,7 @@ export async function benchHarm(options: HarmOptions): Promise<Line[]> {
   }
 }
 
-/** Milliseconds of the members' processor time in a second of one window. */
+/** The members' CPU time during one window, in milliseconds per second. */
 async function cpuPerSecond(target: Target): Promise<number> {
   await sleep(settleMs);
   const before = { at: performance.now(), cpu: cpuOf(target) };
@@ -101,7 +102,7 @@ async function cpuPerSecond(target: Target): Promise<number> {
   return ((cpuOf(target) - before.cpu) * 1000) / (performance.now() - before.at);
 }
 
-/** What was measured without the console and with it, pair by pair. */
+/** One pair of measurements, without and with the console. */
 interface Pair {
   readonly without: number;
   readonly withIt: number;
@@ -141,7 +142,7 @@ function linesOf(browsers: number, rate: number, loaded: readonly Pair[], idle: 
   return [line(`${what}, at ${rate.toFixed(0)} ops/s`, loaded), line('the same without load', idle)];
 }
 
-/** What the console itself counts, over a minute in which nothing held it. */
+/** The console's own request counts, over a minute in which it was not paused. */
 async function requestsOf(console: RunningConsole): Promise<Line> {
   const response = await fetch(`${console.url}${apiUrl('GET console')}`);
   const report = (await response.json()) as ConsoleResponse;
@@ -166,7 +167,7 @@ async function openRealBrowsers(browser: Browser, console: RunningConsole): Prom
   }
 }
 
-/** Runs `work` with the console and its browsers up; `hold` stops them in their tracks, and lets them go on. */
+/** Runs `work` while the console and its browsers are up. `hold` pauses and resumes them. */
 async function withConsole(
   ensemble: Ensemble,
   count: number,
@@ -176,7 +177,7 @@ async function withConsole(
     config: `clusters:\n  - id: ${cluster}\n    connect: ${ensemble.address}\n`,
   });
   const script = path.join(root, 'tests/bench/many-browsers.mjs');
-  // Each looks at another znode, and every one of them is written under load.
+  // Each browser watches a different znode, and the load writes to all of them.
   const paths = mixWritten(count - realBrowsers);
   const many = startChild(process.execPath, [script, console.url, cluster, ...paths]);
   const browser = await launchBrowser();

@@ -7,13 +7,13 @@ import { interactionDurations, observeInteractions, reportedFromMs } from './int
 import { percentile } from './median';
 
 /**
- * Interaction to next paint, as the browser's own event timing has it, in the tree of a cluster with a million znodes and
- * a parent of 100,000 children open: keys, clicks and typing, each by the browser's input, not by script.
+ * Measures interaction to next paint (INP) with the browser's event timing, in a tree of a million znodes with a parent
+ * of 100,000 children expanded. Keys, clicks and typing are real browser input, not scripted events.
  */
 
 const inpMaxMs = 100;
 
-/** Walks through the list and its znodes as a person does; returns how many interactions that were. */
+/** Navigates the list and its znodes like a user. Returns the number of interactions. */
 async function work(page: Page): Promise<number> {
   const keys = [
     'ArrowDown',

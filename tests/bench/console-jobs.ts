@@ -7,7 +7,7 @@ import { LoadConnection } from './load-connection';
 import { residentMb } from './proc';
 import { createTemplate, plainCreate } from './requests';
 
-/** A job over all children of one znode: how long its plan and its run take, what it needs, and whom it keeps waiting. */
+/** Measures a job over all children of one znode: planning time, run time, memory, and the delay for other requests. */
 
 const memoryMaxMb = 600;
 /** A list of a million children is read at once. */
@@ -49,7 +49,7 @@ export async function benchJobs(
     peak = Math.max(peak, residentMb(running.child.pid));
     return view;
   };
-  /** Seconds until the job is no longer in that state. */
+  /** Waits until the job leaves that state, and returns the seconds it took. */
   const follow = async (id: string, state: JobView['state']): Promise<{ view: JobView; seconds: number }> => {
     const began = performance.now();
     const ended = async () => {
@@ -61,7 +61,7 @@ export async function benchJobs(
     process.stderr.write(`${state}: ${seconds.toFixed(0)} s, ${peak.toFixed(0)} MiB\n`);
     return { view, seconds };
   };
-  // The first answer of a route takes as long as its code takes to load.
+  // The first request to a route includes the time to load its code.
   await ask('jobs/none', 'GET').catch(() => undefined);
   slowest = 0;
   const { id } = await ask('jobs', 'POST', { kind: 'deleteTree', paths: ['/flat'] });

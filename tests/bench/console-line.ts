@@ -1,4 +1,4 @@
-/** One figure of the console beside what was promised. */
+/** One measurement of the console and its limit. */
 export interface Line {
   readonly what: string;
   readonly value: string;

@@ -13,8 +13,8 @@ import type { Line } from './console-line';
 import { cpuMs } from './proc';
 
 /**
- * What the console costs while nobody looks: many clusters are sampled and judged all the time, and alerts are on. Beside it runs a
- * program that only asks the same questions: its share of a core shows how fast the machine is.
+ * Measures the cost of an idle console that samples and checks many clusters, with alerts on. A second program only
+ * sends the same requests; its CPU usage is the baseline for the machine's speed.
  */
 
 const clusters = 30;
@@ -37,7 +37,7 @@ async function processOf(console: RunningConsole) {
   return consoleResponse.parse(await reply.json()).process;
 }
 
-/** Members answer as Apache's did, so that their own work does not count. */
+/** Fake members replay recorded Apache responses, so that their own work does not count. */
 async function startMembers(onAnswer: (text: Buffer) => void = () => undefined) {
   const answer = (word: string) => {
     const text = texts.get(word) ?? refusal(word);

@@ -6,32 +6,32 @@ import { beginEdit, loadSample, pageNames, pageUrl } from '../e2e/pages';
 import type { Line } from './console-line';
 import type { PageName } from '@/components/layout/pages';
 
-/** Compressed JavaScript of each page: of its first load, and what it adds for somebody who came by the overview. */
+/** Measures each page's compressed JavaScript: on first load, and the extra amount after a visit to the overview. */
 
 const firstLoadKb = 250;
 const furtherKb = 100;
 const layoutShiftMax = 0.05;
 const atRestMs = 1_000;
 
-/** What stands on a page only once its largest part is there. */
+/** Selectors that match only after the page's largest component has rendered. */
 const drawn: Partial<Record<PageName, string>> = {
   tree: '[role=textbox][aria-multiline]',
   metrics: 'svg.recharts-surface',
 };
 
-/** What somebody may begin on a page that loads more: the editor, with the language of the value. */
+/** User actions that load more code: editing loads the editor and the value's language support. */
 const begins: Partial<Record<PageName, (page: Page) => Promise<void>>> = {
   tree: (page) => beginEdit(page, samplePath),
 };
 
 interface Scripts {
-  /** Bytes on the wire by address, asked for before the page's `load` event. */
+  /** Transferred bytes by URL, for scripts requested before the page's `load` event. */
   readonly first: ReadonlyMap<string, number>;
-  /** Those and what came until the page was at rest: lists, charts. */
+  /** The same, plus the scripts loaded until the page was idle: lists, charts. */
   readonly all: ReadonlyMap<string, number>;
-  /** What came on top once something was begun on the page. */
+  /** The extra scripts loaded by the user action. */
   readonly begun: ReadonlyMap<string, number>;
-  /** The sum of all layout shifts until the page was at rest. */
+  /** The sum of all layout shifts until the page was idle. */
   readonly shift: number;
 }
 
@@ -43,7 +43,7 @@ const layoutShiftOf = (page: Page): Promise<number> =>
     return shifts.reduce((sum, { value }) => sum + value, 0);
   });
 
-/** Bodies only: each response's headers, some 900 bytes with the policy in them, are no JavaScript. */
+/** Counts response bodies only. The headers (about 900 bytes each, including the security policy) are not JavaScript. */
 async function scriptsOf(
   browser: Browser,
   url: string,

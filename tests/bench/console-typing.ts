@@ -9,7 +9,10 @@ import { interactionDurations, observeInteractions } from './interaction-timing'
 import type { Line } from './console-line';
 import { percentile } from './median';
 
-/** From a key to the next paint in 500 KB of compact JSON, beside the browser's own text area with the same indented text. */
+/**
+ * Measures key press to next paint in 500 KB of compact JSON, compared with a plain text area that holds the same
+ * indented text.
+ */
 
 const paintMaxMs = 50;
 const path = '/typing';

@@ -24,14 +24,15 @@ import { fill } from './memory';
 import { createTemplate, plainCreate } from './requests';
 
 /**
- * What the console costs and how fast it is, in Chromium, over our server: size of its scripts, a parent with 100,000
- * children, from a write to the changed text, what many browsers add upstream, how long it lets others wait, interaction among a million znodes, a job
- * over them, a tab on a busy feed; and over Apache's ensemble, what many browsers take from its throughput.
+ * Measures the console's cost and speed in Chromium. Against our server: script size, a parent with 100,000 children,
+ * latency from a write to the screen, the upstream load of many browsers, response time, interaction with a million
+ * znodes, a job over them, and a tab on a busy feed. Against an Apache ensemble: the throughput that many browsers cost
+ * it.
  */
 export interface ConsoleBenchOptions {
   readonly figures: readonly ConsoleFigure[];
   readonly rounds: number;
-  /** Znodes of `interaction`, besides the 100,000 of one parent, and of backups. */
+  /** The number of znodes for backups and for `interaction` (on top of the 100,000 children of one parent). */
   readonly nodes: number;
   readonly feedSeconds: number;
   readonly pairs: number;
@@ -57,7 +58,7 @@ async function makeChildren(member: Member): Promise<void> {
   connection.close();
 }
 
-/** Milliseconds from the key that opens the parent to the first of its rows. */
+/** Milliseconds from the key press that expands the parent until its first child row appears. */
 async function openManyMs(page: Page): Promise<number> {
   await page.getByRole('treeitem').filter({ hasText: /^many/ }).click();
   await page.getByRole('tree').focus();
@@ -166,7 +167,7 @@ async function upstream(member: Member): Promise<Upstream> {
   };
 }
 
-/** Watches one node by a stream of its own, as one more browser does. */
+/** Watches one znode on a new event stream, like one more browser. */
 async function watchLikeABrowser(console: RunningConsole, stop: AbortSignal): Promise<void> {
   const response = await fetch(`${console.url}${apiUrl('GET clusters/[cluster]/events', { cluster })}`, {
     headers: { accept: 'text/event-stream' },
@@ -220,7 +221,7 @@ async function benchBrowsers(browser: Browser, console: RunningConsole, member: 
       what: `requests upstream, 1 browser → ${browsersCount}`,
       value: packets,
       limit: 'no more',
-      // A ping more or less falls into a window of seconds.
+      // A window of a few seconds can contain one ping more or less.
       good: many.packetsPerSecond <= one.packetsPerSecond + 0.5,
     },
     {
@@ -232,7 +233,7 @@ async function benchBrowsers(browser: Browser, console: RunningConsole, member: 
   ];
 }
 
-/** The groups of figures, in the order they are measured. */
+/** The groups of measurements, in the order they run. */
 export const consoleFigures = [
   'scripts',
   'many',
@@ -251,7 +252,7 @@ export const consoleFigures = [
 ] as const;
 export type ConsoleFigure = (typeof consoleFigures)[number];
 
-/** A Markdown table of the console's figures beside what was promised. */
+/** Returns a Markdown table of the console's measurements and their limits. */
 export async function benchConsole(options: ConsoleBenchOptions): Promise<string> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const lines: Line[] = [];
@@ -268,7 +269,7 @@ export async function benchConsole(options: ConsoleBenchOptions): Promise<string
   return markdown(lines);
 }
 
-/** Everything that can share one server of ours. */
+/** Runs all measurements that can share one Zoodeck server. */
 async function benchOverOurs(options: ConsoleBenchOptions): Promise<Line[]> {
   const wants = (figure: ConsoleFigure) => options.figures.includes(figure);
   const member = await startMember('zoodeck');

@@ -9,7 +9,7 @@ import { latencies, prepare, throughput, workloads, type Target } from './throug
 const firstWarmMs = 5_000;
 const warmMs = 1_500;
 
-/** Three members of a kind, with the files and limits of an ordinary zoo.cfg. */
+/** Starts three members of one kind, with the files and limits of a typical zoo.cfg. */
 export async function startThree(kind: MemberKind, heapMb = apacheHeapMb): Promise<MixedEnsemble> {
   return MixedEnsemble.start({
     kinds: [kind, kind, kind],
@@ -21,7 +21,7 @@ export async function startThree(kind: MemberKind, heapMb = apacheHeapMb): Promi
 
 interface Loaded {
   readonly ensemble: MixedEnsemble;
-  /** All members, the connections spread over them. */
+  /** All members, with the connections spread across them. */
   readonly all: Target;
   readonly leader: Target;
   readonly follower: Target;
@@ -45,7 +45,7 @@ async function load(kind: MemberKind): Promise<Loaded> {
   return loaded;
 }
 
-/** Three members of ours and three of Apache's, all running all the time, one ensemble of the two loaded. */
+/** Runs three Zoodeck members and three Apache members. Both ensembles keep running, and one at a time takes the load. */
 export async function benchEnsembles(
   results: Results,
   options: Omit<ServerBenchOptions, 'loads'>,
@@ -93,7 +93,7 @@ async function latencyOf(
   measureMs: number,
 ): Promise<void> {
   const targets = new Map([...ensembles].map(([kind, loaded]) => [kind, loaded[at]]));
-  // Not beside the snapshots that the load before has brought about, which slow down both kinds.
+  // Wait for the snapshots that the previous load triggered, because they slow down both kinds.
   await untilIdle([...ensembles.values()].flatMap(({ all }) => all.pids));
   for (const [kind, { p50Ms, p99Ms }] of await latencies(targets, 'set', warmMs, measureMs)) {
     console.error(

@@ -9,7 +9,7 @@ import type { Results } from './table';
 const everyMs = 10;
 const nothing = Buffer.alloc(0);
 
-/** A session at `port` and one create through it; rejects where the member does not serve. */
+/** Opens a session on `port` and creates one znode. Rejects if the member is not serving. */
 async function write(port: number, name: string): Promise<void> {
   const connection = await LoadConnection.open(port);
   try {
@@ -53,7 +53,7 @@ async function level({ members }: MixedEnsemble): Promise<true | undefined> {
   return zxids.every((zxid) => zxid !== null && zxid === zxids[0]) || undefined;
 }
 
-/** Leaders of both kinds are killed in turn; clients try again every 10 ms. */
+/** Kills the leaders of both kinds in turn. Clients retry every 10 ms. */
 export async function benchFailover(
   results: Results,
   options: { readonly rounds: number; readonly kinds: readonly MemberKind[] },

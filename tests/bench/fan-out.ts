@@ -15,20 +15,23 @@ import { cpuMs } from './proc';
 import { plainCreate } from './requests';
 import { sendAll, type Target } from './throughput';
 
-/** One write that many sessions watch: how long until the last of them knows, and what a notification costs. */
+/**
+ * Measures one write that many sessions watch: the time until the last session is notified, and the cost per
+ * notification.
+ */
 
 export const watchers = 200;
 const path = '/bench/watched';
 const eventXid = -1;
 
 export interface FanOut {
-  /** From the write's being sent to the last of the notifications. */
+  /** From sending the write until the last notification arrives. */
   readonly p50Ms: number;
   readonly p99Ms: number;
   readonly notificationsPerSecond: number;
   /**
-   * Processor time of the server for one notification, with the read that sets its watch anew and its share of the
-   * write, in microseconds.
+   * Server CPU time per notification, in microseconds. Includes the read that sets the watch again and a share of the
+   * write.
    */
   readonly serverCpuUs: number;
 }
@@ -45,7 +48,10 @@ async function session(port: number): Promise<RawConnection> {
   return connection;
 }
 
-/** The xid of what came, which must not be a refusal: a watch that is not set would be waited for without end. */
+/**
+ * Returns the xid of the next packet. Throws on an error reply, because waiting for a watch that was not set would
+ * never end.
+ */
 async function answer(connection: RawConnection): Promise<number> {
   const reply = await connection.next();
   if (reply === null) throw new Error('the server closed a connection');
@@ -65,7 +71,7 @@ export async function prepareWatched({ ports }: Target): Promise<void> {
   first.close();
 }
 
-/** Writes one after the other for `measureMs`, each once all watches are set. */
+/** Writes repeatedly for `measureMs`. Each write waits until all watches are set. */
 export async function fanOut({ ports, pids }: Target, measureMs: number): Promise<FanOut> {
   const [port, pid] = [ports[0]!, pids[0]!];
   const writer = await session(port);

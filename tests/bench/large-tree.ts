@@ -6,7 +6,7 @@ import { writeSnapshot } from '@/server/storage/snapshot-writer';
 import { startMember, type Member, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 
-/** A data folder with millions of znodes, written in seconds and without a server. */
+/** Writes a data folder with millions of znodes in seconds, without a server. */
 
 const valueBytes = 100;
 const firstZxid = 1n << 32n;
@@ -15,7 +15,7 @@ export interface LargeTree {
   /** The leaves, spread evenly over the parents `/m/p0`, `/m/p1` and so on. */
   readonly nodes: number;
   readonly parents?: number;
-  /** Is part of every hundredth value, so that two trees can differ. */
+  /** Included in every hundredth value, so that two trees can differ. */
   readonly variant?: string;
 }
 

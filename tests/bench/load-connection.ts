@@ -2,9 +2,9 @@ import { connect, type Socket } from 'node:net';
 import { connectRequest } from '@/lib/protocol/proto';
 
 /**
- * The load generator's connection: as cheap as a client can be, so that the server is what is measured. Requests are
- * copies of one template with a few bytes changed; of a reply only the length and the error code are read. One write
- * answers each chunk received, so that a connection keeps its number of outstanding requests.
+ * The load generator's connection. It is as cheap as possible, so that the benchmark measures the server. Requests are
+ * copies of one template with a few bytes changed. Only the length and error code of a reply are read. Each received
+ * chunk triggers one write, which keeps the number of outstanding requests constant.
  */
 
 /** Where the changing bytes of a request are, and how to fill them. */
@@ -28,7 +28,7 @@ export class LoadConnection {
   failed = 0;
   /** Called for each reply when set; latency is measured with one request outstanding. */
   onReply: (() => void) | null = null;
-  /** Why nothing more can be asked. */
+  /** The error that broke the connection. */
   broken: Error | null = null;
 
   private constructor(private readonly socket: Socket) {}
@@ -74,7 +74,7 @@ export class LoadConnection {
     while (at + 4 <= bytes.length) {
       const end = at + 4 + bytes.readInt32BE(at);
       if (end > bytes.length) break;
-      // A ping's or an event's xid is below zero; this client causes neither.
+      // Pings and events have a negative xid; this client causes neither.
       if (bytes.readInt32BE(at + 4 + replyErrorOffset) !== 0) this.failed += 1;
       replies += 1;
       at = end;
@@ -123,7 +123,7 @@ export class LoadConnection {
     return this.sequence;
   }
 
-  /** Sends no more and waits for what is in flight. */
+  /** Stops sending and waits for the requests in flight. */
   async stop(): Promise<void> {
     this.limit = this.sequence;
     await this.drained();

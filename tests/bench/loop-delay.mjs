@@ -1,4 +1,5 @@
-// Loaded into a server by `node --import`: on SIGUSR2 prints how long its event loop has stood still at most, and counts anew.
+// Loaded into a server with `node --import`. On SIGUSR2 it prints the longest event loop stall and resets the
+// measurement.
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 
 const resolutionMs = 1;

@@ -19,8 +19,8 @@ import { benchTools } from './tools';
 import { benchTrees } from './trees';
 
 /**
- * Our server and Apache's 3.8.0 on the same load in one run, and the console's own figures. Progress goes to standard
- * error, the Markdown table to standard output.
+ * Runs the same load against our server and Apache 3.8.0, and measures the console. Progress goes to standard error,
+ * the Markdown table to standard output.
  */
 const parts = [
   'server',

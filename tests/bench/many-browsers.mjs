@@ -1,12 +1,13 @@
-// What many browsers ask of a console, without their drawing: `node many-browsers.mjs URL CLUSTER PATH…`. There is one for
-// each path: it has its event stream, watches the path by it, and polls what an overview polls. Several paths with commas
-// between are one browser's, and `/a/*` is the subtree of `/a`. Prints `ready` once all streams stand, and counts on SIGTERM.
+// Sends the requests of many browsers to a console, without rendering: `node many-browsers.mjs URL CLUSTER PATH…`. Each
+// path argument is one browser, which opens an event stream, watches the path on it, and polls like the overview page.
+// Comma-separated paths belong to one browser, and `/a/*` means the subtree of `/a`. Prints `ready` when all streams
+// are open, and the counters on SIGTERM.
 const [url, cluster, ...paths] = process.argv.slice(2);
 const base = `${url}/api/clusters/${cluster}`;
 const pollMs = 5_000;
-/** Longer than both are held in their tracks: what was asked just before is answered after it. */
+/** Longer than the pause of the console and this process: a request sent just before the pause is answered after it. */
 const patienceMs = 60_000;
-/** A kept connection that the console closed, as it does with idle ones, while something was sent on it. */
+/** Errors from sending on a keep-alive connection just as the console closes it for being idle. */
 const closedUnder = new Set(['UND_ERR_SOCKET', 'ECONNRESET', 'EPIPE']);
 const counts = { polls: 0, again: 0, failed: {}, events: 0 };
 
@@ -37,7 +38,7 @@ async function browser(paths, index) {
       counts.events += Buffer.from(value).toString('latin1').split('\n\n').length - 1;
     }
   })().catch(() => undefined);
-  // Spread over the interval, as people's are.
+  // Spread the polls over the interval, as with real users.
   setTimeout(() => setInterval(poll, pollMs), (index * 7_919) % pollMs);
 }
 
@@ -49,7 +50,7 @@ async function poll() {
   }
 }
 
-/** What a poll failed of; null where it was answered. As browsers do, it asks once more where a kept connection was closed. */
+/** Returns the poll's error, or null on success. Like a browser, it retries once if a keep-alive connection was closed. */
 async function faultOf(resource, again = false) {
   try {
     const answer = await fetch(resource, { signal: AbortSignal.timeout(patienceMs) });

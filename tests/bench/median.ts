@@ -1,4 +1,4 @@
-/** The middle of some numbers (mean of the two middle ones where they are even in number). */
+/** Returns the median (the mean of the two middle values for an even count). */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);
@@ -11,7 +11,7 @@ export function percentile(values: readonly number[], share: number): number {
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))]!;
 }
 
-/** A mean with the bounds that hold it in 95 of 100 repetitions. */
+/** A mean with its 95% confidence interval. */
 export interface Interval {
   readonly mean: number;
   readonly low: number;
@@ -20,7 +20,7 @@ export interface Interval {
 
 const resamples = 10_000;
 
-/** The mean of paired differences and its 95 % interval by bootstrap: no shape of their spread is taken for granted. */
+/** Returns the mean of paired differences and its 95% bootstrap interval, which assumes no particular distribution. */
 export function bootstrapMean(values: readonly number[], random: () => number = Math.random): Interval {
   const meanOf = (pick: (index: number) => number): number =>
     values.reduce((sum, _, index) => sum + pick(index), 0) / values.length;

@@ -14,7 +14,7 @@ export const apacheHeapMb = 1000;
 const parents = 100;
 const dataBytes = 100;
 
-/** A tree of `nodes` znodes of 100 bytes below 100 parents, made through the protocol. */
+/** Creates `nodes` znodes of 100 bytes under 100 parents, through the client protocol. */
 export async function fill(port: number, nodes: number): Promise<void> {
   const connections = await Promise.all(Array.from({ length: 4 }, () => LoadConnection.open(port)));
   const run = async (connection: LoadConnection, template: ReturnType<typeof plainCreate>, count: number) => {
@@ -54,7 +54,7 @@ async function loaded(kind: MemberKind, nodes: number, keepIn: string | null): P
   if (count < nodes) throw new Error(`${kind} has ${count} znodes instead of ${nodes}`);
   const memory = residentMb(member.child.pid);
   if (keepIn !== null) {
-    // Apache writes a snapshot of all it has read when it starts.
+    // At startup, Apache writes a snapshot of everything it has loaded.
     await member.halt();
     await member.restart();
     await member.halt();
@@ -65,7 +65,7 @@ async function loaded(kind: MemberKind, nodes: number, keepIn: string | null): P
   return memory;
 }
 
-/** Starts a server on nothing but that snapshot: how long until it serves, and what it then occupies. */
+/** Starts a server from only that snapshot. Returns the time until it serves, and its memory at that point. */
 async function started(kind: MemberKind, snapshotDir: string): Promise<{ ms: number; memory: number }> {
   const dataDir = await tempDir('start');
   await mkdir(path.join(dataDir, 'version-2'));

@@ -1,10 +1,13 @@
 import { LoadConnection } from './load-connection';
 import { chooser, connectionsCount, portOf, type Target, type Workload } from './throughput';
 
-/** As many requests a second as were asked for, however fast they are answered: what servers well below their limit meet. */
+/**
+ * Sends a fixed number of requests per second, however fast the replies come. This is the load of a server well below
+ * its limit.
+ */
 
 const turnMs = 10;
-/** Answers a connection may be behind before the load is no longer what was offered. */
+/** With more unanswered requests per connection than this, the load no longer matches the offered rate. */
 const behindMax = 1_000;
 
 export class OfferedLoad {
@@ -28,7 +31,7 @@ export class OfferedLoad {
     return new OfferedLoad(connections, choosers, perSecond);
   }
 
-  /** What is due by now, spread evenly over the connections. */
+  /** Sends the requests that are due, spread evenly over the connections. */
   private send(): void {
     const due = Math.floor(((performance.now() - this.startedAt) * this.perSecond) / 1000) - this.sent;
     for (let left = due; left > 0; left -= 1) {
@@ -40,7 +43,7 @@ export class OfferedLoad {
     }
   }
 
-  /** Requests answered so far. Throws where a connection broke or the members do not keep up. */
+  /** Returns the number of requests answered so far. Throws if a connection broke or the members cannot keep up. */
   answered(): number {
     const done = this.connections.reduce((sum, { completed }) => sum + completed, 0);
     const broken = this.connections.find((connection) => connection.broken !== null)?.broken;

@@ -2,14 +2,14 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What Linux says of a process. */
+/** Reads process statistics from Linux's /proc. */
 
 const ticksPerSecond = Number(execFileSync('getconf', ['CLK_TCK'], { encoding: 'utf8' }));
 
 /** Processor time used so far, user and system, in milliseconds. */
 export function cpuMs(pid: number): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-  // The command's name is in parentheses and may hold spaces; fields are counted behind it.
+  // The command name is in parentheses and may contain spaces, so count the fields after it.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   const ticks = Number(fields[11]) + Number(fields[12]);
   return (ticks * 1000) / ticksPerSecond;
@@ -21,13 +21,13 @@ export function residentMb(pid: number): number {
   return Number(line?.[1] ?? NaN) / 1024;
 }
 
-/** The most resident memory that it ever had, in MiB. */
+/** Peak resident memory in MiB. */
 export function peakResidentMb(pid: number): number {
   const line = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'));
   return Number(line?.[1] ?? NaN) / 1024;
 }
 
-/** The bytes that it has passed to the system for files and sockets. */
+/** The bytes that the process has written to files and sockets. */
 export function writtenBytes(pid: number): number {
   return Number(/^wchar: (\d+)$/m.exec(readFileSync(`/proc/${pid}/io`, 'utf8'))?.[1] ?? NaN);
 }
@@ -36,7 +36,10 @@ const idleShare = 0.2;
 const idleWindowMs = 1_000;
 const idleWithinMs = 120_000;
 
-/** Resolves once these processes together need little of a core: what earlier load left behind, snapshots above all, is done. */
+/**
+ * Resolves when these processes together use little CPU, which means that work left from earlier load (mainly
+ * snapshots) is done.
+ */
 export async function untilIdle(pids: readonly number[]): Promise<void> {
   const used = (): number => pids.reduce((sum, pid) => sum + cpuMs(pid), 0);
   for (let waitedMs = 0; waitedMs < idleWithinMs; waitedMs += idleWindowMs) {

@@ -18,8 +18,8 @@ import { createTemplate, multiTemplate, plainCreate } from './requests';
 import { sendAll } from './throughput';
 
 /**
- * What a recorder manages and what it costs, as a table of its own: behind members of both kinds, which are measured with and without it in
- * turns.
+ * Measures the recorder's capacity and cost, in a separate table. It follows members of both kinds, which are measured
+ * alternately with and without it.
  */
 
 export const recorderFigures = ['flood', 'tree', 'question'] as const;
@@ -45,11 +45,11 @@ const partsOfMulti = 100;
 const written = 10_000;
 const connections = 4;
 const turnMs = 10;
-/** Transactions that may wait for their answers: with more, the members do not keep up. */
+/** The limit on unanswered transactions. More would mean that the members cannot keep up. */
 const waitingMax = 40;
 const heapMb = 3_000;
 
-/** As many transactions of 100 changes a second as are asked for, or as the members manage. */
+/** Sends transactions of 100 changes at the requested rate, or as fast as the members can take them. */
 class Flood {
   private readonly startedMs = performance.now();
   private readonly timer: NodeJS.Timeout;
@@ -102,7 +102,7 @@ async function withRecorder<Result>(
   measure: (recorder: TestRecorder) => Promise<Result>,
 ): Promise<Result> {
   const folder = await tempDir('bench-recorder');
-  // It is measured in turns, and each may cost a snapshot.
+  // The benchmark disconnects and reconnects the recorder repeatedly, and each time may cost a snapshot.
   const recorder = new TestRecorder(folder, { firstPauseMs: 0 });
   try {
     recorder.start();
@@ -153,7 +153,7 @@ async function benchFlood(kind: MemberKind, options: RecorderBenchOptions): Prom
   });
 }
 
-/** Pairs of short windows at half the load, so that the leader itself has room. */
+/** Measures pairs of short windows at reduced load, so that the leader has spare capacity. */
 async function leaderCost(
   recorder: TestRecorder,
   ensemble: MixedEnsemble,
@@ -185,7 +185,10 @@ async function leaderCost(
   return `${percent(mean)} % (${percent(low)} … ${percent(high)})`;
 }
 
-/** A large tree: what the recorder needs beside a server that has the same tree, and how soon it is level again. */
+/**
+ * With a large tree: the recorder's memory compared with a server that has the same tree, and how soon it catches up
+ * after a restart.
+ */
 async function benchTree(kind: MemberKind, { nodes }: RecorderBenchOptions): Promise<Row[]> {
   const ensemble = await startThree(kind, heapMb);
   const alone = await startMember('zoodeck', { flags: [], heapMb });
@@ -236,7 +239,10 @@ const image = (zxid: bigint, data: Buffer): ZnodeImage => ({
   },
 });
 
-/** One path among many recorded changes: the first question of a new reader, and the middle of some more. */
+/**
+ * Looks up one path among many recorded changes: times the first query of a new reader, and the median of further
+ * queries.
+ */
 async function benchQuestion({ history }: RecorderBenchOptions): Promise<Row[]> {
   const folder = await tempDir('bench-history');
   try {

@@ -6,7 +6,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { startLeader, writeLargeTree } from './large-tree';
 import { median } from './median';
 
-/** `zkData recover build` for three members, and the start of our server on the same folder. */
+/** Times `zkData recover build` for three members, and the start of our server on the same folder. */
 
 async function buildSeconds(source: string, out: string): Promise<number> {
   const beganMs = performance.now();

@@ -5,7 +5,7 @@ import { ops, type OpName } from '@/lib/protocol/ops';
 import { requestHeader } from '@/lib/protocol/proto';
 import type { RequestTemplate } from './load-connection';
 
-/** Digits of the number at the end of a benched path. */
+/** The number of digits at the end of a benchmark path. */
 export const pathDigits = 8;
 
 /** Writes `value` as decimal digits, zero-padded, without making a string. */
@@ -60,7 +60,7 @@ export function getTemplate(prefix: string, cycle: number): RequestTemplate {
   );
 }
 
-/** As `getTemplate` over all of a tree's paths, and leaves a watch. */
+/** Like `getTemplate`, but covers all paths of a tree and sets a watch. */
 export function watchTemplate(prefix: string): RequestTemplate {
   return template('getData', prefix, 10 ** pathDigits, (writer, path) =>
     ops.getData.request.write(writer, { path, watch: true }),
@@ -79,7 +79,7 @@ export function childrenTemplate(prefix: string, cycle: number): RequestTemplate
   );
 }
 
-/** Creates a path and deletes it again, in turn, so that it numbers two requests with one path. */
+/** Alternately creates and deletes a path, so two consecutive request numbers share one path. */
 export function churnTemplates(prefix: string): readonly [RequestTemplate, RequestTemplate] {
   const halved = ({ frame, patch }: RequestTemplate): RequestTemplate => ({
     frame,
@@ -88,13 +88,13 @@ export function churnTemplates(prefix: string): readonly [RequestTemplate, Reque
   return [halved(createTemplate(prefix, Buffer.alloc(0), 1)), halved(deleteTemplate(prefix))];
 }
 
-/** A transaction of `count` creates, or of their deletions; transaction `n` has the paths from `n × count` on. */
+/** A transaction of `count` creates, or of the matching deletes. Transaction `n` uses the paths starting at `n × count`. */
 export function multiTemplate(
   op: 'create' | 'delete' | 'setData',
   prefix: string,
   count: number,
   data: Buffer,
-  /** The numbers begin anew after so many. */
+  /** The path numbers wrap around at this value. */
   cycle = 10 ** pathDigits,
 ): RequestTemplate {
   const path = prefix + '0'.repeat(pathDigits);

@@ -33,7 +33,7 @@ async function targetOf(ensemble: MixedEnsemble): Promise<Target> {
   return { ports: [leader.port], pids: [leader.pid] };
 }
 
-/** A follower loses its disk and comes back, while one client writes through the leader, one write after the other. */
+/** Wipes and restarts a follower while one client writes sequentially through the leader. */
 async function resync(kind: MemberKind, nodes: number): Promise<Resync> {
   const ensemble = await startThree(kind, heapMb);
   try {

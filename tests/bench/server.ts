@@ -15,7 +15,7 @@ import {
   type Workload,
 } from './throughput';
 
-/** The groups of figures, in the order they are measured. */
+/** The groups of measurements, in the order they run. */
 export const serverLoads = [...workloads, ...rarerWorkloads, 'fan-out'] as const;
 export type ServerLoad = (typeof serverLoads)[number];
 
@@ -23,7 +23,7 @@ export interface ServerBenchOptions {
   readonly rounds: number;
   readonly seconds: number;
   readonly kinds: readonly MemberKind[];
-  /** Which loads. */
+  /** The loads to run. */
   readonly loads: readonly ServerLoad[];
 }
 
@@ -42,16 +42,15 @@ const loads: Partial<Record<Workload, string>> = {
   children: '16 connections × 64 outstanding',
   multi: '16 connections × 4 outstanding, 100 B',
 };
-/** Before the first round, so that Java's and Node's compilers have seen each workload. */
+/** Warm-up before the first round, so that the JIT compilers of Java and Node have seen each workload. */
 const firstWarmMs = 5_000;
 const warmMs = 1_500;
-/** Those that are measured with one client alone besides. */
+/** The workloads that are also measured with a single client. */
 const alone = ['create', 'set', 'get', 'children', 'multi'] as const satisfies readonly Workload[];
 
 /**
- * Both servers run all the time, one of them loaded, the other idle. Rounds alternate which goes first. Nothing is
- * pinned to a processor: the generator and the server share the machine's cores as their system schedules them, for
- * both servers alike.
+ * Both servers keep running; one takes the load while the other is idle. Rounds alternate which goes first. Nothing is
+ * pinned to a CPU: the operating system schedules the generator and the server, in the same way for both servers.
  */
 export async function benchServers(results: Results, options: ServerBenchOptions): Promise<void> {
   const wants = (load: ServerLoad): boolean => options.loads.includes(load);

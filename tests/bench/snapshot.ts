@@ -11,7 +11,10 @@ import { setTemplate } from './requests';
 import type { Results } from './table';
 import { latency, prepare, type Target } from './throughput';
 
-/** What clients notice of a snapshot of a large tree: their writes meanwhile, and how long our event loop stands still. */
+/**
+ * Measures how a snapshot of a large tree affects clients: write latency during the snapshot, and the longest stall of
+ * our event loop.
+ */
 
 /** Room for a million znodes and more. */
 const heapMb = 3000;
@@ -19,7 +22,7 @@ const usualMs = 5_000;
 const withinMs = 600_000;
 const valueBytes = 1024;
 
-/** Our event loop's longest stall since the last call, in ms; null for Apache's server, which has none. */
+/** Our event loop's longest stall since the last call, in ms. Null for Apache's server, which has no event loop. */
 async function takeStallMs(member: Member): Promise<number | null> {
   if (member.kind !== 'zoodeck') return null;
   const told = (): RegExpMatchArray[] => [...member.child.output().matchAll(/longest stall: (-?[\d.]+) ms/g)];
@@ -31,7 +34,7 @@ async function takeStallMs(member: Member): Promise<number | null> {
 const snapshotsTaken = async (member: Member): Promise<number> =>
   Number((await mntr(member.port)).get('cnt_snapshottime'));
 
-/** Writes until one is so many that the server begins a snapshot. */
+/** Writes until the server starts a snapshot. */
 async function untilSnapshotBegins(member: Member): Promise<void> {
   const folder = path.join(member.dataDir, 'version-2');
   const snapshots = async (): Promise<string[]> =>
@@ -57,7 +60,10 @@ interface SnapshotCost {
   readonly seconds: number;
 }
 
-/** The first writes after the filling may begin a snapshot that was due. Such a window says nothing of usual times. */
+/**
+ * Measures a baseline window. The first writes after filling may trigger a snapshot that was due; such a window is not
+ * typical and is repeated.
+ */
 async function withoutSnapshot(
   member: Member,
   target: Target,

@@ -10,13 +10,13 @@ import { createTemplate, plainCreate, watchTemplate } from './requests';
 import type { Results } from './table';
 import { sendAll } from './throughput';
 
-/** What clients cost that ask for nothing: sessions that only ping, and watches that wait. */
+/** Measures the cost of idle clients: sessions that only ping, and watches that never fire. */
 
 const sessions = 10_000;
-/** As Apache's client, which pings once a third of its session's timeout went by. */
+/** Like Apache's client, which pings after a third of the session timeout. */
 const pingEveryMs = 10_000;
 const turnMs = 100;
-/** How many are opened at a time: no more than Apache's server lets wait. */
+/** The number of connections opened at once. It must not exceed the listen backlog of Apache's server. */
 const abreast = 50;
 const watchers = 100;
 const watchedPaths = 10_000;
@@ -35,13 +35,13 @@ const ping: RequestTemplate = {
   patch: () => undefined,
 };
 
-/** Sessions that ping, once told to, each every `pingEveryMs`. */
+/** Sessions that each ping every `pingEveryMs`, after `keepAlive` is called. */
 class IdleSessions {
   private readonly connections: LoadConnection[] = [];
   private next = 0;
   private timer: NodeJS.Timeout | null = null;
 
-  /** What else a connection asks must be over. */
+  /** Call this only after all other requests on the connections have finished. */
   keepAlive(): void {
     this.timer = setInterval(() => this.pingSome(), turnMs);
   }
@@ -54,7 +54,7 @@ class IdleSessions {
     return this.connections;
   }
 
-  /** Those whose turn it is: all of them within `pingEveryMs`. */
+  /** Pings the next batch of sessions, so that all of them ping within `pingEveryMs`. */
   private pingSome(): void {
     const { connections } = this;
     for (let left = (connections.length * turnMs) / pingEveryMs; left > 0; left -= 1) {
@@ -69,7 +69,7 @@ class IdleSessions {
   }
 }
 
-/** Ten thousand sessions that only ping: processor time a second, and memory. */
+/** Measures CPU time per second and memory for ten thousand sessions that only ping. */
 export async function benchSessions(results: Results, options: StandingBenchOptions): Promise<void> {
   await eachMember(options, async (member, kind, round) => {
     const { pid } = member.child;
@@ -93,7 +93,7 @@ export async function benchSessions(results: Results, options: StandingBenchOpti
   });
 }
 
-/** A million watches, each path watched by a hundred sessions: what a watch adds to the memory. */
+/** Measures the memory per watch with a million watches, a hundred sessions on each path. */
 export async function benchWatches(results: Results, options: StandingBenchOptions): Promise<void> {
   await eachMember(options, async (member, kind, round) => {
     const { pid } = member.child;
@@ -124,7 +124,7 @@ export async function benchWatches(results: Results, options: StandingBenchOptio
   });
 }
 
-/** Each round a new server of each kind, one after the other: what an earlier load left behind must not count. */
+/** Starts a new server of each kind for each round, one at a time, so that leftovers of an earlier load do not count. */
 async function eachMember(
   options: StandingBenchOptions,
   measure: (member: Member, kind: MemberKind, round: number) => Promise<void>,

@@ -8,7 +8,7 @@ import { apacheHeapMb, type MemoryBenchOptions } from './memory';
 import { cpuMs, residentMb } from './proc';
 import type { Results } from './table';
 
-/** The start from a snapshot of many small znodes. */
+/** Measures startup from a snapshot of many small znodes. */
 
 async function measure(results: Results, kind: MemberKind, snapshot: string, nodes: number): Promise<void> {
   const dataDir = await tempDir('start');

@@ -20,7 +20,7 @@ export class Results {
     measure.rounds[kind].push(value);
   }
 
-  /** A Markdown table: medians, their ratio, and whether the ratio meets the promise (not worse than Apache's). */
+  /** Returns a Markdown table: the medians, their ratio, and whether the ratio meets the target (not worse than Apache). */
   markdown(): string {
     const rows = [...this.measures.values()].map((measure) => {
       const [apache, ours] = [measure.rounds.apache, measure.rounds.zoodeck];

@@ -21,23 +21,26 @@ const nodesPerConnection = 1000;
 
 export type Workload = 'create' | 'set' | 'get' | 'mix' | 'churn' | 'children' | 'multi';
 export const workloads = ['create', 'set', 'get', 'mix'] as const satisfies readonly Workload[];
-/** Of operations that a server alone is asked for besides. */
+/** Additional workloads, measured only on a standalone server. */
 export const rarerWorkloads = ['churn', 'children', 'multi'] as const satisfies readonly Workload[];
-/** Creates of one transaction, and the children of the znode that is listed. */
+/** The number of creates in one transaction, and of children of the listed znode. */
 export const multiCount = 100;
 export const childrenCount = 1000;
-/** In flight on each connection: a transaction of many creates is many times as long as one. */
+/**
+ * Requests in flight per connection. Fewer for multi, because a transaction of many creates is much larger than one
+ * create.
+ */
 const outstandingOf = (workload: Workload): number => (workload === 'multi' ? 4 : outstanding);
 
 export interface Throughput {
   readonly opsPerSecond: number;
   /** Processor time of the server, or of all members, for one operation, in microseconds. */
   readonly serverCpuUs: number;
-  /** The same of the load generator: shows that it was not what limited. */
+  /** The same for the load generator, to show that it was not the bottleneck. */
   readonly generatorCpuUs: number;
 }
 
-/** What is loaded: the connections are spread over the ports, one member's or all of an ensemble's. */
+/** The servers under load. Connections are spread over the ports of one member or of a whole ensemble. */
 export interface Target {
   readonly ports: readonly number[];
   readonly pids: readonly number[];
@@ -81,7 +84,7 @@ export async function prepare(target: Target): Promise<void> {
 
 const listed = '/bench/list';
 
-/** The znode whose children are listed, as `childrenTemplate` names it. */
+/** Creates the znode whose children are listed, with the name that `childrenTemplate` uses. */
 export async function prepareChildren(target: Target): Promise<void> {
   const first = await LoadConnection.open(portOf(target, 0));
   await sendAll(first, createTemplate(listed, Buffer.alloc(0)), 1);
@@ -92,7 +95,7 @@ export async function prepareChildren(target: Target): Promise<void> {
 /** 70 reads to 30 writes, spread evenly. The nodes' cycle is a multiple of 10: each is only read or only written. */
 const isMixedRead = (sequence: number): boolean => (sequence * 7) % 10 < 7;
 
-/** The first znodes that `mix` writes, by one of its connections. */
+/** Returns the first znodes that one connection of the `mix` workload writes. */
 export function mixWritten(count: number): string[] {
   const numbers = Array.from({ length: nodesPerConnection }, (_, number) => number);
   const written = numbers.filter((number) => !isMixedRead(number)).slice(0, count);
@@ -142,13 +145,13 @@ function completedOf(connections: readonly LoadConnection[]): number {
   return connections.reduce((sum, connection) => sum + connection.completed, 0);
 }
 
-/** Bytes that a whole answer has: a value and its Stat, or names with their lengths. */
+/** The size of a complete reply: a value and its Stat, or names with their lengths. */
 const replyBytes: Partial<Record<Workload, number>> = {
   get: valueBytes + 68,
   children: childrenCount * (4 + 1 + pathDigits),
 };
 
-/** A fast answer without what was asked for would be no answer. */
+/** A fast reply does not count unless it contains the requested data. */
 function requireWholeReplies(connections: readonly LoadConnection[], workload: Workload): void {
   const bytes = connections.reduce((sum, connection) => sum + connection.receivedBytes, 0);
   const each = bytes / completedOf(connections);
@@ -156,7 +159,7 @@ function requireWholeReplies(connections: readonly LoadConnection[], workload: W
     throw new Error(`replies to ${workload} had ${each.toFixed(0)} bytes on average`);
 }
 
-/** Removes what a run left, so that every round meets the same tree. */
+/** Deletes the znodes that a run created, so that every round starts with the same tree. */
 async function removeCreated(connections: readonly LoadConnection[], workload: Workload): Promise<void> {
   const remove = async (connection: LoadConnection, index: number): Promise<void> => {
     const { position } = connection;
@@ -216,9 +219,9 @@ export interface Latency {
   readonly p99Ms: number;
 }
 
-/** How long one server is measured before it is the other's turn: what else the machine does then meets both alike. */
+/** How long one server is measured before switching to the other, so that background load affects both equally. */
 const sliceMs = 250;
-/** Answers at the start of a slice that do not count: the server was idle before. */
+/** Replies ignored at the start of a slice, because the server was idle before. */
 const sliceWarmCount = 5;
 
 /** One connection with one request outstanding to each target in turn, until each was measured for `measureMs`. */
@@ -254,7 +257,7 @@ export async function latency(
   return probe.close();
 }
 
-/** One connection that asks again as soon as it was answered, and notes how long each answer took. */
+/** One connection that sends the next request as soon as a reply arrives, and records each latency. */
 class LatencyProbe {
   readonly samples: number[] = [];
 
@@ -269,7 +272,7 @@ class LatencyProbe {
   }
 
   async run(ms: number, stop?: AbortSignal): Promise<void> {
-    // A server that stood still for a while has let the session expire meanwhile.
+    // The session has expired if the server was stalled for a while.
     if (this.connection.broken !== null) this.connection = await LoadConnection.open(portOf(this.target, 0));
     const { connection, samples } = this;
     let toSkip = sliceWarmCount;

@@ -1,7 +1,7 @@
 import { removeDir, tempDir } from '../support/temp';
 import { runZkData, writeBigDirectory } from '../support/big-log';
 
-/** How long zkData takes over a long log, and the most memory it has meanwhile: as a table of its own. */
+/** Measures zkData's time and peak memory on a long log. The results get their own table. */
 
 const heapMb = 64;
 

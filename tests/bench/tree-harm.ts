@@ -6,7 +6,10 @@ import { OfferedLoad } from './offered-load';
 import { latency, prepare } from './throughput';
 import { post, type TreeConsole } from './tree-tasks';
 
-/** What a search that reads every value costs another client of a busy member. Windows with and without it alternate. */
+/**
+ * Measures how a search that reads every value slows another client of a busy member. Windows with and without the
+ * search alternate.
+ */
 
 const offeredPerSecond = 4_000;
 const warmMs = 10_000;

@@ -20,7 +20,7 @@ const cluster = 'bench';
 const hourMs = 3_600_000;
 const pollMs = 50;
 
-/** The console answered that it does not do this. */
+/** The console replied that it does not support this task. */
 export class Refused extends Error {}
 
 export const post = (body: object): RequestInit => ({
@@ -46,7 +46,7 @@ export class TreeConsole {
 
   private constructor(
     readonly running: RunningConsole,
-    /** Null for a release that does not name its source. */
+    /** Null for a release that does not report its source. */
     private readonly source: 'recorder' | 'members' | null,
   ) {
     this.ask = askedOf(running);
@@ -111,7 +111,7 @@ export class TreeConsole {
     check(this.source === null || ('source' in view && view.source === this.source), view);
   }
 
-  /** Returns the time until the end, and until the first hit. */
+  /** Returns the total time and the time until the first hit. */
   async search(text: string, place: SearchField): Promise<{ ms: number; firstMs: number }> {
     const began = performance.now();
     let firstMs = Infinity;

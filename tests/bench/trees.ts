@@ -11,7 +11,10 @@ import { scanHarm } from './tree-harm';
 import { openSnapshotMs } from './tree-open';
 import { Refused, TreeConsole } from './tree-tasks';
 
-/** Search, sizes, backups and snapshots of a large tree, beside an earlier release and Apache's `zkCli.sh ls -R`. */
+/**
+ * Measures search, sizes, backups and snapshots of a large tree, compared with an earlier release and Apache's
+ * `zkCli.sh ls -R`.
+ */
 
 export interface TreesBenchOptions {
   readonly nodes: number;

@@ -11,8 +11,9 @@ import { removeDir, tempDir } from '../support/temp';
 import { Life } from './life';
 
 /**
- * `npm run calm`: ordinary life on three real members while a console watches. It prints each problem that the console tells, and
- * ends with exit code 1 if it sent an alert, or told of anything but members that were restarted.
+ * `npm run calm`: runs normal activity on three real members while a console monitors them. Prints each problem that
+ * the console reports. Exits with code 1 if the console sent an alert, or reported anything other than the member
+ * restarts.
  */
 
 interface Options {
@@ -20,7 +21,7 @@ interface Options {
   readonly members: MemberKind;
 }
 
-/** True while members are restarted in order. */
+/** Problems that are expected during a rolling restart. */
 const expected: ReadonlySet<string> = new Set(['memberDown', 'noLeader', 'notServing']);
 const lookEveryMs = 5_000;
 
@@ -37,7 +38,7 @@ function kind(value: string): MemberKind {
 
 const say = (line: string): void => console.log(`${new Date().toISOString().slice(11, 19)} ${line}`);
 
-/** Takes the alerts of the console. */
+/** Receives the console's alerts. */
 class Alerts {
   readonly fired: string[] = [];
   private constructor(private readonly server: Server) {}
@@ -67,7 +68,7 @@ class Alerts {
   }
 }
 
-/** Looks at the overview as an open page does. */
+/** Polls the overview like an open page. */
 class Looker {
   readonly wrong = new Set<string>();
   private known = new Set<string>();

@@ -6,7 +6,7 @@ import { Lock } from '@/lib/recipes/lock';
 import type { MixedEnsemble } from '../support/ensemble-members';
 import { createChildren } from '../support/other-client';
 
-/** What an ordinary ensemble lives through: its clients at work, and what operators do to it. */
+/** Simulates normal activity on an ensemble: client traffic and operator tasks. */
 
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const cores = 2;
@@ -17,12 +17,12 @@ const untilAborted = (signal: AbortSignal): Promise<void> =>
 export class Life {
   private isOver = false;
   private readonly work: Promise<void>[] = [];
-  /** Requests that the clients send in a second, all together. */
+  /** Requests per second from all clients together. */
   private perSecond = 20;
 
   constructor(private readonly ensemble: MixedEnsemble) {}
 
-  /** Services that register, a lock that goes round, an election with others standing by, and reads and writes. */
+  /** Starts service registration, a contended lock, a leader election with standbys, and reads and writes. */
   async begin(): Promise<void> {
     const maker = this.ensemble.client();
     for (const path of ['/app', '/app/services', '/app/config', '/import'])
@@ -59,7 +59,7 @@ export class Life {
     });
   }
 
-  /** Followers first, the leader last; each serves before the next one ends. */
+  /** Restarts the followers first and the leader last. Each member serves again before the next one stops. */
   async restartInOrder(): Promise<void> {
     const leader = await this.ensemble.leader();
     const others = this.ensemble.members.filter((member) => member !== leader);
@@ -93,7 +93,7 @@ export class Life {
     for (const guest of guests) guest.close();
   }
 
-  /** Something else uses all cores of the machine on which members and console run. */
+  /** Loads all cores of the machine that runs the members and the console. */
   async busyMachine(forMs: number): Promise<void> {
     const others: ChildProcess[] = Array.from({ length: cores }, () =>
       spawn(process.execPath, ['-e', 'for (;;);'], { stdio: 'ignore' }),

@@ -32,7 +32,7 @@ test('every route that changes something has a name in the audit log', () => {
   expect(routes.filter((route) => !(route in en.audit.requests))).toEqual([]);
 });
 
-test('a finished job has one row, and a running job keeps its start', () => {
+test('a finished job has one row, and a running job keeps its start row', () => {
   const line = (id: string, result: AuditLineView['result'], change: number) =>
     ({ id, result, who: 'user:ann', cluster: 'a', details: { change } }) as unknown as AuditLineView;
   const lines = [line('c', 'started', 2), line('b', 'done', 1), line('a', 'started', 1)];

@@ -31,7 +31,7 @@ const all: ItemFilter = {
 };
 
 describe('the list of changes', () => {
-  test('has the history and what watches report, newest first', () => {
+  test('merges the history with watch events, newest first', () => {
     const items = mergeChanges(
       { changes: [change(2, 30), change(1, 10)], hasOlder: false, feed: [seen(2, 40), seen(1, 20)] },
       all,
@@ -39,7 +39,7 @@ describe('the list of changes', () => {
     expect(items.map(({ key }) => key)).toEqual(['seen 2', 'made 2', 'seen 1', 'made 1']);
   });
 
-  test('shows a change of this console once, though a watch reports it too', () => {
+  test('shows this console’s change once, even if a watch also reports it', () => {
     const feed = [seen(2, 31, '/a', true), seen(1, 20)];
     const items = mergeChanges({ changes: [change(1, 30)], hasOlder: false, feed }, all);
     expect(items.map(({ key }) => key)).toEqual(['made 1', 'seen 1']);
@@ -50,7 +50,7 @@ describe('the list of changes', () => {
     expect(mergeChanges(sources, all).map(({ key }) => key)).toEqual(['seen 2', 'made 9']);
   });
 
-  test('is filtered by path, text and who made the change, and always shows where something is missing', () => {
+  test('filters by path, text, author and kind, and keeps the gap markers', () => {
     const sources = {
       changes: [change(1, 50, '/app', { name: 'Ana', reason: 'Ticket 41' })],
       hasOlder: false,
@@ -68,7 +68,7 @@ describe('the list of changes', () => {
     expect(keys({ kinds: 'delete', path: '/app' })).toEqual(['made 1', 'seen 2']);
   });
 
-  test('keeps the order of time and loses nothing, whatever comes', () => {
+  test('keeps time order and loses no item for any input', () => {
     const times = fc.array(fc.integer({ min: 0, max: 50 }), { maxLength: 30 });
     fc.assert(
       fc.property(times, times, (made, watched) => {
@@ -84,7 +84,7 @@ describe('the list of changes', () => {
   });
 });
 
-describe('what is typed into the filter', () => {
+describe('filter input', () => {
   test.each([
     ['/config/prod ', { path: '/config/prod ' }],
     [' 0x10000A3B2C40001', { session: '0x10000a3b2c40001' }],
@@ -94,24 +94,24 @@ describe('what is typed into the filter', () => {
     ['ticket 41', { q: 'ticket 41' }],
     ['12:30:05', { q: '12:30:05' }],
     ['', {}],
-  ])('%j is understood', (typed, meant) => {
+  ])('parses %j', (typed, meant) => {
     const nothing = { path: null, session: null, client: null, zxid: null, q: null };
     expect(parseTypedFilter(typed)).toEqual({ ...nothing, ...meant });
   });
 });
 
-describe('how many changes a cluster has', () => {
+describe('the change rate of a cluster', () => {
   const overview = (zxid: string, probedAt: number, from: number | null) =>
     ({
       members: [{ up: true, zxid, probedAt, uptimeMs: 1_000 }],
       terms: from === null ? [] : [{ from, to: null }],
     }) as unknown as OverviewResponse;
 
-  test('is the average of the leader’s term where that is little', () => {
+  test('is the average over the leader’s term if that average is low', () => {
     expect(changeRate(overview('0x300000064', 100_000, 0), null)).toBe(1);
   });
 
-  test('is counted between two readings where the average is too high to be believed', () => {
+  test('is measured between two readings if the average is implausibly high', () => {
     const first = { zxid: 0x300010000n, at: 100_000 };
     const later = overview('0x300010064', 110_000, 99_000);
     expect(changeRate(later, null)).toBeNull();
@@ -120,7 +120,7 @@ describe('how many changes a cluster has', () => {
     expect(changeRate(busy, first)).toBeGreaterThan(watchAllRateMax);
   });
 
-  test('is unknown across an election, and where no member reports a zxid', () => {
+  test('is unknown across an election, or if no member reports a zxid', () => {
     const first = { zxid: 0x300010000n, at: 100_000 };
     expect(changeRate(overview('0x400001000', 110_000, 109_999), first)).toBeNull();
     expect(changeRate({ members: [], terms: [] }, first)).toBeNull();

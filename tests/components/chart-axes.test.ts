@@ -24,7 +24,7 @@ describe('the value axis', () => {
     return axis.ticks.map((tick) => axisLabel(tick, axis, 'en'));
   };
 
-  test('labels are round, and whole for counts', () => {
+  test('labels are round numbers, and integers for counts', () => {
     expect(labels(27, 'ms')).toEqual(['0', '10', '20', '30']);
     expect(labels(0.27, 'ms')).toEqual(['0', '0.1', '0.2', '0.3']);
     expect(labels(1, 'count')).toEqual(['0', '1']);
@@ -39,7 +39,7 @@ describe('the value axis', () => {
     expect(axis.ticks).toEqual([0, 1_024, 2_048, 3_072, 4_096]);
   });
 
-  test('it covers zero and every value with a few round steps', () => {
+  test('covers zero and every value with a few round steps', () => {
     const value = fc.tuple(fc.integer({ min: -999, max: 9_999 }), fc.integer({ min: -9, max: 15 }));
     const units = fc.constantFrom<Unit>('ms', 'count', 'bytes', 'number');
     fc.assert(
@@ -69,7 +69,7 @@ describe('the time axis', () => {
     expect(labels(4 * dayMs)).toEqual(['11-23', '11-24', '11-25', '11-26']);
   });
 
-  test('it starts at the first value only if the history begins within the range', () => {
+  test('starts at the first value only if the history begins within the range', () => {
     const members = [{ name: 'a', series: { znodes: [null, 5, 5] } }];
     const metrics = { from: 10, to: 35, stepMs: 10, times: [10, 20, 30], members };
     expect(drawnRange({ ...metrics, oldest: 20 } as MetricsResponse)).toEqual({ from: 20, to: 35 });
@@ -81,8 +81,8 @@ describe('the time axis', () => {
   });
 });
 
-describe('the address', () => {
-  test('every zoom survives it, and the API accepts it', () => {
+describe('chart state in the URL', () => {
+  test('every zoom survives a round trip, and the API accepts it', () => {
     const time = fc.double({ min: noon - 90 * dayMs, max: noon + 90 * dayMs, noNaN: true });
     fc.assert(
       fc.property(time, time, (one, other) => {
@@ -103,7 +103,7 @@ describe('the address', () => {
   });
 });
 
-test('the search for keys takes words in any order, and puts the exact name first', () => {
+test('key search accepts words in any order, and lists the exact match first', () => {
   const keys = ['zk_learner_commit_received_count', 'zk_commit_count', 'zk_uptime'].map((name) => ({ name }));
   expect(matchingKeys(keys, 'Count commit')).toEqual([keys[0], keys[1]]);
   expect(matchingKeys(keys, 'commit count')).toEqual([keys[1], keys[0]]);
@@ -128,7 +128,7 @@ describe('legends', () => {
       ['zk.a.com:2181', 'zk.a.com:2182'],
     ],
     [['zk1:2181'], ['zk1:2181']],
-  ])('%j are named %j', (names, labels) => {
+  ])('%j get the labels %j', (names, labels) => {
     expect(memberLineStyles(names).map(({ label }) => label)).toEqual(labels);
   });
 
@@ -153,7 +153,7 @@ describe('summary charts', () => {
     expect(znodes!.lines.map(({ values }) => values)).toEqual([[7, 9, null]]);
   });
 
-  test('latency is labelled as what the members report', () => {
+  test('the latency chart’s labels match the series that the members report', () => {
     const latency = (series: Parameters<typeof chartsOf>[0]) => {
       const { id, lines } = chartsOf(series)[1]!;
       return [id, ...lines.map(({ label }) => label)];
@@ -179,7 +179,7 @@ describe('summary charts', () => {
   });
 });
 
-test('the current figures leave out members that are down, stopped or without a leader', () => {
+test('the current values exclude members that are down, paused or without a leader', () => {
   const states = [
     { name: 'serving', role: 'follower', source: 'srvr' },
     { name: 'killed', role: 'down', source: 'none' },

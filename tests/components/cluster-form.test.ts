@@ -39,7 +39,7 @@ test('the fields of a switch that is off are not sent', () => {
   expect([request.sasl, request.tls, request.ssh]).toEqual([undefined, undefined, undefined]);
 });
 
-test('a connection string alone is enough, and names the cluster', () => {
+test('a connection string alone is valid, and gives the cluster its label', () => {
   const pasted = {
     ...emptyDraft,
     connect: 'zookeeper.connect=zk1.example.org:2181,zk2.example.org:2181/kafka',
@@ -53,7 +53,7 @@ test('a connection string alone is enough, and names the cluster', () => {
   ]);
 });
 
-test('half of a digest credential is an error, also if one is stored', () => {
+test('an incomplete digest credential is an error, even if a secret is stored', () => {
   const errorsWith = (user: string, secret: string) =>
     Object.keys(
       draftErrors({ ...emptyDraft, connect: 'zk', auth: [{ scheme: 'digest', user, secret }] }, [
@@ -67,7 +67,7 @@ test('half of a digest credential is an error, also if one is stored', () => {
   ]);
 });
 
-test('errors of the server appear at their fields', () => {
+test('server errors appear at their fields', () => {
   const wrong = {
     id: 'Not valid',
     'tls.ca': '/etc/ca.pem',
@@ -103,7 +103,7 @@ function testResult(warned: Record<string, string | null>, warnings: object[] = 
   });
 }
 
-test('saving stops at a missing chroot, a doubtful login and addresses that do not belong together', () => {
+test('a missing chroot, a login warning or mismatched addresses need attention before saving', () => {
   const results = [
     testResult({ session: null }),
     testResult({ login: null }),

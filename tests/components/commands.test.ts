@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { cellKey, filterRows, isNumeric, tableToJson } from '@/components/commands/answer';
 import { supportsWord, offeredWords } from '@/lib/api/four-letter-words';
 
-test('the words of ClickHouse Keeper are offered for it alone, and those that it lacks for others', () => {
+test('ClickHouse Keeper and ZooKeeper are each offered only the four-letter words they support', () => {
   const ofKeeper = offeredWords.filter((word) => supportsWord(true, word));
   const ofZooKeeper = offeredWords.filter((word) => supportsWord(false, word));
   expect(ofKeeper).toEqual(expect.arrayContaining(['srvr', 'lgif']));
@@ -10,23 +10,23 @@ test('the words of ClickHouse Keeper are offered for it alone, and those that it
   expect([ofKeeper.includes('hash'), ofZooKeeper.includes('lgif')]).toEqual([false, false]);
 });
 
-describe('parsed answers', () => {
+describe('parsed command output', () => {
   const rows = [
     ['zk_avg_latency', '0.5'],
     ['zk_packets_received', '12'],
     ['zk_server_state', 'leader'],
   ];
-  test('filter by any cell, whatever its case', () => {
+  test('filters by any cell, ignoring case', () => {
     expect(filterRows(rows, 'LEADER')).toEqual([rows[2]]);
     expect(filterRows(rows, '  ')).toEqual(rows);
     expect(filterRows(rows, 'nothing')).toEqual([]);
   });
-  test('a column is a number only if every filled cell is', () => {
+  test('a column is numeric only if every non-empty cell is a number', () => {
     expect(isNumeric(rows, 1)).toBe(false);
     expect(isNumeric(rows.slice(0, 2), 1)).toBe(true);
     expect(isNumeric([['']], 0)).toBe(false);
   });
-  test('whole numbers stay exact as sort keys', () => {
+  test('integers stay exact as sort keys', () => {
     expect(cellKey('144115218547277831', true)).toBe(144115218547277831n);
     expect(cellKey('0.5', true)).toBe(0.5);
     expect(cellKey('', true)).toBeNull();

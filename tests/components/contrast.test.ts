@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { tokenColors } from '@/components/node/value/reader/tokens';
 
-// The tokens of app/globals.css, read as they stand: every pair that carries text meets WCAG AA (4.5 to 1) in both
-// themes, and every mark that carries meaning by its colour meets 3 to 1.
+// Checks the tokens of app/globals.css as written: every text colour pair meets WCAG AA (4.5 to 1) in both themes, and
+// every mark whose colour carries meaning meets 3 to 1.
 
 const css = readFileSync(new URL('../../app/globals.css', import.meta.url), 'utf8');
 
@@ -37,7 +37,7 @@ describe.each(['light', 'dark'] as const)('%s', (theme) => {
   const ratio = (ink: string, ground: string) => contrast(token(ink, theme), token(ground, theme));
 
   test.each(grounds.flatMap((ground) => ['ink', 'ink-2', 'ink-3'].map((ink) => [ink, ground])))(
-    '%s reads on %s',
+    'text in %s is readable on %s',
     (ink, ground) => expect(ratio(ink!, ground!)).toBeGreaterThanOrEqual(4.5),
   );
 
@@ -59,13 +59,13 @@ describe.each(['light', 'dark'] as const)('%s', (theme) => {
       'good-text',
       ...roles.map((role) => `role-${role}`),
     ].flatMap((ink) => ['surface', 'hover'].map((ground) => [ink, ground] as [string, string])),
-  ])('%s reads on %s', (ink, ground) => expect(ratio(ink, ground)).toBeGreaterThanOrEqual(4.5));
+  ])('text in %s is readable on %s', (ink, ground) => expect(ratio(ink, ground)).toBeGreaterThanOrEqual(4.5));
 
   test.each(
     Object.values(tokenColors).flatMap((classes) =>
       ['good-soft', 'danger-soft'].map((ground) => [/text-(\S+)/.exec(classes)![1]!, ground]),
     ),
-  )('the syntax colour %s reads on a changed line, which is %s', (ink, ground) =>
+  )('the syntax colour %s is readable on the changed-line background %s', (ink, ground) =>
     expect(ratio(ink, ground)).toBeGreaterThanOrEqual(4.5),
   );
 
@@ -75,5 +75,5 @@ describe.each(['light', 'dark'] as const)('%s', (theme) => {
     'control',
     'warn',
     'danger',
-  ])('%s is seen on a card', (mark) => expect(ratio(mark, 'surface')).toBeGreaterThanOrEqual(3));
+  ])('%s is visible on a card', (mark) => expect(ratio(mark, 'surface')).toBeGreaterThanOrEqual(3));
 });

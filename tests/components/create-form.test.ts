@@ -13,14 +13,14 @@ import {
 import { presets } from '@/lib/api/acl-rules';
 
 describe('the create form', () => {
-  test('asks for a name unless ZooKeeper appends one', () => {
+  test('requires a name unless the znode is sequential', () => {
     expect(validateCreateForm('/a', emptyForm).name).toBe('empty');
     expect(validateCreateForm('/a', { ...emptyForm, mode: 'persistentSequential' }).name).toBeNull();
     expect(validateCreateForm('/', { ...emptyForm, name: 'x/../y' }).name).toBe('path');
     expect(targetPath('/', { ...emptyForm, name: 'x' })).toBe('/x');
   });
 
-  test('presets the ACL of the parent only if it is usable', () => {
+  test('defaults to the parent’s ACL only if it is usable', () => {
     const acl = [...presets.readOnly];
     expect(aclOf(null, { state: 'usable', acl })).toBe(acl);
     expect(aclOf(null, { state: 'lockout', acl })).toBeNull();
@@ -29,7 +29,7 @@ describe('the create form', () => {
     expect(aclOf(null, undefined)).toBeNull();
   });
 
-  test('warns of a preset that is more public than the parent', () => {
+  test('warns about a preset that is more open than the parent’s ACL', () => {
     expect(aclWarningOf('open', { state: 'usable', acl: [...presets.open] })).toBeNull();
     expect(aclWarningOf('open', { state: 'usable', acl: [...presets.creatorAllWorldRead] })).toBe('open');
     expect(aclWarningOf('readOnly', { state: 'unreadable', acl: null })).toBe('readable');
@@ -41,7 +41,7 @@ describe('the create form', () => {
     expect(ancestorOf('/a/b/c', ['/a', '/a/b'])).toBe('/');
   });
 
-  test('ignores a stored draft of another shape', () => {
+  test('ignores a stored draft with a different structure', () => {
     expect([emptyForm, { ...emptyForm, mode: 'other' }, {}, 1].map(isCreateForm)).toEqual([
       true,
       false,
@@ -50,7 +50,7 @@ describe('the create form', () => {
     ]);
   });
 
-  test('bounds the TTL as the protocol does, and only where there is one', () => {
+  test('limits the TTL to the protocol’s range, only in TTL modes', () => {
     const form = { ...emptyForm, name: 'x', mode: 'persistentWithTtl', ttlUnit: 'milliseconds' } as const;
     expect(validateCreateForm('/', { ...form, ttl: '0' }).ttl).toBe(true);
     expect(validateCreateForm('/', { ...form, ttl: '1e3' }).ttl).toBe(true);
@@ -68,7 +68,7 @@ describe('the create form', () => {
     expect(requestOf('/', { ...form, mode: 'container' }, false, []).ttlMs).toBeNull();
   });
 
-  test('sends null, empty and bytes as they are', () => {
+  test('sends null, empty and binary values unchanged', () => {
     const form = { ...emptyForm, name: 'x' };
     expect(requestOf('/', { ...form, notation: 'null' }, false, []).data).toBeNull();
     expect(requestOf('/', form, false, []).data).toBe('');

@@ -25,7 +25,7 @@ async function draftOf(stored: Uint8Array | null, raw = false): Promise<Draft> {
 }
 
 describe('an edited value', () => {
-  test('untouched, in whatever shape it is shown, is not dirty and stores its own bytes', async () => {
+  test('is not dirty and stores its original bytes if untouched, in any view', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.uint8Array({ maxLength: 200 }),
@@ -55,7 +55,7 @@ describe('an edited value', () => {
   test.each([
     ['UTF-8', [0xef, 0xbb, 0xbf], 'utf8'],
     ['UTF-16', [0xff, 0xfe], 'utf16le'],
-  ] as const)('keeps the mark of %s before everything that is typed', async (_, mark, encoding) => {
+  ] as const)('keeps the %s byte order mark in front of all typed text', async (_, mark, encoding) => {
     const marked = (text: string) =>
       new Uint8Array(Buffer.concat([Buffer.from(mark), Buffer.from(text, encoding)]));
     const draft = await draftOf(marked('<a>1</a>\r\n'));
@@ -65,12 +65,12 @@ describe('an edited value', () => {
     const hex = withShape(typed, 'hex')!;
     expect(hex.text.startsWith(mark.map((byte) => byte.toString(16)).join(' '))).toBe(true);
     expect(withShape(hex, 'text')).toMatchObject({ text: typed.text, marked: true });
-    // A file brings its own mark, or none.
+    // An uploaded file keeps its own byte order mark, or has none.
     const bare = await openValue(draft.stored!, { raw: true });
     expect(await storedOf(withBytes(draft, bare, encodeText('plain')))).toEqual(encodeText('plain'));
   });
 
-  test('of a gzip value is packed again only when its content changed', async () => {
+  test('is compressed with gzip again only if its content changed', async () => {
     const packed = new Uint8Array(gzipSync('{"a":1}'));
     const draft = await draftOf(packed);
     expect(draft.text).toBe('{"a":1}');
@@ -81,7 +81,7 @@ describe('an edited value', () => {
     expect(again).toMatchObject({ layers: ['gzip'], text: '{"a":2}' });
   });
 
-  test('keeps its edits when shown in another shape, and refuses a shape that would lose bytes', async () => {
+  test('keeps its edits in another view, and rejects a view that would lose bytes', async () => {
     const draft = { ...(await draftOf(encodeText('abc'))), text: 'abd' };
     const hex = withShape(draft, 'hex');
     expect(hex?.text).toBe('61 62 64');
@@ -90,14 +90,14 @@ describe('an edited value', () => {
     expect(binary).toBeNull();
   });
 
-  test('with hex that does not parse is dirty and stores nothing', async () => {
+  test('with invalid hex is dirty and cannot be stored', async () => {
     const hex = withShape(await draftOf(encodeText('abc')), 'hex') as Draft;
     const broken = { ...hex, text: '61 6' };
     expect(isDirty(broken)).toBe(true);
     expect(await storedOf(broken)).toMatchObject({ kind: 'hex' });
   });
 
-  test('in another encoding or form keeps to it, and says where a character has no place in it', async () => {
+  test('keeps its encoding, and reports the position of a character that cannot be encoded', async () => {
     const gbk = await draftOf(Uint8Array.of(0xcf, 0xb5, 0xcd, 0xb3, 0xce, 0xac, 0xbb, 0xa4));
     expect(gbk.text).toBe('系统维护');
     expect(await storedOf({ ...gbk, text: '系统' })).toEqual(Uint8Array.of(0xcf, 0xb5, 0xcd, 0xb3));
@@ -106,7 +106,7 @@ describe('an edited value', () => {
     expect(await storedOf({ ...counter, text: '43' })).toEqual(Uint8Array.of(0, 0, 0, 43));
   });
 
-  test('is only read where writing would not return its own bytes, but can be replaced by others', async () => {
+  test('is read-only if encoding would change its bytes, but can be replaced', async () => {
     const message = await draftOf(Uint8Array.of(8, 1, 18, 6, ...encodeText('orders')));
     expect([readOnlyCauseOf(message), readOnlyCauseOf(withShape(message, 'hex')!)]).toEqual(['form', null]);
     const bare = await openValue(message.stored!, { raw: true });
@@ -117,11 +117,11 @@ describe('an edited value', () => {
     }
   });
 
-  test('with a continued line is recognized as properties', async () => {
+  test('with a line continuation is recognized as properties', async () => {
     expect((await draftOf(encodeText('# c\na = 1\nb=x\\\n  y\nc=z\n'))).shape).toBe('properties');
   });
 
-  test('null, empty and set to null are three different things', async () => {
+  test('distinguishes null, empty and set to null', async () => {
     const none = await draftOf(null);
     expect(isDirty(none)).toBe(false);
     expect(isDirty({ ...none, started: true })).toBe(true);
@@ -133,12 +133,12 @@ describe('an edited value', () => {
   });
 });
 
-describe('after a lost answer', () => {
+describe('after a lost reply', () => {
   const stat = { version: 4 } as StatView;
   const lost = (check?: Partial<OutcomeCheck>): ApiError =>
     new ApiError('OUTCOME_UNKNOWN', 'lost', check === undefined ? {} : { check });
 
-  test('the reply tells whether the write was made', () => {
+  test('the error’s check result determines whether the write was applied', () => {
     expect(outcomeOf(lost({ found: 'applied', stat }))).toBe('applied');
     expect(outcomeOf(lost({ found: 'notApplied', stat }))).toBe('failed');
     expect(outcomeOf(lost({ found: 'unclear', stat }))).toBe('unknown');

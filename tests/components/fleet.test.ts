@@ -22,7 +22,7 @@ const having = (kind: ProblemKind, tone: 'warn' | 'danger') => ({
   problem: { kind, tone, member: null, since: 0, value: 900, against: 4, isCertain: true },
 });
 
-test('the start page has the worst cluster first', () => {
+test('the start page lists the worst cluster first', () => {
   const clusters = [
     view('silent', having('noneAnswers', 'danger')),
     view('leaderless', having('noLeader', 'danger')),
@@ -45,7 +45,7 @@ test('a cluster without recent evidence is never shown as healthy', () => {
   expect(whileOffline.map(({ state }) => state)).toEqual(['warn', 'unknown']);
 });
 
-test('an ensemble is healthy only if its Overview says so', () => {
+test('a cluster’s state follows the redundancy that its Overview reports', () => {
   const views = redundancies.map((redundancy) => view(redundancy, { redundancy }));
   expect(worstFirst(views, false).map(({ id, state }) => `${id} ${state}`)).toEqual([
     'noSpare warn',
@@ -76,7 +76,7 @@ test.each<[Partial<FleetFilter>, string]>([
   [{ labels: ['zone=1'] }, ''],
   [{ state: 'problems' }, 'a'],
   [{ state: 'unknown' }, 'd'],
-])('the filter %j leaves %j', (filter, ids) => {
+])('the filter %j keeps %j', (filter, ids) => {
   const rows = filtered(fleet, { text: '', labels: [], state: 'all', ...filter });
   expect(rows.map(({ id }) => id).join('')).toBe(ids);
 });
@@ -95,6 +95,6 @@ test.each([
   ['/c/a/members/zk1%3A2181', '?view=conf', '/c/b/members'],
   ['/c/a/backups', '', '/c/b/overview'],
   ['/account/tokens', '', null],
-])('the switcher leads from %s%s to %s', (path, search, href) => {
+])('the cluster switcher goes from %s%s to %s', (path, search, href) => {
   expect(samePageIn({ id: 'b', grants: [{ can: ['read'], paths: null }] }, 'a', path, search)).toBe(href);
 });

@@ -24,10 +24,10 @@ describe('sizes', () => {
     [150 * 1024, '150 KiB'],
     [5 * 1024 ** 4, '5 TiB'],
     [5000 * 1024 ** 4, '5,000 TiB'],
-  ])('%d bytes are %s', (bytes, text) => expect(formatBytes(bytes, 'en')).toBe(text));
+  ])('formats %d bytes as %s', (bytes, text) => expect(formatBytes(bytes, 'en')).toBe(text));
 });
 
-test('measures keep the digits that matter', () => {
+test('measurements keep their significant digits', () => {
   expect([0.424, 4.24, 42.4, 4242].map((value) => formatMeasure(value, 'en'))).toEqual([
     '0.42',
     '4.2',
@@ -45,9 +45,9 @@ describe('durations', () => {
     [3_600_000, '1 h'],
     [93_784_000, '1 d 2 h'],
     [-5, '0 s'],
-  ])('%d ms are %s', (ms, text) => expect(formatDuration(ms, 'en')).toBe(text));
+  ])('formats %d ms as %s', (ms, text) => expect(formatDuration(ms, 'en')).toBe(text));
 
-  test('at most two neighbouring units, never an empty answer', () => {
+  test('a duration always has one or two units', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 10 ** 12 }), (ms) => {
         const parts = durationParts(ms);
@@ -69,14 +69,14 @@ describe('times', () => {
     [5_000, 'in 5 s'],
   ])('%d ms from now is "%s"', (delta, text) => expect(formatRelative(now + delta, now, 'en')).toBe(text));
 
-  test('in Chinese too, how long and how long ago have the same units', () => {
+  test('durations and relative times use the same units in Chinese', () => {
     expect(formatDuration(93_784_000, 'zh-CN')).toBe('1 天 2 小时');
     expect(
       [0, -5_000, 179_000, -86_400_000].map((delta) => formatRelative(now + delta, now, 'zh-CN')),
     ).toEqual(['刚刚', '5 秒前', '2 分钟后', '昨天']);
   });
 
-  test('a zone is one the runtime knows by its whole name; its offset follows the season', () => {
+  test('accepts only known time zones by full name, and applies daylight saving time', () => {
     expect(['local', 'utc', 'Europe/Berlin', 'Asia/Kolkata'].every(isZone)).toBe(true);
     expect(['', 'Berlin', 'Mars/Olympus', '/', 'Europe/Berlin;x'].some(isZone)).toBe(false);
     const january = Date.UTC(2026, 0, 15, 12);
@@ -87,19 +87,19 @@ describe('times', () => {
     expect(formatAbsolute(january, 'en', 'Asia/Kolkata')).toMatch(/^2026-01-15 17:30:00\.000 /);
   });
 
-  test('absolute times name their zone and keep milliseconds', () => {
+  test('absolute times include the time zone and milliseconds', () => {
     expect(formatAbsolute(now + 7, 'en', 'utc')).toBe('2026-11-22 12:00:00.007 UTC');
     expect(formatAbsolute(now + 7, 'zh-CN', 'utc')).toBe('2026-11-22 12:00:00.007 UTC');
   });
 
-  test('clocks show what the axis needs', () => {
+  test('formats a clock time with minutes, seconds or days', () => {
     expect(formatClock(now, 'en', 'utc', 'minutes')).toBe('12:00');
     expect(formatClock(now, 'en', 'utc', 'seconds')).toBe('12:00:00');
     expect(formatClock(now, 'en', 'utc', 'days')).toBe('11-22 12:00');
   });
 });
 
-test('what happened by a clock that is ahead is told as ahead, not as now', () => {
+test('shows a timestamp from a fast clock as in the future, not as now', () => {
   const now = 1_800_000_000_000;
   expect(formatAge(now - 120_000, now, 'en')).toBe('2 min ago');
   expect(formatAge(now + 2_000, now, 'en')).toBe('now');

@@ -18,7 +18,7 @@ test('a box moves beside a column of buttons', () => {
   expect(freePlace(toast, { width: 1280, height: 720 }, [column])).toMatchObject({ x: 828, y: 648 });
 });
 
-test('on a full page, a box covers what matters least', () => {
+test('on a full page, a box covers the least important element', () => {
   const obstacles = [row(0, 300, 100), row(300, 100, 1), row(400, 300, 100)];
   expect(costOf(freePlace(toast, phone, obstacles), obstacles)).toBe(1);
 });

@@ -30,7 +30,7 @@ const remove = (path: string, more: Partial<Draft> = {}): Draft => ({ kind: 'del
 const summary = (drafts: readonly Draft[]): string[] =>
   groupChanges(itemsOf(drafts)).map(({ kind, subject, items }) => `${kind} ${subject} ${items.length}`);
 
-test('a counter is one row, also with other changes in between, and another writer has its own', () => {
+test('repeated writes by one session form one row, even with other changes in between', () => {
   const drafts = [
     ...times(200, set('/n')),
     set('/a'),
@@ -40,7 +40,7 @@ test('a counter is one row, also with other changes in between, and another writ
   expect(summary(drafts)).toEqual(['repeats /n 212', 'single /n 1', 'single /a 1']);
 });
 
-test('a deleteall is one row, without the deletions of others or of a sibling', () => {
+test('a deleteall is one row that excludes other sessions’ deletes and siblings', () => {
   const drafts = [
     remove('/a/x', { session: '0x2' }),
     ...['/ab', '/a/b/c', '/a/b', '/a/d', '/a'].map((path) => remove(path)),
@@ -48,7 +48,7 @@ test('a deleteall is one row, without the deletions of others or of a sibling', 
   expect(summary(drafts)).toEqual(['subtree /a 4', 'single /ab 1', 'single /a/x 1']);
 });
 
-test('sequential znodes are repeats of their pattern', () => {
+test('sequential znodes are grouped by their name pattern', () => {
   const create = (path: string): Draft => ({ kind: 'create', path });
   const items = [1, 2, 3].map((one) => create(`/q/item-000000000${one}`));
   const locks = [1, 2, 3].map((one) => create(`/l/_c_${String(one).repeat(36)}-lock-000000000${one}`));
@@ -61,7 +61,7 @@ test('a group keeps its key while it grows, and running counters keep their orde
   expect(keys([...both, set('/a')])).toEqual(keys(both));
 });
 
-test('writes that the history dropped are counted only if nobody else can have made them', () => {
+test('counts writes that the history dropped only if no other session could have made them', () => {
   const thinned = [set('/n'), set('/n', { recorded: { ...recorded, thinned: 58 } }), set('/n')];
   const count = (drafts: readonly Draft[], hasAllAuthors: boolean, hasOlder = false) => {
     const items = itemsOf(drafts);
@@ -104,7 +104,7 @@ describe('for any changes', () => {
       expect(new Set(groups.map(({ key }) => key)).size).toBe(groups.length);
     }));
 
-  test('a row says nothing that is untrue of one of its changes', () => {
+  test('a row’s summary is true of every change in it', () => {
     const seen = new Set<string>();
     check((items) => {
       for (const { kind, subject, items: members } of groupChanges(items)) {

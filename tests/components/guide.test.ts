@@ -7,7 +7,7 @@ import { pagePaths } from '@/lib/queries/paths';
 const slots = (text: string): string[] => [...text.matchAll(/\{(\w+)\}/g)].map(([, name]) => name!).sort();
 
 describe.each([...locales])('the scenes in %s', (locale) => {
-  test.each(sceneIds)('%s says what to watch, what happens, why, and what it is for', async (id) => {
+  test.each(sceneIds)('%s has all its texts and links to a console page', async (id) => {
     const words = sceneTexts(await loadTexts(locale), id);
     const { moments, ...others } = words;
     for (const text of Object.values(others)) expect(text.trim()).not.toBe('');
@@ -20,7 +20,7 @@ describe.each([...locales])('the scenes in %s', (locale) => {
   });
 });
 
-/** Each text with its path. */
+/** Flattens nested texts into a map from key path to text. */
 function flat(texts: object, prefix = ''): Map<string, string> {
   return new Map(
     Object.entries(texts).flatMap(([key, value]: [string, string | object]) =>
@@ -29,7 +29,7 @@ function flat(texts: object, prefix = ''): Map<string, string> {
   );
 }
 
-test('both languages tell the same facts', async () => {
+test('both languages use the same placeholders', async () => {
   const [english, chinese] = (await Promise.all(locales.map(loadTexts))) as [GuideTexts, GuideTexts];
   const other = flat(chinese);
   const wrong = [...flat(english)].filter(
@@ -38,7 +38,7 @@ test('both languages tell the same facts', async () => {
   expect(wrong).toEqual([]);
 });
 
-test('facts stand in a text as a person says them', () => {
+test('fills placeholders with human-readable values', () => {
   const text = '{member} leads in epoch {epoch} after {ms}.';
   const facts = { member: 'zk1', epoch: 1204, ms: 412.4 };
   expect(fill(text, facts, 'en')).toBe('zk1 leads in epoch 1204 after 412 ms.');

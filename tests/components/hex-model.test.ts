@@ -27,21 +27,21 @@ const keys = (state: HexState, ...presses: (string | KeyPress)[]): HexState =>
   }, state);
 
 describe('editing bytes', () => {
-  test('digits go over what stands there, and past the end they add', () => {
+  test('hex digits overwrite existing bytes, and append at the end', () => {
     expect(bytesOf(keys(of(1, 2), 'a', 'b', 'C'))).toEqual([0xab, 0xc2]);
     expect(bytesOf(keys(of(1), { key: 'End', ctrlKey: true }, 'f', 'e', '7'))).toEqual([1, 0xfe, 0x70]);
     expect(bytesOf(keys(of(1), 'g', 'z', ' '))).toEqual([1]);
   });
 
-  test('in insert mode they move what follows along', () => {
+  test('in insert mode, hex digits shift the following bytes', () => {
     expect(bytesOf(keys(of(1, 2), 'Insert', 'a', 'b', 'c', 'd'))).toEqual([0xab, 0xcd, 1, 2]);
   });
 
-  test('the column of text takes characters as UTF-8', () => {
+  test('the text column encodes characters as UTF-8', () => {
     expect(bytesOf(keys(of(1, 2, 3), 'F2', 'A', 'é'))).toEqual([0x41, 0xc3, 0xa9]);
   });
 
-  test('Delete and Backspace take a byte, or all that is selected', () => {
+  test('Delete and Backspace remove one byte or the selection', () => {
     expect(bytesOf(keys(of(1, 2, 3), 'Delete'))).toEqual([2, 3]);
     expect(bytesOf(keys(of(1, 2, 3), 'ArrowRight', 'Backspace'))).toEqual([2, 3]);
     expect(bytesOf(keys(of(1, 2, 3), 'Backspace'))).toEqual([1, 2, 3]);
@@ -50,14 +50,14 @@ describe('editing bytes', () => {
     expect(bytesOf(removed(selectAll(of(1, 2, 3)), false))).toEqual([]);
   });
 
-  test('a selection has both its ends, whichever way it was made', () => {
+  test('a selection includes both ends, in either direction', () => {
     const state = of(1, 2, 3, 4, 5);
     expect(selectionOf(moveCursor(moveCursor(state, 3, false), 1, true))).toEqual({ from: 1, to: 4 });
     expect(selectionOf(moveCursor(moveCursor(state, 1, false), 3, true))).toEqual({ from: 1, to: 4 });
     expect(selectionOf(moveCursor(state, 5, true))).toEqual({ from: 0, to: 5 });
   });
 
-  test('what is pasted goes over, between, or in place of the selection', () => {
+  test('pasting overwrites, inserts, or replaces the selection', () => {
     const added = Uint8Array.of(8, 9);
     expect(bytesOf(writeBytesAtCursor(of(1, 2, 3), added)!)).toEqual([8, 9, 3]);
     expect(bytesOf(writeBytesAtCursor({ ...of(1, 2, 3), insert: true }, added)!)).toEqual([8, 9, 1, 2, 3]);
@@ -66,21 +66,21 @@ describe('editing bytes', () => {
     ).toEqual([1, 7]);
   });
 
-  test('more bytes than can be edited are refused', () => {
+  test('rejects input beyond the editor’s size limit', () => {
     const full = moveCursor(hexState(new Uint8Array(hexBytesMax)), hexBytesMax, false);
     expect(typeDigit(full, 1)).toBeNull();
     expect(writeBytesAtCursor({ ...full, insert: true }, Uint8Array.of(1))).toBeNull();
     expect(stepFor({ key: '1' }, full, layout, false)).toEqual({ tooMany: true });
   });
 
-  test('a reader moves and selects, and changes nothing', () => {
+  test('read-only mode allows navigation but no edits', () => {
     for (const key of ['a', 'Delete', 'Backspace', 'Insert']) {
       expect(stepFor({ key }, of(1, 2), layout, true)).toBeNull();
     }
     expect(stepFor({ key: 'ArrowRight' }, of(1, 2), layout, true)).toMatchObject({ state: { cursor: 1 } });
   });
 
-  test('rows hold as many bytes as there is room for, and keys go by them', () => {
+  test('bytes per row depend on the width, and navigation keys follow the rows', () => {
     expect([1_200, 624, 623, 390, 360, 359, 0].map(bytesPerRow)).toEqual([16, 16, 8, 8, 8, 4, 4]);
     const inMiddle = moveCursor(hexState(new Uint8Array(100)), 42, false);
     const at = (key: string) => stepFor({ key }, inMiddle, { perRow: 8, pageRows: 3 }, true);
@@ -90,7 +90,7 @@ describe('editing bytes', () => {
     expect(at('End')).toMatchObject({ state: { cursor: 47 } });
   });
 
-  test('every edit is undone to the byte, and redone', () => {
+  test('undo restores the original bytes, and redo reapplies every edit', () => {
     const press = fc.constantFrom<KeyPress>(
       ...['a', '0', 'Delete', 'Backspace', 'Insert', 'F2', 'ArrowLeft', 'ArrowRight', 'End'].map((key) => ({
         key,

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { KerberosPanel, KerberosSteps } from '@/components/members/kerberos-panel';
 import { messagesFor } from '@/lib/i18n/messages';
 
-/** What the page says of a login by Kerberos, in both languages. */
+/** Tests the Kerberos login panel in both languages. */
 
 const textOf = (locale: 'en' | 'zh-CN', content: ReactNode): string =>
   renderToStaticMarkup(
@@ -23,7 +23,7 @@ const ticket = {
   text: 'the KDC has no service',
 } as const;
 
-test('it offers the test, and then shows the step at which the login stops', () => {
+test('offers the login test, and shows the step at which the login fails', () => {
   expect(textOf('en', <KerberosPanel cluster="a" />)).toContain('Test Kerberos');
   expect(textOf('zh-CN', <KerberosPanel cluster="a" />)).toContain('测试 Kerberos');
   expect(textOf('en', <KerberosSteps steps={[settings]} />)).toContain('Kerberos login works on all members');

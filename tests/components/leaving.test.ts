@@ -3,7 +3,7 @@ import { NavigationGuard } from '@/components/layout/navigation-guard';
 
 const ofRouter = { __NA: true };
 
-/** A history, and the router that listens to it: it follows each write that has not its mark. */
+/** Fakes the browser history and the router. The router follows every history write that lacks its own marker. */
 function browser(first: string) {
   const heard: string[] = [];
   const entries = [first];
@@ -29,7 +29,7 @@ function browser(first: string) {
   return { entries, heard, history, leaving };
 }
 
-test('what a page replaces in its address while it is left is kept, and does not call the person back', () => {
+test('a URL replacement by the page being left is kept, and does not cancel the navigation', () => {
   const { entries, heard, history, leaving } = browser('/tree');
   leaving.start('/changes');
   history.replaceState(null, '', '/tree?open=b');
@@ -39,7 +39,7 @@ test('what a page replaces in its address while it is left is kept, and does not
   expect(heard).toEqual(['/changes?kind=set']);
 });
 
-test('a choice made just before, which is written late, does not call back either', () => {
+test('a late URL write for an earlier interaction does not cancel the navigation', () => {
   const { entries, heard, history, leaving } = browser('/tree?path=a');
   leaving.noteInteraction();
   leaving.start('/changes');
@@ -50,7 +50,7 @@ test('a choice made just before, which is written late, does not call back eithe
   expect(heard).toEqual([]);
 });
 
-test('a choice made on the way counts, and so does what follows it', () => {
+test('an interaction during navigation reaches the router, as do later URL writes', () => {
   const { heard, history, leaving } = browser('/tree?path=a');
   leaving.start('/changes');
   leaving.noteInteraction();
@@ -59,7 +59,7 @@ test('a choice made on the way counts, and so does what follows it', () => {
   expect(heard).toEqual(['/tree?path=b', '/tree?path=b&open=b']);
 });
 
-test('the way does not end with what the router writes late of the page that is left', () => {
+test('the router’s late write for the old page does not end the navigation', () => {
   const { heard, history, leaving } = browser('/tree?path=b');
   leaving.start('/tree?path=c');
   history.replaceState(ofRouter, '', '/tree?path=b');
@@ -74,7 +74,7 @@ test.each([
   ['another page', '/', '/overview', '/overview'],
   ['a page that leads on to a third', '/', '/overview', '/members'],
   ['the page at hand', '/members', '/members', '/members'],
-])('the way ends where the router replaces the address by that of %s', (_name, from, to, come) => {
+])('the navigation ends when the router replaces the URL with that of %s', (_name, from, to, come) => {
   const { heard, history, leaving } = browser(from);
   leaving.start(to);
   history.replaceState(ofRouter, '', come);

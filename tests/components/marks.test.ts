@@ -25,26 +25,26 @@ const folders = new Map([
 ]);
 const rows = visibleRows({ root: '/', expanded: new Set(['/', '/a']), folders, filter: '' });
 
-describe('selecting many', () => {
-  test('a range has the rows between, either way, and the root is never selected', () => {
+describe('multi-selection', () => {
+  test('a range includes all rows between its ends in either direction, but never the root', () => {
     expect(pathsBetweenRows(rows, 1, 4)).toEqual(['/a', '/a/x', '/a/y', '/b']);
     expect(pathsBetweenRows(rows, 4, 1)).toEqual(['/b', '/a/y', '/a/x', '/a']);
     expect([...marksOf(pathsBetweenRows(rows, 0, 1))]).toEqual(['/a']);
   });
 
-  test('siblings are the rows of one parent', () => {
+  test('siblings are the rows with the same parent', () => {
     expect(siblings(rows, '/b')).toEqual(['/a', '/b', '/c']);
     expect(siblings(rows, '/a/x')).toEqual(['/a/x', '/a/y']);
   });
 
-  test('as many as one job takes, and no more', () => {
+  test('the selection is limited to the number of paths that one job accepts', () => {
     expect(marksMax).toBe(jobRootsMax);
     const full = marksOf(Array.from({ length: marksMax }, (_, index) => `/n${index}`));
     expect(toggled(full, '/one-more').size).toBe(marksMax);
     expect(toggled(toggled(full, '/n7'), '/one-more').has('/one-more')).toBe(true);
   });
 
-  test('what a whole list does not have is dropped; what no list tells stays', () => {
+  test('drops a selected path only if a complete child list shows that it is gone', () => {
     const marks = marksOf(['/a', '/gone', '/a/x', '/a/gone', '/elsewhere/z']);
     expect([...withoutDeletedMarks(marks, folders)]).toEqual(['/a', '/a/x', '/elsewhere/z']);
     const partial = new Map([['/', folder(['a'], { total: 3 })]]);

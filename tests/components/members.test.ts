@@ -13,17 +13,17 @@ describe('lag', () => {
     expect(lagOf('0x500000001', '0x50000000b')).toEqual({ kind: 'behind', by: 10n });
     expect(lagOf('0x50000000b', '0x50000000b')).toEqual({ kind: 'inStep' });
     expect(lagOf('0x4ffffffff', '0x500000001')).toEqual({ kind: 'otherEpoch' });
-    // Just after an election nothing is written in the new epoch, and nobody is behind.
+    // Right after an election the new epoch has no writes, so no member is behind.
     expect(lagOf('0x4ffffffff', '0x500000000')).toEqual({ kind: 'inStep' });
     expect(lagOf(null, '0x1')).toBeNull();
   });
-  test('the newest zxid is found beyond what a double can tell apart', () => {
+  test('finds the newest zxid beyond double precision', () => {
     expect(newestZxid(['0x20000000000001', '0x20000000000002', null])).toBe('0x20000000000002');
     expect(newestZxid([null])).toBeNull();
   });
 });
 
-test('members blind for the same reason stand together', () => {
+test('groups members that have the same blind spot', () => {
   const spot = { what: 'mntr', message: '', enableWith: '4lw.commands.whitelist=srvr, mntr' } as const;
   const members = ['a', 'b'].map((name) => member(name, 'follower', { blindSpots: [spot] }));
   expect(blindGroups(members)).toEqual([
@@ -33,7 +33,7 @@ test('members blind for the same reason stand together', () => {
   expect(blindGroups([member('a', 'down', { blindSpots: [down] })])[0]!.details).toEqual(['a speaks HTTP.']);
 });
 
-test('what is hidden of the ensemble as a whole stands beside it', () => {
+test('reports ensemble-wide blind spots: unlisted servers, missing ids, missing config', () => {
   const members = [member('a', 'leader', { serverId: '1' }), member('b', 'follower')];
   const kinds = (more: Partial<Quorum>) =>
     ensembleBlindGroups(members, ensemble(3, 2, more)).map(({ what, members: names }) => [what, names]);
@@ -51,14 +51,14 @@ test('the epoch is read from the upper half of a zxid', () => {
   expect(epochOf(null)).toBeNull();
 });
 
-test('a member in step with a new leader is in its epoch, one with less in that of its last transaction', () => {
+test('a member in sync with a new leader is in its epoch; a lagging one is in its last zxid’s epoch', () => {
   expect(epochIn('0x100000007', '0x200000000')).toBe('2');
   expect(epochIn('0x100000007', '0x200000001')).toBe('1');
   expect(epochIn('0x200000001', '0x200000001')).toBe('2');
   expect(epochIn(null, '0x200000001')).toBeNull();
 });
 
-test('a thinned trend keeps its spikes and its gaps', () => {
+test('a downsampled trend keeps its spikes and gaps', () => {
   const values = Array.from({ length: 600 }, (_, index) => (index === 333 ? 99 : index < 100 ? null : 1));
   const few = downsample(values, 60);
   expect(few).toHaveLength(60);
@@ -66,7 +66,7 @@ test('a thinned trend keeps its spikes and its gaps', () => {
   expect(few.slice(0, 10).every((value) => value === null)).toBe(true);
 });
 
-test('a follower that was only asked a moment before the leader is in step', () => {
+test('a follower that was probed just before the leader counts as in sync', () => {
   const newest = '0x50000000b';
   const zxid = '0x500000009';
   expect(lagOfMember({ zxid, lag: null }, newest)).toEqual({ kind: 'inStep' });
@@ -88,7 +88,7 @@ test('the Overview gives no advice on the settings of a member that is down', ()
   ]);
 });
 
-test('a member that does not serve is restarting only during its own step', () => {
+test('a member that is not serving shows as restarting only during its own restart step', () => {
   const stateOf = (
     role: MemberRole,
     restart: ReturnType<typeof restartOf> | null,
@@ -104,7 +104,7 @@ test('a member that does not serve is restarting only during its own step', () =
   expect((['serving', 'unknown', 'down'] as const).map(silent)).toEqual(['unreached', 'unreached', 'down']);
 });
 
-describe('the picture', () => {
+describe('the ensemble diagram', () => {
   const counts = Array.from({ length: picturedMax }, (_, index) => index + 1);
   test.each(counts)('keeps %i members apart on a phone, and off the leader’s label', (count) => {
     const { hub, around } = layoutOf(count);
@@ -141,11 +141,11 @@ describe('the picture', () => {
       ['zk.east.example:2181', 'zk.west.example:2181'],
       ['zk.east.example:2181', 'zk.west.example:2181'],
     ],
-  ])('names %j as %j', (names, short) => {
+  ])('shortens %j to %j', (names, short) => {
     expect(shortNames(names, 15)).toEqual(short);
   });
 
-  test('keeps the end of an address where there is little room', () => {
+  test('keeps the end of an address when space is tight', () => {
     expect(shortNames(['10.200.30.41:2181', '10.200.30.42:2181'], 9)).toEqual(['…30.41', '…30.42']);
   });
 });

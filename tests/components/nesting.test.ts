@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { foldOf, pairAt, indentDelta, unclosedAt } from '@/components/node/value/nesting';
 import type { Shape } from '@/components/node/value/open-value';
 
-/** The text with what would be folded at its first line in place of it. */
+/** Returns the text with the fold that starts on its first line replaced by an ellipsis. */
 function folded(text: string, shape: Shape): string | null {
   const fold = foldOf(text, EditorState.create({ doc: text }).doc.line(1).length, shape);
   return fold === null ? null : `${text.slice(0, fold.from)}…${text.slice(fold.to)}`;
 }
 
-/** What is paired at the `|` of a text. */
+/** Returns the bracket or tag pair at the cursor, which `|` marks. */
 function paired(marked: string, shape: Shape): (string | null)[] | null {
   const at = marked.indexOf('|');
   const text = marked.replace('|', '');
@@ -18,7 +18,7 @@ function paired(marked: string, shape: Shape): (string | null)[] | null {
   return [pair.edge, pair.partner].map((edge) => edge && `${edge.from}:${text.slice(edge.from, edge.to)}`);
 }
 
-describe('a part is folded at the line it begins on', () => {
+describe('a block folds at the line where it starts', () => {
   test.each([
     ['{\n "a": "}",\n "b": [1]\n}\n', '{…}\n'],
     ['"a": {}, "b": [{\n 1\n}]\n', '"a": {}, "b": […]\n'],
@@ -39,7 +39,7 @@ describe('a part is folded at the line it begins on', () => {
   });
 });
 
-describe('the other end of a part', () => {
+describe('bracket and tag matching', () => {
   test.each([
     ['{|"a": "}"}', ['0:{', '9:}']],
     ['[{}|]', ['2:}', '1:{']],
@@ -53,7 +53,7 @@ describe('the other end of a part', () => {
     expect(paired(marked, 'json')).toEqual(expected);
   });
 
-  test('XML: of a tag the tag that ends its element', () => {
+  test('XML: matches an opening tag with its closing tag', () => {
     expect(paired('<a><b/>x</a>|', 'xml')).toEqual(['8:</a>', '0:<a>']);
     expect(paired('|<a><b/>x</a>', 'xml')).toEqual(['0:<a>', '8:</a>']);
   });
@@ -70,7 +70,7 @@ test.each([
   ['<a>', '</a>', 'xml', 0],
   ['<a/>', '', 'xml', 0],
   ['  x', '</a>', 'xml', -1],
-] as const)('after %j and before %j a line of %s is indented by %d', (before, after, shape, steps) => {
+] as const)('between %j and %j, a new line of %s changes the indent by %d', (before, after, shape, steps) => {
   expect(indentDelta(before, after, shape)).toBe(steps);
 });
 
@@ -80,6 +80,6 @@ test.each([
   ['<a><b/>', '<c></c>', 'a'],
   ['<a><!-- <b>', '', 'a'],
   ['<a></a>', '', null],
-])('of %j before %j the element to be closed is %j', (before, after, name) => {
+])('between %j and %j, the element to close is %j', (before, after, name) => {
   expect(unclosedAt(before, after)).toBe(name);
 });

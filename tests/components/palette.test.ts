@@ -33,7 +33,7 @@ const places = {
 };
 
 describe('the palette', () => {
-  test('nothing typed offers the pages and the other clusters', () => {
+  test('an empty query lists the pages and the other clusters', () => {
     expect(paletteEntries('', places, []).map((entry) => entry.kind)).toEqual([
       'page',
       'page',
@@ -41,7 +41,7 @@ describe('the palette', () => {
       'cluster',
     ]);
   });
-  test('what can be done with what is selected comes before pages, what can be done everywhere after them', () => {
+  test('lists actions on the selection before pages, and global actions after them', () => {
     const all = { ...places, offers: [offered('Delete')], everywhere: offered('Theme: Dark') };
     expect(labels(paletteEntries('', all, []))).toEqual([
       'Delete',
@@ -52,7 +52,7 @@ describe('the palette', () => {
       'Production EU',
     ]);
   });
-  test('a name that begins with the text comes before one that holds it', () => {
+  test('ranks a prefix match before a substring match', () => {
     const all = { ...places, offers: [offered('Search in tree', 'Read again')] };
     expect(labels(paletteEntries('tre', all, []))).toEqual(['Tree', 'Search in tree', '/tre']);
     expect(labels(paletteEntries('AGAIN', all, []))).toEqual(['Read again', '/AGAIN']);
@@ -81,7 +81,7 @@ describe('the palette', () => {
       expect(paletteEntries(word, { ...places, pages: all }, [])[0]?.kind).toBe('page');
     }
   });
-  test('a client is found by its name, but not listed without a text', () => {
+  test('a client is found by name, but not listed for an empty query', () => {
     const all = { ...places, clients: [{ id: '0x1a', title: 'Kafka broker 3' }] };
     expect(labels(paletteEntries('broker', all, []))).toEqual(['Kafka broker 3', '/broker']);
     expect(labels(paletteEntries('', all, []))).not.toContain('Kafka broker 3');
@@ -107,17 +107,17 @@ describe('the palette', () => {
       ['page', 'Overview'],
     ]);
   });
-  test('a path comes first, then what completes it, each once', () => {
+  test('lists the typed path first, then its completions, without duplicates', () => {
     const entries = paletteEntries('/app', places, ['/app', '/apps', '/application']);
     expect(entries).toEqual(['/app', '/apps', '/application'].map((path) => ({ kind: 'path', path })));
   });
-  test('part of a page’s name finds it before a path is made of it', () => {
+  test('a partial page name ranks the page before the path', () => {
     expect(paletteEntries('met', places, [])).toEqual([
       { kind: 'page', page: 'metrics', title: 'Metrics' },
       { kind: 'path', path: '/met' },
     ]);
   });
-  test('a page is found by the name of one that it replaced', () => {
+  test('a page is found by the name of a page that it replaced', () => {
     const changes = { page: 'changes', title: 'Changes', keywords: ['live', 'history'] } as const;
     for (const text of ['chan', 'live', 'hist'])
       expect(labels(paletteEntries(text, { ...places, pages: [changes] }, []))[0]).toBe('Changes');
@@ -129,7 +129,7 @@ describe('the palette', () => {
     expect(paletteEntries('-1', places, [])).toContainEqual({ kind: 'session', id: '0xffffffffffffffff' });
     expect(paletteEntries('18446744073709551616', places, []).map(({ kind }) => kind)).toEqual(['path']);
   });
-  test('a member leads to its commands and metrics, a cluster is found by id and label', () => {
+  test('a member has entries for its commands and metrics, and a cluster is found by id or label', () => {
     expect(paletteEntries('ZK2', places, [])).toEqual([
       { kind: 'member', member: 'zk2:2181' },
       { kind: 'memberCommands', member: 'zk2:2181' },
@@ -144,7 +144,7 @@ describe('the palette', () => {
       });
     }
   });
-  test('many members that match leave the session and the path in reach', () => {
+  test('the session and path entries stay listed when many members match', () => {
     const members = Array.from({ length: 60 }, (_, index) => `zk${index}:2181`);
     const entries = paletteEntries('2181', { ...places, members }, []);
     expect(entries).toHaveLength(40);
@@ -153,16 +153,16 @@ describe('the palette', () => {
       { kind: 'path', path: '/2181' },
     ]);
   });
-  test('slashes are put right, names are left alone', () => {
+  test('normalizes slashes and leaves names unchanged', () => {
     expect(['a/b', '/a/', '/', '//', '/a b'].map(normalPath)).toEqual(['/a/b', '/a', '/', '/', '/a b']);
   });
-  test('completion looks below the last slash', () => {
+  test('completion splits the path at the last slash', () => {
     expect(completionOf('/a/b/c')).toEqual({ parent: '/a/b', prefix: 'c' });
     expect(completionOf('/a')).toEqual({ parent: '/', prefix: 'a' });
     expect(completionOf('/a/')).toEqual({ parent: '/a', prefix: '' });
     expect(completionOf('met')).toBeNull();
   });
-  test('a name may end in a blank: the path as typed comes first, what may be meant next', () => {
+  test('a name may end in a space: lists the path as typed first, then the trimmed path', () => {
     const typed = (text: string, known: readonly string[] = []) =>
       labels(paletteEntries(text, places, known));
     expect(typed('/a ')).toEqual(['/a ', '/a']);

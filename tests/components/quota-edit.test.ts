@@ -31,6 +31,6 @@ test('a deleted quota conflicts with a changed limit, and its other limits stay 
   });
 });
 
-test('a stored draft of another shape is ignored', () => {
+test('a stored draft with a different structure is ignored', () => {
   expect([edit, { ...edit, base: {} }, 1].map(isQuotaEdit)).toEqual([true, false, false]);
 });

@@ -3,13 +3,13 @@ import { changesOf, exceeded, formOf, isInvalidLimit, limitsOf } from '@/compone
 
 const none = { count: null, countHard: null, bytes: null, bytesHard: null };
 
-test('the quota form reads back what it shows; empty is no limit', () => {
+test('limits survive a round trip through the form, and an empty field means no limit', () => {
   const limits = { ...none, count: 10, bytesHard: 2 ** 40 };
   expect(limitsOf(formOf(limits))).toEqual(limits);
   expect(limitsOf(formOf(null))).toEqual(none);
 });
 
-test('a limit is a whole number: of 32 bits for znodes, exact in JavaScript for bytes', () => {
+test('a limit must be an integer: 32-bit for znodes, a safe integer for bytes', () => {
   const form = formOf(null);
   for (const text of ['-1', '1.5', '1e3', 'x']) expect(limitsOf({ ...form, count: text })).toBeNull();
   expect(isInvalidLimit('countHard', '2147483647')).toBe(false);
@@ -18,7 +18,7 @@ test('a limit is a whole number: of 32 bits for znodes, exact in JavaScript for 
   expect(isInvalidLimit('bytes', '9007199254740992')).toBe(true);
 });
 
-test('what saving changes is told limit by limit, and what is exceeded from the start', () => {
+test('lists each changed limit, and the limits that are already exceeded', () => {
   const before = { ...none, count: 10, bytes: 100 };
   const after = { ...none, count: 10, bytes: 50, countHard: 2 };
   expect(changesOf(before, after)).toEqual([

@@ -11,8 +11,8 @@ function coloured(text: string, shape: Shape): string[] {
     .flatMap(({ kind, text: run }) => (kind === null || kind === 'mark' ? [] : [`${kind}:${run}`]));
 }
 
-describe('a text that is only looked at', () => {
-  test('JSON has its names, strings and literals', () => {
+describe('read-only syntax highlighting', () => {
+  test('highlights JSON names, strings and literals', () => {
     expect(coloured('{"a\\"b" : "x: \\"y\\"", "n": [-1.5e3, true, null]}', 'json')).toEqual([
       'name:"a\\"b"',
       'string:"x: \\"y\\""',
@@ -23,7 +23,7 @@ describe('a text that is only looked at', () => {
     ]);
   });
 
-  test('XML has its tags, attributes, comments and character data', () => {
+  test('highlights XML tags, attributes, comments and character data', () => {
     const text = `<?xml version="1.0"?><!-- a <b> --><c:d e="f>g" h='i'/>j="k"<![CDATA[<l>]]>&amp;</c:d>`;
     expect(coloured(text, 'xml')).toEqual([
       'comment:<?xml version="1.0"?>',
@@ -39,7 +39,7 @@ describe('a text that is only looked at', () => {
     ]);
   });
 
-  test('YAML has its keys, quoted strings and comments', () => {
+  test('highlights YAML keys, quoted strings and comments', () => {
     const text = `--- # top\nhost : a:1 # note\n- "k" : 'it''s' # end\n  it's: plain don't#no\n`;
     expect(coloured(text, 'yaml')).toEqual([
       'comment:---',
@@ -53,7 +53,7 @@ describe('a text that is only looked at', () => {
     ]);
   });
 
-  test('properties have their names and values, continued lines too', () => {
+  test('highlights property names and values, including continued lines', () => {
     expect(coloured('# c=d\na=b=c\n k : \\\n  # on\\\\\n!x\n', 'properties')).toEqual([
       'comment:# c=d',
       'name:a',
@@ -65,7 +65,7 @@ describe('a text that is only looked at', () => {
     ]);
   });
 
-  test('whatever it is, its lines are the text again', () => {
+  test('the highlighted lines join back into the original text for any input', () => {
     const text = fc.oneof(
       fc.string(),
       fc
@@ -84,7 +84,7 @@ describe('a text that is only looked at', () => {
     );
   });
 
-  // Where a pattern took time by the square of a text, one of these would run into the limit of a test.
+  // If a pattern took quadratic time, one of these would exceed the test timeout.
   test.each([
     ...['<!--', '<a "', '"\\', `<a b='`, '- ', "'a", '\\', '<!DOCTYPE [', ',"\\', 'k ', '&'].map((part) => [
       '',
@@ -94,7 +94,7 @@ describe('a text that is only looked at', () => {
     ['"key"', ' '],
     ['<a ', ' '],
     ['<a ', '"b'],
-  ])('of %j and many %j takes no time out of proportion', (start, part) => {
+  ])('handles %j followed by many %j in reasonable time', (start, part) => {
     const text = start + part.repeat(Math.floor(200_000 / part.length));
     for (const shape of shapes)
       expect(
@@ -106,8 +106,8 @@ describe('a text that is only looked at', () => {
   });
 });
 
-describe('what is read where it stands', () => {
-  test('is a text within bounds, with line ends of one kind', () => {
+describe('plain text that can be shown inline', () => {
+  test('is within the size limits and has consistent line endings', () => {
     expect(isPlain('a\tb\nc')).toBe(true);
     expect(isPlain('a\r\nb\r\n')).toBe(true);
     expect(isPlain('a\r\nb\nc')).toBe(false);
@@ -118,7 +118,7 @@ describe('what is read where it stands', () => {
   });
 
   test.each(['\u0000', '\u001b', '\u007f', '\u0085', '\u00ad', '\u200b', '\u202e', '\u2066', '\ufeff'])(
-    'has no character that does not show as itself, such as %j',
+    'has no invisible or control character such as %j',
     (character) => {
       expect(isPlain(`a${character}b`)).toBe(false);
     },

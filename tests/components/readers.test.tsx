@@ -27,7 +27,7 @@ function reportOf(
   );
 }
 
-test('without a reading from after the change, no count is shown', () => {
+test('shows no count until the watches are loaded after the change', () => {
   expect(reportOf(null)).toContain('The watches have not been loaded since this change');
   expect(reportOf(null)).not.toContain('0 of 0');
   expect(reportOf(null, [], 'zh-CN')).toContain('此变更之后尚未读取监听');

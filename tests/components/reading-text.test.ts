@@ -6,7 +6,7 @@ import { piecesOf } from '@/components/node/value/reader/marks';
 import { layOutJson } from '@/lib/data/values/layout';
 import { meaningsIn } from '@/lib/data/values/meanings';
 
-test('JSON of one line gets a line for each part, and keeps every digit', () => {
+test('pretty-prints single-line JSON and keeps every digit', () => {
   const text =
     '{"id":144115218547277831123,"a":[],"b":{},"c":[1,{"d":"x, [y]"}],"e":"\\u7ef4\\u62a4 \\u0000"}';
   expect(prettyPrintValue('json', text)).toBe(
@@ -18,11 +18,11 @@ test('JSON of one line gets a line for each part, and keeps every digit', () => 
   expect(prettyPrintValue('json', '{\n  "a": 1\n}')).toBeNull();
 });
 
-test('text that is not JSON keeps its blanks when it is shown as JSON', () => {
+test('does not reformat invalid JSON', () => {
   for (const text of ['hello big world', '{"a": tru e}']) expect(prettyPrintValue('json', text)).toBeNull();
 });
 
-test('any JSON laid out is the same JSON', () => {
+test('pretty-printing any JSON preserves its value', () => {
   fc.assert(
     fc.property(fc.json(), (text) => {
       expect(JSON.parse(layOutJson(text)!)).toEqual(JSON.parse(text));
@@ -31,11 +31,11 @@ test('any JSON laid out is the same JSON', () => {
   );
 });
 
-test('JSON with a text of many million characters is not laid out', () => {
+test('does not pretty-print JSON with a string of many million characters', () => {
   expect(layOutJson(JSON.stringify('x'.repeat(16_000_000)))).toBeNull();
 });
 
-test('XML of one line gets a line for each element; a text stays beside its tags', () => {
+test('pretty-prints single-line XML, and keeps text on the line of its tags', () => {
   const text = '<?xml version="1.0"?><a b="c"><d>text</d><e/><f></f><!-- note --></a>';
   expect(prettyPrintValue('xml', text)).toBe(
     [
@@ -53,11 +53,11 @@ test.each([
   ['<a><p>Hello <b>you</b> two</p></a>', '<a>\n  <p>Hello <b>you</b> two</p>\n</a>'],
   ['<a> <b/> <!-- c --> <b/> </a>', '<a>\n  <b/>\n  <!-- c -->\n  <b/>\n</a>'],
   ['<a><b><![CDATA[ x ]]> </b></a>', '<a>\n  <b><![CDATA[ x ]]> </b>\n</a>'],
-])('indented XML keeps each space of a text: %j', (text, shown) => {
+])('indented XML keeps every space in text content: %j', (text, shown) => {
   expect(prettyPrintValue('xml', text)).toBe(shown);
 });
 
-test('letters of properties that were written as codes are letters', () => {
+test('decodes Unicode escapes in properties', () => {
   expect(prettyPrintValue('properties', 'a=Gr\\u00fc\\u00dfe\nb=\\\\u00fc')).toBe('a=Grüße\nb=\\\\u00fc');
 });
 
@@ -67,14 +67,14 @@ test.each([
   ['<a>', 300_000],
   ['<a ', 300_000],
   ['<!--', 250_000],
-])('a long row of %s ends', (part, count) => {
+])('terminates on a long run of %s', (part, count) => {
   const text = part.repeat(count).slice(0, 1_000_000);
   prettyPrintValue('json', text);
   expect(prettyPrintValue('xml', text)).toBeNull();
   expect(foldsOf(text, 'json').size).toBe(0);
 });
 
-test('parts fold from the line on which they begin to the one on which they end', () => {
+test('a fold spans from a block’s first line to its last', () => {
   const text = '{\n  "a": [\n    1\n  ],\n  "b": {"c": 1}\n}';
   expect([...foldsOf(text, 'json')]).toEqual([
     [1, 3],
@@ -82,7 +82,7 @@ test('parts fold from the line on which they begin to the one on which they end'
   ]);
 });
 
-test('times, sizes and addresses have a meaning, other numbers none', () => {
+test('recognizes times, sizes and addresses, but not other numbers', () => {
   const kinds = (line: string) => meaningsIn(line).map(({ meaning }) => meaning);
   expect(kinds('"startTime": 1766489040000, "at": "2025-12-23T11:24:00Z"')).toEqual([
     { kind: 'time', at: 1_766_489_040_000 },
@@ -94,7 +94,7 @@ test('times, sizes and addresses have a meaning, other numbers none', () => {
   expect(kinds('id=1766489040, version 1.2.3.4.5, 300.1.1.1, port: 28080')).toEqual([]);
 });
 
-test('blanks at the end and special ones are marked, and the text stays as it is', () => {
+test('marks trailing and special spaces without changing the text', () => {
   const pieces = piecesOf([
     { text: 'port', kind: 'name' },
     { text: '=28080\u00a0x  ', kind: 'string' },

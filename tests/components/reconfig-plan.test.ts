@@ -20,7 +20,7 @@ const config = (...members: ConfigMember[]): ReconfigResponse => ({
 const three = config(member(1), member(2), member(3));
 const newcomer = { ...emptyNewcomer, id: '4', host: 'zk4' };
 
-test('a newcomer is named with a free number and free addresses', () => {
+test('a new member needs an unused id and valid, unused addresses', () => {
   const fault = (change: object) => newcomerError({ ...newcomer, ...change }, three.members);
   expect(fault({})).toBeNull();
   expect(fault({ id: '256' })).toBe('id');
@@ -33,7 +33,7 @@ test('a newcomer is named with a free number and free addresses', () => {
   expect(fault({ host: 'zk2', quorumPort: '3888', electionPort: '4888' })).toBe('addressTaken');
 });
 
-test('edits become one request over the version that was read, and a line for zkCli', () => {
+test('edits become one request against the loaded config version, and a zkCli command', () => {
   expect(reconfigRequestOf(three, noEdits)).toBeNull();
   expect(reconfigRequestOf(three, { ...noEdits, newcomer: emptyNewcomer })).toBeNull();
   const request = reconfigRequestOf(three, {
@@ -48,7 +48,7 @@ test('edits become one request over the version that was read, and a line for zk
   );
 });
 
-test('a plan tells the quorum before and after, and whether one would be there', () => {
+test('a plan reports the quorum before and after, and whether it would hold', () => {
   const joins = reconfigRequestOf(three, { ...noEdits, newcomer })!;
   expect(reconfigPlanOf(three, joins)).toMatchObject({
     before: { voters: 3, quorum: 2 },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { idsMismatch, unpackedFolder } from '@/components/backups/recovery-form';
 import { isValidOut } from '@/components/recovery/commands';
 
-test('server ids that differ from the cluster’s are named', () => {
+test('reports server ids that differ from the cluster’s', () => {
   const members = ['1', '2', '3'];
   expect(idsMismatch(['3', '2', '1'], members)).toEqual([]);
   expect(idsMismatch(['1'], null)).toEqual([]);

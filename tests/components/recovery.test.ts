@@ -3,7 +3,7 @@ import { recoveryOf } from '@/components/overview/recovery';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 
-/** What to start first when the quorum is lost. */
+/** Tests which members to start first when the quorum is lost. */
 
 const member = (name: string, up: boolean, zxid: string | null, role: 'follower' | 'observer' = 'follower') =>
   ({ name, up, presence: up ? 'notServing' : 'down', lastSeen: { role, zxid } }) as MemberView;
@@ -15,7 +15,7 @@ const outage = (kind: Problem['kind'], forMs: number, words: Problem['words'] = 
   refreshedAt: 1_000_000 + forMs,
 });
 
-test('the member with the newest data comes first, observers not at all', () => {
+test('lists the member with the newest data first, and omits observers', () => {
   const members = [
     member('zk1', true, '0x500000001'),
     member('zk2', false, null),
@@ -34,13 +34,13 @@ test('the member with the newest data comes first, observers not at all', () => 
     ],
   });
   expect(recoveryOf({ members, quorum: quorum(3, true), ...outage('noLeader', 5_000) })).toBe(null);
-  // One of the three that run is of no use, or they would have elected a leader.
+  // One of the three running members must be broken, or they would have elected a leader.
   expect(recoveryOf({ members, quorum: quorum(3, true), ...outage('noLeader', 30_000) })).toMatchObject({
     ...{ missing: null, start: [{ member: 'zk5' }, { member: 'zk3' }, { member: 'zk2' }] },
   });
 });
 
-test('nobody is told to start a member that only the console does not reach', () => {
+test('does not suggest starting a member that only the console cannot reach', () => {
   const members = [member('zk1', true, '0x1'), member('zk2', false, '0x1')];
   const all = { members, quorum: quorum(3, true) };
   expect(recoveryOf({ ...all, ...outage('outOfReach', 60_000) })).toBe(null);

@@ -41,14 +41,14 @@ const rows = [
 ];
 const found = (text: string) => matchingSessions(rows, text).map(({ id }) => id);
 
-test('a whole id means one session, in hex, in decimal, and in the signed decimal of Java', () => {
+test('a full id matches one session, in hex, decimal or Java’s signed decimal', () => {
   expect(found('0x2000007183D0007')).toEqual(['0x2000007183d0007']);
   expect(found(' 144115218547277831 ')).toEqual(['0x2000007183d0007']);
   expect(found('-1152921504606846975')).toEqual(['0xf000000000000001']);
   expect(found('7')).toEqual(['0x7']);
 });
 
-test('anything else is looked for in ids, clients and members', () => {
+test('other text is searched in ids, client addresses and members', () => {
   expect(found('7183d')).toHaveLength(2);
   expect(found('10.0.0.2')).toEqual(['0xf000000000000001']);
   expect(found('ZK1')).toHaveLength(2);
@@ -56,7 +56,7 @@ test('anything else is looked for in ids, clients and members', () => {
   expect(found('nobody')).toEqual([]);
 });
 
-test('hosts add up what their sessions have; what nobody knows stays unknown', () => {
+test('sums session values per host, and keeps unknown values unknown', () => {
   expect(byHost(rows)).toEqual([
     { ...host('10.0.0.1', 2, 2), queued: 2, ephemerals: 3, maxLatencyMs: 9 },
     { ...host('10.0.0.2', 1, 1), watches: 0 },

@@ -3,14 +3,14 @@ import { commandFor } from '@/components/tree/tree-keys';
 import type { NodeRow } from '@/components/tree/tree-model';
 import { keysOf, shortcutOf, shortcutTable, type KeyPress } from '@/components/ui/shortcuts';
 
-/** The press that a chord of the table stands for. */
+/** Converts a chord from the table into a key press. */
 function pressOf(chord: string): KeyPress {
   const names = chord.split('+');
   return { key: names.at(-1)!, ctrlKey: names.includes('mod'), shiftKey: names.includes('Shift') };
 }
 
 describe('the table of shortcuts', () => {
-  test('every chord means what it stands for, and nothing else in its place', () => {
+  test('every chord resolves to its own shortcut within its group', () => {
     for (const [group, table] of Object.entries(shortcutTable)) {
       for (const [id, chords] of Object.entries(table)) {
         for (const chord of chords) {
@@ -21,7 +21,7 @@ describe('the table of shortcuts', () => {
     }
   });
 
-  test('each shortcut of the tree has its command', () => {
+  test('each tree shortcut has a command', () => {
     const row = (path: string, expanded: boolean): NodeRow => ({
       kind: 'node',
       path,
@@ -46,7 +46,7 @@ describe('the table of shortcuts', () => {
     }
   });
 
-  test('other modifiers make another key', () => {
+  test('a shortcut matches only with its own modifiers', () => {
     expect(shortcutOf({ key: 'k', ctrlKey: true }, 'everywhere')).toBe('palette');
     expect(shortcutOf({ key: 'K', metaKey: true }, 'everywhere')).toBe('palette');
     expect(shortcutOf({ key: 'K', ctrlKey: true, shiftKey: true }, 'everywhere')).toBeNull();
@@ -56,7 +56,7 @@ describe('the table of shortcuts', () => {
     expect(shortcutOf({ key: 'ArrowDown', shiftKey: true }, 'tree')).toBe('treeMarkNext');
   });
 
-  test('chords show as they stand on keys', () => {
+  test('shows chords with the labels printed on the keys', () => {
     expect(keysOf('mod+k', 'Space')).toEqual(['mod', 'K']);
     expect(keysOf('Shift+ArrowDown', 'Space')).toEqual(['Shift', '↓']);
     expect(keysOf(' ', 'Space')).toEqual(['Space']);

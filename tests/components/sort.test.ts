@@ -11,7 +11,7 @@ describe('rows', () => {
       'zk10:2181',
     ]);
   });
-  test('what is not known stays last either way', () => {
+  test('unknown values sort last in both directions', () => {
     expect(sorted([null, 3, 1], false)).toEqual([1, 3, null]);
     expect(sorted([null, 1, 3], true)).toEqual([3, 1, null]);
   });
@@ -19,7 +19,7 @@ describe('rows', () => {
     const near = [0x1000007183d0007n, 0x1000007183d0006n];
     expect(sorted(near, false)).toEqual([0x1000007183d0006n, 0x1000007183d0007n]);
   });
-  test('equal rows keep their order, both ways', () => {
+  test('equal rows keep their order in both directions', () => {
     const rows = [
       { name: 'a', value: 1 },
       { name: 'b', value: 1 },
@@ -29,8 +29,8 @@ describe('rows', () => {
   });
 });
 
-describe('the sort of a table', () => {
-  test('a head goes ascending, descending, off; another head begins anew', () => {
+describe('table sort state', () => {
+  test('a header cycles through ascending, descending and off; another header starts ascending', () => {
     const first = nextSort(null, 'role');
     expect(first).toEqual({ column: 'role', descending: false });
     const second = nextSort(first, 'role');
@@ -39,10 +39,10 @@ describe('the sort of a table', () => {
     expect(nextSort(second, 'zxid')).toEqual({ column: 'zxid', descending: false });
   });
   test.each([null, { column: 'zxid', descending: true }, { column: 'zxid', descending: false }])(
-    'survives the URL: %j',
+    'survives a round trip through the URL: %j',
     (sort) => expect(sortFromText(sortToText(sort))).toEqual(sort),
   );
-  test('an empty or broken text is no sort', () => {
+  test('empty or malformed text means unsorted', () => {
     expect(sortFromText('')).toBeNull();
     expect(sortFromText('-')).toBeNull();
   });

@@ -46,7 +46,7 @@ test('the tab that was used last holds the lease, and another takes over without
   expect([...first.gaps, ...second.gaps]).toEqual([null, null, null, null]);
 });
 
-test('a later tab learns how long nobody was watching', async () => {
+test('a later tab gets the duration for which no tab was watching', async () => {
   await (await openTab()).send('pagehide');
   await vi.advanceTimersByTimeAsync(4_000);
   expect((await openTab()).gaps).toEqual([5_000]);

@@ -5,7 +5,7 @@ import { escapeMarkdown, markdownLink, markdownTable } from '@/components/metric
 import { fieldText, fieldTime } from '@/lib/base/field-time';
 
 describe('a timeline as Markdown', () => {
-  test('what users wrote stays text: no link, no code, no mention, no further column', () => {
+  test('escapes user text so that it cannot form a link, code, mention or column', () => {
     expect(escapeMarkdown('| `x` [a](http://b) @ops <img> *!*')).toBe(
       '\\| \\`x\\` \\[a\\](http\\://b) \\@ops \\<img\\> \\*\\!\\*',
     );
@@ -14,7 +14,7 @@ describe('a timeline as Markdown', () => {
     expect(escapeMarkdown('/a\u202eb')).toBe('/aU+202Eb');
   });
 
-  test('a table has as many columns in each line, whatever stands in them', () => {
+  test('every table line has the same number of columns, for any cell content', () => {
     const cell = fc.string({ unit: 'binary', maxLength: 20 });
     fc.assert(
       fc.property(fc.array(fc.tuple(cell, cell), { maxLength: 5 }), (rows) => {
@@ -26,12 +26,12 @@ describe('a timeline as Markdown', () => {
     );
   });
 
-  test('a link ends where its address does', () => {
+  test('escapes parentheses in a link’s URL', () => {
     expect(markdownLink('main', 'http://c/?a=(b)')).toBe('[main](http://c/?a=%28b%29)');
   });
 });
 
-test('a time in the field is of the zone that is shown, also in summer and at half hours', () => {
+test('the time field uses the displayed zone, including summer time and half-hour offsets', () => {
   for (const zone of ['utc', 'Europe/Berlin', 'Asia/Kolkata', 'America/New_York'])
     for (const at of [Date.UTC(2026, 0, 5, 23, 59, 58), Date.UTC(2026, 6, 5, 0, 30, 1)])
       expect(fieldTime(fieldText(at, zone), zone), zone).toBe(at);
@@ -39,7 +39,7 @@ test('a time in the field is of the zone that is shown, also in summer and at ha
   expect(fieldTime('', 'utc')).toBeNull();
 });
 
-test('what lasts reaches to the end of the axis, and what began before it is cut there', () => {
+test('an ongoing entry extends to the end of the axis, and an earlier start is clipped', () => {
   const entry = { kind: 'console', fault: null } as const;
   expect(spanOf({ ...entry, at: 150, until: 160, lasts: false }, 100, 200)).toEqual({ left: 50, width: 10 });
   expect(spanOf({ ...entry, at: 50, until: null, lasts: true }, 100, 200)).toEqual({ left: 0, width: 100 });

@@ -78,7 +78,7 @@ describe('visible rows', () => {
     );
   });
 
-  test('a filtered row matches, or leads to one that does', () => {
+  test('a filtered row matches, or is an ancestor of a match', () => {
     fc.assert(
       fc.property(shape, fc.constantFrom('a', 'b', 'LOCK', 'z'), (tree, filter) => {
         const rows = nodes(visibleRows(input(tree, ['/', ...allPaths(tree)], filter)));
@@ -94,7 +94,7 @@ describe('visible rows', () => {
     );
   });
 
-  test('a half-loaded list says how many of how many it shows, and its set size is the whole', () => {
+  test('a partly loaded list reports shown and total counts, and uses the total as set size', () => {
     const state: TreeInput = {
       root: '/',
       expanded: new Set(['/']),
@@ -107,7 +107,7 @@ describe('visible rows', () => {
     expect(countRows(rows, state)).toEqual({ shown: 3, known: 100_001 });
   });
 
-  test('a list that could not be read is a row with its fault, not an empty node', () => {
+  test('an unreadable child list shows an error row, not an empty node', () => {
     const fault = { code: 'NO_AUTH', message: 'READ is missing' };
     const folder: Folder = {
       names: [],
@@ -127,7 +127,7 @@ describe('visible rows', () => {
     expect(rows[1]).toMatchObject({ kind: 'note', note: 'fault', fault });
   });
 
-  test('empty and filtered-to-nothing are told apart', () => {
+  test('distinguishes an empty node from a filter without matches', () => {
     const empty = visibleRows(input({}, ['/']));
     const filtered = visibleRows(input({ a: {} }, ['/'], 'x'));
     expect(empty[1]).toMatchObject({ note: 'empty' });
@@ -143,12 +143,12 @@ describe('visible rows', () => {
 });
 
 describe('collapsing and losing rows', () => {
-  test('collapsing forgets the subtree and nothing that only shares a prefix', () => {
+  test('collapsing forgets the subtree, but not siblings with the same prefix', () => {
     const left = withoutSubtree(new Set(['/', '/a', '/a/b', '/ab']), '/a');
     expect([...left]).toEqual(['/', '/ab']);
   });
 
-  test('focus falls to the nearest ancestor that is left', () => {
+  test('focus moves to the nearest remaining ancestor', () => {
     const rows = visibleRows(input({ a: { b: {} } }, ['/', '/a']));
     expect(rows[nearestRow(rows, '/a/b/c/d')]).toMatchObject({ path: '/a/b' });
     expect(rows[nearestRow(rows, '/gone/x')]).toMatchObject({ path: '/' });
@@ -162,7 +162,7 @@ describe('keys', () => {
   const press = (key: string, path: string, leaf = false) =>
     commandFor({ key }, { rows, index: at(path), pageRows: 10, isLeaf: () => leaf, marked: false });
 
-  test('right opens, then enters; left closes, then leaves', () => {
+  test('Right expands, then goes to the first child; Left collapses, then goes to the parent', () => {
     expect(press('ArrowRight', '/c')).toEqual({ kind: 'expand', paths: ['/c'] });
     expect(press('ArrowRight', '/a')).toEqual({ kind: 'move', index: at('/a/b') });
     expect(press('ArrowLeft', '/a')).toEqual({ kind: 'collapse', path: '/a' });
@@ -187,7 +187,7 @@ describe('keys', () => {
     );
   });
 
-  test('the star opens the closed siblings, up to its bound', () => {
+  test('* expands the collapsed siblings, up to a limit', () => {
     expect(press('*', '/c')).toEqual({ kind: 'expand', paths: ['/c', '/cc'] });
     const many = visibleRows(
       input(Object.fromEntries(Array.from({ length: 200 }, (_, n) => [`n${n}`, {}])), ['/']),
@@ -205,7 +205,7 @@ describe('keys', () => {
     expect(press('Backspace', '/a')).toBeNull();
   });
 
-  test('typing finds the next name, and a repeated letter steps on', () => {
+  test('typing jumps to the next matching name', () => {
     expect(typeAhead(rows, at('/'), 'c')).toBe(at('/c'));
     expect(typeAhead(rows, at('/c'), 'cc')).toBe(at('/cc'));
     expect(typeAhead(rows, at('/cc'), 'c')).toBe(at('/c'));

@@ -31,7 +31,7 @@ const awkwardText = fc
   .map((parts) => parts.join(''));
 
 describe('bytes stay exact', () => {
-  test('base64 and hex return the same bytes', () => {
+  test('base64 and hex round trips return the same bytes', () => {
     fc.assert(
       fc.property(bytes, (value) => {
         expect(sameBytes(fromBase64(toBase64(value)), value)).toBe(true);
@@ -42,7 +42,7 @@ describe('bytes stay exact', () => {
     );
   });
 
-  test('text is offered only where it returns the same bytes', () => {
+  test('bytes are offered as text only if the text encodes back to the same bytes', () => {
     fc.assert(
       fc.property(bytes, (value) => {
         const text = decodeText(value);
@@ -53,7 +53,7 @@ describe('bytes stay exact', () => {
     expect(decodeText(new Uint8Array([0xef, 0xbb, 0xbf, 0x61]))).toBe('\uFEFFa');
   });
 
-  test('an editor state gives back CRLF, lone CR, mixed endings, BOM and controls unchanged', () => {
+  test('the editor state preserves CRLF, lone CR, mixed endings, BOM and control characters', () => {
     fc.assert(
       fc.property(awkwardText, (text) => {
         const state = EditorState.create({
@@ -82,7 +82,7 @@ describe('bytes stay exact', () => {
     }
   });
 
-  test('a packed value opens to what was packed, and packs to itself', async () => {
+  test('a compressed value decodes, and encodes back to its original bytes', async () => {
     await fc.assert(
       fc.asyncProperty(bytes, async (value) => {
         const packed = new Uint8Array(gzipSync(value));
@@ -94,7 +94,7 @@ describe('bytes stay exact', () => {
     );
   });
 
-  test('the differing span is what must be replaced, and no more', () => {
+  test('the differing span covers exactly the bytes to replace', () => {
     fc.assert(
       fc.property(bytes, bytes, (before, after) => {
         const { prefix, suffix } = differingSpan(before, after);
@@ -112,7 +112,7 @@ describe('bytes stay exact', () => {
     });
   });
 
-  test('hex and base64 that do not parse say where', () => {
+  test('invalid hex and base64 report the error position', () => {
     expect(parseHex('00 zz')).toEqual({ faultAt: 3 });
     expect(parseHex('00 1')).toEqual({ faultAt: 4 });
     expect(parseBase64('AA*=')).toEqual({ faultAt: 2 });
@@ -120,7 +120,7 @@ describe('bytes stay exact', () => {
   });
 });
 
-describe('what a value is', () => {
+describe('format detection', () => {
   test.each([
     ['{"a": 1}', 'json'],
     ['\uFEFF[1, 2]', 'json'],
@@ -136,11 +136,11 @@ describe('what a value is', () => {
     ['172.16.0.1:2181', 'text'],
     ['42', 'text'],
     ['a\0b', 'hex'],
-  ])('%j reads as %s', (text, shape) => {
+  ])('detects %j as %s', (text, shape) => {
     expect(shapeOf(text)).toBe(shape);
   });
 
-  test('bytes that are not UTF-8 are hex, gzip opens to its content, a damaged gzip shows as it is', async () => {
+  test('shows invalid UTF-8 and damaged gzip as hex, and decompresses valid gzip', async () => {
     expect(await openValue(new Uint8Array([0xff, 0x00]))).toMatchObject({
       layers: [],
       shape: 'hex',
@@ -153,7 +153,7 @@ describe('what a value is', () => {
     expect(await openValue(damaged)).toMatchObject({ layers: [], shape: 'hex' });
   });
 
-  test('base64 text opens only when what is inside reads as text', async () => {
+  test('decodes base64 only if the result is readable text', async () => {
     const wrapped = encodeText(toBase64(encodeText('{"user": "operator"}')));
     expect(await openValue(wrapped)).toMatchObject({ layers: ['base64'], shape: 'json' });
     expect(await openValue(encodeText('abcdefghijklmnop'))).toMatchObject({
@@ -163,7 +163,7 @@ describe('what a value is', () => {
     expect(await openValue(encodeText('aGk='))).toMatchObject({ layers: [] });
   });
 
-  test('a value that decompresses past the bound is shown as it is', async () => {
+  test('a value that decompresses beyond the size limit is shown undecoded', async () => {
     const bomb = new Uint8Array(gzipSync(Buffer.alloc(17 * 1_048_576)));
     expect(await openValue(bomb)).toMatchObject({ layers: [], shape: 'hex' });
   });
@@ -179,7 +179,7 @@ describe('formatting and checking', () => {
     expect(formatted.replace(/\s/g, '')).toBe(text);
   });
 
-  test('formatting XML changes no text, and nothing but the spaces between elements', async () => {
+  test('formatting XML changes only the whitespace between elements', async () => {
     const text = fc.constantFrom(
       '',
       ' ',
@@ -191,7 +191,7 @@ describe('formatting and checking', () => {
       'x <i>y</i> ',
     );
     const gap = fc.constantFrom('', ' ', '\n\t');
-    // Each element is its source, and its source without the spaces between elements.
+    // Each element is a pair: its source, and its source without whitespace between elements.
     const { element } = fc.letrec<{ element: [string, string] }>((tie) => ({
       element: fc.oneof(
         { maxDepth: 3 },
@@ -215,7 +215,7 @@ describe('formatting and checking', () => {
 });
 
 describe('properties', () => {
-  test('keys, separators, escapes and continued lines as java.util.Properties reads them', () => {
+  test('parses keys, separators, escapes and continued lines like java.util.Properties', () => {
     const text = '# note\na=1\nb : two\\\n   words\nc\\ d=\\u0041\\n\nempty=\n! also\nbare';
     expect(propertyLines(text)).toEqual([
       { key: 'a', value: '1', line: 2 },

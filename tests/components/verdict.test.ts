@@ -9,7 +9,7 @@ const membersOf = (roles: readonly MemberRole[]) => roles.map((role, index) => m
 const health = (roles: MemberRole[], quorum: Quorum) =>
   ensembleStatusOf({ members: membersOf(roles), quorum, problems: [] });
 
-describe('how the ensemble stands', () => {
+describe('the ensemble status', () => {
   test.each([
     ['safe', ['leader', 'follower', 'follower'], ensemble(3, 3)],
     ['noSpare', ['leader', 'follower', 'down'], ensemble(3, 2)],
@@ -17,7 +17,7 @@ describe('how the ensemble stands', () => {
     ['stopped', ['looking', 'looking', 'looking'], ensemble(3, 3, { writes: 'no' })],
     ['degraded', ['leader', 'follower', 'follower', 'follower', 'down'], ensemble(5, 4)],
     ['stopped', ['down', 'down', 'down'], ensemble(3, 0)],
-    // Two of three are up, but the one that is away carries the weight.
+    // Two of three are up, but the member that is down has the deciding weight.
     [
       'stopped',
       ['looking', 'looking', 'down'],
@@ -35,7 +35,7 @@ describe('how the ensemble stands', () => {
   ] as const)('is %s for %j', (kind, roles, quorum) => {
     expect(health([...roles], quorum).kind).toBe(kind);
   });
-  test('says nothing of members that were not read yet', () => {
+  test('is "reading" while a member has not been read yet', () => {
     const members = [member('a', 'leader'), member('b', 'unknown', { up: false })];
     expect(ensembleStatusOf({ members, quorum: ensemble(3, 1), problems: [] }).kind).toBe('reading');
   });
@@ -65,19 +65,19 @@ describe('the verdict', () => {
     expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')])).toBe('noSpare noSpare warn');
   });
 
-  test('is not healthy while a client does harm, or the tree grows quickly', () => {
+  test('is not healthy with a harmful client or a fast-growing tree', () => {
     expect(verdict(allUp, ensemble(3, 3), [problem('largeSession')])).toBe('troubled safe warn');
     const health = { members: membersOf(allUp), quorum: ensemble(3, 3), problems: [], restart: null };
     expect(verdictOf({ ...health, notes: [problem('newZnodes', 'note')] }).title).toBe('growing');
     expect(verdictOf({ ...health, notes: [problem('refusedLogins', 'note')] }).title).toBe('safe');
   });
 
-  test('puts lost data first, and shows a figure with its assumption', () => {
+  test('reports data loss first, and marks a result that rests on an assumption', () => {
     expect(verdict(allUp, ensemble(3, 3), [problem('dataLost')])).toBe('dataLost dataLost danger');
     expect(verdict(allUp, ensemble(3, 3, { assumes: ['distinctIds'] }), [])).toBe('safe assumed good');
   });
 
-  test('claims nothing about members that the console cannot reach', () => {
+  test('reports unreachable members without claiming that they are down', () => {
     expect(verdict(['down', 'down', 'down'], ensemble(3, 0), [problem('tunnel')])).toBe(
       'unreached unreached danger',
     );
@@ -86,7 +86,7 @@ describe('the verdict', () => {
     );
   });
 
-  test('calls a planned restart planned, and still counts the spare voters', () => {
+  test('marks a planned restart as planned, and still counts the spare voters', () => {
     expect(verdict(oneDown, ensemble(3, 2), [], restartOf('zk2'))).toBe('restarting noSpare planned');
     expect(verdict([...allUp, 'follower', 'down'], ensemble(5, 4), [], restartOf('zk4'))).toBe(
       'restarting degraded planned',
@@ -98,7 +98,7 @@ describe('the verdict', () => {
     );
   });
 
-  test('does not let a restart excuse another failure', () => {
+  test('still reports another failure during a planned restart', () => {
     expect(verdict(oneDown, ensemble(3, 2), [problem('memberDown')], restartOf('zk1'))).toBe(
       'noSpare noSpare warn',
     );

@@ -13,7 +13,7 @@ import { EventCoalescer } from '@/lib/services/tree/live/event-coalescer';
 import { targetForEvent, targetKey } from '@/lib/services/tree/live/targets';
 import { Random } from '../sim/random';
 
-/** A model of a tree, whose events pass the console's own coalescer. Events and reads take random times. */
+/** A model of a tree whose events pass through the console's real coalescer. Events and reads have random delays. */
 class Scene {
   log: WatchLog = emptyLog;
   /** Every state that an entry ever had. */
@@ -83,7 +83,7 @@ class Scene {
 
   has = (path: string): boolean => this.nodes.has(path);
 
-  /** Unless given, a value names its znode and version. */
+  /** By default, a value identifies its znode and version. */
   create(path: string, text?: string): void {
     const born = (this.zxid += 1);
     this.nodes.set(path, { born, version: 0, cversion: 0, text: text ?? `${born}v0` });
@@ -261,7 +261,7 @@ test.each(seeds)('each change of a list of children is counted once (seed %i)', 
   expect(scene.requests).not.toContain('node /p');
 });
 
-test('a busy znode is one row, is read once a second, and says that values were skipped', async () => {
+test('a busy znode is one row, is read once a second, and reports skipped values', async () => {
   const scene = new Scene([{ path: '/a', mode: 'value' }]);
   scene.create('/a');
   await scene.open();
@@ -334,7 +334,7 @@ test('a new tab finds what changed while none was open, and does not guess old v
   ]);
 });
 
-test('a value that becomes masked leaves the log, and large values and lists are not read', async () => {
+test('masking removes earlier values from the log, and large values and lists are not read', async () => {
   const scene = new Scene([
     { path: '/a', mode: 'value' },
     { path: '/big', mode: 'node' },

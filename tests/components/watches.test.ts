@@ -54,7 +54,7 @@ describe('watches in a link', () => {
     ]);
   });
 
-  test('are completed from the list that earlier releases stored', () => {
+  test('are completed from the list stored by earlier releases', () => {
     const inUrl = ['/a', 'more'];
     expect(fullList(inUrl, parseStoredList('["/a","node:/b"]'))).toEqual(['/a', 'node:/b']);
     for (const stored of [null, 'nonsense', '["/other"]'])
@@ -63,7 +63,7 @@ describe('watches in a link', () => {
   });
 });
 
-test('a list in a URL is cut to what proxies accept', () => {
+test('truncates a list in a URL to a length that proxies accept', () => {
   const texts = Array.from({ length: 16 }, (_, index) => `/dubbo/${index}/${'%3A'.repeat(100)}`);
   const first = truncateForUrl(texts);
   expect(encodeURIComponent(first.join()).length).toBeLessThan(2_000);
@@ -102,7 +102,7 @@ describe('the log', () => {
     expect(logOf(many).entries.map(({ repeats }) => repeats)).toEqual([496, 1, 1, 1, 1]);
   });
 
-  test('counts only the repeats after the last look', () => {
+  test('counts only the repeats since the log was last viewed as unseen', () => {
     const first = logOf([change('set', '/a'), change('set', '/a')]);
     expect(unseenCount(first.entries, 0)).toBe(2);
     expect(unseenCount(first.entries, first.seq)).toBe(0);
@@ -118,7 +118,7 @@ describe('the log', () => {
   });
 });
 
-test('a busy watch interrupts ever more rarely, and does not silence the others', () => {
+test('a busy watch notifies less and less often, and does not silence other watches', () => {
   const pace = new NoticePace();
   const hourMs = 3_600_000;
   const shown = [];

@@ -22,7 +22,7 @@ describe('the access that an ACL gives', () => {
     });
   });
 
-  test('an incomplete entry of a draft gives nothing, and a masked hash is complete', () => {
+  test('an incomplete draft entry grants nothing, and a masked hash counts as complete', () => {
     const entries = [
       entry('digest', '', 'ADMIN'),
       entry('ip', '10.', 'READ'),
@@ -46,18 +46,18 @@ describe('the result of a check for one znode', () => {
     return checkAt(view, path, isStale).state;
   };
 
-  test('a sibling that fails does not make it fail', () => {
+  test('is not affected by a failing sibling', () => {
     expect([stateAt('/a/bad', {}), stateAt('/a/good', {})]).toEqual(['failing', 'passing']);
   });
 
-  test('it is unknown if the findings are cut, ambiguous or stale', () => {
+  test('is unknown if the findings are truncated, ambiguous or stale', () => {
     expect(stateAt('/a/good', { wrong: 5 })).toBe('unknown');
     expect(stateAt('/a/bad', { wrong: 0, unread: 1 })).toBe('unknown');
     expect(stateAt('/a/good', {}, true)).toBe('unknown');
   });
 });
 
-describe('the requests that a znode shows', () => {
+describe('the approval requests shown on a znode', () => {
   const asked = { name: 'ann', at: 0, note: null };
   const job = (state: JobState, how?: 'approved' | 'refused', at = 0, faultCount = 0) => ({
     state,
@@ -65,7 +65,7 @@ describe('the requests that a znode shows', () => {
     approval: { asked, decided: how === undefined ? null : { ...asked, at, how } },
   });
 
-  test('waiting ones come first, then the latest decision for a day, and never a withdrawn one', () => {
+  test('shows pending requests, or else the latest decision for a day, but never a withdrawn one', () => {
     const [waiting, approved, rejected] = [
       job('waiting'),
       job('done', 'approved', 5),

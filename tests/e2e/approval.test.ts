@@ -12,7 +12,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
 import { openPageAs, startWithLogin } from './people';
 
-// Changes below /live need a second person, and the values below /live/secrets are masked.
+// Changes below /live need a second person's approval, and the values below /live/secrets are masked.
 let running: RunningConsole;
 let browser: Browser;
 let client: ZooKeeperClient;
@@ -54,7 +54,7 @@ async function openRequest(page: Page, row: string): Promise<void> {
   await page.getByRole('list', { name: 'Waiting for approval' }).getByRole('button', { name: row }).click();
 }
 
-test('a value is changed once somebody else approved it', async () => {
+test('a value changes only after another user approves the request', async () => {
   const ann = await openPageAs(browser, running, 'ann');
   await requestValue(ann.page, '/live', 'the new value', 'ticket 7');
   expect(await valueOf('/live')).toBe('of /live');
@@ -78,7 +78,7 @@ test('a value is changed once somebody else approved it', async () => {
   await job.getByText('Approved by bob').waitFor();
   await ann.page.getByRole('main').getByText('Approved by bob').first().waitFor();
 
-  // Changes shows it like any other edit, and names the approver.
+  // The Changes page shows it like any other edit, and names the approver.
   await ann.page.goto(`${running.url}${pagePaths.changes('local')}`);
   const row = ann.page.getByRole('row').filter({ hasText: 'Updated' }).filter({ hasText: 'ticket 7' });
   await row.getByRole('insertion').getByText('the new value').click();
@@ -139,7 +139,7 @@ test('request, approve, undo, and read the audit log', async () => {
   }
 });
 
-test('a masked value is shown once somebody reveals it, and masked again when one comes back', async () => {
+test('a masked value is shown after it is revealed, and masked again after navigating back', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}${pagePaths.tree('local', '/live/secrets/key')}`);
   await page.getByText('This value is masked').waitFor();
@@ -155,7 +155,7 @@ test('a masked value is shown once somebody reveals it, and masked again when on
   await close();
 });
 
-test('a plan with a masked value is saved with the right to reveal it, and says why not without', async () => {
+test('saving a plan with a masked value needs the reveal permission, or shows an error', async () => {
   const change = { op: 'set', path: '/live/secrets/key', data: btoa('new'), version: 0 };
   const opened = async (name: string) => {
     const { page, faults, close } = await openPageAs(browser, running, name, {}, [/status of 403/]);

@@ -57,7 +57,7 @@ function byCommand(url = running.url, ZOODECK_TOKEN = token): StdioClientTranspo
   return transport;
 }
 
-test('the official MCP client learns who holds a lock and since when', async () => {
+test('the official MCP client reads which session holds a lock and since when', async () => {
   const [holder, waiter] = places.map(({ ephemeralOwner, ctime }, index) => ({
     untrustedText: `worker-${index}`,
     session: formatSessionId(ephemeralOwner),
@@ -66,7 +66,7 @@ test('the official MCP client learns who holds a lock and since when', async () 
   }));
   for (const transport of [byHttp(), byCommand()]) {
     const { call } = await assistantOn(transport);
-    // The console may have read the sessions just before these began.
+    // The console may have read the session list just before these sessions started.
     await expect
       .poll(async () => (await call('locks')).data.locks, { interval: 500 })
       .toMatchObject([{ path: '/billing', holder, waiting: 1 }]);
@@ -76,7 +76,7 @@ test('the official MCP client learns who holds a lock and since when', async () 
   }
 });
 
-test('a client of only the current revision works over HTTP and through zoodeck mcp', async () => {
+test('a client pinned to the current MCP revision works over HTTP and through zoodeck mcp', async () => {
   const transports = [
     new current.StreamableHTTPClientTransport(new URL(`${running.url}/api/mcp/`), {
       requestInit: { headers: { authorization: `Bearer ${token}` }, redirect: 'error' },
@@ -99,7 +99,7 @@ test('a client of only the current revision works over HTTP and through zoodeck 
   }
 });
 
-test('zoodeck mcp answers after its input has ended, and passes on which revisions the console supports', async () => {
+test('zoodeck mcp replies after its input closes, and forwards the console’s supported revisions', async () => {
   const _meta = {
     'io.modelcontextprotocol/protocolVersion': '2099-01-01',
     'io.modelcontextprotocol/clientCapabilities': {},
@@ -111,7 +111,7 @@ test('zoodeck mcp answers after its input has ended, and passes on which revisio
   expect(JSON.parse(printed)).toMatchObject({ id: 1, error: { data: { supported: ['2026-07-28'] } } });
 });
 
-test('a client that looks for OAuth learns that it needs a token', async () => {
+test('a client that tries OAuth gets an error that explains how to create a token', async () => {
   const authProvider: current.OAuthClientProvider = {
     redirectUrl: 'http://127.0.0.1/back',
     clientMetadata: { redirect_uris: ['http://127.0.0.1/back'] },
@@ -131,14 +131,14 @@ test('a client that looks for OAuth learns that it needs a token', async () => {
   );
 });
 
-test('zoodeck mcp says what to do about a wrong token and a console that does not run', async () => {
+test('zoodeck mcp explains how to fix a wrong token or an unreachable console', async () => {
   await expect(assistantOn(byCommand(running.url, 'wrong'))).rejects.toThrow(/not known here.*ZOODECK_TOKEN/);
   await expect(assistantOn(byCommand(`http://127.0.0.1:${await freePort()}`))).rejects.toThrow(
     /ECONNREFUSED.*--url/,
   );
 });
 
-test('a person opens the address of a proposal and runs it', async () => {
+test('a user opens the URL of an assistant’s proposal and runs it', async () => {
   const { call } = await assistantOn(byHttp());
   const { data } = await call('propose_change', {
     action: 'set',

@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([closePages(), running?.stop()]));
 
-test('a token is made, copied once, used from a terminal and removed', async () => {
+test('a token is created, shown once, used from a terminal and removed', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}${pagePaths.tokens()}`);
   await page.getByText('No tokens yet').waitFor();
@@ -51,7 +51,7 @@ test('a token is made, copied once, used from a terminal and removed', async () 
   await close();
 });
 
-test('the audit shows who did what, filters it by the address, and goes to standard output too', async () => {
+test('the audit log shows user actions, keeps its filter in the URL, and also goes to stdout', async () => {
   const bob = await openPageAs(browser, running, 'bob');
   const refused = await bob.page
     .context()
@@ -91,7 +91,7 @@ test('the audit shows who did what, filters it by the address, and goes to stand
   );
 });
 
-test('the examples of the page API work when they are pasted', async () => {
+test('the examples on the API page work when pasted', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}${pagePaths.api()}`);
   await page.getByLabel('Filter routes').fill('get children');

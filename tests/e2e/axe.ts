@@ -5,7 +5,7 @@ import type { Page } from 'playwright-core';
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** A page that is still loading, and colours on their way from one state to another, are no states of their own. */
+/** Waits for loading and colour transitions to finish, because intermediate states should not be checked. */
 async function settled(page: Page): Promise<void> {
   await page.locator('h1').first().waitFor({ state: 'attached' });
   await page.waitForFunction(() =>
@@ -18,7 +18,7 @@ async function settled(page: Page): Promise<void> {
   );
 }
 
-/** Counts the controls that became usable or unusable, or were replaced while unusable, on the page itself. */
+/** Counts, inside the page, the controls that were enabled, disabled, or replaced while disabled. */
 const watchControls = (page: Page) =>
   page.evaluate(() => {
     const counter = window as unknown as { controlChanges?: number };
@@ -40,7 +40,7 @@ const watchControls = (page: Page) =>
 const controlChanges = (page: Page) =>
   page.evaluate(() => (window as unknown as { controlChanges: number }).controlChanges);
 
-/** A tooltip stands beside the landmarks, as a dialog does: it belongs to the control that it explains. */
+/** Like a dialog, a tooltip may be outside the landmarks: it belongs to the control that it explains. */
 const regionMatcher = 'dialog, [role=dialog], [role=alertdialog], [role=tooltip], svg';
 
 interface AxeOptions {
@@ -49,8 +49,9 @@ interface AxeOptions {
 }
 
 /**
- * Axe within the page itself, told to keep what fails only. Its own driver for Playwright opens a second page for each
- * reading and describes every element that passed: four to six times the work, for frames that the console has none of.
+ * Runs axe inside the page and keeps only violations. Axe's Playwright driver opens a second page for each scan and
+ * describes every passing element. That is four to six times the work, to support frames that the console does not
+ * have.
  */
 async function violations(page: Page, rules: readonly string[] | null): Promise<string[]> {
   if (await page.evaluate(() => !('axe' in window))) await page.evaluate(axeSource);
@@ -67,9 +68,9 @@ async function violations(page: Page, rules: readonly string[] | null): Promise<
 }
 
 /**
- * Axe reads a page over several turns of its event loop: what it says of a control that was enabled meanwhile (exempt
- * when it looked at the attribute, pale when it looked at the colour, or the other way round) is about no state of the
- * page, so the page is read once more.
+ * Axe scans a page over several event loop turns. If a control is enabled or disabled during the scan, axe can see its
+ * attribute in one state and its colour in the other. Such a result matches no real state of the page, so the scan is
+ * repeated.
  */
 async function readAtRest(page: Page, rules: readonly string[] | null): Promise<string[]> {
   await watchControls(page);
@@ -81,15 +82,15 @@ async function readAtRest(page: Page, rules: readonly string[] | null): Promise<
   }
 }
 
-/** What axe finds on the page as it stands, one line and its reason each. */
+/** Returns axe's violations on the current page, each with its reason. */
 export function axeFaults(page: Page): Promise<string[]> {
   return readAtRest(page, null);
 }
 
-/** The rules that a page may break in one colour scheme and keep in the other. */
+/** The rules that can fail in one colour scheme and pass in the other. */
 const colourRules = ['color-contrast', 'link-in-text-block'];
 
-/** The same for a page that follows the system's colours: all rules in light, and those on colours in dark. */
+/** The same for a page that follows the system colour scheme: all rules in light mode, and the colour rules in dark mode. */
 export async function axeFaultsLightAndDark(page: Page): Promise<string[]> {
   await page.emulateMedia({ colorScheme: 'light' });
   const light = await axeFaults(page);

@@ -11,7 +11,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { pageUrl } from './pages';
 import { setStage, type Stage } from './scene';
 
-// Scheduled backups in the browser: one from the configuration file, one made on the page.
+// Scheduled backups in the browser: one from the configuration file, one created on the page.
 let dir: string;
 let folder: string;
 let member: Member;
@@ -42,7 +42,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('a schedule of the file is shown with its files; one is made from the tree, run, changed and removed', async () => {
+test('shows a configured schedule, and creates, runs, edits and removes one from the tree', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'prod', 'tree', '/app'));
   await page.getByRole('button', { name: 'More actions' }).click();
@@ -92,7 +92,7 @@ test('a schedule of the file is shown with its files; one is made from the tree,
   await close();
 });
 
-test('a backup is restored from its row, by way of a plan', async () => {
+test('a backup is restored from its row through a plan', async () => {
   const writer = new Writer(member.port);
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'prod', 'backups'));
@@ -139,7 +139,7 @@ test('a backup is restored from its row, by way of a plan', async () => {
   await close();
 });
 
-test('the overview says that a backup failed, and no longer once there is one', async () => {
+test('the overview reports a failed backup until the next one succeeds', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'prod', 'backups'));
   renameSync(folder, `${folder}-away`);
@@ -166,7 +166,7 @@ test('the overview says that a backup failed, and no longer once there is one', 
   await close();
 });
 
-test('one click makes a first backup, and a new schedule has the viewer’s time zone', async () => {
+test('one click creates a first backup, and a new schedule uses the viewer’s time zone', async () => {
   const { page, faults, close } = await stage.open({ timezoneId: 'Asia/Tokyo' });
   await page.goto(pageUrl(stage.console.url, 'fresh', 'backups'));
   await page.getByRole('button', { name: 'Back up now' }).click();

@@ -9,7 +9,7 @@ import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { sharedPage } from './navigation';
 import { loadSample, overflowOf, pageNames, pageUrl } from './pages';
 
-// What `npm start` brings up: our own ensemble of three voters and an observer, seen through its console.
+// Tests the bundled ensemble that `npm start` starts (three voters and an observer) through its console.
 const cluster = 'local';
 let console: RunningConsole;
 let browser: Browser;
@@ -26,13 +26,13 @@ afterAll(async () => {
 const overviewUrl = () => pageUrl(console.url, cluster, 'overview');
 const rows = (page: Page, role: string) => page.getByRole('row').filter({ hasText: role });
 
-/** `host:port` of the member whose row says that it leads. */
+/** Returns the `host:port` of the member shown as leader. */
 async function leaderShown(page: Page): Promise<string> {
   const row = await rows(page, 'Leader').first().innerText();
   return /127\.0\.0\.1:\d+/.exec(row)![0];
 }
 
-test('the overview shows one leader, two followers and an observer, their numbers and what may be lost', async () => {
+test('the overview shows one leader, two followers, an observer and the failure tolerance', async () => {
   const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(overviewUrl());
   await page.getByText('Writes continue if any one voter fails.').waitFor();
@@ -45,14 +45,14 @@ test('the overview shows one leader, two followers and an observer, their number
   await health.getByText('1 of 1').waitFor();
   const picture = page.getByRole('region', { name: 'Ensemble' });
   expect(await picture.getByRole('link').count()).toBe(4);
-  // All of the table stands in 1280 pixels, the last column too.
+  // The whole table fits in 1280 pixels, including the last column.
   const table = page.getByRole('region', { name: 'Members', exact: true });
   expect(await table.evaluate((region) => region.scrollWidth - region.clientWidth)).toBe(0);
   expect(faults).toEqual([]);
   await close();
 });
 
-test('the ensemble page compares its members, and names the observer first to be restarted', async () => {
+test('the Members page compares the members, and restarts the observer first in its plan', async () => {
   const { page, faults, close } = await openPage(browser, { reducedMotion: 'no-preference' });
   await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByText('All members have the same settings').waitFor();
@@ -73,7 +73,7 @@ test('the ensemble page compares its members, and names the observer first to be
   await close();
 });
 
-test('the leader is killed: the election is seen live, and the member comes back', async () => {
+test('killing the leader shows the election live, and the member rejoins', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(pageUrl(console.url, cluster, 'members'));
   await page.getByText('4 of 4 up').waitFor();
@@ -83,21 +83,22 @@ test('the leader is killed: the election is seen live, and the member comes back
   process.kill(Number(pid), 'SIGKILL');
   const leaders = page.getByRole('list', { name: 'Leaders' });
   await leaders.getByText('epoch 2').waitFor({ timeout: 30_000 });
-  // It is started again at once: whether it is found down in between, or only to serve anew, is up to the next look at it.
+  // The member is restarted at once. Whether the console sees it down in between, or only restarted, depends on the
+  // timing of the next probe.
   const away = page.getByText(new RegExp(`^${before} (is back|restarted)$`));
   await away.waitFor({ timeout: 30_000 });
   await page.getByText('4 of 4 up').waitFor({ timeout: 30_000 });
-  // Whoever was elected, the killed one included when it was back in time: the list and the table name the same.
+  // The list and the table name the same leader, which can be the killed member if it came back in time.
   const after = await leaders.getByRole('listitem').first().innerText();
   expect(after).toContain(await leaderShown(page));
   expect(console.child.output()).toContain(`Member ${name} stopped (signal SIGKILL)`);
-  // The one that came back has what is written since.
+  // The ensemble accepts writes again after the election.
   await new Writer(console.serverPort).create('/after-election', 'x');
   expect(faults).toEqual([]);
   await close();
 });
 
-describe('each page works over the ensemble, and is accessible in light and dark', () => {
+describe('each page works with the bundled ensemble, and is accessible in light and dark mode', () => {
   const visit = sharedPage(() => openPage(browser));
 
   test.each(pageNames)('%s', (name) =>
@@ -111,7 +112,7 @@ describe('each page works over the ensemble, and is accessible in light and dark
       if (name === 'commands')
         await page.getByRole('button', { name: 'Run again', disabled: false }).waitFor();
       if (name === 'members') await page.getByText('All members have the same settings').waitFor();
-      // A line of one value has no height, and is drawn all the same.
+      // A flat line has zero height, but it is still drawn.
       if (name === 'metrics')
         await page.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
       expect(await axeFaultsLightAndDark(page)).toEqual([]);

@@ -8,8 +8,8 @@ import { axeFaultsLightAndDark } from './axe';
 import { setStage, type Stage } from './scene';
 
 /**
- * Two ensembles of Apache's server. The second has a copy of the first one's configuration, with 20 planted differences of every kind. Five
- * of them are on purpose.
+ * Two Apache ensembles. The second has a copy of the first one's configuration, with 20 seeded differences of every
+ * kind. Five of them are intentional.
  */
 
 let ensembles: Ensemble[];
@@ -31,7 +31,7 @@ afterAll(async () => {
   for (const ensemble of ensembles ?? []) await ensemble.stop();
 });
 
-test('differences are found, five of them left out by rules, and the rest is synced', async () => {
+test('finds the differences, ignores five of them by rules, and syncs the rest', async () => {
   const before = await treeOf(clients[1]!, '/');
   const { page, faults, close } = await stage.open({}, [/comparisons\/gone/]);
   await page.goto(`${stage.console.url}/c/staging/tree?path=%2Fconfig`);
@@ -43,7 +43,7 @@ test('differences are found, five of them left out by rules, and the rest is syn
   await page.getByRole('button', { name: 'Compare', exact: true }).click();
   await page.getByText('20 znodes differ.').waitFor();
 
-  // Rules from the differences themselves.
+  // Create ignore rules from the listed differences.
   const open = async (path: string) =>
     page.getByRole('button', { name: new RegExp(`^${path}( |$)`) }).click();
   await page.getByRole('button', { name: /^\/orders\/db .*dev-db.*prod-db/ }).waitFor();
@@ -73,7 +73,7 @@ test('differences are found, five of them left out by rules, and the rest is syn
   await page.getByText('Synced 15 changes').waitFor();
   await page.getByText('Both sides are equal').waitFor();
 
-  // What differs on purpose is as it was, and so is everything else.
+  // The ignored differences are unchanged, and so is everything else.
   const [source, after] = [await treeOf(clients[0]!, '/config'), await treeOf(clients[1]!, '/')];
   for (const path of onPurpose) {
     expect(after[path], path).toBe(before[path]);
@@ -85,7 +85,7 @@ test('differences are found, five of them left out by rules, and the rest is syn
     Object.keys(config).length + 1,
   );
 
-  // The address has the sides and the rules.
+  // The URL contains both sides and the rules.
   await page.goto(shared.replace(/run=[^&]*/, 'run=gone'));
   await page.getByText('Both sides are equal').waitFor();
   await page.getByRole('button', { name: 'Save…' }).click();

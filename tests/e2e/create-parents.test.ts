@@ -4,7 +4,7 @@ import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { setScene, type Scene } from './scene';
 
-// A znode created together with the parents it lacks.
+// Tests creating a znode together with its missing parents.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -13,13 +13,13 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over our server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against our server', () => {
   const kind = 'zoodeck';
 
   const writer = () => scene.writers[kind];
 
-  test('missing parents are shown, made only when agreed to, and undone with it', async () => {
+  test('missing parents are listed, created only after confirmation, and undone with the znode', async () => {
     await writer().create('/lacks');
     const { page, faults, close } = await scene.open({}, [/404/]);
     await page.goto(pageUrl(scene.console.url, kind, 'tree', '/lacks'));
@@ -47,7 +47,7 @@ describe('over our server', () => {
     await close();
   });
 
-  test('a path that is nowhere is created from where it was asked for', async () => {
+  test('a missing path is created from its own not-found page', async () => {
     const { page, faults, close } = await scene.open({}, [/404/]);
     await page.goto(pageUrl(scene.console.url, kind, 'tree', '/nowhere/at/all'));
     await page.getByRole('button', { name: 'Create znode' }).click();

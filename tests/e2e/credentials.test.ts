@@ -25,7 +25,7 @@ async function enterCredentials(page: Page, user: string): Promise<void> {
   await page.locator('[type=password]').last().fill('hunter2');
 }
 
-test('credentials open a znode of the bundled server, and of a cluster from the form', async () => {
+test('added credentials unlock protected znodes on the bundled server, one user after another', async () => {
   const stage = await setStage([], {});
   onTestFinished(() => stage.stop());
   await createClosed(stage.console.serverPort, ['ann', 'bob']);
@@ -48,7 +48,7 @@ test('credentials open a znode of the bundled server, and of a cluster from the 
   expect(faults).toEqual([]);
 });
 
-test('the steps for a cluster from the file open the znode', async () => {
+test('following the shown steps for a cluster from zoodeck.yaml unlocks the znode', async () => {
   const member = await startMember('apache');
   const stage = await setStage([member], {
     config: `clusters:\n  - id: zk\n    connect: ${member.address}\n`,

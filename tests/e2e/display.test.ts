@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pageUrl } from './pages';
 import { setScene, type Scene } from './scene';
 
-// How pages are read: in which zone times are shown, and how often pages read again by themselves.
+// Tests display settings: the time zone of shown times, and automatic refresh.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -12,7 +12,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-test('absolute times are shown in any zone, chosen in the display menu or brought by a link', async () => {
+test('absolute times use the time zone from the display menu or from a link', async () => {
   await scene.writers.zoodeck.create('/zoned', 'x');
   const { page, faults, close } = await scene.open({ timezoneId: 'America/New_York' });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/zoned'));
@@ -40,7 +40,7 @@ test('absolute times are shown in any zone, chosen in the display menu or brough
   await page.keyboard.press('Enter');
   await expect.poll(shownTime).toMatch(/GMT\+5:30$/);
   await expect.poll(hasFocus(page.getByRole('button', { name: 'Display settings' }))).toBe(true);
-  // The choice is kept; a link's zone holds for its tab.
+  // The choice survives a reload. A link's time zone applies to its own tab.
   await page.reload();
   await page.getByRole('tab', { name: 'Stat' }).click();
   await expect.poll(shownTime).toMatch(/GMT\+5:30$/);
@@ -63,18 +63,18 @@ async function setHidden(page: Page, hidden: boolean): Promise<void> {
   }, hidden);
 }
 
-/** Addresses the page has fetched since they were last asked for, counted in the page itself, where order is certain. */
+/** Returns the URLs fetched since the last call. They are recorded inside the page, where the order is reliable. */
 async function fetched(page: Page): Promise<string[]> {
   return page.evaluate(() => (window as unknown as { fetched: string[] }).fetched.splice(0));
 }
 
-/** The clock may only be moved while no answer is awaited: the page would take it for lost, and ask again. */
+/** Advance the clock only when no request is pending, or the page would time out and retry. */
 async function answered(page: Page): Promise<void> {
   const awaited = () => page.evaluate(() => (window as unknown as { awaited: number }).awaited);
   await expect.poll(awaited).toBe(0);
 }
 
-/** Moves the clock by a minute, in steps that leave the page time to get what it asks for. */
+/** Advances the clock by a minute, in steps that let the page's requests finish. */
 async function passMinute(page: Page): Promise<void> {
   for (let step = 0; step < 60; step += 1) {
     await page.clock.runFor(1_000);
@@ -83,7 +83,7 @@ async function passMinute(page: Page): Promise<void> {
 }
 
 test.each(['overview', 'metrics', 'console'] as const)(
-  'a hidden tab on %s asks only for the health, off means off, and a press reads at once',
+  'on %s, a hidden tab polls only health, Off stops polling, and Refresh reloads at once',
   async (name) => {
     const { page, faults, close } = await scene.open();
     await page.clock.install();
@@ -92,7 +92,7 @@ test.each(['overview', 'metrics', 'console'] as const)(
       const state = Object.assign(window, { fetched: asked, awaited: 0 });
       const { fetch } = window;
       window.fetch = (input, init) => {
-        // Pages the router fetches ahead are no polling.
+        // Router prefetches do not count as polling.
         if (!String(input).startsWith('/api/')) return fetch(input, init);
         asked.push(String(input));
         state.awaited += 1;
@@ -109,7 +109,7 @@ test.each(['overview', 'metrics', 'console'] as const)(
     expect(await ownAsked()).toBeGreaterThan(0);
     await setHidden(page, true);
     await answered(page);
-    // Asked before the tab was hidden.
+    // Discard the requests from before the tab was hidden.
     await fetched(page);
     await page.clock.runFor(600_000);
     // The favicon and the title show the health.
@@ -129,7 +129,7 @@ test.each(['overview', 'metrics', 'console'] as const)(
   },
 );
 
-/** Something that stands only once the page has its data. */
+/** Returns an element that appears only after the page has its data. */
 function landmark(page: Page, name: 'overview' | 'metrics' | 'console') {
   if (name === 'overview') return page.getByText('The server is up');
   if (name === 'metrics') return page.getByText('Packets in').first();

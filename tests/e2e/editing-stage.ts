@@ -11,7 +11,10 @@ import { navigate } from './navigation';
 import { beginEdit } from './pages';
 import { openPageAs, startWithLogin } from './people';
 
-/** Ann's page over an Apache member, and another client. Changes below /live need approval, and values below /secrets are masked. */
+/**
+ * Sets up Ann's page on an Apache member, and a second client. Changes below /live need approval, and values below
+ * /secrets are masked.
+ */
 export function editingStage() {
   let member: Member;
   let faults: string[];

@@ -27,7 +27,7 @@ async function recreate(path: string, value: string) {
 }
 
 describe('merging', () => {
-  test('changes of different lines are both saved, and Undo removes only mine', async () => {
+  test('changes to different lines are both saved, and Undo reverts only the user’s own', async () => {
     await open('/lines', 'port: 8080\nhost: cache\n');
     await append('/lines', 'retries: 3');
     await set('/lines', 'port: 9090\nhost: cache\n');
@@ -41,7 +41,7 @@ describe('merging', () => {
     expect(await valueOf('/lines')).toBe('port: 9090\nhost: cache\n');
   });
 
-  test('overlapping fields are resolved one by one, and Ctrl+Z does not revert their change', async () => {
+  test('conflicting fields are resolved one by one, and Ctrl+Z does not revert the other change', async () => {
     await open('/fields', '{"a":1,"b":1,"c":1}');
     await replaceValue(stage.page, '/fields', '{ "a": 2, "b": 2, "c": 1 }');
     await set('/fields', '{"a":3,"b":3,"c":3}');
@@ -147,8 +147,8 @@ describe('merging', () => {
   });
 });
 
-describe('editing what is shown', () => {
-  test('compact JSON is edited at the click, and a syntax error leads to its place', async () => {
+describe('editing in place', () => {
+  test('compact JSON is edited at the click position, and "Go to error" jumps to a syntax error', async () => {
     const value = '{"v":1.0,"name":"caf\\u00e9","config":{"owner":"checkout"}}';
     await open('/topic', value);
     await valueText(stage.page, '/topic').getByText('checkout').click();
@@ -168,7 +168,7 @@ describe('editing what is shown', () => {
     expect(await valueOf('/topic')).toBe(value.replace('checkout', 'chec@kout'));
   });
 
-  test('keys that are typed while the editor loads arrive, and can be undone after a visit to another tab', async () => {
+  test('keys typed while the editor loads are kept, and can be undone after switching tabs', async () => {
     const { page } = stage;
     await open('/early', 'one');
     await page.mouse.move(0, 0);
@@ -255,7 +255,7 @@ describe('drafts', () => {
     await page.locator('input[value=half-typed]').waitFor();
   });
 
-  test('of a deleted znode can create it again after a reload', async () => {
+  test('can recreate a deleted znode after a reload', async () => {
     await open('/deleted', 'one');
     await append('/deleted', '-draft');
     await stage.client.delete('/deleted', -1);
@@ -265,7 +265,7 @@ describe('drafts', () => {
     expect(await valueOf('/deleted')).toBe('one-draft');
   });
 
-  test('of a masked value stay out of storage, and are merged after it is revealed again', async () => {
+  test('keep a masked value out of storage, and are merged after it is revealed again', async () => {
     await open('/secrets/db', 'password=old\n');
     await button('Reveal value').click();
     await append('/secrets/db', 'token=mine');
@@ -281,7 +281,7 @@ describe('drafts', () => {
     expect(await valueOf('/secrets/db')).toBe('password=theirs\ntoken=mine');
   });
 
-  test('outlast an expired login, are hidden from the next user, and are cleared by logging out', async () => {
+  test('survive an expired login, are hidden from the next user, and are cleared on logout', async () => {
     const { page, running } = stage;
     await open('/login', 'one');
     await append('/login', '-draft');

@@ -9,7 +9,7 @@ import { Writer } from '../support/writer';
 import { axeFaults } from './axe';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
-// Three of Apache's servers and `--connect`: what most operators have.
+// Three Apache servers and `--connect`: the setup that most operators have.
 let ensemble: Ensemble;
 let console: RunningConsole;
 let browser: Browser;
@@ -24,13 +24,13 @@ afterAll(async () => {
   await ensemble?.stop();
 });
 
-/** When restarting was begun in the first test, as the address says it. */
+/** The start time of the restart in the first test, as a URL query. */
 let since = '';
 const patiently = { timeout: 60_000 };
 
-test('the ensemble page compares members, and judges when they may be restarted', async () => {
+test('the Members page compares the members, lists CVEs and shows the restart order', async () => {
   const writer = new Writer(ensemble.members[0]!.port);
-  // A digest is logged every 128 transactions; a call of the writer is three, with its session.
+  // A digest is logged every 128 transactions. Each writer call causes three, including its session.
   await writer.create('/digests');
   await Promise.all(Array.from({ length: 45 }, (_, index) => writer.create(`/digests/${index}`)));
   const { page, faults, close } = await openPage(browser);
@@ -60,7 +60,7 @@ test('the ensemble page compares members, and judges when they may be restarted'
   await close();
 });
 
-test('a member in the picture leads to its page, with its charts, clients and settings', async () => {
+test('a member in the diagram links to its page, with its charts, clients and settings', async () => {
   const { page, faults, close } = await openPage(browser);
   const { address } = ensemble.members[1]!;
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
@@ -81,7 +81,7 @@ test('a member in the picture leads to its page, with its charts, clients and se
   await close();
 });
 
-test('a log that is pasted on a member’s page is explained, and its text stays text', async () => {
+test('a log pasted on a member’s page is explained, and its HTML is shown as text', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(
     console.url + pagePaths.member(await bundledCluster(console.url), ensemble.members[0]!.address),
@@ -118,7 +118,7 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await problem.getByRole('button', { name: 'is down: it accepts connections' }).click();
   await problem.getByText('did not answer within 2000 ms: it hangs').waitFor();
   await picture.getByRole('link', { name: `${lost.address}, Down` }).waitFor();
-  // What the others serve is there all the same.
+  // The tree is still available through the other members.
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'tree', '/digests'));
   await page.getByRole('treeitem', { selected: true }).waitFor();
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
@@ -140,12 +140,12 @@ test('the overview shows the roles, a member that hangs, and the quorum after a 
   await close();
 });
 
-test('an election is listed with its cause and the time without writes; no majority is told as that', async () => {
+test('lists an election with its cause and write downtime, and reports a lost quorum', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(pageUrl(console.url, await bundledCluster(console.url), 'overview'));
   await ensemble.members[0]!.restart();
   await page.getByText('3 of 3').first().waitFor({ timeout: 60_000 });
-  // What was restarted meanwhile is ticked off.
+  // Members that were restarted in the meantime are marked as done.
   await page.goto(`${pageUrl(console.url, await bundledCluster(console.url), 'members')}${since}`);
   const steps = page.getByRole('list', { name: 'Order' }).getByRole('listitem');
   await steps.filter({ hasText: ensemble.members[0]!.address }).getByText('restarted').waitFor();

@@ -8,7 +8,7 @@ import { connectTo } from '../support/connect';
 import { startConsole, type RunningConsole } from '../support/console';
 import { pageUrl } from './pages';
 
-/** Backups that a browser saves, and brings back. */
+/** Tests downloading backups in a browser and restoring them. */
 
 let running: RunningConsole;
 let browser: Browser;
@@ -28,10 +28,10 @@ const choose = async (page: Page, path: string, action: RegExp): Promise<void> =
   await page.getByRole('menuitem', { name: action }).click();
 };
 
-test('an exported subtree is brought back after it was deleted', async () => {
+test('an exported subtree is restored after it was deleted', async () => {
   for (const path of ['/shop', '/shop/a', '/shop/b'])
     await client.create(path, Buffer.from(`value of ${path}`), openAcl, 'persistent');
-  // The page stands on the znode while it is deleted.
+  // The page shows the znode while it is deleted, so a 404 is expected.
   const { page, faults, close } = await openPage(browser, {}, [/404 \(Not Found\)/]);
   const saved = page.waitForEvent('download');
   await choose(page, '/shop', /^Export$/);
@@ -54,7 +54,7 @@ test('an exported subtree is brought back after it was deleted', async () => {
   await close();
 });
 
-test('an export shows how far it is and can be stopped, and its file is no complete one', async () => {
+test('stopping a running export reports it and makes the download fail', async () => {
   await client.create('/many', null, openAcl, 'persistent');
   for (let at = 0; at < 20; at += 1) {
     await client.tryMulti(
@@ -64,7 +64,7 @@ test('an export shows how far it is and can be stopped, and its file is no compl
       })),
     );
   }
-  // The console reads a busy member slowly, which leaves the time to stop the export.
+  // The console reads a busy member slowly, which leaves time to stop the export.
   const busy = setInterval(
     () => void client.readEach('exists', Array<string>(300).fill('/')).catch(() => null),
     100,
@@ -83,7 +83,7 @@ test('an export shows how far it is and can be stopped, and its file is no compl
   await close();
 });
 
-test('a cleanup link plans only old children, and the tree’s menu deletes all of them', async () => {
+test('a cleanup link selects only old children, and the tree’s menu can delete all children', async () => {
   for (const path of ['/queue', '/queue/a', '/queue/b'])
     await client.create(path, null, openAcl, 'persistent');
   const { page, close } = await openPage(browser);

@@ -61,7 +61,7 @@ async function shownChanges(page: Page): Promise<string[]> {
   return page.locator(selector).allTextContents();
 }
 
-test('two fields of 500 KB of compact JSON are changed, and all other bytes stay', async () => {
+test('changing two fields in 500 KB of compact JSON leaves all other bytes unchanged', async () => {
   const routes = Array.from(
     { length: 8_000 },
     (_, id) => `{"id":${id},"from":"\\/orders\\/\\u4E2D","weight":1.50,"to":"a${id}"}`,
@@ -117,7 +117,7 @@ test('YAML fields are added, removed and changed around comments', () =>
     );
   }));
 
-test('properties with a duplicate key lead to the text', () =>
+test('properties with a duplicate key can be edited only as text', () =>
   withValue('/twice', 'a=1\na=2\n', async (page) => {
     await showFields(page);
     await page.getByText('The key “a” appears twice.').waitFor();

@@ -5,7 +5,7 @@ import { axeFaultsLightAndDark } from './axe';
 
 /** The page that `npm start` serves while it builds. */
 
-test('the page shows the progress, outlasts a failed start, and then opens the address that was asked for', async () => {
+test('the page shows progress, survives a failed start, and then opens the requested URL', async () => {
   const first = await startHeldBuild({ BUILD_FAILS: '1' });
   const expected = [/status of (503|404 .*start-progress)/, /net::ERR_.*start-progress/];
   const { page, faults, close } = await openPage(

@@ -30,7 +30,7 @@ beforeAll(async () => {
 });
 afterAll(() => stage?.stop());
 
-test('the fleet page lists the worst cluster first, keeps its filters in the address, and fits a phone', async () => {
+test('the fleet page lists the worst cluster first, keeps its filters in the URL, and fits a phone', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(stage.console.url);
   const names = () => page.locator('tbody tr td:first-child').getByRole('link').allInnerTexts();
@@ -73,7 +73,7 @@ test('the list of many clusters arrives compressed', async () => {
   expect(((await response.json()) as { clusters: unknown[] }).clusters).toHaveLength(22);
 });
 
-test('a tab asks only for its own cluster, and the switcher marks, filters and keeps the page', async () => {
+test('a tab polls only its own cluster, and the switcher shows health, filters and keeps the page', async () => {
   const { page, faults, close } = await stage.open();
   const lists = new Set<string>();
   page.on('request', (request) => {
@@ -113,7 +113,7 @@ test('an open tab follows its cluster when a reload removes it and adds it under
   const reload = async (text: string) => {
     writeFileSync(path.join(stage.console.dataDir, '..', 'zoodeck.yaml'), text);
     expect((await fetch(`${stage.console.url}/api/settings/reload`, { method: 'POST' })).status).toBe(200);
-    // Spares the wait for the tab's next poll.
+    // Skip the wait for the tab's next poll.
     await page.clock.fastForward(5_000);
   };
   await page.goto(`${stage.console.url}${pagePaths.tree('first', '/zookeeper')}`);

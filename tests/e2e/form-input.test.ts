@@ -65,7 +65,7 @@ async function openMenuItem(name: RegExp): Promise<void> {
   await page.getByRole('menuitem', { name }).click();
 }
 
-test('a stray click keeps a form, Escape asks first, and keys submit it', async () => {
+test('a stray click keeps a form open, Escape asks first, and keyboard shortcuts submit it', async () => {
   await create('/source');
   await open('/source');
   await openMenuItem(/^Copy or move/);
@@ -93,7 +93,7 @@ test('a choice in a dropdown counts as input, and an untouched form closes at on
   await form().waitFor({ state: 'detached' });
 });
 
-test('the palette ignores the keys of an input method', async () => {
+test('the palette ignores key presses during IME composition', async () => {
   await open('/jail');
   await page.getByRole('treeitem', { selected: true }).waitFor();
   await page.keyboard.press('Control+k');
@@ -105,7 +105,7 @@ test('the palette ignores the keys of an input method', async () => {
   expect(await page.locator('[role=dialog][data-open]').count()).toBe(1);
 });
 
-test('a new child survives Escape and a reload, and its toast undoes it by keyboard', async () => {
+test('a new child’s draft survives Escape and a reload, and its toast undoes it by keyboard', async () => {
   await openCreate('/', 'jail');
   await field('Name').fill('kept');
   await page.keyboard.press('Tab');
@@ -160,7 +160,7 @@ test('a relative path gets the current ACL of its nearest ancestor', async () =>
   expect(await aclOf('/near/leaf')).toEqual(closed);
 });
 
-test('a request for approval has the ACL of the parent', async () => {
+test('an approval request for a new znode includes the parent’s ACL', async () => {
   await openCreate('/jail');
   await field('Name').fill('live');
   const sent = page.waitForRequest((request) => request.postData()?.includes('"op":"create"') === true);
@@ -225,7 +225,7 @@ test('a quota draft survives a reload, and merges with a recreated quota', async
   await expect.poll(stored).toContain('count=7,bytes=900');
 });
 
-/** Returns the buttons that are directly below a toast. */
+/** Returns the buttons that a toast covers. */
 const coveredButtons = () =>
   page.evaluate(() =>
     [...document.querySelectorAll('button')].flatMap((control) => {

@@ -11,7 +11,8 @@ import { Writer } from '../support/writer';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { pageUrl, screens } from './pages';
 
-// Forms that depend on what members have enabled: a server of ours with everything, one of Apache's as it comes.
+// Forms that depend on the members' enabled features: our server with all of them, and an Apache server with its
+// defaults.
 let members: readonly Member[] = [];
 let ensemble: MixedEnsemble;
 let console: RunningConsole;
@@ -46,7 +47,10 @@ afterAll(async () => {
   await Promise.all(members.map((member) => member.stop()));
 });
 
-/** What is open after `open` is accessible in light and dark, and in Chinese on a phone, where nothing is cut off. */
+/**
+ * Checks that the dialog that `open` shows is accessible in light and dark mode, and is not cut off, also in Chinese on
+ * a phone.
+ */
 async function isForEveryone(
   open: (page: Page) => Promise<void>,
   expected: readonly RegExp[] = [],
@@ -78,7 +82,7 @@ async function openCreate(page: Page, cluster: string): Promise<void> {
     .waitFor();
 }
 
-test('a znode with a time to live is made where members have them', async () => {
+test('creates a TTL znode if the members support TTLs', async () => {
   const { page, faults, close } = await openPage(browser);
   const dialog = page.getByRole('dialog');
   await openCreate(page, 'zoodeck');
@@ -99,7 +103,7 @@ test('a znode with a time to live is made where members have them', async () => 
   await close();
 });
 
-test('where members have none, the disabled option names the line that enables it', async () => {
+test('without TTL support, the disabled option names the setting that enables it', async () => {
   await isForEveryone(async (page) => {
     await openCreate(page, 'apache');
     await page.getByRole('dialog').getByText('cdrwa world:anyone').waitFor();
@@ -114,7 +118,7 @@ test('where members have none, the disabled option names the line that enables i
   await close();
 });
 
-test('a create whose answer was lost is shown as it came out', async () => {
+test('a create whose reply was lost shows its actual outcome', async () => {
   await writer.create('/taken');
   await isForEveryone(
     async (page) => {
@@ -147,7 +151,7 @@ async function openQuota(page: Page, cluster: string, path: string): Promise<voi
   await page.getByRole('dialog').locator('form').waitFor();
 }
 
-test('a quota is set after one sees what it changes, shown with what is used, undone and deleted', async () => {
+test('a quota is previewed, saved, shown with its usage, undone and deleted', async () => {
   await writer.create('/shop');
   await writer.create('/shop/cart', 'seven b');
   const { page, faults, close } = await openPage(browser);
@@ -204,7 +208,7 @@ test('a quota is set after one sees what it changes, shown with what is used, un
   await close();
 });
 
-test('the quota form is for everyone', async () => {
+test('the quota form is accessible and fits a phone', async () => {
   await isForEveryone((page) => openQuota(page, 'apache', '/quiet'));
 });
 
@@ -214,7 +218,7 @@ async function openMembers(page: Page, cluster: string): Promise<void> {
   await page.getByRole('dialog').waitFor();
 }
 
-test('members of an ensemble are seen and changed, with what that does to the quorum said before', async () => {
+test('the members dialog previews the effect on the quorum, and reconfigures the ensemble', async () => {
   const { page, faults, close } = await openPage(browser);
   const dialog = page.getByRole('dialog');
   await openMembers(page, 'voters');
@@ -253,7 +257,7 @@ test('members of an ensemble are seen and changed, with what that does to the qu
   await close();
 });
 
-test('the form of members is for everyone', async () => {
+test('the members form is accessible and fits a phone', async () => {
   await isForEveryone(async (page) => {
     await openMembers(page, 'voters');
     await page.getByRole('button', { name: /^(Add a member|添加成员)$/ }).click();
@@ -264,7 +268,7 @@ test('the form of members is for everyone', async () => {
   });
 });
 
-test('a deletion tells its watches and clients when asked, and is told as over once it is', async () => {
+test('a deletion lists affected watches and clients on request, and shows as done afterwards', async () => {
   await writer.create('/gone');
   await writer.create('/gone/leaf', 'x');
   const { page, faults, close } = await openPage(browser, {}, [/404/]);

@@ -32,7 +32,7 @@ test('the title and the favicon show an unhealthy cluster on every page, and onl
   await close();
 });
 
-test('the pages of Settings keep the frame of the cluster that was open', async () => {
+test('the Settings pages keep the navigation of the cluster that was open', async () => {
   const { page, close } = await stage.open();
   await page.goto(`${stage.console.url}${pagePaths.console('down')}`);
   await page.getByRole('button', { name: 'Cluster: Orders. Switch cluster' }).waitFor();

@@ -11,7 +11,10 @@ import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
 import { pageUrl, replaceValue } from './pages';
 
-/** Each guided scene as a newcomer plays it, by keyboard, on the ensemble of `npm start`. Afterwards nothing has changed. */
+/**
+ * Plays each guided scene by keyboard, like a newcomer, on the ensemble of `npm start`. Each scene must leave nothing
+ * changed.
+ */
 
 const cluster = 'local';
 let console: RunningConsole;
@@ -36,7 +39,7 @@ async function call<Reply>(name: string, method = 'GET', body?: object): Promise
   return (await response.json()) as Reply;
 }
 
-/** All members serve, and no znode of the guide is left. */
+/** Checks that all members serve and that the guide left no znode behind. */
 async function isAsBefore(): Promise<true | undefined> {
   const { members } = await call<OverviewResponse>('overview');
   const roles = members.map(({ role }) => role).toSorted();
@@ -44,7 +47,7 @@ async function isAsBefore(): Promise<true | undefined> {
   return (await new Writer(console.serverPort).exists(guidePath)) ? undefined : true;
 }
 
-/** Moves by Tab until the control of that name has the focus. */
+/** Presses Tab until the control with that name has the focus. */
 async function tabTo(page: Page, name: string): Promise<void> {
   const focused = () =>
     page.evaluate(() => {
@@ -64,13 +67,13 @@ async function press(page: Page, name: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
-/** What only the person can do in a scene. */
+/** The steps of a scene that the user must perform. */
 const ownPart: { readonly [Id in SceneId]?: (page: Page) => Promise<void> } = {
   versions: async (page) => {
     await replaceValue(page, guidePath, 'price = 11');
     await page.getByRole('button', { name: texts.scenes.versions.cue }).press('Enter');
     await page.getByText('Your colleague saved').waitFor();
-    // The editor hears of it separately. Until then, saving opens the usual review.
+    // The editor is notified separately. Until then, saving opens the normal review.
     await page.getByText('The znode changed while you were editing').waitFor();
     await page.locator('.cm-content').focus();
     await page.keyboard.press('Control+s');
@@ -105,7 +108,7 @@ test('every scene is played by keyboard, shows its facts and leaves everything a
     const next = sceneIds[index + 1];
     if (next !== undefined) await press(page, `Next: ${texts.scenes[next].title}`);
   }
-  // The place in the guide survives a reload, and it can be left.
+  // The position in the guide survives a reload, and the guide can be closed.
   await page.reload();
   await panel.getByRole('heading', { name: texts.scenes[sceneIds.at(-1)!].title }).waitFor();
   await panel.getByRole('button', { name: texts.close }).press('Enter');
@@ -114,7 +117,7 @@ test('every scene is played by keyboard, shows its facts and leaves everything a
   await close();
 });
 
-test('a console killed while the majority is stopped has a whole ensemble again after its next start', async () => {
+test('a console killed during the quorum scene restores the full ensemble on its next start', async () => {
   await call('guide', 'POST', { scene: 'quorum' });
   await until('the majority is gone', async () => {
     const { run } = await call<{ run: { moments: unknown[] } }>('guide');
@@ -124,7 +127,7 @@ test('a console killed while the majority is stopped has a whole ensemble again 
   await until('all is as before', isAsBefore, 60_000);
 });
 
-test('a console killed while a configuration is changed writes the value back after its next start', async () => {
+test('a console killed during the configuration scene restores the value on its next start', async () => {
   const writer = new Writer(console.serverPort);
   const path = '/zoodeck-sample/live/configuration';
   const text = async () => (await writer.data(path)).text;
@@ -136,7 +139,7 @@ test('a console killed while a configuration is changed writes the value back af
   await until('the value is as before', async () => (await text()) === before || undefined, 60_000);
 });
 
-test('another cluster has no scenes, even one of the same members', async () => {
+test('only the bundled cluster has scenes, even if another cluster has the same members', async () => {
   const connected = await startConsole({ connect: `127.0.0.1:${console.serverPort}` });
   try {
     const reply = (await (await fetch(`${connected.url}/api/clusters`)).json()) as ClustersResponse;

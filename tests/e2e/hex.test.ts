@@ -14,7 +14,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-/** Makes a znode of these bytes through the console, as its form does. */
+/** Creates a znode with these bytes through the console's API, as the form does. */
 async function makeBytes(cluster: string, path: string, bytes: Uint8Array): Promise<void> {
   const reply = await fetch(`${scene.console.url}/api/clusters/${cluster}/node`, {
     method: 'POST',
@@ -37,11 +37,11 @@ async function bytesOf(cluster: string, path: string): Promise<string> {
 
 const grid = (page: Page, path: string) => page.getByRole('grid', { name: `Value of ${path}` });
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over our server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against our server', () => {
   const kind = 'zoodeck';
 
-  test('bytes are typed over, inserted, pasted as hex, undone and saved, by keyboard', async () => {
+  test('bytes are overwritten, inserted, pasted as hex, undone and saved by keyboard', async () => {
     await makeBytes(kind, '/hexed', Uint8Array.of(0, 1, 2, 3, 0xff));
     const { page, faults, close } = await scene.open({ permissions: ['clipboard-read', 'clipboard-write'] });
     await page.goto(pageUrl(scene.console.url, kind, 'tree', '/hexed'));
@@ -75,7 +75,7 @@ describe('over our server', () => {
   });
 });
 
-test('a value too large to edit shows its beginning, and is exchanged as a file', async () => {
+test('a value too large to edit shows its first bytes, and is downloaded and replaced as a file', async () => {
   const large = new Uint8Array(70_000).fill(0xfe);
   await makeBytes('zoodeck', '/large', large);
   const { page, faults, close } = await scene.open();
@@ -106,7 +106,7 @@ test.each([
   { width: 1280, perRow: 16 },
   { width: 390, perRow: 8 },
   { width: 320, perRow: 4 },
-])('$width pixels wide, a row holds $perRow bytes and nothing is cut off', async ({ width, perRow }) => {
+])('at $width pixels, a row holds $perRow bytes and nothing is cut off', async ({ width, perRow }) => {
   const path = `/rows-${width}`;
   await makeBytes('zoodeck', path, new Uint8Array(2_000).fill(0x80));
   const { page, faults, close } = await scene.open({ viewport: { width, height: 800 } });
@@ -121,7 +121,7 @@ test.each([
   await close();
 });
 
-test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
+test.each(screens)('the hex editor is accessible in $locale at $viewport.width pixels', async (screen) => {
   await makeBytes(
     'zoodeck',
     `/axe-${screen.locale}`,

@@ -11,7 +11,8 @@ import { axeFaults } from './axe';
 import { pageUrl, replaceValue } from './pages';
 import { setStage, type Stage } from './scene';
 
-// The journal in the browser: what was changed, why, and the way back. One server, twice: once asking for reasons.
+// Tests the history in the browser: what changed, why, and undo. One server is configured as two clusters, one of which
+// requires reasons.
 let member: Member;
 let stage: Stage;
 let writer: Writer;
@@ -72,7 +73,7 @@ test('a change with its reason appears in the history, and is undone from there'
   await close();
 });
 
-test('the history of one znode stands in its own tab', async () => {
+test('a znode’s History tab lists its own changes', async () => {
   await writer.create('/tabbed', 'x');
   const { page, faults, close } = await stage.open();
   await page.goto(pageUrl(stage.console.url, 'plain', 'tree', '/tabbed'));
@@ -105,7 +106,7 @@ test('without a recorder, changes by other clients appear while the page is open
   await close();
 });
 
-test('a subtree is copied, deleted by typing its name, and undone as a whole', async () => {
+test('a subtree is copied, deleted after typing its name, and the deletion is undone', async () => {
   await writer.create('/fleet', 'root');
   for (const name of ['a', 'b']) await writer.create(`/fleet/${name}`, name);
   const { page, faults, close } = await stage.open({}, [/404/]);
@@ -147,7 +148,7 @@ test('a subtree is copied, deleted by typing its name, and undone as a whole', a
   await close();
 });
 
-test('an export is saved as a file, and a file imported after its plan was seen', async () => {
+test('an export is downloaded as a file, and imported after its plan is reviewed', async () => {
   await writer.create('/site', 'root');
   await writer.create('/site/a', 'one');
   const { page, faults, close } = await stage.open({}, [/404/]);
@@ -175,14 +176,14 @@ test('an export is saved as a file, and a file imported after its plan was seen'
   await page.getByText('Imported with 2 changes').waitFor();
   expect((await writer.data('/site/a')).text).toBe('one');
   expect(await writer.exists('/site/extra')).toBe(false);
-  // It belongs to a living session.
+  // It is an ephemeral znode of a live session.
   expect(await writer.exists('/site/held')).toBe(true);
   holder.close();
   expect(faults).toEqual([]);
   await close();
 });
 
-test('a subtree is searched by value, only once asked to, and a result leads to its znode', async () => {
+test('a subtree is searched by value on request, and a result links to its znode', async () => {
   await writer.create('/find');
   await writer.create('/find/db', 'jdbc:mysql://primary/orders');
   const { page, faults, close } = await stage.open();
@@ -222,7 +223,7 @@ async function createMany(parent: string): Promise<void> {
   client.close();
 }
 
-test('a deletion of 20,000 znodes that kill -9 cuts short is found again, run on and adds up', async () => {
+test('a deletion of 20,000 znodes interrupted by kill -9 resumes and reports every znode', async () => {
   await createMany('/doomed');
   const api = `${stage.console.url}/api/clusters/plain/jobs`;
   const send = async (url: string, body: object): Promise<JobView> => {
@@ -253,7 +254,7 @@ test('a deletion of 20,000 znodes that kill -9 cuts short is found again, run on
   expect(await writer.exists('/doomed')).toBe(false);
   const lines = (await (await fetch(`${api}/${id}/report`)).text()).trim().split(/\r?\n/);
   expect(lines.filter((line) => /\bdone\b/.test(line))).toHaveLength(doomed);
-  // Each znode's entry is there, also of the chunk that was under way: all of it can be undone.
+  // Every znode has a history entry, including those of the interrupted batch, so the whole job can be undone.
   const back = await send(api, { kind: 'restore', job: id });
   const planned = await until(
     'the way back is planned',

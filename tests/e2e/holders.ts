@@ -3,19 +3,22 @@ import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 
-/** What Kafka, HBase and ClickHouse keep of who does what: their znodes, under the names and with the values that they give. */
+/** The znodes in which Kafka, HBase and ClickHouse record which server holds a role, with their real names and values. */
 
-/** A server's name as HBase's protobufs have it: host and port 16020. */
+/** Encodes a server name like HBase's protobufs: the host and port 16020. */
 const serverName = (host: string): Buffer =>
   Buffer.from([0x0a, host.length, ...Buffer.from(host), 0x10, 0x94, 0x7d]);
 
-/** A message of HBase whose field `tag` is a server's name. */
+/** Encodes an HBase message whose field `tag` is a server name. */
 const named = (tag: number, host: string): number[] => {
   const name = serverName(host);
   return [tag, name.length, ...name];
 };
 
-/** HBase's values: 0xFF, the length of who wrote it and of eight random bytes, these, and a protobuf behind `PBUF`. */
+/**
+ * HBase's value format: 0xFF, the combined length of the writer's name and eight random bytes, that name and those
+ * bytes, then `PBUF` and a protobuf message.
+ */
 const hbaseValue = (writer: string, message: readonly number[]): Buffer =>
   Buffer.concat([
     Buffer.from([0xff, 0, 0, 0, writer.length + 8]),
@@ -28,7 +31,7 @@ const hbaseValue = (writer: string, message: readonly number[]): Buffer =>
 const regionServer = 'region-1.example.org,16020,1767225600123';
 const hits = '/clickhouse/tables/01/hits';
 
-/** Ephemerals, each of which says who it is that does something. */
+/** Ephemeral znodes that each identify the holder of a role. */
 export const holders: Readonly<Record<string, Buffer>> = {
   '/kafka/controller': Buffer.from(
     '{"version":2,"brokerid":1,"timestamp":"1767225600123","kraftControllerEpoch":-1}',
@@ -37,9 +40,9 @@ export const holders: Readonly<Record<string, Buffer>> = {
   [`/hbase/rs/${regionServer}`]: hbaseValue('regionserver:16020', [0x08, 0x94, 0x7d]),
   [`${hits}/replicas/ch-1.example.org/is_active`]: Buffer.from("UUID_'6a0f2a2e-8f8e-4c0a-9d53-0d6a3f1f5f10'"),
 };
-/** Of two replicas the first leads; ephemerals in sequence. */
+/** An election between two replicas with sequential ephemeral znodes. The first replica leads. */
 export const election = `${hits}/leader_election`;
-/** The task of a worker, no ephemeral: its value names who took it. */
+/** A worker's task. It is not ephemeral; its value names the worker that took it. */
 export const splitTask = `/hbase/splitWAL/WALs%2F${regionServer.replaceAll(',', '%2C')}-splitting%2Fwal.1767225600456`;
 
 export async function makeHolders(client: ZooKeeperClient): Promise<void> {
@@ -48,7 +51,7 @@ export async function makeHolders(client: ZooKeeperClient): Promise<void> {
     await client.create(path, value, openAcl, 'ephemeral');
   }
   await ensure(client, parentPath(splitTask));
-  // Its state, 1 for owned, and by whom.
+  // The task's state (1 means owned) and its owner.
   const task = hbaseValue('regionserver:16020', [0x08, 1, ...named(0x12, 'region-1.example.org')]);
   await client.create(splitTask, task, openAcl, 'persistent');
   await ensure(client, election);

@@ -9,22 +9,23 @@ import { hostileNames, hostileValues, joinedHostileNames } from './hostile-znode
 import { setScene, type Scene } from './scene';
 
 /**
- * Znodes whose names and values try to break the console, on both servers: `/names` has a child of each name, `/gone` of each joined name,
- * `/queues` a lock of each, `/values` each value. Every page shows them as text, and they can be handled.
+ * Znodes whose names and values try to break the console, on both servers. `/names` has a child for each name, `/gone`
+ * one for each joined name, `/queues` a lock for each name, and `/values` a child for each value. Every page must show
+ * them as text, and they must remain editable.
  */
 export interface HostileScene {
   readonly scene: Scene;
   /** A client of the member, which holds the locks and the watches. */
   client(kind: MemberKind): ZooKeeperClient;
   go(page: Page, address: string): Promise<unknown>;
-  /** A page that fails on whatever went wrong unseen, on whatever ran, and on anything that does not fit its width. */
+  /** Runs `work` in a page. Fails on any browser error, on any injected script that ran, and on horizontal overflow. */
   inPage(work: (page: Page) => Promise<void>, options?: InPageOptions): Promise<void>;
   stop(): Promise<void>;
 }
 
 export interface InPageOptions {
   readonly phone?: boolean;
-  /** Console errors that are no fault. */
+  /** Browser console errors that are expected. */
   readonly expected?: readonly RegExp[];
 }
 
@@ -99,7 +100,7 @@ async function deleteByJob(
   });
 }
 
-/** Nothing of them ran, and the page is no wider than its window. */
+/** Checks that no injected script ran, and that the page is no wider than its window. */
 export async function harmless(page: Page): Promise<void> {
   const state = await page.evaluate(() => ({
     ran: 'ran' in window,

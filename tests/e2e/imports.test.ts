@@ -9,7 +9,7 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { pageUrl } from './pages';
 
-/** Files that are brought back where they came from, and files that people bring along. */
+/** Tests importing exports back to their original path, and importing users' own files. */
 
 let running: RunningConsole;
 let browser: Browser;
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([closePages(), running?.stop()]));
 
 const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] }];
-/** An export of /big as this console writes it. */
+/** Builds an export of /big in the console's format. */
 function exportOf(values: Readonly<Record<string, Buffer>>): Buffer {
   const nodes = Object.entries({ '': Buffer.alloc(0), ...values }).map(([path, data]) => ({
     ...{ path, data: data.toString('base64'), acl },
@@ -35,7 +35,7 @@ function exportOf(values: Readonly<Record<string, Buffer>>): Buffer {
   return Buffer.from([head, ...nodes, end].map((line) => `${JSON.stringify(line)}\n`).join(''));
 }
 
-test('an export goes back to its own path, also a large one, and a plan names its only change', async () => {
+test('a large export is imported to its original path, and a plan names its only change', async () => {
   const writer = new Writer(running.serverPort);
   const { page, faults, close } = await openPage(browser);
   const dialog = page.getByRole('dialog');
@@ -89,7 +89,7 @@ test('a click on a button of a dialog counts, even if the dialog grows while the
   await close();
 });
 
-test('a folder becomes znodes, a CSV file is put in place of one, and a refusal names file and line', async () => {
+test('imports a folder and a CSV file, and reports a parse error with its file and line', async () => {
   const writer = new Writer(running.serverPort);
   const folder = path.join(await tempDir('folder'), 'conf');
   mkdirSync(path.join(folder, 'lang'), { recursive: true });

@@ -14,7 +14,7 @@ import { createChildren } from '../support/other-client';
 import { rememberHour } from '../support/past';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
-// Incidents staged on real members, ours and Apache's, while a client writes: the first page names the culprit.
+// Stages incidents on real members (ours and Apache's) while a client writes. The overview must name the cause.
 const slowId = 1;
 const slowDisk = pathToFileURL(path.join(root, 'tests/support/slow-disk.mjs')).href;
 
@@ -56,7 +56,7 @@ afterAll(async () => {
 const expand = (problem: Locator) =>
   problem.getByRole('button', { expanded: false }).click({ timeout: 90_000 });
 
-test('a slow disk and a member that hangs are named on the first page, with what to do', async () => {
+test('the overview names a slow disk and a hanging member, with advice', async () => {
   const { page, faults, close } = await openPage(browser);
   const [slow, , third] = ensemble.members;
   await page.goto(pageUrl(console.url, cluster, 'overview'));
@@ -83,7 +83,7 @@ test('a slow disk and a member that hangs are named on the first page, with what
   await close();
 });
 
-test('a watch storm, leaked sessions and a growing queue are named with their place and client', async () => {
+test('reports a watch storm, leaked sessions and a growing queue with their path and client', async () => {
   const { page, faults, close } = await openPage(browser);
   await client.create('/config', null, openAcl, 'persistent');
   await client.create('/queue', null, openAcl, 'persistent');
@@ -123,7 +123,7 @@ test('a watch storm, leaked sessions and a growing queue are named with their pl
     await moved.getByText('Znodes', { exact: true }).waitFor({ timeout: 60_000 });
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'hidden' });
-    // The console may need all four of its searches to prove who writes.
+    // The console may need all four of its searches to identify the writer.
     await writer.click({ timeout: 150_000 });
     await page.waitForURL(
       `${console.url}${pagePaths.client(cluster, { session: formatSessionId(setter.status.sessionId!) })}`,

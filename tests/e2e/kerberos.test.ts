@@ -9,7 +9,7 @@ import { krb5Section } from '../support/jaas-krb5';
 import { startKdc, type Kdc } from '../support/kdc';
 import { startMember, type Member } from '../support/member';
 
-// A server that takes Kerberos alone, and a console that logs in with a keytab.
+// A server that accepts only Kerberos, and a console that logs in with a keytab.
 let kdc: Kdc;
 let member: Member;
 let console: RunningConsole;
@@ -41,7 +41,7 @@ afterAll(async () => {
   await kdc?.stop();
 });
 
-test('the page tests a login by Kerberos and shows who the console is', async () => {
+test('the page tests a Kerberos login and shows the console’s principal', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(`${console.url}${pagePaths.members('good')}`);
   await page.getByRole('button', { name: 'Test Kerberos' }).click();
@@ -52,7 +52,7 @@ test('the page tests a login by Kerberos and shows who the console is', async ()
   await close();
 });
 
-test('it shows the step at which a login stops, and why', async () => {
+test('the page shows the step at which a Kerberos login fails, and why', async () => {
   const { page, close } = await openPage(browser, {}, [/503/]);
   await page.goto(`${console.url}${pagePaths.overview('misnamed')}`);
   await page.getByRole('button', { name: 'The console’s Kerberos login failed' }).click();

@@ -11,7 +11,7 @@ import { plant } from '../support/plant';
 import { axeFaults } from './axe';
 import { setStage, type Stage } from './scene';
 
-// What an operator sees of systems that use the cluster: a healthy ClickHouse, and a Kafka that lost a broker.
+// Tests the pages for applications that use the cluster: a healthy ClickHouse, and a Kafka that lost a broker.
 const table = '/clickhouse/tables/01/hits';
 let stage: Stage;
 let member: Member;
@@ -62,7 +62,7 @@ async function inPage(url: string, work: (page: Page) => Promise<void>, locale =
 
 const offline = '1 partition has no leader: orders-0';
 
-test('the overview leads with what Kafka lacks, and lists both systems', () =>
+test('the overview reports Kafka’s problem and lists both systems', () =>
   inPage(pagePaths.overview('main'), async (page) => {
     await page.locator('[data-problem=kafka], h2').filter({ hasText: offline }).first().waitFor();
     await page.locator('[data-system=clickhouse]').getByText('Table: default.hits').waitFor();
@@ -70,7 +70,7 @@ test('the overview leads with what Kafka lacks, and lists both systems', () =>
     await page.getByRole('region', { name: 'Brokers' }).getByText('kafka1:9093').waitFor();
   }));
 
-test('the page names the command, and links to the znodes', () =>
+test('the page shows the repair command, and links to the znodes', () =>
   inPage(pagePaths.systems('main', { system: 'kafka', root: '/kafka' }), async (page) => {
     const findings = page.getByRole('list', { name: 'Problems and notes' });
     await findings.getByText(offline).waitFor();
@@ -82,14 +82,14 @@ test('the page names the command, and links to the znodes', () =>
     await page.getByRole('treeitem', { selected: true }).filter({ hasText: 'state' }).waitFor();
   }));
 
-test('the same in Chinese', () =>
+test('the page shows the Kafka problem in Chinese', () =>
   inPage(
     pagePaths.systems('main', { system: 'kafka', root: '/kafka' }),
     async (page) => void (await page.getByText('1 个分区没有 Leader：orders-0').first().waitFor()),
     'zh-CN',
   ));
 
-test('the tree shows a broker’s address, and its deletion names the consequence', () =>
+test('the tree shows a broker’s address, and warns about the effect of deleting its znode', () =>
   inPage(pagePaths.tree('main', '/kafka/brokers/ids/1'), async (page) => {
     const row = page.getByRole('treeitem', { selected: true });
     await row.getByText('kafka1:9093').waitFor();

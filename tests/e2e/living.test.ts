@@ -7,7 +7,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaultsLightAndDark } from './axe';
 import { pageUrl } from './pages';
 
-// The living sample as somebody new to ZooKeeper meets it.
+// Tests the live sample as a ZooKeeper newcomer would use it.
 const cluster = 'local';
 let console: RunningConsole;
 let browser: Browser;
@@ -29,14 +29,14 @@ const openOverview = async () => {
   return opened;
 };
 
-/** Sees the lock with one worker, and then with another one. */
+/** Waits until the lock passes from one worker to another. */
 async function seeLockMove(page: Page): Promise<void> {
   const first = await page.getByText(/^worker-\d has the lock/).innerText();
   const others = [1, 2, 3].filter((number) => !first.startsWith(`worker-${number}`)).join('');
   await page.getByText(new RegExp(`^worker-[${others}] has the lock`)).waitFor();
 }
 
-test('one click starts it, the lock changes hands, and each program can be read', async () => {
+test('one click starts the sample, the lock changes holder, and a program’s source is shown', async () => {
   const { page, faults, close } = await openOverview();
   await page.getByRole('button', { name: 'Start the sample' }).click();
   await seeLockMove(page);
@@ -51,7 +51,7 @@ test('one click starts it, the lock changes hands, and each program can be read'
   await close();
 });
 
-test('after a kill of the console it can go on, and be removed without a trace', async () => {
+test('after the console is killed, the sample can be restarted and then removed completely', async () => {
   await console.killAndRestart();
   const { page, faults, close } = await openOverview();
   await page.getByText('The sample clients are not running').waitFor();

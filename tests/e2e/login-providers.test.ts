@@ -45,7 +45,7 @@ afterAll(async () => {
 
 const seesTree = (page: Page) => page.getByRole('treeitem').filter({ hasText: 'zookeeper' }).waitFor();
 
-test('somebody logs in at the provider, continues on their page, and a logout ends both logins', async () => {
+test('a user logs in at the provider and returns to their page, and logout ends both sessions', async () => {
   const { page, faults, close } = await openPage(browser, { ignoreHTTPSErrors: true }, [/status of 401/]);
   const tree = `${url}/c/local/tree`;
   await page.goto(tree);
@@ -58,7 +58,7 @@ test('somebody logs in at the provider, continues on their page, and a logout en
   await page.getByRole('button', { name: 'End the session' }).click();
   await page.waitForURL(`${url}/logged-out`);
   await page.getByRole('heading', { name: 'You are logged out' }).waitFor();
-  // The page from before asks for a login now, and so does the provider.
+  // The earlier page now requires a login, and so does the provider.
   await page.goto(tree);
   await page.getByRole('link', { name: 'Log in with Example' }).click();
   await page.getByRole('link', { name: 'Log in as ann' }).waitFor();
@@ -66,14 +66,14 @@ test('somebody logs in at the provider, continues on their page, and a logout en
   await close();
 });
 
-test('whom nginx logs in needs no other login, and only nginx can say who somebody is', async () => {
+test('a user authenticated by nginx needs no other login, and only nginx can set the user', async () => {
   const { page, close } = await openPage(browser, { ignoreHTTPSErrors: true }, [/status of 401/]);
   proxy.admit({ name: 'Zoë', groups: 'dev,sre' });
   await page.goto(`${url}/c/local/tree`);
   await seesTree(page);
   await page.getByRole('button', { name: 'Logged in as Zoë' }).waitFor();
   proxy.admit(null);
-  // nginx replaces what a browser sends.
+  // nginx overwrites the headers that a browser sends.
   await page.setExtraHTTPHeaders({ 'x-forwarded-user': 'eve', 'x-forwarded-groups': 'sre' });
   await page.goto(`${url}/c/local/tree`);
   await page.getByRole('link', { name: 'Log in with Example' }).waitFor();

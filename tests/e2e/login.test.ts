@@ -63,14 +63,14 @@ async function press(page: Page, ...keys: readonly string[]): Promise<void> {
   for (const key of keys) await page.keyboard.press(key);
 }
 
-/** Waits until the form takes what is typed. */
+/** Waits until the form accepts input. */
 const readyForm = (page: Page, submit: string) =>
   page.getByRole('button', { name: submit, exact: true, disabled: false }).waitFor();
 
 describe.each(locales)('in %s, by keyboard,', (locale) => {
   const say = words[locale];
 
-  test('a page asks for a login, continues where one came from, and a logout stays one', async () => {
+  test('a page requires a login and returns to its URL, and Back does not undo a logout', async () => {
     const { page, faults, close } = await openPage(browser, { locale }, [/status of 401/]);
     const tree = `${running.url}${pagePaths.tree('local', '/zookeeper')}`;
     await page.goto(tree);
@@ -83,7 +83,7 @@ describe.each(locales)('in %s, by keyboard,', (locale) => {
     await press(page, 'Enter');
     await page.getByRole('alert').getByText(say.wrong).waitFor();
     expect(await axeFaultsLightAndDark(page)).toEqual([]);
-    // The wrong password is selected: what is typed now replaces it.
+    // The wrong password is selected, so typing replaces it.
     await page.keyboard.type(passwordOf('ann'));
     await press(page, 'Enter');
     await page.waitForURL(tree);
@@ -99,7 +99,7 @@ describe.each(locales)('in %s, by keyboard,', (locale) => {
     await close();
   });
 
-  test('people find out which role they lack', async () => {
+  test('a user sees their own roles, and that none of them allows an action', async () => {
     const { page, faults, close } = await openPageAs(browser, running, 'bob', { locale });
     await page.goto(`${running.url}${pagePaths.rights({ cluster: 'local', right: 'edit', path: '/app' })}`);
     await page.getByRole('status').getByText(say.no).waitFor();
@@ -111,7 +111,7 @@ describe.each(locales)('in %s, by keyboard,', (locale) => {
   });
 });
 
-test('an operator asks about somebody else', async () => {
+test('an operator checks another user’s permissions', async () => {
   const { page, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}${pagePaths.rights()}`);
   await page.getByLabel('User').fill('bob');
@@ -124,14 +124,14 @@ test('an operator asks about somebody else', async () => {
   await close();
 });
 
-test('a login that ends while somebody works continues on the same page', async () => {
+test('after a login expires, the user logs in again and continues on the same page', async () => {
   const { page, close } = await openPageAs(browser, running, 'ann', {}, [/status of 401/]);
   await page.goto(`${running.url}${pagePaths.tree('local', '/')}`);
   await page.getByRole('treeitem').filter({ hasText: 'zookeeper' }).waitFor();
   await page.getByRole('button', { name: 'Create child' }).click();
   const create = page.getByRole('dialog', { name: 'Create a child of /' });
   await create.getByLabel('Name').fill('typed-before');
-  // Every login of ann's ends, as after a new password.
+  // This ends all of ann's logins, like a password change.
   await addUsers(running, { ann: ['sre'] });
   const again = page.getByRole('dialog', { name: 'Your login has expired' });
   await again.waitFor();
@@ -146,7 +146,7 @@ test('a login that ends while somebody works continues on the same page', async 
   await close();
 });
 
-test('a dialog that opens later does not hide the login', async () => {
+test('a dialog that opens later does not hide the login dialog', async () => {
   const { page, close } = await openPageAs(browser, running, 'ann', {}, [/status of 401/]);
   await page.goto(`${running.url}${pagePaths.tree('local', '/')}`);
   const button = page.locator('button:enabled', { hasText: 'Create child' }).first();
@@ -154,7 +154,7 @@ test('a dialog that opens later does not hide the login', async () => {
   await addUsers(running, { ann: ['sre'] });
   const again = page.getByRole('dialog', { name: 'Your login has expired' });
   await again.waitFor();
-  // As if its code had been on the way when the login ended.
+  // Simulates a dialog whose code was still loading when the login expired.
   await button.evaluate((element: HTMLElement) => element.click());
   await page.locator('#create-node').waitFor();
   await again.getByLabel('Password').click();
@@ -165,7 +165,7 @@ test('a dialog that opens later does not hide the login', async () => {
   await close();
 });
 
-test('below a sub-path, the login and the logout stay there', async () => {
+test('login and logout stay below the sub-path', async () => {
   const { page, faults, close } = await openPage(browser, { viewport: { width: 390, height: 800 } });
   await page.goto(`${below.url}/zk/c/local/overview`);
   expect(new URL(page.url()).pathname).toBe('/zk/login');
@@ -181,7 +181,7 @@ test('below a sub-path, the login and the logout stay there', async () => {
   await page.getByRole('button', { name: 'Logged in as ann' }).click();
   await page.getByRole('menuitem', { name: 'Log out' }).click();
   await page.waitForURL(`${below.url}/zk/logged-out`);
-  // The page reads until it is replaced, so a request can arrive after the logout.
+  // The page keeps polling until it is replaced, so a request can arrive after the logout.
   expect(faults.filter((fault) => !/status of 401.*\/zk\/api\//.test(fault))).toEqual([]);
   await close();
 });

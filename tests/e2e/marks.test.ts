@@ -8,7 +8,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { screens, overflowOf } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
 
-// Many znodes selected in the tree, by pointer and by keyboard, and one thing done with all of them.
+// Tests selecting many znodes in the tree, by pointer and by keyboard, and bulk actions on them.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -27,7 +27,7 @@ const inTree = (
 const row = (page: Page, name: string) =>
   page.getByRole('treeitem').filter({ has: page.getByText(name, { exact: true }) });
 const bar = (page: Page, count: number) => page.getByRole('toolbar', { name: `${count} selected` });
-/** Names alone: what else a row shows comes when it is read. */
+/** Returns only the names, because the rest of a row loads later. */
 const selected = async (page: Page) =>
   (await page.getByRole('treeitem', { selected: true }).allInnerTexts()).map((text) => text.split('\n')[0]);
 
@@ -36,13 +36,13 @@ async function family(kind: MemberKind, root: string, names: readonly string[]) 
   for (const name of names) await scene.writers[kind].create(`${root}/${name}`, 'x');
 }
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over Apache’s server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against Apache’s server', () => {
   const kind = 'apache';
 
   const writer = () => scene.writers[kind];
 
-  test('clicks with Ctrl and Shift select, and what is selected is deleted as one job', async () => {
+  test('Ctrl-click and Shift-click select znodes, and one job deletes the selection', async () => {
     await family(kind, '/clicked', ['ca', 'cb', 'cc', 'cd', 'ce']);
     await inTree(
       kind,
@@ -51,13 +51,13 @@ describe('over Apache’s server', () => {
         await row(page, 'cb').click({ modifiers: ['Control'] });
         await bar(page, 1).waitFor();
         expect(await selected(page)).toEqual(['cb']);
-        // What is shown stays what it was.
+        // The open znode does not change.
         expect(await row(page, 'ca').getAttribute('aria-current')).toBe('true');
         await row(page, 'cd').click({ modifiers: ['Shift'] });
         await bar(page, 3).waitFor();
         await row(page, 'cc').click({ modifiers: ['Control'] });
         expect(await selected(page)).toEqual(['cb', 'cd']);
-        // It outlasts a refresh, and loses what somebody else deletes.
+        // The selection survives a refresh, and drops a znode that another client deletes.
         await writer().create('/clicked/cf', 'x');
         await row(page, 'cf').waitFor();
         await row(page, 'cf').click({ modifiers: ['Control'] });
@@ -80,7 +80,7 @@ describe('over Apache’s server', () => {
     );
   });
 
-  test('by keyboard alone: Space, Shift and arrows, all siblings, nothing', async () => {
+  test('Space, Shift with arrows and Ctrl+A select by keyboard, and Escape clears', async () => {
     await family(kind, '/keyed', ['ka', 'kb', 'kc', 'kd']);
     await inTree(kind, '/keyed/ka', async (page) => {
       await page.getByRole('tree').focus();
@@ -102,7 +102,7 @@ describe('over Apache’s server', () => {
     });
   });
 
-  test('their ACLs are set, they are copied below one znode, and exported as one file', async () => {
+  test('selected znodes are exported as one file, copied below one parent, and get a new ACL', async () => {
     await family(kind, '/acted', ['ea', 'eb']);
     await writer().create('/acted-target', 'x');
     await inTree(
@@ -142,7 +142,7 @@ describe('over Apache’s server', () => {
   });
 });
 
-test('a cluster set read-only offers export and no change', async () => {
+test('a read-only cluster allows export, but disables changes', async () => {
   await family('apache', '/only-read', ['ra']);
   await inTree(readOnlyCluster, '/only-read/ra', async (page) => {
     await row(page, 'ra').click({ modifiers: ['Control'] });
@@ -159,10 +159,10 @@ test('a cluster set read-only offers export and no change', async () => {
   });
 });
 
-test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
+test.each(screens)('the selection is accessible in $locale at $viewport.width pixels', async (screen) => {
   const { page, faults, close } = await scene.open(screen);
   await page.goto(`${scene.console.url}/c/zoodeck/tree`);
-  // A row of words (reading, no children) is no znode.
+  // Skip status rows (loading, no children), which are not znodes.
   await page
     .locator('[role=treeitem][aria-level="2"][aria-posinset]')
     .first()

@@ -10,7 +10,7 @@ import { Writer } from '../support/writer';
 import { axeFaultsLightAndDark } from './axe';
 import { openPageAs, startWithLogin } from './people';
 
-// Charts of two members, Apache's and the bundled one, which the console takes for one cluster.
+// Charts of two members, Apache's and ours, which the console treats as one cluster.
 const patient = { timeout: 60_000 };
 const namedKey = 'zk_sum_payroll_write_per_namespace';
 let members: Member[];

@@ -2,18 +2,18 @@ import type { Page } from 'playwright-core';
 import { afterAll, expect } from 'vitest';
 import type { WatchedPage } from '../support/browser';
 
-/** Next's router, which it exposes for tools. */
+/** The Next.js router, which Next.js exposes for tools. */
 type NextWindow = Window & { next: { router: { push(url: string): void } } };
 
 /**
- * Opens an address of the same console as its links do, without loading the scripts again. Caches, toasts and
- * dialogs of the frame stay. Use `goto` where the server's HTML or an empty cache matters.
+ * Navigates within the same console like a link, without reloading the scripts. Caches, toasts and the frame's dialogs
+ * are kept. Use `goto` if the server's HTML or an empty cache matters.
  */
 export async function navigate(page: Page, url: string): Promise<void> {
   if (page.url() === 'about:blank') return void (await page.goto(url));
-  // Nothing would show when the router is done.
+  // For the same URL, there is no way to detect that the router has finished.
   if (page.url() === url) return;
-  // The router writes this when it has started.
+  // The router sets the history state once it has started.
   await page.waitForFunction(() => history.state !== null);
   await page.evaluate((to) => (window as unknown as NextWindow).next.router.push(to), url);
   const wanted = new URL(url);
@@ -26,7 +26,7 @@ export async function navigate(page: Page, url: string): Promise<void> {
 
 export type Visit = (url: string, look: (page: Page) => Promise<void>) => Promise<void>;
 
-/** One page for the tests of a suite that only read. After a failure, the next test gets a new one. */
+/** Shares one page between a suite's read-only tests. After a failure, the next test gets a new page. */
 export function sharedPage(open: () => Promise<WatchedPage>): Visit {
   let kept: WatchedPage | undefined;
   afterAll(() => kept?.close());

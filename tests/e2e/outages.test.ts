@@ -13,7 +13,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { bundledCluster, pageUrl, problemsOn } from './pages';
 
-// Members that fail, of Apache and ours, and a client that dies with a lock: the page that opens says what happened.
+// Members fail (Apache's and ours), and a client dies while it holds a lock. The page must explain what happened.
 
 // Apache exits if it is elected with a full disk. Of members with the same zxid, the one with the lowest id is never elected.
 const smallId = 1;
@@ -58,13 +58,13 @@ async function open(name: 'overview' | 'members'): Promise<{ page: Page; end: ()
   return { page, end };
 }
 
-/** The newest row of the leaders' list that says this of who led before. */
+/** Returns the newest row of the leader list that contains this text about the previous leader. */
 const cause = (page: Page, text: string) =>
   page.getByRole('list', { name: 'Leaders' }).getByRole('listitem').filter({ hasText: text }).first();
 
 const others = (member: EnsembleMember) => ensemble.members.filter((one) => one !== member);
 
-test('a lock whose holder died says so, and who is next', async () => {
+test('a lock shows that its holder is disconnected, and how many are waiting', async () => {
   const client = ensemble.client([1]);
   await client.create('/locks', null, openAcl, 'persistent');
   const { port, host } = ensemble.member(3);
@@ -80,7 +80,7 @@ test('a lock whose holder died says so, and who is next', async () => {
     const row = page.getByRole('row').filter({ hasText: '/locks' });
     await row.getByText('not connected').waitFor();
     await row.getByText('1 waiting').waitFor();
-    // On a phone the same row stands in one piece.
+    // On a phone, the same row fits the screen.
     await page.setViewportSize({ width: 390, height: 844 });
     for (const text of ['not connected', '1 waiting']) {
       const box = await row.getByText(text).boundingBox();
@@ -93,7 +93,7 @@ test('a lock whose holder died says so, and who is next', async () => {
   }
 });
 
-test('each election has its cause: a leader that hung, ended, restarted, was cut off or lost its majority', async () => {
+test('shows each election’s cause: the leader hung, exited, restarted, was cut off or lost quorum', async () => {
   const { page, end } = await open('members');
   const hung = await ensemble.leader();
   hung.suspend();
@@ -125,7 +125,7 @@ test('each election has its cause: a leader that hung, ended, restarted, was cut
   await end();
 });
 
-test('a member with a full disk is named, and with the quorum lost the page says what to start first', async () => {
+test('names a member with a full disk, and says which member to start first after quorum loss', async () => {
   const { page, end } = await open('overview');
   await ensemble.allServing();
   const small = ensemble.member(smallId);
@@ -141,7 +141,7 @@ test('a member with a full disk is named, and with the quorum lost the page says
   const client = ensemble.client([2, 3]);
   await client.create('/filler', null, openAcl, 'persistent');
   smallDisk.fill();
-  // What it reserved for its log is still free.
+  // The space that the member preallocated for its log is still free.
   while ((await small.role()) !== null) await client.setData('/filler', Buffer.alloc(100_000), -1);
   const problems = problemsOn(page);
   const full = problems.filter({ hasText: `${small.address} is running but has stopped serving clients` });

@@ -2,10 +2,10 @@ import type { Locator, Page } from 'playwright-core';
 import { pages, type PageName } from '@/components/layout/pages';
 import { pagePaths } from '@/lib/queries/paths';
 
-/** Addresses of the console's pages, and what tests ask of its HTTP resources. */
+/** The URLs of the console's pages, and helpers for its HTTP API. */
 export const pageNames = pages.map(({ name }) => name);
 
-/** The tree page opens on a node of the sample tree, where there is something to see. */
+/** The tree page opens on a znode of the sample tree, so that it has content to show. */
 const shownPath = '/zoodeck-sample';
 
 export function pageUrl(console: string, cluster: string, name: PageName, znode = shownPath): string {
@@ -13,7 +13,7 @@ export function pageUrl(console: string, cluster: string, name: PageName, znode 
   return `${console}${pagePaths[name](cluster)}`;
 }
 
-/** The id of the first cluster a console knows. */
+/** Returns the id of the console's first cluster. */
 export async function bundledCluster(console: string): Promise<string> {
   const response = await fetch(`${console}/api/clusters`);
   const { clusters } = (await response.json()) as { clusters: { id: string }[] };
@@ -34,18 +34,18 @@ export async function loadSample(
   if (!response.ok) throw new Error(`the sample tree: ${response.status} ${await response.text()}`);
 }
 
-/** What shows the value of a znode as text, whether it is only looked at or edited. */
+/** The element that shows a znode's value as text, in the read-only view or in the editor. */
 export function valueText(page: Page, path: string): Locator {
   return page.getByRole('textbox', { name: `Value of ${path}`, exact: true });
 }
 
-/** Begins to edit the value by a click into its text; what is typed from then on goes there. */
+/** Starts editing by clicking the value's text. Later key presses go to the editor. */
 export async function beginEdit(page: Page, path: string): Promise<void> {
   await valueText(page, path).click();
   await page.locator('.cm-content:focus').waitFor();
 }
 
-/** Puts a text in place of the value, as a person types it; nothing is saved yet. */
+/** Replaces the value's text like a user would, without saving. */
 export async function replaceValue(page: Page, path: string, text: string): Promise<void> {
   await beginEdit(page, path);
   await page.keyboard.press('Control+a');
@@ -59,7 +59,7 @@ export const problemsOn = (page: Page): Locator => page.locator('[data-problem]'
 export const fleetRow = (page: Page, label: string): Locator =>
   page.getByRole('row').filter({ has: page.getByRole('link', { name: label, exact: true }) });
 
-/** Where a feature must be accessible and fit. */
+/** The screens on which a feature must be accessible and must fit. */
 export const screens = [
   { locale: 'en-GB', viewport: { width: 1280, height: 800 } },
   { locale: 'zh-CN', viewport: { width: 390, height: 800 } },

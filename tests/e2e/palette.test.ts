@@ -5,7 +5,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { pageUrl } from './pages';
 import { inTree as workInTree, readOnlyCluster, setScene, type Scene } from './scene';
 
-// The command palette, by keyboard alone: it does what the page offers, and what every page does.
+// Tests the command palette by keyboard only: the current page's actions, and the global ones.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -24,7 +24,7 @@ const inPage = (
 const palette = (page: Page) => page.getByRole('dialog', { name: 'Command palette' });
 const chosen = (page: Page) => palette(page).getByRole('option', { selected: true });
 
-/** Opens it and types, until the entry wanted is the one that Enter takes. */
+/** Opens the palette, types the text, and waits until the wanted entry is selected. */
 async function find(page: Page, text: string, entry: string | RegExp): Promise<void> {
   await page.keyboard.press('Control+k');
   await palette(page).getByRole('combobox').and(page.locator(':focus')).waitFor();
@@ -38,7 +38,7 @@ async function command(page: Page, text: string, entry: string | RegExp = text):
   await palette(page).waitFor({ state: 'detached' });
 }
 
-/** Goes to a control by Tab; the dialog's controls are few. */
+/** Presses Tab until the control has the focus. The dialog has only a few controls. */
 async function tabTo(page: Page, control: Locator): Promise<void> {
   const focused = control.and(page.locator(':focus'));
   for (let steps = 0; steps < 20 && (await focused.count()) === 0; steps += 1)
@@ -46,7 +46,7 @@ async function tabTo(page: Page, control: Locator): Promise<void> {
   await focused.waitFor();
 }
 
-test('letters typed right after the first call of the palette are not lost', async () => {
+test('letters typed right after the palette first opens are not lost', async () => {
   await inPage('zoodeck', '/', async (page) => {
     await page.keyboard.press('Control+k');
     await page.keyboard.type('/zookeeper');
@@ -56,13 +56,13 @@ test('letters typed right after the first call of the palette are not lost', asy
   });
 });
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over Apache’s server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against Apache’s server', () => {
   const kind = 'apache';
 
   const writer = () => scene.writers[kind];
 
-  test('a child is created, its value edited, and it is deleted, with no pointer', async () => {
+  test('creates a child, edits its value and deletes it by keyboard only', async () => {
     await writer().create('/palette');
     await inPage(
       kind,
@@ -104,7 +104,7 @@ describe('over Apache’s server', () => {
     );
   });
 
-  test('editing from another tab of the znode comes back to its value', async () => {
+  test('"Edit value" switches from another tab of the znode to the Value tab', async () => {
     await writer().create('/palette-tab', 'text');
     await inPage(kind, '/palette-tab', async (page) => {
       await page.getByRole('tab', { name: 'Value' }).focus();
@@ -119,7 +119,7 @@ describe('over Apache’s server', () => {
     });
   });
 
-  test('its path is copied, it is duplicated, watched and searched', async () => {
+  test('copies a znode’s path, duplicates the znode and opens its related pages', async () => {
     await writer().create('/palette-goes', 'x');
     await inPage(kind, '/palette-goes', async (page) => {
       await command(page, 'Copy path');
@@ -145,7 +145,7 @@ describe('over Apache’s server', () => {
         await command(page, label);
         await page.waitForURL(address);
         await command(page, '/palette-goes-copy');
-        // The page that is left may have a region of this name too.
+        // The previous page may also have a region with this name.
         await page.waitForURL(/\/tree\?path=(%2F|\/)palette-goes-copy/);
         await page.getByRole('main').and(page.locator(':focus')).waitFor();
         await page.getByRole('region', { name: '/palette-goes-copy' }).waitFor();
@@ -154,7 +154,7 @@ describe('over Apache’s server', () => {
   });
 });
 
-test('it reads with a sync, turns dark, pauses refreshing and speaks Chinese', async () => {
+test('toggles sync, the dark theme, refreshing and Chinese, and opens the shortcut list', async () => {
   await scene.writers.zoodeck.create('/palette-everywhere', 'x');
   await inPage('zoodeck', '/palette-everywhere', async (page) => {
     await command(page, 'Sync first');
@@ -175,7 +175,7 @@ test('it reads with a sync, turns dark, pauses refreshing and speaks Chinese', a
   });
 });
 
-test('in Chinese it finds pages, actions and paths by their Chinese names', async () => {
+test('finds pages and actions by their Chinese names, and paths too', async () => {
   await scene.writers.zoodeck.create('/palette-zh', 'x');
   await workInTree(
     scene,
@@ -193,7 +193,7 @@ test('in Chinese it finds pages, actions and paths by their Chinese names', asyn
       };
       await page.keyboard.press('Control+k');
       await dialog.waitFor();
-      // Names that operators know in English stand as they are; a sentence in English does not.
+      // Terms that operators know in English stay untranslated, but no entry is entirely in English.
       const latin = (await dialog.getByRole('option').allInnerTexts()).filter(
         (text) => !/[\u4e00-\u9fff]/.test(text) && !text.startsWith('/'),
       );
@@ -213,7 +213,7 @@ test('in Chinese it finds pages, actions and paths by their Chinese names', asyn
   );
 });
 
-test('a path that ends in a blank is opened as it is', async () => {
+test('opens a path that ends in a space exactly as typed', async () => {
   await scene.writers.zoodeck.create('/palette-blank ', 'kept');
   await inPage(
     'zoodeck',
@@ -224,7 +224,7 @@ test('a path that ends in a blank is opened as it is', async () => {
       await page.getByRole('textbox', { name: 'Value of /palette-blank ' }).waitFor();
       await page.waitForURL(/path=%2Fpalette-blank(\+|%20)$/);
       await page.getByText('kept').waitFor();
-      // Pasted along, they are said to be there.
+      // If trailing spaces were pasted by accident, the page points them out.
       await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/zookeeper  '));
       await page.getByRole('button', { name: 'Go to /zookeeper (without trailing spaces)' }).click();
       await page.getByRole('region', { name: '/zookeeper', exact: true }).waitFor();
@@ -233,7 +233,7 @@ test('a path that ends in a blank is opened as it is', async () => {
   );
 });
 
-test('its list follows the arrow keys, round the end and back', async () => {
+test('the list scrolls with the arrow keys, and wraps around at both ends', async () => {
   await inPage('zoodeck', '/', async (page) => {
     await find(page, '', 'Create child');
     const list = palette(page).getByRole('listbox');
@@ -256,7 +256,7 @@ test('its list follows the arrow keys, round the end and back', async () => {
   });
 });
 
-test('what is refused says why, and Enter leaves it', async () => {
+test('a disabled action shows why, and Enter does not run it', async () => {
   await inPage(readOnlyCluster, '/', async (page) => {
     await find(page, 'Create child', 'This cluster is read-only in the console');
     await page.keyboard.press('Enter');
@@ -269,7 +269,7 @@ test('what is refused says why, and Enter leaves it', async () => {
   });
 });
 
-test.each([1280, 390])('it is accessible at %i pixels, and fits', async (width) => {
+test.each([1280, 390])('the palette is accessible and fits at %i pixels', async (width) => {
   const { page, faults, close } = await scene.open({ viewport: { width, height: 800 } });
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));
   await page.getByRole('region', { name: '/' }).waitFor();

@@ -9,7 +9,7 @@ import type { RunningConsole } from '../support/console';
 import { axeFaults, axeFaultsLightAndDark } from './axe';
 import { openPageAs, startWithLogin } from './people';
 
-/** The tree for somebody whose roles grant /app/orders. Everything else has the word xmark in its name or value. */
+/** Tests the tree for a user whose roles grant only /app/orders. Everything else has the word xmark in its name or value. */
 
 let running: RunningConsole;
 let browser: Browser;
@@ -38,7 +38,7 @@ const rows = (page: Page) => page.getByRole('treeitem').allInnerTexts();
 const row = (page: Page, name: string) =>
   page.getByRole('treeitem').filter({ hasText: new RegExp(`^${name}`) });
 
-test('the tree opens on what roles grant, and follows changes of it alone', async () => {
+test('the tree opens on the permitted subtree, and shows changes only from there', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   const answers: Promise<string>[] = [];
   page.on('response', (response) => {
@@ -59,7 +59,7 @@ test('the tree opens on what roles grant, and follows changes of it alone', asyn
   await close();
 });
 
-test('what roles do not grant says why, in its menu and on the way down', async () => {
+test('a missing permission is explained in the menu and on ancestor znodes', async () => {
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(address('/app/orders/items'));
   await page.getByRole('button', { name: 'More actions' }).hover();
@@ -83,7 +83,7 @@ test('what roles do not grant says why, in its menu and on the way down', async 
   await close();
 });
 
-test('a path that is hidden looks like one that is not there', async () => {
+test('a hidden path looks the same as one that does not exist', async () => {
   const texts: string[] = [];
   for (const name of ['xmark', 'other']) {
     const { page, close } = await openPageAs(browser, running, 'ann', { locale: 'zh-CN' }, [/status of 403/]);

@@ -4,7 +4,7 @@ import { Users } from '@/lib/access/accounts/users';
 import { openPage, type WatchedPage } from '../support/browser';
 import { startConsole, type ConsoleOptions, type RunningConsole } from '../support/console';
 
-/** A console with a login, and pages of people who are logged in. */
+/** Helpers for a console with a login, and for pages of logged-in users. */
 
 export const passwordOf = (name: string): string => `${name}’s password`;
 
@@ -15,7 +15,7 @@ export interface PeopleOptions extends ConsoleOptions {
   readonly users: Readonly<Record<string, readonly string[]>>;
 }
 
-/** `config` may add other keys. Without clusters there, it has one bundled server, the cluster `local`. */
+/** `config` may add other keys. If it has no clusters, the console has one bundled server, the cluster `local`. */
 export async function startWithLogin(options: PeopleOptions): Promise<RunningConsole> {
   const { roles = ["{ name: everything, who: ['*'], can: [all] }"], users, config = '', ...rest } = options;
   const lines = roles.map((role) => `  - ${role}\n`).join('');
@@ -36,7 +36,7 @@ export async function addUsers(
   db.close();
 }
 
-/** A page of a browser in which this user has logged in. */
+/** Opens a browser page in which this user is logged in. */
 export async function openPageAs(
   browser: Browser,
   { url }: RunningConsole,

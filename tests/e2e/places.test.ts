@@ -27,11 +27,11 @@ async function openZnode(page: Page, cluster: string, path: string): Promise<voi
     .waitFor();
 }
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over Apache’s server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against Apache’s server', () => {
   const kind = 'apache';
 
-  test('a bookmark made by a key is named, survives a reload, and says when its znode is gone', async () => {
+  test('a bookmark added by shortcut can be renamed, survives a reload, and reports a deleted znode', async () => {
     await scene.writers[kind].create('/kept', 'x');
     await scene.writers[kind].create('/kept/cfg', 'x');
     const { page, faults, close } = await scene.open({}, [/404/]);
@@ -61,7 +61,7 @@ describe('over Apache’s server', () => {
   });
 });
 
-test('the palette goes to bookmarks by name and to recent paths, of this cluster only', async () => {
+test('the palette opens a bookmark, and other clusters do not list it', async () => {
   await scene.writers.zoodeck.create('/palette-kept', 'x');
   const { page, faults, close } = await scene.open();
   await openZnode(page, 'zoodeck', '/palette-kept');
@@ -88,7 +88,7 @@ test('the palette goes to bookmarks by name and to recent paths, of this cluster
   await close();
 });
 
-test('one too many is refused with the reason, and the list says that it is full', async () => {
+test('a bookmark over the limit is rejected with the reason, and the list shows that it is full', async () => {
   await scene.writers.zoodeck.create('/too-many', 'x');
   const { page, faults, close } = await scene.open();
   await page.goto(treeUrl('zoodeck'));
@@ -115,7 +115,7 @@ test('one too many is refused with the reason, and the list says that it is full
   await close();
 });
 
-test.each(screens)('they are accessible, $locale, $viewport.width pixels', async (screen) => {
+test.each(screens)('bookmarks are accessible in $locale at $viewport.width pixels', async (screen) => {
   const title = screen.locale === 'zh-CN' ? '书签与最近路径' : 'Bookmarks and recent paths';
   const { page, faults, close } = await scene.open(screen);
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'tree', '/'));

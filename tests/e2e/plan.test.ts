@@ -6,7 +6,7 @@ import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 import { setStage, type Stage } from './scene';
 
-// The plan of a job in the browser, between a cluster for trials and one in production.
+// Tests job plans in the browser, between a trial cluster and a production cluster.
 let stage: Stage;
 let writer: Writer;
 beforeAll(async () => {
@@ -22,7 +22,7 @@ beforeAll(async () => {
 });
 afterAll(() => stage?.stop());
 
-test('a copy into production names it everywhere, and shows each change of its plan', async () => {
+test('a copy to production names the cluster everywhere, and lists each change of its plan', async () => {
   await writer.create('/shop', 'root');
   for (let index = 0; index < 120; index += 1)
     await writer.create(`/shop/n${String(index).padStart(3, '0')}`, `value ${index}`);
@@ -62,7 +62,7 @@ test('a copy into production names it everywhere, and shows each change of its p
   await close();
 });
 
-test('a single change is open at once', async () => {
+test('a plan with a single change shows it expanded', async () => {
   await writer.create('/alone', 'the only value');
   const { page, faults, close } = await stage.open({}, [/404/]);
   const dialog = page.getByRole('dialog');

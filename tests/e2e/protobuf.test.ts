@@ -4,7 +4,7 @@ import { orderBytes, shopFiles } from '../support/protobuf';
 import { replaceValue, valueText } from './pages';
 import { inTree, readOnlyCluster, setScene } from './scene';
 
-test('a message that one person adds names the fields for everyone, who can edit and search them', async () => {
+test('an added protobuf message type decodes the fields, which can then be edited and searched', async () => {
   const scene = await setScene();
   const writer = scene.writers.apache;
   const path = '/shop/orders/17';
@@ -19,7 +19,7 @@ test('a message that one person adds names the fields for everyone, who can edit
       const files = shopFiles.map(({ name, bytes }) => ({
         ...{ name, mimeType: 'text/plain', buffer: Buffer.from(bytes) },
       }));
-      // One without the file that it imports says so, and at which line.
+      // A file without its import is rejected with the line number.
       await add.setInputFiles(files.slice(0, 1));
       await dialog.getByText('orders.proto, line 21: common.Money is not defined').waitFor();
       await add.setInputFiles(files);
@@ -35,9 +35,9 @@ test('a message that one person adds names the fields for everyone, who can edit
       await page.getByRole('dialog').getByRole('button', { name: 'Save', exact: true }).click();
       await page.getByText('Saved as version 2').waitFor();
     };
-    // The browser notes the file that was refused.
+    // The browser logs the 400 for the rejected file.
     await inTree(scene, 'apache', path, addAndEdit, {}, [/status of 400/]);
-    // Field 1 as a text, field 2 with all its digits.
+    // Field 1 is saved as text, and field 2 keeps all its digits.
     expect((await writer.data(path)).text).toContain('A-18');
 
     const api = `${scene.console.url}/api/clusters/apache`;
@@ -49,7 +49,7 @@ test('a message that one person adds names the fields for everyone, who can edit
       .poll(async () => (await fetch(`${api}/searches/${id}`)).json())
       .toMatchObject({ state: 'done', results: [{ path, places: ['value'] }] });
 
-    // Nothing changes at a cluster, so one that is read-only can have messages too.
+    // Adding messages does not change the cluster, so a read-only cluster can have them too.
     await inTree(scene, readOnlyCluster, path, async (page) => {
       await page.getByRole('combobox', { name: 'Read as' }).click();
       await page.getByRole('option', { name: 'Protobuf…' }).click();

@@ -5,7 +5,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { siteName } from '../support/proxy-client';
 import { proxyLogin, startWebProxy, webProxyKinds } from '../support/web-proxy';
 
-/** The configurations of docs/proxies.md for a sub-path, run by the programs that they are for. */
+/** Runs the sub-path configurations from docs/proxies.md in the real proxy programs. */
 
 let running: RunningConsole;
 let browser: Browser;
@@ -19,7 +19,7 @@ beforeAll(async () => {
 afterAll(() => Promise.all([browser?.close(), running?.stop()]));
 
 test.each(webProxyKinds)(
-  'behind %s pages below a sub-path open, and their links stay there',
+  'behind %s, pages open below a sub-path and their links stay below it',
   async (kind) => {
     const [username, password] = proxyLogin.split(':') as [string, string];
     const site = await startWebProxy(kind, { target: running.port, subPath: true });
@@ -32,12 +32,12 @@ test.each(webProxyKinds)(
     await page.getByRole('navigation').first().getByRole('link', { name: 'Tree' }).click();
     await page.getByRole('treeitem').filter({ hasText: 'zookeeper' }).waitFor();
     expect(new URL(page.url()).pathname).toBe('/zk/c/local/tree');
-    // Over HTTP/1.1 a browser opens six connections, and each tab keeps one for its events.
+    // Over HTTP/1.1 a browser opens only six connections, and each tab keeps one for its events.
     const protocols = await page.evaluate(() =>
       performance
         .getEntriesByType('resource')
         .map((entry) => (entry as PerformanceResourceTiming).nextHopProtocol)
-        // A request that the page called off has none.
+        // A cancelled request has no protocol.
         .filter((name) => name !== ''),
     );
     expect(new Set(protocols)).toEqual(new Set(['h2']));
@@ -47,7 +47,7 @@ test.each(webProxyKinds)(
   },
 );
 
-test('a page of another site that gives its name the console’s address reads nothing', async () => {
+test('another site that resolves to the console’s address (DNS rebinding) cannot read anything', async () => {
   const { page, close } = await openPage(browser, {}, [/421/]);
   await page.goto(`http://evil.example:${running.port}/`);
   const statuses = await page.evaluate(async () => {

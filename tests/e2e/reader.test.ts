@@ -4,7 +4,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { beginEdit, overflowOf, pageUrl, screens, valueText } from './pages';
 import { inTree, readOnlyCluster, setScene, type Scene } from './scene';
 
-// Values that are only looked at, and how an edit begins from there.
+// Tests the read-only view of values, and how editing starts from it.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -13,7 +13,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-/** Where the first characters of a line stand on screen, in the reader or in the editor. */
+/** Returns the screen position of a word, in the reader or in the editor. */
 function placeOf(page: Page, word: string): Promise<{ x: number; y: number }> {
   return page.evaluate((word) => {
     const texts = document.createTreeWalker(document.querySelector('[role="textbox"][aria-multiline]')!, 4);
@@ -30,7 +30,7 @@ function placeOf(page: Page, word: string): Promise<{ x: number; y: number }> {
   }, word);
 }
 
-/** A click between the word and what comes before it. */
+/** Clicks just before the word. */
 async function clickBefore(page: Page, word: string): Promise<void> {
   const { x, y } = await placeOf(page, word);
   await page.mouse.click(x + 0.5, y + 6);
@@ -52,7 +52,7 @@ const texts = {
   properties: Array.from({ length: 80 }, (_, id) => `key.${id}=item${id}`).join('\n'),
 };
 
-/** What stands in sight once the text is scrolled by 400 pixels. */
+/** Words that are visible after scrolling the text by 400 pixels. */
 const shownWords: Record<string, readonly [string, string]> = {
   text: ['line 23', 'line 26'],
   json: ['item6', 'item8'],
@@ -61,11 +61,11 @@ const shownWords: Record<string, readonly [string, string]> = {
   properties: ['item28', 'item35'],
 };
 
-// What the browser does here does not hang on the server, so one is enough.
-describe('over our server', () => {
+// This browser behaviour does not depend on the server, so one server is enough.
+describe('against our server', () => {
   const kind = 'zoodeck';
 
-  test('looking fetches no editor; a click into the text does, with the cursor there', async () => {
+  test('viewing does not load the editor; a click loads it with the cursor at that position', async () => {
     await scene.writers[kind].create('/looked-at', 'one two\nthree four');
     await inTree(scene, kind, '/looked-at', async (page) => {
       await valueText(page, '/looked-at').waitFor();
@@ -93,7 +93,7 @@ describe('over our server', () => {
   });
 });
 
-test.each(Object.entries(texts))('nothing moves when the editor comes: %s', async (shape, text) => {
+test.each(Object.entries(texts))('the text does not move when the editor loads: %s', async (shape, text) => {
   const path = `/still-${shape}`;
   await scene.writers.zoodeck.create(path, text);
   await inTree(scene, 'zoodeck', path, async (page) => {
@@ -115,7 +115,7 @@ test.each(Object.entries(texts))('nothing moves when the editor comes: %s', asyn
   });
 });
 
-/** Each word of the lines in sight with the colour it has. */
+/** Returns each highlighted word of the visible lines with its colour. */
 function coloured(page: Page, path: string): Promise<string[]> {
   return valueText(page, path).evaluate((host) =>
     [...host.querySelectorAll('.cm-line, [data-line]')].flatMap((line) =>
@@ -126,7 +126,7 @@ function coloured(page: Page, path: string): Promise<string[]> {
   );
 }
 
-test('the editor has the colours of the reader, folds, indents and marks what belongs together', async () => {
+test('the editor uses the reader’s colours, folds, indents and highlights matching brackets', async () => {
   const path = '/written-json';
   await scene.writers.zoodeck.create(path, '{\n  "a": [\n    "}",\n    null\n  ]\n}');
   await inTree(scene, 'zoodeck', path, async (page) => {
@@ -153,7 +153,7 @@ test('the editor has the colours of the reader, folds, indents and marks what be
   });
 });
 
-test('of a long text what is in sight has its colours, whatever comes before; tags are closed as they are typed', async () => {
+test('highlights the visible part of a long text correctly, and closes tags while typing', async () => {
   const path = '/written-xml';
   const many = '<one id="x">\n  text\n</one>\n'.repeat(2_000);
   await scene.writers.zoodeck.create(path, `<all>\n<!--\n${many}-->\n${many}</all>`);
@@ -162,7 +162,7 @@ test('of a long text what is in sight has its colours, whatever comes before; ta
     const shown = () => coloured(page, path).then((words) => words.map((word) => word.split(' rgb')[0]));
     await page.locator('.cm-content').waitFor();
     await beginEdit(page, path);
-    // The very next line is in the comment, as all are for thousands of lines.
+    // The next line is inside the comment, which continues for thousands of lines.
     expect((await shown()).slice(4, 6)).toEqual(['<one id="x">', '  text']);
     await page.keyboard.press('Control+End');
     await expect.poll(async () => (await shown()).at(-2)).toBe('all');
@@ -178,7 +178,7 @@ test('of a long text what is in sight has its colours, whatever comes before; ta
   });
 });
 
-test('by keyboard the text is selected and copied, and editing begins', async () => {
+test('the keyboard selects and copies the text, and starts editing', async () => {
   await scene.writers.zoodeck.create('/by-keys', 'first\n\nthird');
   await inTree(
     scene,
@@ -201,7 +201,7 @@ test('by keyboard the text is selected and copied, and editing begins', async ()
   );
 });
 
-test('a save that is asked for before the code for it is there is not forgotten', async () => {
+test('a save requested before its code has loaded is not lost', async () => {
   await scene.writers.zoodeck.create('/soon', 'one');
   const { page, faults, close } = await scene.open();
   let release = (): void => undefined;
@@ -257,7 +257,7 @@ test.each([
   });
 });
 
-test('what may not be changed is looked at only', async () => {
+test('a value in a read-only cluster cannot be edited', async () => {
   await scene.writers.apache.create('/only-read', 'text');
   await inTree(scene, readOnlyCluster, '/only-read', async (page) => {
     const text = valueText(page, '/only-read');
@@ -269,7 +269,7 @@ test('what may not be changed is looked at only', async () => {
   });
 });
 
-test.each(screens)('it is accessible, $locale, $viewport.width pixels', async (screen) => {
+test.each(screens)('the reader is accessible in $locale at $viewport.width pixels', async (screen) => {
   const path = `/axe-${screen.locale}`;
   const text = '<!-- note -->\n<a b="c">&amp;</a>\n';
   await scene.writers.zoodeck.create(path, text);

@@ -14,7 +14,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { pageUrl, valueText } from './pages';
 import { setStage, type Stage } from './scene';
 
-// Everybody's changes in the browser: somebody changes znodes of three Apache members with Apache's zkCli.
+// Tests the recorder in the browser. Another user changes znodes on three Apache members with Apache's zkCli.
 
 const run = promisify(execFile);
 let ensemble: MixedEnsemble;
@@ -34,7 +34,10 @@ afterAll(async () => {
 
 const shells = new Set<string>();
 
-/** What somebody types into one shell, so that it is one session. They leave it open for a moment, as people do. */
+/**
+ * Types the lines into one zkCli shell, so that they share a session. Like a real user, it leaves the shell open for a
+ * moment.
+ */
 async function zkCli(...lines: string[]): Promise<void> {
   const [program, ...args] = apacheCliCommand(ensemble.member(2).address, []);
   const shell = run(program, args);
@@ -64,11 +67,11 @@ const rowOf = (page: Page, what: string, path: string) =>
     .filter({ has: page.getByText(path, { exact: true }) })
     .first();
 
-/** Other parts of a row are links and buttons. */
+/** Clicks the path, because other parts of a row are links and buttons. */
 const openRow = (page: Page, what: string, path: string) =>
   rowOf(page, what, path).getByText(path, { exact: true }).click();
 
-test('one click records the changes of all clients, after the page says what that costs', async () => {
+test('one click starts recording all clients’ changes, after the page explains the cost', async () => {
   await inPage(async (page) => {
     await page.goto(pageUrl(stage.console.url, 'prod', 'changes'));
     const offer = page.getByRole('region', { name: 'Changes by other clients are not recorded' });
@@ -97,7 +100,7 @@ test('a deletion by zkCli is explained and undone in three clicks', async () => 
     await page.goto(pageUrl(stage.console.url, 'prod', 'overview'));
     await page.getByRole('navigation').getByRole('link', { name: 'Changes', exact: true }).click();
     await openRow(page, 'Deleted subtree', '/config/prod/db');
-    // When, from where, by which session, what was in it, and what else its client did.
+    // The dialog shows the time, client address, session, old value and the client's other changes.
     await dialog
       .getByText(/\d\d:\d\d:\d\d\.\d{3}$/)
       .first()
@@ -127,7 +130,7 @@ test('a deletion by zkCli is explained and undone in three clicks', async () => 
   expect((await writer.data('/config/prod/limits')).text).toBe('0');
 });
 
-test('all that one client did is undone as one plan', async () => {
+test('all changes of one session are undone as one plan', async () => {
   await zkCli('create /shop a', 'create /shop/cart b', 'create /shop/old c');
   await zkCli('set /shop x', 'create /shop/new y', 'delete /shop/old');
   await inPage(async (page) => {
@@ -151,7 +154,7 @@ test('all that one client did is undone as one plan', async () => {
   expect((await writer.data('/shop/cart')).text).toBe('b');
 });
 
-test('a list and a plan that reach back further than the history say so', async () => {
+test('a list and a plan warn if they start before the history does', async () => {
   await inPage(async (page) => {
     const missing = /Changes from before the start of the history are missing/;
     await page.goto(`${pageUrl(stage.console.url, 'prod', 'changes')}?path=/shop&kinds=set&from=1000`);
@@ -173,7 +176,7 @@ test('a value that its ACL hides from the console stays hidden in the history', 
   });
 });
 
-test('the tree is shown as it was before a change, and a subtree is brought back from there', async () => {
+test('shows the tree as it was before a change, and restores a subtree from there', async () => {
   await zkCli('create /site one', 'create /site/page two');
   await zkCli('set /site/page broken', 'create /site/extra');
   await inPage(async (page) => {
@@ -232,7 +235,7 @@ test('repeats are one row that the keyboard expands, and a path and ephemerals c
   });
 });
 
-test('the data folders from before a change are a download, after the page says what they lack', async () => {
+test('downloads data folders from before a change, after listing the changes they lack', async () => {
   await zkCli('create /wanted', 'create /unwanted', 'create /unwanted/too');
   await inPage(async (page) => {
     await page.goto(`${pageUrl(stage.console.url, 'prod', 'changes')}?path=/unwanted`);

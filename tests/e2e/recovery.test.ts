@@ -15,7 +15,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { axeFaults } from './axe';
 
-/** The commands of the guided recovery are copied from the page, and run by `sh` on three members of ours. */
+/** Copies the guided recovery's commands from the page, and runs them with `sh` on three of our members. */
 
 let home: string;
 let ensemble: MixedEnsemble;
@@ -109,7 +109,7 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
   await sh(stopFirst!, first);
   await reaches(page, 'stopAll', 'done');
 
-  // The classic mistake.
+  // The classic mistake: starting two members with empty data folders.
   await Promise.all([second, third].map((member) => member.wipe().then(() => member.start())));
   await says(page, 'empty');
   await reaches(page, 'startAll', 'failed');

@@ -17,7 +17,10 @@ import { axeFaults } from './axe';
 import { pageUrl, problemsOn } from './pages';
 import { openPageAs, startWithLogin } from './people';
 
-/** Three Apache members behind a jump host. The command ends a member's process on its host, and the test starts it as systemd would. */
+/**
+ * Three Apache members behind a jump host. The command kills a member's process on its host, and the test restarts it
+ * as systemd would.
+ */
 
 let network: HiddenNetwork;
 let ensemble: MixedEnsemble;
@@ -140,10 +143,10 @@ test('three Apache members restart through a jump host under load, and no write 
   await close();
 });
 
-/** The second plan. One test holds it at its second step, and the next one continues from there. */
+/** The second plan. One test pauses it at its second step, and the next test continues from there. */
 let held: { readonly order: string[]; readonly first: EnsembleMember; readonly second: EnsembleMember };
 
-test('a restart shows as progress on other pages, and a member within its time sends no alert', async () => {
+test('a restart shows its progress on other pages, and a member within its time limit sends no alert', async () => {
   const leader = await ensemble.leader();
   const [first, second] = ensemble.members.filter((member) => member !== leader) as [
     EnsembleMember,
@@ -184,7 +187,7 @@ test('a restart shows as progress on other pages, and a member within its time s
   await close();
 });
 
-test('the plan stops when a second member is killed halfway, and a new console does not go on unasked', async () => {
+test('the plan stops if a second member is killed, and a restarted console does not resume it', async () => {
   const { order, first, second } = held;
   const { page, close } = await open();
   await visit(page, 'members');

@@ -29,8 +29,8 @@ export async function setStage(members: readonly Member[], options: ConsoleOptio
 }
 
 /**
- * One console over three clusters: Apache's server, ours, and Apache's again as a cluster set read-only. What is shown
- * of one must be shown of the other.
+ * One console with three clusters: Apache's server, ours, and Apache's again as a read-only cluster. The pages must
+ * show the same for both servers.
  */
 export interface Scene extends Stage {
   readonly members: Readonly<Record<MemberKind, Member>>;
@@ -55,7 +55,7 @@ export async function setScene(): Promise<Scene> {
   return { ...stage, members, writers };
 }
 
-/** Work on the tree page with a znode open in it; fails when something went wrong unseen. */
+/** Runs `work` on the tree page with a znode open. Fails on any unexpected browser error. */
 export async function inTree(
   scene: Scene,
   cluster: string,

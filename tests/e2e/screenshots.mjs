@@ -1,4 +1,5 @@
-// `npm run screenshots -- FOLDER [PATTERN]`: every page, healthy and in trouble, in light, dark, at 390 px and in Chinese.
+// `npm run screenshots -- FOLDER [PATTERN]`: captures every page, healthy and with problems, in light and dark mode, at
+// 390 px and in Chinese.
 import { runBundled } from '../support/run-bundled.mjs';
 
 await runBundled('tests/e2e/screenshots.ts');

@@ -24,7 +24,7 @@ const cluster = 'local';
 const shownZnode = '/zoodeck-sample/config/features.json';
 /** Long enough for the charts to have a few samples, and for the console to notice trouble. */
 const warmUpMs = 40_000;
-/** Live pages never fall silent, but what they show settles within this time. */
+/** Live pages never stop sending requests, but their content settles within this time. */
 const settleMs = 1_500;
 
 const folder = path.resolve(process.argv[2] ?? 'tests/.tmp/screenshots');
@@ -85,7 +85,7 @@ async function shootAll(suffix: string): Promise<void> {
       await page.goto(`${running.url}${url}`);
       await page.locator('main').waitFor();
       await sleep(settleMs);
-      // A page that cannot finish loading is worth a picture too.
+      // Take the screenshot even if the page does not finish loading.
       await page
         .waitForFunction(() => !document.querySelector('.skeleton'), null, { timeout: 10_000 })
         .catch(() => undefined);

@@ -9,14 +9,14 @@ import { memberKinds, startMember, type Member } from '../support/member';
 import { navigate } from './navigation';
 import { loadSample, pageNames, pageUrl } from './pages';
 
-// Whatever the console and its members hold as secret stays with them: no answer, page, cookie, file or line of log has it.
+// The secrets of the console and its members must not appear in any response, page, cookie, file or log line.
 const secrets = {
   digest: 'ops:hunter2-console-digest',
   prometheus: 'hunter2-prometheus-token',
   keyStore: 'hunter2-keystore-password',
   superDigest: 'hunter2superdigestAAAAAAAAAA=',
 };
-/** As they are, in the two encodings they travel in, and as anything of theirs that still gives them away. */
+/** Each secret in plain text, in base64 and URL-encoded. */
 const forms = Object.values(secrets).flatMap((secret) => [
   secret,
   Buffer.from(secret).toString('base64').replace(/=+$/, ''),
@@ -54,7 +54,7 @@ afterAll(async () => {
   await Promise.all((members ?? []).map((member) => member.stop()));
 });
 
-/** Places in which a secret was found, by the text that stands there. */
+/** Where a secret was found, with the matching text. */
 const found: string[] = [];
 let searched = 0;
 function search(where: string, text: string): void {
@@ -75,7 +75,7 @@ async function askEverything(kind: string, address: string): Promise<void> {
   };
   for (const word of fourLetterWords.filter((name) => costOf(name) !== 'mutating'))
     await send('commands', { member: address, word });
-  // It was told by the member, and is not told on.
+  // The member returns the secret, and the console masks it.
   expect(await send('ensemble', {})).toContain('••••••');
   for (const name of ['sessions', 'watches']) await send(name, {});
   for (const name of [

@@ -11,7 +11,7 @@ import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import * as certificates from '../support/tls-certificates';
 
-// A server that takes TLS and SASL alone, and a console configured for both as its file names them.
+// A server that accepts only TLS with SASL, and a console whose configuration file sets up both.
 const password = 'hunter2-sasl';
 let home: string;
 let member: Member;
@@ -53,7 +53,7 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-test('the console reads over TLS as the SASL user, and the page says who it is', async () => {
+test('the console reads over TLS as the SASL user, and the page shows that identity', async () => {
   const { page, faults, close } = await openPage(browser);
   await page.goto(`${console.url}${pagePaths.tree('secured', '/')}`);
   await page
@@ -68,7 +68,7 @@ test('the console reads over TLS as the SASL user, and the page says who it is',
   await close();
 });
 
-test('without a login the page says what the member asks for and where to give it', async () => {
+test('without credentials, the page says what the member requires and where to configure it', async () => {
   const { page, close } = await openPage(browser, {}, [/503/]);
   await page.goto(`${console.url}${pagePaths.tree('unknown', '/')}`);
   await page.getByRole('status').getByText('Authentication failed').click();
@@ -80,7 +80,7 @@ test('without a login the page says what the member asks for and where to give i
   await close();
 });
 
-test('the password stands in no line of the console’s log', () => {
+test('the password does not appear in the console’s log', () => {
   expect(console.child.output()).toContain('secured');
   expect(console.child.output()).not.toContain(password);
 });

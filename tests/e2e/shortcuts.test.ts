@@ -5,7 +5,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { pageUrl, screens } from './pages';
 import { setScene, type Scene } from './scene';
 
-// The sheet of shortcuts.
+// Tests the keyboard shortcuts dialog.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -14,7 +14,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-test.each(screens)('it has all of the table, $locale, $viewport.width pixels', async (screen) => {
+test.each(screens)('lists every shortcut in $locale at $viewport.width pixels', async (screen) => {
   const { page, faults, close } = await scene.open(screen);
   await page.goto(pageUrl(scene.console.url, 'zoodeck', 'overview'));
   await page.getByRole('region').first().waitFor();
@@ -28,11 +28,11 @@ test.each(screens)('it has all of the table, $locale, $viewport.width pixels', a
   expect(overflow).toBeLessThanOrEqual(0);
   await page.keyboard.press('Escape');
   await sheet.waitFor({ state: 'detached' });
-  // A chord of its last section goes where it says.
+  // A chord from the last section opens the page that it names.
   await page.keyboard.press('g');
   await page.keyboard.press('h');
   await page.waitForURL(/\/changes/);
-  // In the tree, whose letters jump to names, it opens as well.
+  // The dialog also opens from the tree, where letters jump to names.
   await page.keyboard.press('g');
   await page.keyboard.press('t');
   await page.waitForURL(/\/tree/);

@@ -20,7 +20,7 @@ const children: Child[] = [];
 let home: string;
 let member: MemberFolder;
 
-// A snapshot, and a log with a lock, two values of a protected znode, and a last transaction that is cut off.
+// A snapshot, and a log with a lock, two values of a protected znode, and a truncated last transaction.
 beforeAll(async () => {
   home = await tempDir('snapshots');
   fs.mkdirSync(path.join(home, 'tmp'));
@@ -60,7 +60,7 @@ const sourceFiles = () =>
     return { name, size, mtimeMs };
   });
 
-test('a damaged data folder opens read-only, a subtree is copied from it to a sandbox, and an upload replaces it', async () => {
+test('opens a damaged data folder read-only, copies from it to a sandbox, and replaces it by upload', async () => {
   const before = sourceFiles();
   const zxid = formatZxid(member.steps.at(-2)!.zxid);
   const sandbox = await open('--sandbox', '--single', '--at', formatZxid(member.steps[3]!.zxid));

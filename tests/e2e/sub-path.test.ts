@@ -8,7 +8,8 @@ import { startHttpProxy, type HttpProxyOptions } from '../support/http-proxy';
 import { Writer } from '../support/writer';
 import { pageUrl } from './pages';
 
-// The console below a sub-path chosen at its start, or by the proxy: nothing it makes leads out of it.
+// Tests the console below a sub-path that is set at startup or by the proxy. No URL that it generates may leave the
+// sub-path.
 const cluster = 'local';
 let running: RunningConsole;
 let browser: Browser;
@@ -37,7 +38,7 @@ const ways: readonly (Omit<HttpProxyOptions, 'target'> & { readonly name: string
 ];
 
 describe.each(ways)('behind $name', (way) => {
-  test('pages, links, live changes, writes and downloads work, and nothing is asked for outside', async () => {
+  test('pages, links, live changes, writes and downloads work without requests outside the sub-path', async () => {
     const proxy = await startHttpProxy({ target: running.port, ...way });
     const path = `/behind-${way.prefix.length}-${String(way.strips)}`;
     await writer.create(path, 'value 0');
@@ -48,7 +49,7 @@ describe.each(ways)('behind $name', (way) => {
       await page.goto(proxy.url);
       await page.getByText('The server is up').waitFor();
       expect(page.url()).toBe(pageUrl(proxy.url, cluster, 'overview'));
-      // A link is followed by the router, a reload by the browser.
+      // The router handles a link, and the browser handles a reload.
       await page.getByRole('navigation').first().getByRole('link', { name: 'Tree' }).click();
       await page.waitForURL(`${proxy.url}/c/${cluster}/tree**`);
       await page.goto(pageUrl(proxy.url, cluster, 'tree', path));
@@ -62,7 +63,7 @@ describe.each(ways)('behind $name', (way) => {
         'zoodeck_theme',
         way.prefix,
       ]);
-      // Changes come from the page's own origin, whatever host name the proxy passes on.
+      // A write from the page counts as same-origin, whichever host name the proxy forwards.
       const status = await page.evaluate(
         async ([url, target]) => {
           const body = JSON.stringify({ path: `${target}/child`, data: null, mode: 'persistent', acl: null });
@@ -89,12 +90,12 @@ describe.each(ways)('behind $name', (way) => {
   });
 });
 
-test('a redirect leads below the sub-path', async () => {
+test('a redirect stays below the sub-path', async () => {
   const answer = await fetch(`${running.url}/zk/c/${cluster}/tree/`, { redirect: 'manual' });
   expect([answer.status, answer.headers.get('location')]).toEqual([308, `/zk/c/${cluster}/tree`]);
 });
 
-test('an address of earlier versions leads to its page below the sub-path', async () => {
+test('an old URL redirects to its page below the sub-path', async () => {
   const old = `${running.url}/zk/c/${cluster}/history?path=%2Fapp&change=7`;
   const answer = await fetch(old, { redirect: 'manual' });
   const location = new URL(answer.headers.get('location') ?? '', running.url);
@@ -102,7 +103,7 @@ test('an address of earlier versions leads to its page below the sub-path', asyn
   expect(Object.fromEntries(location.searchParams)).toEqual({ path: '/app', change: '7' });
 });
 
-test('a prefix that is none is refused with its reason', async () => {
+test('rejects an invalid X-Forwarded-Prefix with the reason', async () => {
   const answer = await fetch(`${running.url}/`, { headers: { 'x-forwarded-prefix': '//elsewhere' } });
   expect(answer.status).toBe(400);
   expect(await answer.text()).toContain('X-Forwarded-Prefix \\"//elsewhere\\" must be a path such as /zk');

@@ -14,7 +14,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all([closePages(), running?.stop()]));
 
-/** Somebody else's pages use up the watches that the console sets on one cluster. */
+/** Simulates other users' pages that use up the console's watch limit for one cluster. */
 async function useUpWatches(): Promise<() => void> {
   const streams: AbortController[] = [];
   const events = `${running.url}/api/clusters/local/events`;
@@ -41,7 +41,7 @@ async function useUpWatches(): Promise<() => void> {
   };
 }
 
-test('a znode that cannot be watched is looked at again and again', async () => {
+test('a znode that cannot be watched is polled instead', async () => {
   const writer = new Writer(running.serverPort);
   await writer.create('/unwatched', 'before');
   const free = await useUpWatches();
@@ -57,7 +57,7 @@ test('a znode that cannot be watched is looked at again and again', async () => 
   free();
 });
 
-test('each of eight tabs opens, and shows changes by itself', async () => {
+test('eight tabs all load, and each shows live changes', async () => {
   const writer = new Writer(running.serverPort);
   await writer.create('/tabs', 'before');
   const context = await browser.newContext();

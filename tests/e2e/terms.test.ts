@@ -8,7 +8,7 @@ import { startConsole, type RunningConsole } from '../support/console';
 import { axeFaults } from './axe';
 import { pageUrl } from './pages';
 
-/** Words of ZooKeeper are explained where they stand, by keyboard alone. */
+/** Tests the inline explanations of ZooKeeper terms, by keyboard only. */
 
 let running: RunningConsole;
 let browser: Browser;
@@ -27,7 +27,7 @@ async function tabTo(page: Page, control: Locator): Promise<void> {
 test.each([
   { locale: 'en-GB', texts: en, mark: 'Newest zxid' },
   { locale: 'zh-CN', texts: zhCN, mark: '最新 zxid' },
-])('in $locale a word shows its sentence, its explanation, and the way to all others', async (language) => {
+])('in $locale, a term shows its tooltip, its explanation and a link to all terms', async (language) => {
   const { locale, texts, mark } = language;
   const { labels, words } = texts;
   const { page, faults, close } = await openPage(browser, { locale });

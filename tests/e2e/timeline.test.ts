@@ -8,7 +8,8 @@ import { axeFaultsLightAndDark } from './axe';
 import { loadSample } from './pages';
 import { setStage, type Stage } from './scene';
 
-// What happened, beside the charts: changes made in this console and notes of operators, and the way into a postmortem.
+// Tests the timeline next to the charts: changes made in this console, operators' notes, and the export for a
+// postmortem.
 let member: Member;
 let stage: Stage;
 beforeAll(async () => {
@@ -23,7 +24,7 @@ beforeAll(async () => {
 });
 afterAll(() => stage?.stop());
 
-test('a note is written, corrected, removed and brought back, and the whole is copied as Markdown', async () => {
+test('a note is added, removed and restored, and the timeline is copied as Markdown', async () => {
   const { page, faults, close } = await stage.open({
     extraHTTPHeaders: { 'x-forwarded-user': 'ana' },
     permissions: ['clipboard-read', 'clipboard-write'],
@@ -69,7 +70,7 @@ test('a note is written, corrected, removed and brought back, and the whole is c
   await close();
 });
 
-test('a subtree that another client deletes is one row, which leads to the change', async () => {
+test('a subtree that another client deletes is one row, which links to the change', async () => {
   const ask = askerOf(stage.console, 'main');
   const client = otherClient(member.port, 30_000);
   onTestFinished(() => client.close());

@@ -47,7 +47,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('a summary is taken from the copy, and writes are counted with their writers', async () => {
+test('a usage summary comes from the recorder’s copy, and writes are counted with their writers', async () => {
   await expect
     .poll(() => get('usage/writes?path=/app'), patience)
     .toMatchObject({
@@ -66,7 +66,7 @@ test('a summary is taken from the copy, and writes are counted with their writer
     .toMatchObject({ isStored: true, source: 'recorder', total: { znodes: 33 } });
 });
 
-test('Usage names what fills the tree, and drills down by keyboard', async () => {
+test('the Usage page shows the largest subtrees, and drills down by keyboard', async () => {
   const { page, faults, close } = await stage.open();
   await page.goto(`${stage.console.url}${pagePaths.usage('main')}`);
   await page.getByText(/^\/app\/queue holds \d+% of the znodes/).waitFor();

@@ -74,7 +74,7 @@ test('a watched znode notifies on another page with a count and old → new, als
   await close();
 });
 
-test('the released address of the live page shows its watches, and masked values stay hidden', async () => {
+test('the old URL of the live page opens its watches, and masked values stay hidden', async () => {
   for (const path of ['/members', '/vault', '/vault/key']) await writer.create(path, 'hunter1');
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(`${running.url}/c/local/live?watch=node:/members,/vault`);
@@ -100,7 +100,7 @@ test('the released address of the live page shows its watches, and masked values
   await close();
 });
 
-test('what somebody chose to watch is still watched after a look at another page', async () => {
+test('a watch persists across pages and tabs, and belongs to one user', async () => {
   await writer.create('/chosen', 'first');
   const { page, faults, close } = await openPageAs(browser, running, 'ann');
   await page.goto(pageUrl(running.url, 'local', 'watches'));
@@ -111,7 +111,7 @@ test('what somebody chose to watch is still watched after a look at another page
   await goTo(page, 'Watches');
   await watchRows(page).getByText('first').waitFor();
 
-  // A second tab agrees, and the first continues when it closes.
+  // A second tab shows the same, and the first keeps watching after the second closes.
   const other = await page.context().newPage();
   await other.goto(pageUrl(running.url, 'local', 'watches'));
   await watchRows(other).getByText('first').waitFor();
@@ -121,7 +121,7 @@ test('what somebody chose to watch is still watched after a look at another page
   await writer.set('/chosen', 'third');
   await changes(page).getByText('third').waitFor();
 
-  // The next user of this browser has other watches, and finds no values.
+  // The next user of this browser has their own watches, and finds no stored values.
   await page.getByRole('button', { name: /ann/ }).click();
   await page.getByRole('menuitem', { name: 'Log out' }).click();
   await page.waitForURL(({ pathname }) => !pathname.startsWith('/c/'));

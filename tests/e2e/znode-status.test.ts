@@ -12,7 +12,7 @@ import { axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
 import { openPageAs, startWithLogin } from './people';
 
-// What a znode says about approval, checks and its deletion. The bundled ensemble has a recorder.
+// Tests what a znode's page shows about approval, checks and its deletion. The bundled ensemble has a recorder.
 let running: RunningConsole;
 let browser: Browser;
 let client: ZooKeeperClient;
@@ -56,7 +56,7 @@ async function decide(path: string, data: { decision: 'approve' | 'refuse'; note
   await sam.close();
 }
 
-test('the ACL editor explains a draft without errors, and its request ends the draft', async () => {
+test('the ACL editor explains an incomplete draft without errors, and a request clears the draft', async () => {
   await create('/live/acl');
   await open('/live/acl', 'acl');
   await page.getByText('Needs approval', { exact: true }).waitFor();
@@ -139,7 +139,7 @@ test('a znode shows its failing check', async () => {
   expect(ann.faults).toEqual([]);
 });
 
-test('a deleted child is marked before its row goes, and its path restores the whole subtree', async () => {
+test('a deleted child is marked before its row disappears, and its page restores the subtree', async () => {
   await create('/app', '/app/old', '/app/old/leaf');
   await until('the recorder has the subtree', async () => {
     const response = await page.request.get(api('changes?by=all&path=/app/old/leaf'));
@@ -150,7 +150,7 @@ test('a deleted child is marked before its row goes, and its path restores the w
   await open('/app', 'children');
   const table = page.getByRole('table', { name: 'Children' });
   await table.getByRole('button', { name: 'old' }).waitFor();
-  // The mark goes by itself, so the page notes that it was there.
+  // The mark disappears by itself, so an observer in the page records it.
   await table.evaluate((element) =>
     new MutationObserver(() => {
       if (element.textContent.includes('deleted')) document.body.dataset['marked'] = '';

@@ -1,6 +1,9 @@
 import type { Entry } from './history';
 
-/** What parents are promised to hold: names added and not removed, numbers in order, ephemerals as long as their sessions. */
+/**
+ * Checks the guarantees about children: added names stay until they are removed, sequence numbers are ordered, and
+ * ephemerals last as long as their sessions.
+ */
 
 interface Life {
   readonly added: Entry;
@@ -12,11 +15,11 @@ const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 interface Sessions {
-  /** When the last operation was called that its server carried out. */
+  /** The invocation time of each session's last successful operation. */
   readonly aliveUntilMs: ReadonlyMap<string, number>;
-  /** When the end of it was acknowledged. */
+  /** When each session's close was acknowledged. */
   readonly closedMs: ReadonlyMap<string, number>;
-  /** When the end of it was asked for. */
+  /** When each session's close was requested. */
   readonly closingMs: ReadonlyMap<string, number>;
 }
 
@@ -34,7 +37,7 @@ function sessionsOf(entries: readonly Entry[]): Sessions {
   return { aliveUntilMs, closedMs, closingMs };
 }
 
-/** The names that a parent was asked to hold; with a number from the parent only where the answer told it. */
+/** The children that clients tried to create, by parent. A sequential name is included only if the reply returned it. */
 function livesOf(entries: readonly Entry[]): Map<string, Map<string, Life>> {
   const parents = new Map<string, Map<string, Life>>();
   for (const entry of entries) {
@@ -52,7 +55,7 @@ function livesOf(entries: readonly Entry[]): Map<string, Map<string, Life>> {
   return parents;
 }
 
-/** Whether a name must be in a list, must not, or may be either. */
+/** Returns true if the name must be in the list, false if it must not, and null if either is allowed. */
 function expected({ added, removed }: Life, list: Entry, sessions: Sessions): boolean | null {
   if (added.outcome === 'failed' || added.invokedMs > list.repliedMs) return false;
   if (removed !== null && removed.outcome === 'ok' && removed.repliedMs < list.invokedMs) return false;
@@ -68,7 +71,10 @@ function expected({ added, removed }: Life, list: Entry, sessions: Sessions): bo
   return !ending && (sessions.aliveUntilMs.get(added.session) ?? -Infinity) > list.repliedMs ? true : null;
 }
 
-/** Every list behind a quorum's write shows each acknowledged change, and nothing that was refused or never asked for. */
+/**
+ * Every list read after a quorum write must show each acknowledged change, and nothing that was rejected or never
+ * requested.
+ */
 export function checkChildren(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   const parents = livesOf(entries);
@@ -95,7 +101,10 @@ export function checkChildren(entries: readonly Entry[]): string[] {
   return faults;
 }
 
-/** Numbers are given once, rise with the zxid of the creation, and so with time where creations do not overlap. */
+/**
+ * Sequence numbers are unique and increase with the creation zxid, and therefore with time for creates that do not
+ * overlap.
+ */
 export function checkSequences(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   const byParent = new Map<string, { readonly number: number; readonly entry: Entry }[]>();
@@ -125,7 +134,10 @@ export function checkSequences(entries: readonly Entry[]): string[] {
   return faults;
 }
 
-/** Whoever held a lock wrote while it held it: in zxid order the writes of one holder are together, and holders in order. */
+/**
+ * Each holder writes only while it holds the lock: in zxid order, one holder's writes are contiguous and the holders
+ * are in order.
+ */
 export function checkLocks(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   const last = new Map<string, bigint>();
@@ -142,7 +154,7 @@ export function checkLocks(entries: readonly Entry[]): string[] {
   return faults;
 }
 
-/** Money moves and is neither made nor lost. */
+/** Transfers neither create nor lose money. */
 export function checkTotals(entries: readonly Entry[], total: number): string[] {
   return entries
     .filter(({ op, outcome, value }) => op === 'total' && outcome === 'ok' && Number(value) !== total)

@@ -1,11 +1,11 @@
 import type { Entry } from './history';
 
 /**
- * Whether the operations on each register can be put into one order that explains every answer and keeps the order of
- * operations that did not overlap (linearizability). Values are unique, so each read names the write it saw, and the
- * question has an exact answer without a search (Gibbons and Korach, "Testing shared memories", 1997): a write and its
- * reads are a cluster; between the first answer and the last call of a cluster the register must have held its value,
- * so these zones may not overlap, nor hold the whole of a cluster of which all operations overlap.
+ * Checks linearizability: the operations on each register must have one order that explains every reply and preserves
+ * the order of operations that did not overlap. Values are unique, so each read identifies the write it saw, and the
+ * check is exact without a search (Gibbons and Korach, "Testing shared memories", 1997). A write and its reads form a
+ * cluster. Between a cluster's first reply and its last call, the register must have held the cluster's value. These
+ * zones must not overlap, and must not contain a whole cluster whose operations all overlap.
  */
 
 interface Cluster {
@@ -41,7 +41,7 @@ function clustersOf(entries: readonly Entry[], initialValue: string, faults: str
     cluster.firstReplyMs = Math.min(cluster.firstReplyMs, read.repliedMs);
     cluster.lastCallMs = Math.max(cluster.lastCallMs, read.invokedMs);
   }
-  // A write without answer that nobody read may as well not have happened.
+  // A write that got no reply and was never read may not have happened.
   return [...clusters.values()].filter(({ firstReplyMs }) => firstReplyMs !== Infinity);
 }
 
@@ -70,8 +70,9 @@ function checkOne(path: string, entries: readonly Entry[], initialValue: string)
 }
 
 /**
- * Each register holds `initialValue` at first. Plain reads are not part of it: they may be behind. `isFresh` says of a
- * read behind a sync whether it must not be: a leader that was deposed without noticing answers syncs too, Apache's as well.
+ * Each register starts with `initialValue`. Plain reads are excluded because they may be stale. `isFresh` says whether
+ * a read after a sync must be current: a deposed leader that has not noticed yet still answers syncs, also in Apache's
+ * server.
  */
 export function checkRegisters(
   entries: readonly Entry[],

@@ -1,6 +1,9 @@
 import { isWrite, type Entry } from './history';
 
-/** What each session is promised: it never goes back in time, and hears of a change to what it watches before it sees it. */
+/**
+ * Checks the session guarantees: a session never goes back in time, and is notified of a watched change before it sees
+ * that change.
+ */
 
 const hex = (zxid: bigint): string => `0x${zxid.toString(16)}`;
 
@@ -17,7 +20,7 @@ function grouped(entries: readonly Entry[]): Map<string, Entry[]> {
 
 const seesData = new Set<Entry['op']>(['write', 'read', 'syncRead', 'quorumRead', 'fence']);
 
-/** Zxids of a session's replies, and of what it wrote and saw of one znode, never go back. */
+/** The zxids of a session's replies, and of its reads and writes of one znode, never decrease. */
 export function checkSessionOrder(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   for (const ofSession of grouped(entries).values()) {
@@ -37,7 +40,7 @@ export function checkSessionOrder(entries: readonly Entry[]): string[] {
   return faults;
 }
 
-/** One znode has one value at one zxid, whoever wrote or read it. */
+/** A znode has one value at each zxid, for all clients. */
 export function checkOneHistory(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   const values = new Map<string, string>();
@@ -72,7 +75,7 @@ export function checkWatches(entries: readonly Entry[]): string[] {
   return faults;
 }
 
-/** All acknowledged writes have zxids of their own, and a write called after another's answer has the higher one. */
+/** Every acknowledged write has a unique zxid, and a write invoked after another's reply has the higher one. */
 export function checkWriteOrder(entries: readonly Entry[]): string[] {
   const faults: string[] = [];
   const done = entries.filter(({ op, outcome }) => isWrite(op) && outcome === 'ok');

@@ -5,11 +5,11 @@ import { checkRegisters } from './check-registers';
 import type { Entry, EntryOp } from './history';
 import { accountAmount, accountCount, initialValue } from './workload';
 
-/** Each checker passes a history that keeps its promise and sees one that breaks it by a single answer. */
+/** Each checker must accept a valid history, and detect one in which a single reply violates its guarantee. */
 
 let clock = 0;
 
-/** An operation after all before it, unless times are given. */
+/** Creates an operation that follows all earlier ones, unless times are given. */
 function entry(op: EntryOp, path: string, more: Partial<Entry> = {}): Entry {
   clock += 2;
   const lost = more.outcome === 'unknown' ? { repliedMs: Infinity } : {};
@@ -40,33 +40,33 @@ const read = (value: string, madeAt: bigint, more: Partial<Entry> = {}): Entry =
   entry('quorumRead', '/r', { value, madeAt, ...more });
 
 describe('registers', () => {
-  test('a read sees the last write that was answered', () => {
+  test('a read sees the last acknowledged write', () => {
     expect(broken(read(initialValue, 0n), write('a', 1n), read('a', 1n))).toEqual([]);
     expect(broken(write('a', 1n), read(initialValue, 0n, { session: 't' }))).toEqual([
       '/r had to be "initial" before and after the whole of "a"',
     ]);
   });
 
-  test('a lost acknowledged write is seen although the one after it had no answer', () => {
+  test('a write with an unknown outcome may be seen or not, but cannot disappear once seen', () => {
     const lost = write('b', 0n, { outcome: 'unknown' });
     expect(broken(write('a', 1n), lost, read('a', 1n))).toEqual([]);
     expect(broken(write('a', 1n), lost, read('b', 2n), read('b', 2n))).toEqual([]);
     expect(broken(write('a', 1n), lost, read('b', 2n), read('a', 1n, { session: 't' }))).toHaveLength(1);
   });
 
-  test('a refused write and a value from nowhere are never read', () => {
+  test('a read must not return the value of a rejected write', () => {
     const refused = write('a', 0n, { outcome: 'failed' });
     expect(broken(refused, read(initialValue, 0n))).toEqual([]);
     expect(broken(refused, read('a', 1n))).toEqual(['c read "a" of /r, which nobody wrote']);
   });
 
-  test('a read behind a sync counts only where no deposed leader may have answered it', () => {
+  test('a read after a sync is checked only if no deposed leader could have answered it', () => {
     const history = [write('a', 1n), entry('syncRead', '/r', { value: initialValue, session: 't' })];
     expect(checkRegisters(history, initialValue, () => false)).toEqual([]);
     expect(checkRegisters(history, initialValue, always)).toHaveLength(1);
   });
 
-  test('the verdict is that of trying every order', () => {
+  test('the checker agrees with a brute-force search of all orders', () => {
     const value = fc.integer({ min: 0, max: 3 }).map(String);
     const operation = fc.record({
       op: fc.constantFrom<EntryOp>('write', 'quorumRead'),
@@ -83,7 +83,7 @@ describe('registers', () => {
         const history = operations.flatMap(({ op, value: wanted, outcome, from, lasts }, index) => {
           if (op === 'write' && written.has(wanted)) return [];
           if (op === 'write') written.add(wanted);
-          // No two moments are the same.
+          // Make all timestamps distinct.
           const invokedMs = from + index / 100;
           const repliedMs = outcome === 'unknown' ? Infinity : invokedMs + lasts + 0.005;
           return [entry(op, '/r', { value: wanted, outcome, invokedMs, repliedMs })];
@@ -99,7 +99,7 @@ describe('registers', () => {
   });
 });
 
-/** Whether some order explains a history, by trying them all. */
+/** Tries every order to find one that explains the history. */
 function someOrder(left: readonly Entry[], value: string): boolean {
   if (left.every(({ outcome }) => outcome === 'unknown')) return true;
   const firstReplyMs = Math.min(...left.map(({ repliedMs }) => repliedMs));
@@ -112,7 +112,7 @@ function someOrder(left: readonly Entry[], value: string): boolean {
 }
 
 describe('sessions', () => {
-  test('what a session is told never goes back', () => {
+  test('the zxids that a session sees never decrease', () => {
     const plain = (madeAt: bigint, zxid: bigint): Entry =>
       entry('syncRead', '/p', { madeAt, zxid, value: initialValue });
     const order = (...entries: Entry[]): string[] => check(entries, () => false);
@@ -124,7 +124,7 @@ describe('sessions', () => {
     expect(order(plain(2n, 5n), plain(1n, 5n))).toEqual(['c (s) saw /p of 0x1 after that of 0x2']);
   });
 
-  test('at one zxid a znode has one value', () => {
+  test('a znode has one value at each zxid', () => {
     const seen = (value: string, session: string): Entry =>
       entry('read', '/p', { value, madeAt: 4n, session });
     expect(broken(seen('a', 's'), seen('a', 't'))).toEqual([]);
@@ -140,7 +140,7 @@ describe('sessions', () => {
     ]);
   });
 
-  test('acknowledged writes have zxids in the order of time', () => {
+  test('the zxids of acknowledged writes follow real-time order', () => {
     const add = (path: string, madeAt: bigint, more: Partial<Entry> = {}): Entry =>
       entry('add', path, { madeAt, ...more });
     expect(broken(add('/a/1', 1n), add('/b/1', 2n))).toEqual([]);
@@ -158,7 +158,7 @@ describe('children', () => {
   const remove = (name: string, more: Partial<Entry> = {}): Entry => entry('remove', `/p/${name}`, more);
   const list = (...names: string[]): Entry => entry('list', '/p', { names });
 
-  test('acknowledged changes show, others may', () => {
+  test('a list must show acknowledged changes, and may show those with an unknown outcome', () => {
     const history = [
       add('a', 1n),
       add('b', 2n),
@@ -175,7 +175,7 @@ describe('children', () => {
     expect(broken(add('e', 0n, { outcome: 'failed' }), list('e'))).toEqual(["c still finds /p/e (c's)"]);
   });
 
-  test('an ephemeral is there while its session lives, and not after its end', () => {
+  test('an ephemeral exists while its session lives, and not after it closes', () => {
     const made = (): Entry => entry('ephemeral', '/p/e', { session: 'owner', madeAt: 1n });
     const alive = (): Entry =>
       entry('total', '/q', { session: 'owner', value: String(accountAmount * accountCount) });
@@ -187,7 +187,7 @@ describe('children', () => {
     expect(broken(made(), closed(), other('e'))).toEqual(["c still finds /p/e (c's)"]);
   });
 
-  test('numbers are unique and rise with zxid and time', () => {
+  test('sequence numbers are unique and increase with zxid and time', () => {
     const numbered = (number: number, madeAt: bigint, more: Partial<Entry> = {}): Entry =>
       entry('sequence', '/p/s-', { madeAt, value: `/p/s-${String(number).padStart(10, '0')}`, ...more });
     const both = { invokedMs: 0 };
@@ -206,7 +206,7 @@ describe('children', () => {
   });
 });
 
-test('writes of one lock holder are together', () => {
+test('the writes of one lock holder are contiguous', () => {
   const held = (holder: string, madeAt: bigint): Entry =>
     entry('fence', '/f', { value: `${holder} ${madeAt}`, madeAt, session: holder });
   expect(broken(held('0x1', 5n), held('0x1', 6n), held('0x3', 7n))).toEqual([]);
@@ -215,7 +215,7 @@ test('writes of one lock holder are together', () => {
   ]);
 });
 
-test('accounts always hold the same sum', () => {
+test('the account balances always have the same sum', () => {
   const total = accountAmount * accountCount;
   expect(broken(entry('total', '/r', { value: String(total) }))).toEqual([]);
   expect(broken(entry('total', '/r', { value: String(total - 1) }))).toHaveLength(1);

@@ -4,7 +4,7 @@ import { checkOneHistory, checkSessionOrder, checkWatches, checkWriteOrder } fro
 import type { Entry } from './history';
 import { accountAmount, accountCount, initialValue } from './workload';
 
-/** Everything the clients of a round were promised; a line for each that was not kept. */
+/** Checks all guarantees for a round's clients. Returns one line per violation. */
 export function check(entries: readonly Entry[], isFresh: (read: Entry) => boolean): string[] {
   return [
     ...checkRegisters(entries, initialValue, isFresh),

@@ -6,9 +6,9 @@ import { runRecoveries } from './recovery/matrix';
 import { FaultRun, type RoundResult } from './fault-run';
 
 /**
- * `npm run faults`: an ensemble of real processes under load and faults for as long as asked, a line a round of about a
- * minute, and the sums in the end. Needs root, for network namespaces and a small disk. Exit code 1 where a promise was
- * broken; the line before says where the history and the members' logs are.
+ * `npm run faults`: runs an ensemble of real processes under load and faults for the given time. Prints one line per
+ * round (about a minute each), and the totals at the end. Needs root for network namespaces and a small disk. Exits
+ * with code 1 if a guarantee was violated; the last line then says where the history and the members' logs are.
  */
 
 interface Options {
@@ -20,9 +20,9 @@ interface Options {
   readonly recovery?: true | string;
 }
 
-/** Of load; what follows in a round, mending and looking, takes some seconds more. */
+/** The load time per round. Recovery and checking take a few more seconds. */
 const loadMs = 45_000;
-/** Broken promises shown; all are in the run's folder. */
+/** The number of violations to print. The run's folder has all of them. */
 const linesMax = 20;
 
 function positive(text: string): number {
@@ -120,7 +120,7 @@ async function main(): Promise<void> {
   process.exit(broken.length === 0 ? 0 : 1);
 }
 
-/** Until the time is over or a promise was broken; returns what was. */
+/** Runs rounds until the time is up or a guarantee is violated. Returns the violations. */
 async function rounds(run: FaultRun, endMs: number, totals: Totals): Promise<readonly string[]> {
   for (let round = 1; performance.now() < endMs; round += 1) {
     const result = await run.runRound(loadMs);

@@ -23,14 +23,17 @@ import type { Random } from '../sim/random';
 import type { Entry, EntryOp } from './history';
 import { FaultSession, type Address, type Reply } from './session';
 
-/** One client of a fault run: a session after the other, one operation at a time, each an entry of the history. */
+/**
+ * One client of a fault run. It uses one session at a time, runs one operation at a time, and records each in the
+ * history.
+ */
 
 interface Call {
   readonly op: OpName;
   readonly body: Record<string, unknown> | Buffer | null;
 }
 
-/** What a reply's body says; a multi that was refused says so only there. */
+/** The result from a reply's body. A rejected multi reports its failure only there. */
 type Seen = Partial<Pick<Entry, 'madeAt' | 'value' | 'names' | 'outcome' | 'error'>>;
 
 export interface Account {
@@ -41,7 +44,7 @@ export interface Account {
 
 const hex = (sessionId: bigint): string => BigInt.asUintN(64, sessionId).toString(16);
 const noChange = (): Seen => ({});
-/** Values are made long by a filler that the history leaves out. */
+/** Marks the padding that makes values large. The history omits the padding. */
 const fillerMark = '|';
 const text = (data: Buffer | null): string => data?.toString().split(fillerMark, 1)[0] ?? '';
 const changed = ({ mzxid }: Stat): Seen => ({ madeAt: mzxid });
@@ -56,11 +59,11 @@ export class FaultClient {
     readonly random: Random,
     private readonly entries: Entry[],
     private readonly sessionTimeoutMs: number,
-    /** A znode that is written to see what a quorum has seen. */
+    /** A znode that is written before a read, so that the read sees everything a quorum has committed. */
     private readonly barrier: string,
   ) {}
 
-  /** The session that runs, connected, or else a new one. */
+  /** Returns the current session once it is connected, or else a new one. */
   private async ready(): Promise<FaultSession> {
     for (;;) {
       if (this.retired) throw new Error(`the run is over for ${this.name}`);
@@ -112,7 +115,7 @@ export class FaultClient {
     return entry;
   }
 
-  /** Sends calls one behind the other; the last answers, and counts where those before it succeeded. */
+  /** Pipelines the calls. The last one gives the result, which counts only if the earlier ones succeeded. */
   private async perform(
     op: EntryOp,
     path: string,
@@ -139,7 +142,7 @@ export class FaultClient {
     });
   }
 
-  /** Sees, when answered, everything that was acknowledged to anybody before. */
+  /** Puts a write before the call, so that its reply reflects everything acknowledged to any client earlier. */
   private behindQuorum(call: Call): readonly Call[] {
     return [{ op: 'setData', body: { path: this.barrier, data: Buffer.alloc(0), version: -1 } }, call];
   }
@@ -149,7 +152,7 @@ export class FaultClient {
     return this.set('write', path, value, value + filler);
   }
 
-  /** A write in the session that made `lock` and in no other, or else none: the lock goes with the session. */
+  /** Writes only in the session that created `lock`, because the lock ends with that session. Returns null otherwise. */
   async fence(path: string, value: string, lock: Entry): Promise<Entry | null> {
     const session = await this.ready();
     return hex(session.sessionId) === lock.session ? this.set('fence', path, value, value, session) : null;
@@ -204,7 +207,7 @@ export class FaultClient {
     }));
   }
 
-  /** Children as this session's member has them; not part of the history. */
+  /** Returns the children as this session's member sees them. Not recorded in the history. */
   async children(path: string): Promise<readonly string[] | null> {
     const session = await this.ready();
     const reply = await new Promise<Reply>((resolve) =>
@@ -213,7 +216,7 @@ export class FaultClient {
     return reply.body === null ? null : getChildrenResponse.read(reply.body).children.map((name) => name!);
   }
 
-  /** All accounts at one moment. */
+  /** Reads all accounts atomically. */
   async total(parent: string, paths: readonly string[]): Promise<readonly Account[]> {
     const writer = new JuteWriter();
     for (const path of paths) {
@@ -252,7 +255,10 @@ export class FaultClient {
     });
   }
 
-  /** Sends a member multis that lack a path, in a session of its own that is connected first; returns what ends it. */
+  /**
+   * Connects a separate session to the member, then sends multis that have no path. Returns a function that ends the
+   * session.
+   */
   async askNonsense(member: Address, connected: () => void): Promise<() => void> {
     const session = new FaultSession([member], this.random, this.sessionTimeoutMs, () => {});
     const writer = new JuteWriter();
@@ -268,12 +274,12 @@ export class FaultClient {
     return () => session.end();
   }
 
-  /** Goes to some member with the session it has. */
+  /** Reconnects the current session to a random member. */
   move(): void {
     this.current?.drop();
   }
 
-  /** Ends the session with a word; then there is none. */
+  /** Closes the session with a closeSession request. */
   async close(): Promise<void> {
     const session = this.current;
     if (session === null || session.over) return;
@@ -281,12 +287,12 @@ export class FaultClient {
     this.vanish();
   }
 
-  /** The session is left to expire. */
+  /** Abandons the session, so that it expires. */
   vanish(): void {
     this.current?.end();
   }
 
-  /** Whatever it waits for ends, and it begins nothing new. */
+  /** Aborts pending operations, and starts no new ones. */
   retire(): void {
     this.retired = true;
     this.vanish();

@@ -29,9 +29,9 @@ import type { Address } from './session';
 import { groundOf, programs, runProgram, znodesOf, type Ground } from './workload';
 
 /**
- * An ensemble of real processes under load and faults, in rounds: the clients work on znodes of the round's own while
- * things go wrong; then all is mended, every member must serve and have the same tree, and what the clients were told is
- * checked. The data of a member stays from round to round.
+ * Runs an ensemble of real processes under load and faults, in rounds. In each round the clients work on the round's
+ * own znodes while faults are injected. Then all faults are removed, every member must serve and have the same tree,
+ * and the clients' replies are checked. Members keep their data between rounds.
  */
 
 export interface FaultOptions {
@@ -49,18 +49,21 @@ export interface RoundResult {
   readonly elections: number;
   /** The longest time without an acknowledged write. */
   readonly silentMs: number;
-  /** What was promised and not kept; empty where all is well. */
+  /** The violated guarantees. Empty if the round passed. */
   readonly broken: readonly string[];
 }
 
 const smallDiskId = 1;
 const smallDiskMb = 512;
-/** Snapshots come several a second: old ones go before each fault, and what a learner may need stays. */
+/**
+ * Members take several snapshots per second. Old ones are purged before each fault, keeping enough for a learner to
+ * sync.
+ */
 const snapshotsKept = 10;
 const recoveryMs = 90_000;
 /**
- * A leader of Apache's puts all ephemerals of a session that ends into one transaction. With a lower limit neither its
- * followers nor itself, once it is started again, can read it.
+ * An Apache leader puts all ephemerals of a closing session into one transaction. With a lower limit, neither its
+ * followers nor the leader itself (after a restart) can read that transaction.
  */
 const packetBytesMax = 4 << 20;
 const removedTogether = 500;
@@ -69,11 +72,11 @@ const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 export class FaultRun {
   private round = 0;
-  /** Chooses faults alone, so that how long a round took changes nothing for the next. */
+  /** Used only to choose faults, so that the duration of one round does not affect the next. */
   private readonly random: Random;
   private readonly clients: FaultClient[] = [];
 
-  /** Follows whoever leads, and must harm nobody. */
+  /** Follows the current leader, and must not harm the ensemble. */
   private readonly recorder: TestRecorder;
 
   private constructor(
@@ -83,7 +86,7 @@ export class FaultRun {
     readonly ensemble: MixedEnsemble,
   ) {
     this.random = new Random(options.seed);
-    // These faults come far more often than its budget allows.
+    // These faults occur far more often than the recorder's reconnect budget allows.
     this.recorder = new TestRecorder(path.join(home, 'recorder'), { firstPauseMs: 0 });
     this.recorder.start();
     this.recorder.follow(...ensemble.members);
@@ -116,7 +119,7 @@ export class FaultRun {
     return this.ensemble.members;
   }
 
-  /** Ends all processes; what is on the disks is removed unless it is to be kept. */
+  /** Stops all processes, and deletes their data unless `keep` is set. */
   async stop(keep: boolean): Promise<void> {
     for (const client of this.clients) client.retire();
     await this.recorder.stop();
@@ -129,8 +132,8 @@ export class FaultRun {
   }
 
   /**
-   * Load for at least `loadMs` with faults one after the other: those planned, or else chosen until the time is over. A
-   * round that breaks a promise leaves its history and the members' logs in `home`.
+   * Runs load for at least `loadMs` with one fault at a time: the planned faults, or else random ones until the time is
+   * up. A round that violates a guarantee leaves its history and the members' logs in `home`.
    */
   async runRound(loadMs: number, planned?: readonly FaultName[]): Promise<RoundResult> {
     const number = (this.round += 1);
@@ -180,7 +183,10 @@ export class FaultRun {
     return client;
   }
 
-  /** The znodes of this round; those of the round before go. A busy machine may lose a connection here too. */
+  /**
+   * Creates this round's znodes and deletes the previous round's. Retries, because a busy machine can lose a connection
+   * here too.
+   */
   private async prepare(ground: Ground, number: number): Promise<void> {
     await until(
       'the znodes of the round are there',
@@ -222,7 +228,7 @@ export class FaultRun {
       }),
     );
     const working = Promise.all(work);
-    // Looked at below; where a fault itself failed, that is what the round tells.
+    // Awaited below. If injecting a fault fails, the round reports that error instead.
     working.catch(() => undefined);
     const client = this.client('nemesis', this.members, ground, entries, 5_000);
     const smallDisk = this.ensemble.member(smallDiskId);
@@ -255,7 +261,7 @@ export class FaultRun {
     expectRunning(this.ensemble);
   }
 
-  /** What there is in the end, through each member; ephemerals must be gone, for no session is left. */
+  /** Reads the final state through each member. All ephemerals must be gone, because no session is left. */
   private async look(ground: Ground, entries: Entry[]): Promise<void> {
     const late: Entry[] = [];
     const patient = this.client('patient', this.members, ground, late, 5_000);
@@ -282,14 +288,15 @@ export class FaultRun {
     }
   }
 
-  /** All members have the same transactions, the same digests at the same zxids, and the same tree. */
+  /** Checks that all members have the same transactions, the same digests at the same zxids, and the same tree. */
   private async differences(): Promise<string[]> {
     await this.ensemble.settled(recoveryMs);
     const broken: string[] = [];
     const digests = new Map<string, string>();
     for (const member of this.members) {
       const told = (await member.word('hash')).split('\n').filter(Boolean);
-      // While a snapshot that was taken under load is caught up with, Apache's server notes digests of half the truth.
+      // While it replays the log over a snapshot taken under load, Apache's server records digests of intermediate
+      // states.
       for (const line of member.kind === 'apache' ? told.slice(-1) : told) {
         const [zxid, digest] = line.split(': ') as [string, string];
         const known = digests.get(zxid) ?? digest;
@@ -311,7 +318,7 @@ export class FaultRun {
     return broken;
   }
 
-  /** The recorder is level again by itself, and has as many znodes as the members. */
+  /** Checks that the recorder catches up by itself, and has as many znodes as the members. */
   private async recorded(): Promise<string[]> {
     const { recorder, ensemble } = this;
     await recorder.reached(await ensemble.settled(recoveryMs), recoveryMs);
@@ -342,7 +349,7 @@ export class FaultRun {
       try {
         purge({ snapDir: folder, logDir: folder }, snapshotsKept);
       } catch (error) {
-        // A member that is brought level may remove files itself; the next time does.
+        // A member that is syncing may delete files itself. The next purge finishes the work.
         if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
       }
     }
@@ -373,7 +380,7 @@ function mountSmall(folder: string): void {
 }
 
 function unmount(folder: string): void {
-  // Lazily: a process that is just ending may have a file open there.
+  // Unmount lazily, because an exiting process may still have a file open there.
   if (mounted.delete(folder)) execFileSync('umount', ['--lazy', folder]);
 }
 
@@ -389,7 +396,7 @@ function longestGapMs(entries: readonly Entry[]): number {
   return atMs.reduce((longest, at, index) => Math.max(longest, at - (atMs[index - 1] ?? at)), 0);
 }
 
-/** Asks until there is an answer. */
+/** Retries until the operation succeeds. */
 function answered(ask: () => Promise<Entry>): Promise<true> {
   return until(
     'a read is answered',
@@ -398,7 +405,7 @@ function answered(ask: () => Promise<Entry>): Promise<true> {
   );
 }
 
-/** Takes an error for done that says it was done before. */
+/** Ignores the error that means the operation was already done. */
 function passing(code: ErrorName): (error: unknown) => null {
   return (error) => {
     if (!isKeeperError(error, code)) throw error;
@@ -406,7 +413,7 @@ function passing(code: ErrorName): (error: unknown) => null {
   };
 }
 
-/** A znode and all below it; the children of one are deleted together, so many at a time. */
+/** Deletes a subtree. The children of a znode are deleted concurrently, in batches. */
 async function removeAll(client: ZooKeeperClient, at: string): Promise<void> {
   const listed = await client.getChildren(at).catch(passing('NONODE'));
   if (listed === null) return;

@@ -1,31 +1,31 @@
 import { appendFileSync, writeFileSync } from 'node:fs';
 
 /**
- * What the clients of a fault run asked and were told, in the order of the answers. Times are the run's own
- * (performance.now() of its one process), so they compare across clients.
+ * The requests and replies of a fault run's clients, in reply order. All times come from performance.now() in one
+ * process, so they are comparable across clients.
  */
 
-/** `unknown`: the answer was lost, so the operation may have happened, may happen still, or never. */
+/** `unknown`: the reply was lost, so the operation may have happened, may still happen, or may never happen. */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
 export type EntryOp =
-  /** setData of a value that nobody else writes. */
+  /** setData with a unique value. */
   | 'write'
-  /** getData, with a watch left. */
+  /** getData that sets a watch. */
   | 'read'
-  /** getData behind a sync of the same session. */
+  /** getData after a sync in the same session. */
   | 'syncRead'
-  /** getData behind a write of the same session: what a quorum has seen. */
+  /** getData after a write in the same session, so it sees everything a quorum has committed. */
   | 'quorumRead'
-  /** create of a name of its own; `ephemeral` where it goes with its session. */
+  /** create with a unique name. `ephemeral` creates an ephemeral znode. */
   | 'add'
   | 'ephemeral'
   | 'remove'
-  /** getChildren behind a write of the same session. */
+  /** getChildren after a write in the same session. */
   | 'list'
-  /** create with a number from the parent. */
+  /** create of a sequential znode. */
   | 'sequence'
-  /** setData of the holder of a lock; `value` is its lock znode's czxid. */
+  /** setData by the holder of a lock. `value` is the czxid of its lock znode. */
   | 'fence'
   /** multi that moves money, and multiRead of all accounts; `value` is the total. */
   | 'transfer'
@@ -36,7 +36,7 @@ export type EntryOp =
 
 const writes = new Set<EntryOp>(['write', 'add', 'ephemeral', 'sequence', 'fence', 'transfer']);
 
-/** Whether its entry says, in `madeAt`, at which zxid it was carried out. */
+/** Whether the entry's `madeAt` is the zxid at which the operation was applied. */
 export const isWrite = (op: EntryOp): boolean => writes.has(op);
 
 export interface Entry {
@@ -48,22 +48,22 @@ export interface Entry {
   readonly op: EntryOp;
   readonly path: string;
   readonly outcome: Outcome;
-  /** Error code of a refusal. */
+  /** The error code of a failed operation. */
   readonly error: number;
   readonly invokedMs: number;
-  /** Infinity where no answer came. */
+  /** Infinity if no reply arrived. */
   readonly repliedMs: number;
-  /** Of the reply's header. */
+  /** The zxid in the reply header. */
   readonly zxid: bigint;
-  /** Of the change that was made or seen: mzxid of data, czxid of a created znode; 0 where neither applies. */
+  /** The zxid of the change that was made or seen: mzxid for data, czxid for a created znode, otherwise 0. */
   readonly madeAt: bigint;
-  /** Written or read. */
+  /** The value that was written or read. */
   readonly value: string;
   /** Children listed. */
   readonly names: readonly string[];
 }
 
-/** A span of time in which something was wrong on purpose. */
+/** The time span of an injected fault. */
 export interface Fault {
   readonly name: string;
   readonly what: string;

@@ -10,8 +10,8 @@ import type { MemberNetwork } from './network';
 import type { Ground } from './workload';
 
 /**
- * What goes wrong, chosen by one seed. A fault harms and mends; all but those that say otherwise leave the ensemble to
- * recover by itself while the next one is on its way.
+ * The faults, chosen from one seed. Each fault does its damage and then removes it. Unless noted otherwise, the
+ * ensemble must recover by itself while the next fault is starting.
  */
 
 export interface Scene {
@@ -19,13 +19,13 @@ export interface Scene {
   readonly network: MemberNetwork;
   readonly random: Random;
   readonly ground: Ground;
-  /** Its operations are in the history too. */
+  /** A client whose operations are also recorded in the history. */
   readonly client: FaultClient;
-  /** The member whose data folder is a small disk of its own. */
+  /** The member whose data folder is on its own small disk. */
   readonly smallDisk: EnsembleMember;
 }
 
-/** Beyond syncLimit, so that the others give up whoever is away. */
+/** Longer than syncLimit, so that the other members drop the absent one. */
 const awayMs = [2_600, 5_000] as const;
 const bigBytes = 900 * 1024;
 
@@ -52,7 +52,7 @@ async function aFollower({ ensemble, random }: Scene): Promise<EnsembleMember> {
   return random.pick(ensemble.members.filter((member) => member !== leader));
 }
 
-/** Both ways between one member and all others; its clients still reach it. */
+/** Drops traffic in both directions between one member and all others. Its clients can still reach it. */
 async function isolate(scene: Scene): Promise<string> {
   const { ensemble, network, random } = scene;
   const member = random.chance(0.5) ? await ensemble.leader() : random.pick(ensemble.members);
@@ -66,7 +66,7 @@ async function isolate(scene: Scene): Promise<string> {
   return nameOf(member);
 }
 
-/** What one member sends another is lost, or what it sends to all others. */
+/** Drops the traffic from one member to one other member, or to all others. */
 async function oneWay(scene: Scene): Promise<string> {
   const { ensemble, network, random } = scene;
   const [from, to] = random.shuffled(ensemble.members) as [EnsembleMember, EnsembleMember];
@@ -77,7 +77,7 @@ async function oneWay(scene: Scene): Promise<string> {
   return `${nameOf(from)} to ${toAll ? 'all others' : nameOf(to)}`;
 }
 
-/** Clients reach a member and never hear of it: what they asked for happens all the same. */
+/** Drops a member's replies to clients. Their requests still arrive and are applied. */
 async function mute(scene: Scene): Promise<string> {
   const member = scene.random.pick(scene.ensemble.members);
   scene.network.lose(member.id, 0);
@@ -86,7 +86,7 @@ async function mute(scene: Scene): Promise<string> {
   return nameOf(member);
 }
 
-/** Fills what is left of the disk under a folder. */
+/** Fills the remaining space of the disk that holds the file. */
 function fill(file: string): void {
   const fd = fs.openSync(file, 'w');
   try {
@@ -123,8 +123,8 @@ async function othersWrite({ ground, client }: Scene): Promise<void> {
 }
 
 /**
- * A disk is lost. ZooKeeper stands this only where a quorum of the others has everything: so they first acknowledge a
- * write without the member, and nothing else goes wrong until it serves again.
+ * Simulates a lost disk. ZooKeeper tolerates this only if a quorum of the other members has all data. So they first
+ * acknowledge a write without the member, and no other fault starts until it serves again.
  */
 async function wipe(scene: Scene): Promise<string> {
   const { ensemble, random, smallDisk } = scene;
@@ -149,7 +149,7 @@ async function rolling({ ensemble, random }: Scene): Promise<string> {
   return order.map(nameOf).join(', ');
 }
 
-/** Large values arrive while a member is away, and go on while it is brought level. */
+/** Writes large values while a member is down, and continues while it syncs. */
 async function lag(scene: Scene): Promise<string> {
   const { ground, client, random } = scene;
   const member = await aFollower(scene);
@@ -164,7 +164,7 @@ async function lag(scene: Scene): Promise<string> {
   return nameOf(member);
 }
 
-/** A session comes with many ephemerals and ends; returns how many it had. */
+/** Creates many ephemerals in one session and closes it. Returns the number created. */
 async function comeAndGo({ ground, client }: Scene, count: number, pathLength: number): Promise<number> {
   const pathOf = (index: number): string =>
     `${ground.crowd}/${client.name}-${Math.round(performance.now())}-${index}-`.padEnd(pathLength, 'x');
@@ -175,7 +175,7 @@ async function comeAndGo({ ground, client }: Scene, count: number, pathLength: n
   return made.filter(({ outcome }) => outcome === 'ok').length;
 }
 
-/** A session ends whose ephemerals have paths of more than 2 MiB. */
+/** Closes a session whose ephemerals' paths total more than 2 MiB. */
 async function crowd(scene: Scene): Promise<string> {
   const leader = await scene.ensemble.leader();
   const count = await comeAndGo(scene, 4_500, 500);
@@ -183,7 +183,7 @@ async function crowd(scene: Scene): Promise<string> {
   return `${count} ephemerals at ${nameOf(leader)}`;
 }
 
-/** Makes the snapshots behind `zxid` unreadable; returns how many there are. */
+/** Corrupts the snapshots after `zxid`, and returns their number. */
 function damageSnapshots({ dataDir }: EnsembleMember, zxid: bigint): number {
   const snapshots = listSnapshots(path.join(dataDir, 'version-2')).filter((one) => one.zxid > zxid);
   for (const { path: file } of snapshots) {
@@ -196,9 +196,9 @@ function damageSnapshots({ dataDir }: EnsembleMember, zxid: bigint): number {
 }
 
 /**
- * A follower of Apache's that is sent a snapshot continues in the log it has open, so transactions are missing there. The
- * snapshots that have them are lost, and one of ours is started on the folder. As with a lost disk, the others must have
- * everything.
+ * An Apache follower that receives a snapshot keeps appending to its open log, so that log has a gap. This fault
+ * corrupts the snapshots that cover the gap, and starts our server on the folder. As with a lost disk, the other
+ * members must have all data.
  */
 async function jump(scene: Scene): Promise<string> {
   const { ensemble, ground, client, random } = scene;
@@ -230,8 +230,9 @@ async function jump(scene: Scene): Promise<string> {
 }
 
 /**
- * A leader of Apache's gives zxids to requests that it cannot make transactions of, and goes on behind them. From then on it
- * leaves reads of its own clients waiting, and answers later writes: so they hear nothing of it until it is started again.
+ * An Apache leader assigns zxids to requests that it cannot turn into transactions, and then skips those zxids. From
+ * then on it leaves its own clients' reads waiting but answers later writes. So its replies to clients are dropped
+ * until it restarts.
  */
 async function skipZxids(scene: Scene): Promise<string> {
   const { ensemble, network, client } = scene;
@@ -245,7 +246,7 @@ async function skipZxids(scene: Scene): Promise<string> {
   return nameOf(leader);
 }
 
-/** The power fails. */
+/** Simulates a power failure. */
 async function blackout({ ensemble }: Scene): Promise<string> {
   await Promise.all(ensemble.members.map((member) => member.kill()));
   await Promise.all(ensemble.members.map((member) => member.start()));
@@ -273,13 +274,13 @@ export const faults = {
 export type FaultName = keyof typeof faults;
 export const faultNames = Object.keys(faults) as readonly FaultName[];
 
-/** A deposed leader that has not noticed yet answers syncs: for these faults and a while after them. */
+/** During these faults and for a while after, a deposed leader that has not noticed yet can still answer syncs. */
 const deposing = new Set<string>(['hold the leader', 'isolate', 'one way']);
 const noticedMs = 10_000;
 
 /**
- * A leader of Apache's answers the syncs of its own clients from what it has applied, which may be less than what a follower
- * has answered from.
+ * An Apache leader answers its own clients' syncs from the state it has applied, which can be older than what a
+ * follower has already served.
  */
 export function isFreshAfter(
   done: readonly Fault[],
@@ -292,7 +293,7 @@ export function isFreshAfter(
     doubtful.every(({ fromMs, toMs }) => repliedMs < fromMs || invokedMs > toMs + noticedMs);
 }
 
-/** Does `name` and notes it. Rejects where a member is gone that nobody ended. */
+/** Injects the fault and records it. Rejects if a member has exited unexpectedly. */
 export async function inflict(scene: Scene, name: FaultName, done: Fault[]): Promise<void> {
   expectRunning(scene.ensemble);
   const fromMs = performance.now();
@@ -306,7 +307,7 @@ export function expectRunning({ members }: MixedEnsemble): void {
       throw new Error(`${nameOf(member)} ended by itself:\n${member.output().slice(-2_000)}`);
 }
 
-/** Whatever a fault left, also one that failed halfway: everything reaches everything, and every member runs. */
+/** Undoes any fault, even one that failed halfway: restores the network, and makes sure that every member runs. */
 export async function mend({ ensemble, network }: Pick<Scene, 'ensemble' | 'network'>): Promise<void> {
   network.heal();
   for (const member of ensemble.members) {

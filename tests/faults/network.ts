@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 
 /**
- * A network for the members of an ensemble on one machine: each has a namespace with an address of its own, all hang on
- * one bridge, and the host, where the clients are, is on it too. What one node sends another is lost, without an error for
- * either, by giving the sender a hardware address that nobody has: it needs nothing but iproute2, and works one way.
+ * A network for an ensemble on one machine. Each member has its own namespace and address. All are attached to one
+ * bridge, as is the host, where the clients run. To drop traffic silently, the sender is given an unused hardware
+ * address for the receiver. This needs only iproute2, and works in one direction.
  */
 
 /** Node 0 is the host, the others are server ids. */
@@ -18,7 +18,7 @@ function ip(...args: readonly string[]): string {
   return execFileSync('ip', args, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'pipe'] });
 }
 
-/** The first network of 198.18.0.0/15, kept for tests of networks (RFC 2544), that this machine does not use. */
+/** Returns the first unused network in 198.18.0.0/15, which is reserved for network tests (RFC 2544). */
 function freePrefix(): string {
   const used = new Set(
     Object.values(networkInterfaces())
@@ -36,7 +36,7 @@ export class MemberNetwork {
   private readonly lost = new Set<string>();
   private readonly atExit = (): void => this.remove();
 
-  /** Needs root. Throws, with what `ip` said, where the system has no bridges, pairs or namespaces. */
+  /** Needs root. Throws with the output of `ip` if the system lacks bridges, veth pairs or namespaces. */
   constructor(private readonly size: number) {
     if (process.getuid?.() !== 0)
       throw new Error(
@@ -71,7 +71,7 @@ export class MemberNetwork {
     return `${this.prefix}.${node === 0 ? hostNumber : node}`;
   }
 
-  /** Words before a command that then runs where this member is; the process stays the same. */
+  /** Returns a command prefix that runs a command in this member's namespace, without an extra process. */
   wrap(id: number): readonly string[] {
     return ['nsenter', `--net=/run/netns/${this.space(id)}`];
   }
@@ -81,13 +81,13 @@ export class MemberNetwork {
     ip(...at, ...args, 'dev', from === 0 ? this.name : 'eth0');
   }
 
-  /** From now on what `from` sends to `to` is lost. */
+  /** Drops all further traffic from `from` to `to`. */
   lose(from: Node, to: Node): void {
     this.neighbour(from, 'replace', this.address(to), 'lladdr', nobody, 'nud', 'permanent');
     this.lost.add(`${from} ${to}`);
   }
 
-  /** Nothing is lost any more. */
+  /** Stops dropping traffic. */
   heal(): void {
     for (const pair of this.lost) {
       const [from, to] = pair.split(' ').map(Number) as [Node, Node];
@@ -102,13 +102,13 @@ export class MemberNetwork {
       try {
         ip('netns', 'del', this.space(id));
       } catch {
-        // It was never made.
+        // The namespace was never created.
       }
     }
     try {
       ip('link', 'del', this.name);
     } catch {
-      // Nor was this.
+      // The bridge was never created.
     }
   }
 }

@@ -21,7 +21,7 @@ const slowBytesPerSecond = 300_000;
 interface Fault {
   /** Runs before the load, and has started the recorder when it returns. */
   prepare(scene: RecorderScene): Promise<void>;
-  /** What each recorder must report. */
+  /** Checks the status that each recorder must report. */
   reports(view: RecorderView, scene: RecorderScene): boolean;
 }
 
@@ -79,7 +79,7 @@ const faults = {
 export type RecorderFaultName = keyof typeof faults;
 export const recorderFaultNames = Object.keys(faults) as RecorderFaultName[];
 
-/** Returns the acknowledged writes a second. It skips those that fall due while too many wait. */
+/** Returns the acknowledged writes per second. Skips writes that are due while too many are pending. */
 async function load(client: ZooKeeperClient): Promise<number> {
   const beganMs = performance.now();
   let [waiting, acknowledged] = [0, 0];

@@ -11,9 +11,9 @@ import { startRelay } from '../support/relay';
 import { mountSmallDisk } from '../support/small-disk';
 import { until } from '../support/wait';
 
-/** Real consoles that record an ensemble, and what can go wrong around them. Everything listens on loopback. */
+/** Real consoles that record an ensemble, and the faults that can affect them. Everything listens on loopback. */
 export class RecorderScene {
-  /** Of the way from the leader to a recorder. */
+  /** The bandwidth from the leader to a recorder. */
   bytesPerSecond = Infinity;
   /** Connections that reached a forwarder. */
   connections = 0;
@@ -22,7 +22,10 @@ export class RecorderScene {
 
   constructor(private readonly ensemble: MixedEnsemble) {}
 
-  /** A forwarder before each quorum port, with the leader's last. Each accepts first, as a container's published port does. */
+  /**
+   * Starts a forwarder in front of each quorum port, with the leader's listed last. Each accepts before it connects,
+   * like a container's published port.
+   */
   async forwarders(): Promise<{ readonly quorum: string[] }> {
     const leader = await this.ensemble.leader();
     const quorum: string[] = [];

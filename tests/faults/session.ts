@@ -27,11 +27,11 @@ export interface Reply {
   readonly zxid: bigint;
   readonly invokedMs: number;
   readonly repliedMs: number;
-  /** Behind the header; null unless the outcome is `ok`. */
+  /** The bytes after the header. Null unless the outcome is `ok`. */
   readonly body: JuteReader | null;
 }
 
-/** Called in the order of the replies, before the next is looked at. */
+/** Called in reply order, before the next reply is processed. */
 export type Answered = (reply: Reply) => void;
 
 interface Pending {
@@ -41,7 +41,7 @@ interface Pending {
 
 const connectTimeoutMs = 1_500;
 const retryMs = 40;
-/** Refusals that say nothing about whether the operation happened. */
+/** Errors that leave it unknown whether the operation happened. */
 const unsure = new Set<number>([
   errorCodes.CONNECTIONLOSS,
   errorCodes.OPERATIONTIMEOUT,
@@ -49,14 +49,14 @@ const unsure = new Set<number>([
 ]);
 
 /**
- * One session, on whichever of its members answers. A connection that breaks makes what was in flight `unknown`, and
- * nothing is ever sent twice. Watches go along to the next member.
+ * One session, connected to any member that responds. If the connection breaks, requests in flight become `unknown`,
+ * and nothing is ever resent. Watches are set again on the next member.
  */
 export class FaultSession {
   sessionId = 0n;
-  /** Of the member that answers, or answered last. */
+  /** The host of the current member, or of the last one. */
   host = '';
-  /** Expired, closed or given up: it will never answer again. */
+  /** True once the session is expired, closed or abandoned. It then gets no more replies. */
   over = false;
   private passwd = Buffer.alloc(16);
   private zxidSeen = 0n;
@@ -76,7 +76,7 @@ export class FaultSession {
     this.pinger = setInterval(() => this.ping(), timeoutMs / 3);
   }
 
-  /** Until a member has accepted the session; false where it is over. */
+  /** Waits until a member has accepted the session. Returns false if the session is over. */
   async connected(): Promise<boolean> {
     while (!this.over && this.connection === null) {
       this.connecting ??= this.connect().finally(() => {
@@ -172,7 +172,7 @@ export class FaultSession {
     this.connection?.send(requestHeader.encode({ xid: xids.ping, type: ops.ping.code }));
   }
 
-  /** Ends the connection and not the session. */
+  /** Closes the connection but keeps the session. */
   drop(): void {
     this.connection?.destroy();
     this.connection = null;
@@ -181,14 +181,17 @@ export class FaultSession {
     for (const { invokedMs, answered } of lost) answered(unanswered(invokedMs));
   }
 
-  /** Nothing more is heard of it; its server expires it. */
+  /** Abandons the session. The server will expire it. */
   end(): void {
     this.over = true;
     clearInterval(this.pinger);
     this.drop();
   }
 
-  /** Sends at once, behind what was sent before; `unknown` where there is no connection. Wait for `connected` first. */
+  /**
+   * Sends the request at once, after all earlier ones. The outcome is `unknown` if there is no connection, so wait for
+   * `connected` first.
+   */
   call(op: OpName, body: Record<string, unknown> | Buffer | null, answered: Answered): void {
     const invokedMs = performance.now();
     const { connection } = this;
@@ -202,7 +205,7 @@ export class FaultSession {
     connection.send(writer.copy());
   }
 
-  /** A watch was left with the last read of `path`. */
+  /** Records that the last read of `path` set a watch. */
   watch(path: string): void {
     this.watched.add(path);
   }

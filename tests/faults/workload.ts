@@ -2,7 +2,7 @@ import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import type { Random } from '../sim/random';
 import type { Account, FaultClient } from './client';
 
-/** What the clients of a fault run do: small programs, one step after the other until they are told to stop. */
+/** The workloads of a fault run's clients: small programs that repeat a step until they are stopped. */
 
 export const initialValue = 'initial';
 export const accountCount = 5;
@@ -20,12 +20,12 @@ export interface Ground {
   readonly set: string;
   readonly sequence: string;
   readonly ephemerals: string;
-  /** Of one session with more ephemerals than go into one transaction. */
+  /** The parent for a session with more ephemerals than fit into one transaction. */
   readonly crowd: string;
   readonly lock: string;
-  /** Written by whoever holds the lock. */
+  /** Written by the lock holder. */
   readonly fenced: string;
-  /** Written in order to see what a quorum has seen. */
+  /** Written before a read, so that the read sees everything a quorum has committed. */
   readonly barrier: string;
 }
 
@@ -47,7 +47,7 @@ export function groundOf(root: string): Ground {
   };
 }
 
-/** Path and data of every znode that is there from the beginning, the root first. */
+/** Returns the path and data of every initial znode, the root first. */
 export function znodesOf(ground: Ground): (readonly [string, string])[] {
   const {
     root,
@@ -72,7 +72,7 @@ export interface Turn {
   readonly client: FaultClient;
   readonly ground: Ground;
   readonly random: Random;
-  /** Counts the steps of this client, so that names and values are its own. */
+  /** Counts this client's steps, so that its names and values are unique. */
   readonly step: number;
   readonly stopped: () => boolean;
 }
@@ -94,7 +94,10 @@ const aclOf = (name: string): Acl[] => [
   { perms: permissions.READ, scheme: 'digest', id: `${name}:x` },
 ];
 
-/** Adds names of its own, each with its own ACL so that snapshots lack the newest ones, takes some of the last ones away again, and looks. */
+/**
+ * Creates children with unique names, deletes some recent ones, and lists them. Each has its own ACL, so that snapshots
+ * lack the newest ACLs.
+ */
 async function names({ client, ground, random, step }: Turn): Promise<void> {
   const name = (number: number): string => `${ground.set}/${client.name.replace(' ', '-')}-${number}`;
   const dice = step % 10;
@@ -108,7 +111,10 @@ async function sequences({ client, ground }: Turn): Promise<void> {
   await client.create('sequence', `${ground.sequence}/s-`, 'persistentSequential');
 }
 
-/** A session of its own that has something, lives for a moment, and is closed, expires or goes on elsewhere. */
+/**
+ * Creates an ephemeral and keeps its session briefly. The session is then closed, left to expire, or moved to another
+ * member.
+ */
 async function ephemerals({ client, ground, random, step }: Turn): Promise<void> {
   const name = `${client.name.replace(' ', '-')}-${step}`;
   await client.create('ephemeral', `${ground.ephemerals}/${name}`, 'ephemeral');
@@ -122,10 +128,11 @@ async function ephemerals({ client, ground, random, step }: Turn): Promise<void>
   else if (dice < 0.8) client.move();
 }
 
-/** Queues behind the others, writes a few times while it is first, and leaves. */
+/** Queues for the lock, writes a few times while holding it, and releases it. */
 async function lock({ client, ground, random, stopped }: Turn): Promise<void> {
   const mine = await client.create('sequence', `${ground.lock}/l-`, 'ephemeralSequential');
-  // Without an answer it may stand in the queue without knowing its name: its session goes, and the znode with it.
+  // Without a reply, the client may be in the queue without knowing its znode's name. Closing the session removes that
+  // znode.
   if (mine.outcome !== 'ok') return client.close();
   const number = (path: string): string => path.slice(-10);
   for (;;) {
@@ -168,7 +175,7 @@ export const programs: readonly Program[] = [
   { name: 'transfers', clients: 2, step: transfers, sessionTimeoutMs: 4_000 },
 ];
 
-/** Steps of one client until it is stopped; its session is closed in the end, or left to expire. */
+/** Runs one client's steps until it is stopped. Its session is then closed, or left to expire. */
 export async function runProgram(program: Program, turn: Omit<Turn, 'step'>): Promise<void> {
   for (let step = 0; !turn.stopped(); step += 1) {
     await program.step({ ...turn, step });

@@ -30,7 +30,7 @@ import { hasKeeper, type Keeper, startKeeper } from '../support/keeper';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
-/** The console's routes, one for each page and form, with ClickHouse Keeper behind them. */
+/** Tests the console's routes, one for each page and form, against ClickHouse Keeper. */
 
 const releases = ['old', 'new'] as const;
 const keepers = new Map<string, Keeper>();
@@ -63,11 +63,11 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
   const create = (path: string, more: object = {}) =>
     ask(node.POST, 'POST', { body: { path, data: value, mode: 'persistent', acl: null, ...more } });
 
-  // The console opens one session for everything, and loses it to nothing.
+  // The console uses one session for everything, and no test may end it.
   const sessionId = () => clusterSession(cluster(id, [keepers.get(id)!.port])).use().status.sessionId;
   let opened: unknown;
   beforeAll(async () => {
-    // Its answers say that this is ClickHouse Keeper.
+    // The console detects ClickHouse Keeper from these replies.
     await ask(overview.GET, 'GET');
     await ask(node.GET, 'GET', at('/'));
     opened = sessionId();
@@ -100,7 +100,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
     expect(await run(planned, 'deep')).toMatchObject({ state: 'done' });
   });
 
-  test('the open ACL is shown, exported and copied as such', async () => {
+  test('the open ACL is shown, exported and copied correctly', async () => {
     expect(await ask(node.GET, 'GET', at('/clickhouse/tables/t1'))).toMatchObject({
       acl: open,
       system: false,
@@ -115,7 +115,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
     expect(await ask(node.GET, 'GET', at('/copied/t1'))).toMatchObject({ acl: open });
   });
 
-  test("/keeper is the member's own", async () => {
+  test('/keeper is a system znode and cannot be deleted', async () => {
     expect(
       await ask(stats.POST, 'POST', { body: { path: '/', names: ['keeper', 'clickhouse'] } }),
     ).toMatchObject({
@@ -125,7 +125,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
     await expect(plan({ kind: 'deleteTree', paths: ['/keeper'] }, id)).rejects.toThrow(/\/keeper/);
   });
 
-  test('what it lacks is said in a sentence', async () => {
+  test('reports missing features as unsupported', async () => {
     const { modes } = await ask(createModes.GET, 'GET', at('/clickhouse'));
     expect(modes.filter((mode: { supported: boolean }) => !mode.supported)).toHaveLength(3);
     const missing = [
@@ -137,7 +137,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
     for (const answer of await Promise.all(missing)) expect(answer).toMatchObject({ code: 'UNSUPPORTED' });
   });
 
-  test('sessions, watches, members, locks and words are read as it writes them', async () => {
+  test('parses its sessions, watches, members, locks and four-letter words', async () => {
     const { reading } = await ask(sessions.POST, 'POST');
     expect(reading.sessions[0]).toMatchObject({ lastOp: 'Get', timeoutMs: 30_000 });
     expect(reading.sources.map(({ asked }: { asked: string }) => asked)).toEqual(['cons', 'dump']);
@@ -158,7 +158,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
 });
 
 describe.skipIf(!hasKeeper)('ClickHouse Keeper', () => {
-  test('without a leader says so on every page', async () => {
+  test('without a leader is reported as such by the overview and the tree', async () => {
     const ask = (handler: RouteHandler, options: CallOptions) =>
       callRoute(handler, 'GET', 'leaderless', options);
     expect((await ask(overview.GET, {})).body.members).toMatchObject([{ up: true, role: 'looking' }]);
@@ -169,8 +169,8 @@ describe.skipIf(!hasKeeper)('ClickHouse Keeper', () => {
     });
   });
 
-  // What stands in for newer releases takes persistent watches and tells nothing by them.
-  test('changes arrive live, one after the other, on a release without persistent watches', async () => {
+  // The substitute for newer releases accepts persistent watches but never fires them.
+  test('delivers consecutive changes live on a release without persistent watches', async () => {
     const events: WatchEvent[] = [];
     const session = clusterSession(cluster('old', [keepers.get('old')!.port]));
     const upstream = new UpstreamWatches(session, {
@@ -188,7 +188,7 @@ describe.skipIf(!hasKeeper)('ClickHouse Keeper', () => {
     expect(events.map(({ type }) => type)).toEqual(Array(3).fill('NodeDataChanged'));
   });
 
-  test('watches outlast a lost connection on a release without setWatches', async () => {
+  test('watches survive a lost connection on a release without setWatches', async () => {
     const client = clusterSession(cluster('cut', [proxy.port])).use();
     const path = '/clickhouse/task_queue';
     const events: WatchEvent[] = [];

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { runToEnd } from '../support/child';
 import { fieldCases } from '../support/field-cases.mjs';
 
-/** Programs that put their work behind a lock, an election or a watch, while something goes wrong. */
+/** Runs programs that rely on a lock, an election or a watch while a failure occurs. */
 
 const folder = path.join(fieldCases, 'client');
 const programs = readdirSync(folder).filter((name) => name.endsWith('.mjs') && name !== 'support.mjs');

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { fieldCases } from '../support/field-cases.mjs';
 import { runPythonCase } from './python-case';
 
-/** Programs that do ordinary work through the console's routes while something goes wrong. */
+/** Runs programs that do normal work through the console's routes while a failure occurs. */
 
 const folder = path.join(fieldCases, 'backend');
 const programs = readdirSync(folder).filter((name) => /^\d.*\.py$/.test(name));

@@ -5,7 +5,7 @@ import { formatConnectionString } from '@/lib/base/connection-string';
 import { resolveConfig } from '@/lib/config/resolve';
 import { fieldCases } from '../support/field-cases.mjs';
 
-/** What people copy from other programs to `--connect`. */
+/** Tests connection strings that users copy from other programs into `--connect`. */
 
 const folder = path.join(fieldCases, 'console');
 const linesOf = (name: string): string[] =>
@@ -13,7 +13,7 @@ const linesOf = (name: string): string[] =>
     .trim()
     .split('\n');
 
-/** Where the console would connect to, or its refusal. */
+/** Returns the address that the console would connect to, or its error message. */
 function connectedTo(connect: string): string {
   const absolutePath = (at: string): string => at;
   const inputs = { options: { connect }, env: {}, file: null, readText: () => '', absolutePath };
@@ -39,7 +39,7 @@ test('connect-with-scheme', () => {
   expect(dubbo).toBe('127.0.0.1:34201,127.0.0.1:34202,127.0.0.1:34203');
 });
 
-test('every case that concerns connection strings is here', () => {
+test('every connection string case has a test in this file', () => {
   const cases = readdirSync(folder).filter((name) => name.startsWith('connect-'));
   const own = readFileSync(import.meta.filename, 'utf8');
   expect(cases.filter((name) => !own.includes(`test('${name}'`))).toEqual([]);

@@ -13,7 +13,7 @@ import { startMember } from '../support/member';
 import { freePorts } from '../support/ports';
 import { serviceScene } from '../support/service-scene';
 
-/** Files that people import, and trees that they export, through the console and a server. */
+/** Tests importing users' files and exporting trees, through the console and a server. */
 
 const [apachePort, apacheAdmin] = (await freePorts(2)) as [number, number];
 const scene = serviceScene('console-files', (port) => [
@@ -30,7 +30,7 @@ const valueOf = async (at: string): Promise<string | undefined> =>
   (await scene.client.getData(at)).value.data?.toString();
 const isThere = async (at: string): Promise<boolean> => (await scene.client.exists(at)).value !== null;
 
-/** The file of a case, which names it after a slash where it has several. */
+/** Imports a case's file. If the case has several files, `name` gives the file after a slash. */
 async function importing(name: string, to: string, prune = false) {
   const [one = '', chosen] = name.split('/');
   const file = chosen ?? readdirSync(path.join(folder, one)).find((other) => other !== 'README')!;
@@ -38,7 +38,7 @@ async function importing(name: string, to: string, prune = false) {
   const asked = { kind: 'import', path: to, upload: sent.id, name: file, overwrite: true, prune } as const;
   return { root: sent.root, view: await plan(asked) };
 }
-/** The znodes that an import would create below a path, with their values. */
+/** Runs an import, and returns the znodes that it created below a path, with their values. */
 async function created(name: string, to: string): Promise<Record<string, string | undefined>> {
   const done = await run((await importing(name, to)).view);
   const rows: [string, string | undefined][] = [];
@@ -46,7 +46,7 @@ async function created(name: string, to: string): Promise<Record<string, string 
     if (at !== to) rows.push([at.slice(to.length + 1), await valueOf(at)]);
   return Object.fromEntries(rows);
 }
-/** A program of a case, which fills the server. */
+/** Runs the case's program, which fills the server with data. */
 const fill = (name: string, port = scene.server.port) =>
   runToEnd('/usr/bin/python3', [path.join(folder, name, 'make.py'), `127.0.0.1:${port}`]);
 
@@ -141,7 +141,7 @@ test('jute-maxbuffer-raised', async () => {
     ...{ port: apachePort, admin: true, flags: ['-Djute.maxbuffer=4194304'] },
     config: { 'admin.serverPort': apacheAdmin },
   });
-  // The first answer of a JVM can take longer than the console waits, which would leave the limit unknown for a minute.
+  // A JVM's first reply can take longer than the console waits, which would leave the limit unknown for a minute.
   await (await fetch(`http://127.0.0.1:${apacheAdmin}/commands/system_properties`)).text();
   startLearningLimits();
   const client = connectTo(apachePort);
@@ -259,7 +259,7 @@ test('over-100000-znodes', async () => {
   expect(await isThere('/flat')).toBe(false);
 }, 400_000);
 
-test('every case that concerns files is here', () => {
+test('every import and export case has a test in this file', () => {
   const files = /^(delete-(?!name-)|import-|jute-|own-export-|over-|plan-|spring-|zk-shell-|zkui-)/;
   const cases = readdirSync(folder).filter((name) => files.test(name));
   const own = readFileSync(import.meta.filename, 'utf8');

@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { fieldCases } from '../support/field-cases.mjs';
 import { runPythonCase } from './python-case';
 
-/** Programs that ask a real console about the past, undo changes, compare and sync values, and try permissions and limits. */
+/**
+ * Runs programs that query a real console's history, undo changes, compare and sync values, and test permissions and
+ * limits.
+ */
 
 const chosen = { history: /^[012]\db?-/, company: /^(0[1-5]|10|17)-/ };
 const programs = Object.entries(chosen).flatMap(([folder, pattern]) =>

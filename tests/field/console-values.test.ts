@@ -84,7 +84,10 @@ const namesOf = (name: string): string[] => {
     .filter(Boolean);
 };
 
-/** Values that are read as a product keeps them at such a path: file, path, what is shown, what is searched for. */
+/**
+ * Values that are decoded by the path at which a product stores them. Each row has the file, the path, the expected
+ * text and a search term.
+ */
 const kept: Readonly<Record<string, readonly (readonly [string, string, readonly string[], string])[]>> = {
   'value-flink-leader': [
     [
@@ -214,7 +217,7 @@ test('name-dubbo-provider', async () => {
   });
 });
 
-/** Whether each letter of a text stands within the boxes that cut it. */
+/** Whether the text is fully visible, and not clipped by its container. */
 function inSight(row: ReturnType<Page['getByRole']>, text: string): Promise<boolean> {
   return row.evaluate((element, wanted) => {
     const texts = document.createTreeWalker(element, 4);
@@ -250,7 +253,7 @@ test('name-trailing-space', async () => {
   });
 });
 
-/** A program of a case, which fills the server. */
+/** Runs the case's program, which fills the server with data. */
 const fill = (name: string) =>
   runToEnd('/usr/bin/python3', [path.join(folder, name, 'make.py'), `127.0.0.1:${running.serverPort}`]);
 
@@ -293,7 +296,7 @@ test('names-hiveserver2', async () => {
   await close();
 });
 
-test('every case of a value or a name is here', () => {
+test('every value and name case has a test in this file', () => {
   expect(existsSync(folder)).toBe(true);
   const cases = readdirSync(folder).filter((name) => /^(value-|names?-|search-in-|delete-name-)/.test(name));
   const own = readFileSync(import.meta.filename, 'utf8');

@@ -5,15 +5,15 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../support
 import { hasKeeper, type Keeper, startKeeper } from '../support/keeper';
 import { until } from '../support/wait';
 
-/** ClickHouse Keeper takes in no learners. Its newer releases have recursive watches. */
+/** ClickHouse Keeper does not accept learners. Its newer releases have recursive watches. */
 
-describe.skipIf(!hasKeeper)('changes of all clients of ClickHouse Keeper', () => {
+describe.skipIf(!hasKeeper)('all clients’ changes on ClickHouse Keeper', () => {
   const keepers = new Map<string, Keeper>();
   let host: ServicesHost;
   beforeAll(async () => {
     for (const release of ['old', 'new'] as const) keepers.set(release, await startKeeper(release));
     host = startServices([...keepers].map(([id, { port }]) => cluster(id, [port])));
-    // Its answers say that this is ClickHouse Keeper.
+    // The console detects ClickHouse Keeper from these replies.
     for (const id of keepers.keys()) await callRoute(overview.GET, 'GET', id);
   });
   afterAll(async () => {
@@ -23,7 +23,7 @@ describe.skipIf(!hasKeeper)('changes of all clients of ClickHouse Keeper', () =>
   const start = (id: string) => callRoute(recorder.PUT, 'PUT', id, { body: { on: true } });
   const view = async (id: string) => (await callRoute(recorder.GET, 'GET', id)).body;
 
-  test('are left to a recursive watch', async () => {
+  test('are recorded with a recursive watch', async () => {
     await start('new');
     await until(
       'a watch records',

@@ -21,7 +21,7 @@ TEST_RUN_FOLDER='${runFolder}' exec '${process.execPath}' "$@"
 
 const PATH = pathWithCache();
 
-/** Runs a program of the cases that starts a console, and returns what it printed. */
+/** Runs a case's program that starts a console, and returns its output. */
 export function runPythonCase(file: string, env: Record<string, string> = {}): Promise<string> {
   return runToEnd('/usr/bin/python3', [file], {
     cwd: root,

@@ -10,9 +10,9 @@ import { RawConnection } from '../support/raw-connection';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Clients of today, and the key stores that operators have for them. */
+/** Tests current clients, and the key stores that operators use with them. */
 
-/** What sem.py prints of ZooKeeper 3.9.5. */
+/** The output of sem.py against ZooKeeper 3.9.5. */
 const semantics = `addWatch persistent 0
 getData with a one-time watch 0
  set 0 events [('DataChanged', '/w', 4)]
@@ -35,7 +35,7 @@ err 0 result type 15 bytes 93 (3.8.2+: type 15 with a Stat)
 0 0
 `;
 
-test('watches, reads without permission, transactions and ACLs are answered as by ZooKeeper 3.9.5', async () => {
+test('watches, unauthorized reads, transactions and ACLs behave as in ZooKeeper 3.9.5', async () => {
   const member = await startMember('zoodeck');
   try {
     const script = path.join(fieldCases, 'server/sem.py');

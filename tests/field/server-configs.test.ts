@@ -8,7 +8,7 @@ import { copyCase, startServer } from '../support/field-server';
 import { fourLetter } from '../support/four-letter';
 import { removeDir, tempDir } from '../support/temp';
 
-/** Configuration folders as operators have them: each is copied, with free ports and a data folder of its own, and started. */
+/** Tests real-world configuration folders. Each is copied, given free ports and its own data folder, and started. */
 
 let home: string;
 let server: Child | null = null;
@@ -35,7 +35,7 @@ async function start(script: string, args: string[], env: Record<string, string>
   return server.output();
 }
 
-test('java.env in bash: the super user and the size of requests that it sets count', async () => {
+test('applies the super user and the request size limit from a bash java.env', async () => {
   const port = await copyOf('java-env-bash');
   await start('zkServer', ['start-foreground'], { ZOOCFGDIR: home });
   const nobody = connectTo(port, { requestBytesMax: 4 << 20 });
@@ -62,7 +62,7 @@ test.each([
   ['kerberos-names', ['jaasLoginRenew has no meaning for this server']],
   ['skipacl-true', ['skipACL=true counts as no']],
   ['true-for-yes', []],
-])('%s starts, with a warning for what does nothing', async (name, warnings) => {
+])('%s starts, and warns about settings that have no effect', async (name, warnings) => {
   const port = await copyOf(name);
   const output = await start('zkServer', ['start-foreground', 'zoo.cfg']);
   for (const warning of warnings) expect(output).toContain(warning);
@@ -77,11 +77,11 @@ test.each([
   }
 });
 
-test('a member starts where the clients of each member come in over its own loopback', async () => {
+test('a member starts if every member uses its own loopback as the client address', async () => {
   const port = await copyOf('strimzi-client-address');
   mkdirSync(dataDir());
   writeFileSync(path.join(dataDir(), 'myid'), '1\n');
   await start('zkServer', ['start-foreground', 'zoo.cfg']);
-  // The other two are not there.
+  // The other two members are not running.
   expect(await fourLetter(port, 'srvr')).toBe('This ZooKeeper instance is not currently serving requests\n');
 });

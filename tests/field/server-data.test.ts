@@ -13,7 +13,7 @@ import { createChildren } from '../support/other-client';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Data folders as production leaves them, and requests that took ensembles down. */
+/** Tests data folders from production, and requests that have crashed ensembles. */
 
 let home: string;
 const ensembles: MixedEnsemble[] = [];
@@ -28,7 +28,7 @@ afterEach(async () => {
   await removeDir(home);
 });
 
-/** Unpacks a folder of the cases, which a start changes; returns it. */
+/** Unpacks a case's data folder and returns its path. Each test needs a new copy, because a start modifies it. */
 async function unpacked(name: string, into = home): Promise<string> {
   mkdirSync(into, { recursive: true });
   await runToEnd('tar', ['-xJSf', path.join(fieldCases, 'server', `${name}.tar.xz`), '-C', into]);
@@ -53,7 +53,7 @@ function clientOf(port: number): ZooKeeperClient {
   return client;
 }
 
-/** Runs a script of the cases. */
+/** Runs a case's script. */
 const startScript = (name: string, ...args: readonly number[]): Child =>
   startChild('/usr/bin/python3', ['-u', path.join(fieldCases, 'server', name), ...args.map(String)], {
     env: { PYTHONDONTWRITEBYTECODE: '1' },
@@ -64,21 +64,21 @@ const numbered = (count: number): string[] => Array.from({ length: count }, (_, 
 const nodeCount = async (port: number): Promise<number> =>
   Number(/^Node count: (\d+)$/m.exec(await fourLetter(port, 'srvr'))![1]);
 
-test('acl: a snapshot taken while clients created znodes with ACLs of their own is served whole', async () => {
+test('acl: loads all of a snapshot taken while clients created znodes with unique ACLs', async () => {
   const dataDir = await unpacked('acl');
   const server = await member('zoodeck', { dataDir });
   expect(await nodeCount(server.port)).toBe(41_418);
   expect(server.child.output()).not.toContain('Neither snapshot nor logs hold the ACL');
 });
 
-test('jump-in-log: a server that stands alone refuses, and names file and offset', async () => {
+test('jump-in-log: a standalone server refuses to start, and names the file and offset', async () => {
   const dataDir = await unpacked('jump-in-log');
   await expect(member('zoodeck', { dataDir })).rejects.toThrow(
     `Transactions are missing: ${dataDir}/version-2/log.100024c38 continues with 0x10002a261 at offset 49289`,
   );
 });
 
-test('jump-in-log: a member takes the whole tree from its leader', async () => {
+test('jump-in-log: a member gets the whole tree from its leader', async () => {
   const ensemble = await ensembleOf(['zoodeck', 'apache', 'apache']);
   const own = ensemble.member(1);
   await own.halt();
@@ -93,7 +93,7 @@ test('jump-in-log: a member takes the whole tree from its leader', async () => {
   expect(await nodeCount(own.port)).toBe(await nodeCount(ensemble.member(3).port));
 });
 
-test('jump-between-logs: a zxid that a leader skipped stops neither a server that stands alone nor a member', async () => {
+test('jump-between-logs: a skipped zxid stops neither a standalone server nor a member', async () => {
   const alone = await member('zoodeck', { dataDir: await unpacked('jump-between-logs') });
   for (const id of [1, 2])
     renameSync(await unpacked('jump-between-logs', path.join(home, `${id}`)), path.join(home, `data${id}`));
@@ -104,10 +104,10 @@ test('jump-between-logs: a zxid that a leader skipped stops neither a server tha
   expect(await nodeCount(alone.port)).toBe(counts[0]);
 });
 
-test('nullmulti.py: followers go on behind a zxid that their leader skips, and start on its log again', async () => {
+test('nullmulti.py: followers continue after their leader skips a zxid, and restart from that log', async () => {
   const ensemble = await ensembleOf(['zoodeck', 'zoodeck', 'apache']);
   const [one, two] = [ensemble.member(1), ensemble.member(2)];
-  // Apache's 3.8.0 never answers it.
+  // Apache 3.8.0 never replies to this request.
   const asking = startScript('nullmulti.py', ensemble.member(3).port, 1);
   const client = ensemble.client([1]);
   await until('the leader has skipped a zxid', async () => {
@@ -128,7 +128,7 @@ test.each<[string, readonly MemberKind[]]>([
   ['ours, with followers of both kinds', ['apache', 'zoodeck', 'zoodeck']],
   ['Apache’s, with followers of both kinds', ['apache', 'zoodeck', 'apache']],
   ['Apache’s, with followers of ours', ['zoodeck', 'zoodeck', 'apache']],
-])('eph.py: a session with 2.4 MiB of ephemeral paths ends, and the leader stays: %s', async (_, kinds) => {
+])('eph.py: the leader survives closing a session with 2.4 MiB of ephemeral paths: %s', async (_, kinds) => {
   const ensemble = await ensembleOf(kinds);
   const [own, leader] = [ensemble.member(2), ensemble.member(3)];
   const asking = startScript('eph.py', leader.port, 5_000, 500);
@@ -142,7 +142,7 @@ test.each<[string, readonly MemberKind[]]>([
   expect(own.output()).not.toContain('no longer');
 });
 
-test('non-ascii-datadir: the data that Apache’s server left in a folder of its spelling is served', async () => {
+test('non-ascii-datadir: serves the data that Apache’s server wrote for a non-ASCII dataDir', async () => {
   // Java names files in the locale's encoding.
   vi.stubEnv('LC_ALL', 'C.UTF-8');
   const dataDir = path.join(home, '数据');

@@ -11,7 +11,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Passwords, certificates and TLS settings as operators have them, and what people type into the shell. */
+/** Tests real-world passwords, certificates and TLS settings, and shell input. */
 
 let home: string;
 const servers: Child[] = [];
@@ -34,7 +34,7 @@ const zkCli = (port: number, command: string[], folder: string, env: Record<stri
     env: { ZOOCFGDIR: folder, ...env },
   });
 
-test('the password in a JAAS file is the system property that it names, and nothing else', async () => {
+test('a JAAS password that names a system property resolves to that property only', async () => {
   const folder = path.join(home, 'conf');
   const [port] = await copyCase('jaas-properties', folder, home);
   const server = await start(folder, undefined, { ZOOCFGDIR: folder });
@@ -51,7 +51,7 @@ test('the password in a JAAS file is the system property that it names, and noth
   expect(refused.output()).toContain('user_ann needs the system property shop.password, which is not set');
 });
 
-test('the AdminServer speaks the versions of TLS that ssl.quorum.enabledProtocols lists', async () => {
+test('the AdminServer accepts only the TLS versions in ssl.quorum.enabledProtocols', async () => {
   const folder = path.join(home, 'admin');
   const [, adminPort] = await copyCase('admin-tls-versions', folder, home);
   await copyCase('tls-java-stores', path.join(home, 'tls-java-stores'), home);
@@ -68,7 +68,7 @@ test('the AdminServer speaks the versions of TLS that ssl.quorum.enabledProtocol
   expect(await spoken('TLSv1.2')).toBeNull();
 });
 
-test('members find each other with one certificate to dial and one to be dialled', async () => {
+test('members form a quorum with separate client and server certificates', async () => {
   const folder = path.join(home, 'two');
   const files = ['zoo1.cfg', 'zoo2.cfg'];
   const ports = await copyCase('separate-client-keystore', folder, home, files);
@@ -87,7 +87,7 @@ test('members find each other with one certificate to dial and one to be dialled
   expect(modes).toEqual(['follower', 'leader']);
 });
 
-test('JSON in double quotes, typed into the shell as into a system’s, is stored with its quotes', async () => {
+test('JSON typed in double quotes, as in a system shell, is stored with its inner quotes', async () => {
   const [port] = await freePorts(1);
   writeFileSync(path.join(home, 'zoo.cfg'), `dataDir=${home}/data\nclientPort=${port}\n`);
   await start(home);

@@ -3,8 +3,8 @@ import { fuzzApi } from './api/run';
 import { runFuzz, targets } from './fuzz-run';
 
 /**
- * `npm run fuzz`: a million cases, or as many as asked. Each failure is told with the line that does its round again; exit
- * code 1 where there was one.
+ * `npm run fuzz`: runs a million cases, or the requested number. Each failure is printed with the command that replays
+ * its round. Exits with code 1 if any round failed.
  */
 
 const shownEvery = 50_000;

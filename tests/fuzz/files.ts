@@ -18,9 +18,12 @@ import { removeDir, tempDir } from '../support/temp';
 import { mutated } from './mutate';
 import { FuzzFault, type FuzzTarget } from './target';
 
-/** Logs, transactions and snapshots with damage: refused with a sentence, or read without anything that was not written. */
+/**
+ * Damaged logs, transactions and snapshots must either be rejected with a clear error, or be read without data that was
+ * never written.
+ */
 
-/** A history with a little of everything, as payloads. */
+/** Returns the payloads of a history with all kinds of transactions. */
 function history(): { readonly payloads: readonly Buffer[]; readonly stage: Stage } {
   const stage = new Stage({ extendedTypes: 'on' });
   const client = stage.session();
@@ -85,7 +88,7 @@ function readDamaged(file: string, known: ReadonlySet<string>, isNewest: boolean
   }
 }
 
-/** Bytes that are no transaction, under a checksum that is right: refused, or applied without an end of the process. */
+/** Invalid transactions with a correct checksum must be rejected, or applied without crashing the process. */
 const transactions: FuzzTarget = {
   name: 'transactions',
   share: 15,
@@ -154,5 +157,5 @@ class SnapshotFuzz implements FuzzTarget {
   }
 }
 
-/** Three formats of the data folder. */
+/** The three file formats of the data folder. */
 export const fileTargets: readonly FuzzTarget[] = [new LogFuzz(), transactions, new SnapshotFuzz()];

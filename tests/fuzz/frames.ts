@@ -7,16 +7,19 @@ import { mutated } from './mutate';
 import { FuzzFault, type FuzzTarget } from './target';
 
 /**
- * Requests of several clients, changed at random, through the whole pipeline over a log in memory. Whatever they are, the
- * writes of a well-behaved client that were acknowledged stay, the log alone gives the same tree, and when all
- * connections are gone and every timeout is over, no session, ephemeral or watch is left.
+ * Sends randomly mutated requests from several clients through the whole pipeline, with an in-memory log. For any
+ * input, a well-behaved client's acknowledged writes must persist, and replaying the log must give the same tree. After
+ * all connections close and all timeouts pass, no session, ephemeral or watch may remain.
  */
 
 const clientsMax = 6;
 const everyTimeoutMs = 100_000;
 const tickMs = 2_000;
 
-/** The request header without its length; most changes leave it whole, or every client would end at its first frame. */
+/**
+ * Returns a request without its length prefix. Most mutations leave the header intact, or every client would be
+ * disconnected at its first frame.
+ */
 function changedFrame(random: Random): Buffer {
   const template = random.pick(requestTemplates).subarray(4);
   if (random.chance(0.2)) return template;
@@ -72,13 +75,13 @@ class FrameRound {
     while (clients.length < clientsMax) clients.push(newClient(stage, random, clients));
   }
 
-  /** A socket tells of its end after the event in which it was destroyed, whoever destroyed it. */
+  /** A socket reports that it closed only after the event in which it was destroyed, whichever side destroyed it. */
   private end(client: TestClient): void {
     if (client.dropped === null) client.drop('it ended');
     this.stage.pipeline.disconnected(client.client);
   }
 
-  /** A write of the client that behaves, whose acknowledgement is a promise. */
+  /** Makes a write by the well-behaved client. Once acknowledged, it must not be lost. */
   private keep(): void {
     const path = `/kept/${this.kept}`;
     this.keeper.create(path, { data: Buffer.from(path) });
@@ -111,7 +114,7 @@ class FrameRound {
     if (watches > 0) throw new FuzzFault(`${watches} watches outlived their connections`);
   }
 
-  /** The log alone makes the tree that clients saw. */
+  /** Checks that replaying the log gives the tree that clients saw. */
   private checkReplay(): void {
     const { database, log } = this.stage;
     const again = new Database(new SessionTracker(tickMs, 0), true, () => 0);

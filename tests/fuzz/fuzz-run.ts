@@ -4,7 +4,7 @@ import { frames } from './frames';
 import { operatorTargets } from './operators';
 import type { FuzzTarget } from './target';
 
-/** Cases in rounds: each round has a state of its own and its chance from one seed, so that it can be done again alone. */
+/** Runs cases in rounds. Each round has its own state and its own seed, so that it can be replayed alone. */
 
 export const targets: readonly FuzzTarget[] = [frames, ...fileTargets, ...operatorTargets];
 export const casesPerRound = 500;
@@ -13,14 +13,14 @@ export interface FuzzFailure {
   readonly target: string;
   readonly seed: number;
   readonly error: Error;
-  /** The line that does the round again. */
+  /** The command that replays the round. */
   readonly replay: string;
 }
 
 export interface FuzzOptions {
   readonly cases: number;
   readonly seed: number;
-  /** One of the targets' names; all by their shares otherwise. */
+  /** The name of one target. By default, all targets run according to their shares. */
   readonly target?: string;
   readonly onRound?: (done: number) => void;
 }
@@ -35,7 +35,7 @@ async function runRound(target: FuzzTarget, seed: number, cases: number): Promis
   }
 }
 
-/** The target whose turn it is, so that after a hundred rounds each has had its share. */
+/** Returns the targets for a hundred rounds, in an order that gives each its share. */
 function turns(): FuzzTarget[] {
   const left = targets.map((target) => ({ target, due: 0 }));
   return Array.from({ length: 100 }, () => {
@@ -46,7 +46,7 @@ function turns(): FuzzTarget[] {
   });
 }
 
-/** Goes on after a failure with the next round; returns them all, and the cases done by target. */
+/** Continues with the next round after a failure. Returns all failures, and the number of cases per target. */
 export async function runFuzz(options: FuzzOptions) {
   const chosen = targets.filter(({ name }) => options.target === undefined || name === options.target);
   const order = options.target === undefined ? turns() : chosen;

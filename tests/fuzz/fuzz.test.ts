@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { runFuzz, targets } from './fuzz-run';
 
-/** The short form of `npm run fuzz`: the same cases on every run, some of each kind. */
+/** The short version of `npm run fuzz`: the same cases on every run, with some for each target. */
 
 const cases = 50_000;
 const seed = 1;
 
 test(
-  'no damaged frame, file, configuration or question ends the server, leaks a session or loses a write',
+  'no damaged frame, file, config or query crashes the server, leaks a session or loses a write',
   { timeout: 120_000 },
   async () => {
     const { failures, done } = await runFuzz({ cases, seed });

@@ -1,6 +1,6 @@
 import type { Random } from '../sim/random';
 
-/** Damage of the kinds that disks, cut connections and hostile peers do to bytes and to text. */
+/** Mutates bytes and text in the ways that disks, broken connections and hostile peers do. */
 
 const oddInts = [-1, -2, 0, 1, 0x7fff_ffff, -0x8000_0000, 0x10000, 3];
 
@@ -39,7 +39,7 @@ function mutateOnce(bytes: Buffer, random: Random): Buffer {
   }
 }
 
-/** A changed copy; one change most of the time. */
+/** Returns a mutated copy, usually with one change. */
 export function mutated(bytes: Buffer, random: Random): Buffer {
   let changed: Buffer = Buffer.from(bytes);
   for (let times = random.chance(0.7) ? 1 : random.int(2, 5); times > 0; times -= 1)

@@ -10,7 +10,10 @@ import { removeDir, tempDir } from '../support/temp';
 import { mutated, mutatedText } from './mutate';
 import { FuzzFault, type FuzzTarget } from './target';
 
-/** What operators send: zoo.cfg, four-letter words, requests of the AdminServer. Faults are told, never thrown. */
+/**
+ * Fuzzes operator input: zoo.cfg, four-letter words and AdminServer requests. Bad input must be reported, and never
+ * cause an unexpected exception.
+ */
 
 const sampleConfig = `# a comment
 tickTime=2000
@@ -87,7 +90,7 @@ const configs: FuzzTarget = {
       const text = configText(random);
       try {
         const settings = new Map(propertyPairs(text));
-        // A dataDir that is there could be read for its myid.
+        // The parser would read myid from a dataDir that exists.
         if (settings.has('dataDir')) settings.set('dataDir', '/nowhere/data');
         parseConfig({ name: 'zoo.cfg', file: null, settings, properties: new Map() });
       } catch (error) {
@@ -100,7 +103,7 @@ const configs: FuzzTarget = {
   },
 };
 
-/** One server for all rounds: what is asked changes nothing but counters. */
+/** One server for all rounds, because the requests change only counters. */
 class OperatorServer {
   private started: Promise<{ server: InProcessServer; folder: string }> | null = null;
 

@@ -1,15 +1,15 @@
 import type { Random } from '../sim/random';
 
-/** What is fuzzed: a round of cases on a state of its own. Throws where something happened that must not. */
+/** A fuzz target. It runs a round of cases on its own state, and throws if an invariant is violated. */
 export interface FuzzTarget {
   readonly name: string;
-  /** Of a hundred cases, how many are its. */
+  /** This target's percentage of all cases. */
   readonly share: number;
   round(random: Random, cases: number): Promise<void> | void;
   close?(): Promise<void>;
 }
 
-/** A promise that was not kept. */
+/** A violated invariant. */
 export class FuzzFault extends Error {
   override readonly name = 'FuzzFault';
 }

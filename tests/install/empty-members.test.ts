@@ -90,7 +90,7 @@ async function serve(...ids: number[]): Promise<void> {
     await expect.poll(async () => (await srvr(id)) + running.get(id)!.output(), long).toMatch(/^Mode: /m);
 }
 
-/** As the probes see it: alive, but not ready. */
+/** Checks that the members are alive but not ready, as the probes would see them. */
 async function wait(...ids: number[]): Promise<void> {
   for (const id of ids) expect(await srvr(id)).toContain('not currently serving');
 }

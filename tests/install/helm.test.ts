@@ -23,7 +23,7 @@ import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { caPem, clientKey, clientPem } from '../support/tls-certificates';
 
-// What the chart renders. tests/install/image.test.ts runs it.
+// Tests the chart's rendered output. tests/install/image.test.ts runs that output.
 let folder: string;
 beforeAll(async () => {
   folder = await tempDir('helm');
@@ -35,7 +35,7 @@ const ensembleName = 'zoodeck-zookeeper';
 const certificate = { 'ca.crt': caPem, 'tls.crt': clientPem, 'tls.key': clientKey };
 const secrets = { members: certificate, console: certificate, passwords: { zk: 'secret' } };
 
-/** The settings of the console, from the variables and files that its pod has. */
+/** Returns the console's settings, resolved from its pod's variables and files. */
 function consoleSettings(manifests: readonly Manifest[]) {
   const set = statefulSetOf(manifests, 'zoodeck');
   const { containers, volumes } = set.spec.template.spec;
@@ -56,7 +56,7 @@ function consoleSettings(manifests: readonly Manifest[]) {
 const zooCfg = (manifests: readonly Manifest[]) =>
   manifestOf(manifests, 'ConfigMap', ensembleName).data!['zoo.cfg']!;
 
-/** The settings of member 1, with its data folder moved into the test's. */
+/** Returns the settings of member 1, with its data folder moved into the test's folder. */
 function memberSettings(manifests: readonly Manifest[]) {
   writeFileSync(path.join(folder, 'myid'), '1');
   const file = path.join(folder, 'zoo.cfg');
@@ -117,7 +117,7 @@ test.each<readonly [string, object, readonly string[]]>([
   expect(JSON.stringify(manifests)).not.toContain('subPath');
 });
 
-test('values arrive in zoodeck.yaml, zoo.cfg and the Ingress', async () => {
+test('chart values reach zoodeck.yaml, zoo.cfg and the Ingress', async () => {
   const manifests = await render(everything);
   const settings = consoleSettings(manifests);
   expect(settings).toMatchObject({ basePath: '/zk', access: { publicUrl: 'https://zk.example.com/zk' } });
@@ -144,7 +144,7 @@ test('a role keeps its `on`, which Helm reads as `true`', async () => {
   expect(consoleSettings(await render(values)).access.roles).toMatchObject([{ clusters: ['main'] }]);
 });
 
-test('each selector matches only its own objects, also beside a release with a long name', async () => {
+test('each selector matches only its own objects, even next to a release with a long name', async () => {
   const manifests = await render(everything);
   const all = [...manifests, ...(await render(everything, 'x'.repeat(53)))];
   const sets = all.filter(({ kind }) => kind === 'StatefulSet').map(({ metadata }) => metadata.name);
@@ -200,7 +200,7 @@ test.each<readonly [string, object, string, string]>([
   ['by default', {}, '127.0.0.1', 'listens only inside its pod'],
   ['with a login', { config: login }, '0.0.0.0', 'zoodeck user add'],
   ['when it is open', { allowAnonymous: true }, '0.0.0.0', 'WARNING: The console has no login'],
-])('the notes say who reaches the console %s', async (_, console, host, sentence) => {
+])('the notes say who can reach the console %s', async (_, console, host, sentence) => {
   expect(consoleSettings(await render({ console })).host).toBe(host);
   expect(await notes({ console })).toContain(sentence);
 });
@@ -257,7 +257,7 @@ test.each([
   ['console: { service: { type: LoadBalancer } }', /service.type needs.*Set console.config.login/],
   ['console: { allowAnonymous: true, ingress: { enabled: true } }', /needs console.ingress.host/],
   [`console: { config: ${JSON.stringify(login)}, serviceMonitor: { enabled: true } }`, /needs a token/],
-])('the chart refuses %s', async (values, message) => {
+])('the chart rejects %s', async (values, message) => {
   await expect(render(values)).rejects.toThrow(message);
 });
 

@@ -13,7 +13,7 @@ import { ensemblePorts, freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-// The package that `npm pack` makes, installed by one user and run by another, who cannot write there.
+// Tests the package from `npm pack`, installed by one user and run by another who cannot write to the installation.
 let folder: string;
 let user: ChildOptions;
 let zoodeck: Child;
@@ -49,7 +49,7 @@ afterAll(async () => {
 
 const dataDir = () => path.join(user.cwd!, '.local/share/zoodeck');
 
-test('zoodeck first says where it keeps data: where this user keeps theirs', () => {
+test('zoodeck first prints its data folder, which is in the user’s own data directory', () => {
   expect(zoodeck.output().split('\n')[0]).toBe(`Data:              ${dataDir()}`);
 });
 
@@ -81,7 +81,7 @@ test('zoodeck mcp connects an assistant to the installed console', async () => {
   expect(data.members).toMatchObject(members.map((name) => ({ name })));
 });
 
-test('the installed console speaks SSH to a jump host', async () => {
+test('the installed console connects to a jump host over SSH', async () => {
   const network = await HiddenNetwork.start();
   onTestFinished(() => network.stop());
   const [bastion, port] = [await network.bastion(), await freePort()];
@@ -104,7 +104,7 @@ test('zkCli writes and reads, and zkData finds the same on disk', async () => {
   );
 });
 
-test('zkRolling walks the ensemble while each member is replaced', async () => {
+test('zkRolling restarts each member of the ensemble in turn', async () => {
   const first = members[0]!.split(':')[1];
   const replace = `kill -9 $(cat zk$((\${ZK_MEMBER##*:} - ${first} + 1))/zookeeper_server.pid)`;
   const said = await runToEnd('zkRolling', ['--connect', members.join(','), '--exec', replace], {
@@ -114,7 +114,7 @@ test('zkRolling walks the ensemble while each member is replaced', async () => {
   expect(said).toContain('All members were replaced, and serve.');
 });
 
-test('zkServer starts a server in the background, knows its state and stops it', async () => {
+test('zkServer starts a server in the background, reports its status and stops it', async () => {
   const config = path.join(user.cwd!, 'zoo.cfg');
   const port = await freePort();
   const lines = [
@@ -123,7 +123,7 @@ test('zkServer starts a server in the background, knows its state and stops it',
     'clientPortAddress=127.0.0.1',
   ];
   await writeFile(config, lines.join('\n'));
-  // From a folder where this user may not write.
+  // Run from a folder that this user cannot write to.
   const anywhere = { ...user, cwd: '/' };
   expect(await runToEnd('zkServer', ['start', config], anywhere)).toContain('STARTED');
   try {

@@ -12,7 +12,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-// A project that depends on Zoodeck by the address of its repository, which npm clones, builds and packs.
+// A project that depends on Zoodeck by its git URL, so npm clones, builds and packs it.
 let folder: string;
 let user: ChildOptions;
 let zoodeck: Child;
@@ -20,8 +20,8 @@ let consoleUrl: string;
 let member: string;
 
 /**
- * A repository with this checkout's files, and with Next's output, which the build then finds up to date. The image's test runs Next
- * from the same script in a clean folder.
+ * Creates a repository with this checkout's files and Next's build output, so that the build finds the output up to
+ * date. The image test runs Next from the same script in a clean folder.
  */
 async function commitCheckout(repository: string): Promise<void> {
   const git = (...args: string[]) => runToEnd('git', [`--git-dir=${repository}`, ...args], { cwd: root });

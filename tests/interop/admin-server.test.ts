@@ -8,12 +8,12 @@ import { freePorts } from '../support/ports';
 import { until } from '../support/wait';
 
 /**
- * The AdminServers of Apache 3.8.0 and of ours, asked every command after the same writes: of a server that stands alone,
- * of a leader, a follower and an observer, and of members that lost their quorum. Fields, their order, the types of values,
- * and values where the two have no reason to differ.
+ * Sends every command to the AdminServers of Apache 3.8.0 and of our server after the same writes: on a standalone
+ * server, a leader, a follower, an observer, and members that lost their quorum. Compares the fields, their order, the
+ * value types, and the values that have no reason to differ.
  */
 
-/** Every name and alias; what changes something comes last. */
+/** Every command name and alias. Commands that change state come last. */
 const commands = [
   'configuration conf config connections cons dirs dump environment env envi get_trace_mask gtmk hash',
   'initial_configuration icfg is_read_only isro last_snapshot lsnp leader lead monitor mntr observers obsr ruok',
@@ -24,7 +24,7 @@ const commands = [
   .join(' ')
   .split(' ');
 
-/** Answers that are the same to the byte, once ports, folders and ids are taken out. */
+/** Commands whose responses are byte-identical once ports, folders and ids are replaced. */
 const same = new Set(
   [
     'configuration is_read_only leader ruok voting_view watches watches_by_path watch_summary zabstate set_trace_mask',
@@ -35,7 +35,7 @@ const same = new Set(
     .split(' '),
 );
 
-/** What a member said, by command, with what differs between two starts of one server taken out. */
+/** A member's responses by command, without the parts that differ between two starts of the same server. */
 type Answers = ReadonlyMap<string, { readonly status: number; readonly type: string; readonly text: string }>;
 
 async function askAll(member: EnsembleMember, adminPort: number): Promise<Answers> {
@@ -55,14 +55,20 @@ async function askAll(member: EnsembleMember, adminPort: number): Promise<Answer
 
 type Shape = string | readonly Shape[];
 
-/** Jackson takes the order of these fields from reflection and hash tables; it differs between Apache's own starts. */
+/**
+ * Jackson takes the order of these fields from reflection and hash tables, so it differs even between starts of
+ * Apache's server.
+ */
 const unordered = new Set(['server_stats', 'monitor', 'quorum_address', 'election_address']);
 
 /** Sorts the lines of both addresses, for the same reason. */
 const withSortedAddresses = (text: string): string =>
   text.replace(/(?<=_address" : \{\n)[^}]*(?=\n *\})/g, (fields) => fields.split(/,\n/).sort().join(',\n'));
 
-/** Names and types, in order: `double` for what Java writes with a fraction. Of a list, its first item's. */
+/**
+ * Returns the field names and types in order. `double` is a number that Java writes with a fraction. A list has the
+ * shape of its first item.
+ */
 function shapeOf(value: unknown, name: string): Shape {
   if (Array.isArray(value)) return ['list', ...value.slice(0, 1).map((item) => shapeOf(item, ''))];
   if (value === null) return 'null';
@@ -79,7 +85,7 @@ function parsed(text: string): Record<string, unknown> {
   return parseJsonExactly(marked) as Record<string, unknown>;
 }
 
-/** Fields of Java's virtual machine, and of what it is given on the command line. */
+/** Properties of the JVM and of its command line. */
 const isJavas = (name: string): boolean =>
   /^(java|jdk|sun|jetty|native|file\.encoding|user\.(language|timezone)|user\.country)/.test(name);
 
@@ -87,13 +93,12 @@ const newerFigures = /^(op_count|ttl_node|restore|snapshot_(error|rate_limited))
 
 function comparable(text: string): Record<string, unknown> {
   const fields = parsed(text);
-  // Apache's members answer null, its server alone the text; ours always the text.
+  // Apache returns null on an ensemble member and the text on a standalone server. Ours always returns the text.
   if (fields.initial_configuration === null) fields.initial_configuration = '';
   for (const name of Object.keys(fields)) {
     if (fields.command === 'system_properties' && isJavas(name)) delete fields[name];
-    // How often an acknowledgement is timed is each server's own affair; a member of Apache's counts what it writes to
-    // /zookeeper/config by itself.
-    // Figures of 3.9 and 3.10 are only ours.
+    // Each server decides how often it times an acknowledgement, and an Apache member counts its own writes to
+    // /zookeeper/config. Only our server has the metrics of 3.9 and 3.10.
     if (
       fields.command === 'monitor' &&
       (/_ack_latency$|_zookeeper_write_per_namespace$/.test(name) || newerFigures.test(name))
@@ -101,7 +106,7 @@ function comparable(text: string): Record<string, unknown> {
       delete fields[name];
   }
   const expiries = fields.expiry_time_to_session_ids as Record<string, unknown[]> | undefined;
-  // Moments are each server's own, and Apache keeps those at which nothing expires.
+  // Expiry times differ between servers, and Apache keeps the times at which nothing expires.
   if (expiries !== undefined) fields.expiry_time_to_session_ids = Object.values(expiries).flat();
   return fields;
 }
@@ -127,7 +132,7 @@ const equalMetrics = ['server_state', 'peer_state', 'znode_count', 'watch_count'
   ['cnt_node_deleted_watch_count', 'cnt_node_changed_watch_count', 'cnt_node_children_watch_count'],
 );
 
-/** How often is a matter of how elections went; whether at all is one of the role. */
+/** The exact counts depend on how the elections went. Whether they are above zero depends only on the role. */
 const countedMetrics = ['looking_count', 'cnt_unavailable_time', 'cnt_leader_unavailable_time'].concat([
   'cnt_election_time',
   'cnt_follower_sync_time',
@@ -140,7 +145,10 @@ function compareMetrics(apache: Answers, ours: Answers): void {
   for (const name of countedMetrics) expect(Number(own![name]) > 0, name).toBe(Number(theirs![name]) > 0);
 }
 
-/** One ephemeral and watches of every kind a member, and enough writes for a digest and an acknowledgement to be timed. */
+/**
+ * Creates one ephemeral and watches of every kind on each member, and enough writes to log a digest and time an
+ * acknowledgement.
+ */
 async function exercise(ensemble: MixedEnsemble, ids: readonly number[]): Promise<void> {
   for (const id of ids) {
     const client = ensemble.client([id], 30_000);
@@ -156,11 +164,14 @@ async function exercise(ensemble: MixedEnsemble, ids: readonly number[]): Promis
 
 interface Told {
   readonly answers: ReadonlyMap<number, Answers>;
-  /** After the last but one voter went. */
+  /** The responses after all voters but one were killed. */
   readonly orphaned: ReadonlyMap<number, Answers>;
 }
 
-/** Starts `size` members of a kind, the last of which leads and the first of which observes, where there are several. */
+/**
+ * Starts `size` members of one kind and queries them. With several members, the last is the leader and the first an
+ * observer.
+ */
 async function tell(kind: MemberKind, size: number): Promise<Told> {
   const adminPorts = await freePorts(size);
   const ids = Array.from({ length: size }, (_, index) => index + 1);
@@ -203,13 +214,13 @@ async function tellBoth(size: number): Promise<{ readonly apache: Told; readonly
   return { apache: await tell('apache', size), ours: await tell('zoodeck', size) };
 }
 
-test('a server that stands alone', async () => {
+test('a standalone server answers every command like Apache’s', async () => {
   const { apache, ours } = await tellBoth(1);
   compare(apache.answers.get(1)!, ours.answers.get(1)!);
   compareMetrics(apache.answers.get(1)!, ours.answers.get(1)!);
 });
 
-/** Addresses and methods that a script may come up with. */
+/** Methods and URL variants that a script might send. */
 const requests = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'TRACE', 'OPTIONS', 'PATCH']
   .map((method) => [method, '/commands/ruok'])
   .concat(
@@ -230,7 +241,7 @@ const requests = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'TRACE', 'OPTIONS', 'P
       .map((path) => ['GET', path]),
   );
 
-/** The status, and the body where it is not a page about an error. */
+/** Returns the status, and the body unless it is an error page. */
 function requested(port: number, method: string, path: string, body = ''): Promise<string> {
   return new Promise((resolve, reject) => {
     const headers = body === '' ? {} : { 'Content-Length': body.length };
@@ -244,10 +255,10 @@ function requested(port: number, method: string, path: string, body = ''): Promi
   });
 }
 
-/** In the list of all commands: those of 3.9 and 3.10. */
+/** Matches the commands of 3.9 and 3.10 in the list of all commands. */
 const newerCommands = /<a href="[^"]*">(restore|shed_connections|snapshot)<\/a>\n<br\/>\n/g;
 
-test('methods, bodies and addresses in other forms', async () => {
+test('handles other HTTP methods, bodies and URL variants like Apache’s server', async () => {
   const members = await Promise.all(memberKinds.map((kind) => startMember(kind, { admin: true })));
   try {
     const [apache, ours] = await Promise.all(
@@ -269,7 +280,7 @@ test('methods, bodies and addresses in other forms', async () => {
 
 const roles = { observer: 1, follower: 2, leader: 4 };
 
-test('the members of an ensemble, and those that are left without a quorum', async () => {
+test('ensemble members answer like Apache’s in each role, and after losing the quorum', async () => {
   const { apache, ours } = await tellBoth(4);
   for (const [role, id] of Object.entries(roles)) {
     const [theirs, own] = [apache.answers.get(id)!, ours.answers.get(id)!];
@@ -279,7 +290,7 @@ test('the members of an ensemble, and those that are left without a quorum', asy
   }
   for (const id of [roles.observer, roles.leader]) {
     const [theirs, own] = [apache.orphaned.get(id)!, ours.orphaned.get(id)!];
-    // Apache's fails with a page of Java's for want of a server to ask.
+    // Apache's AdminServer fails with a Java error page, because it has no running server to query.
     expect(theirs.get('monitor')!.status).toBe(500);
     expect(parsed(own.get('monitor')!.text).error).toContain('not currently serving');
     const others = [theirs, own].map(

@@ -17,8 +17,8 @@ import { until } from '../support/wait';
 import { foreign, node } from './conformance/scenario';
 
 /**
- * The audit log: the same conversation with Apache's server, whose events go to a file by log4j, and with ours. Every event
- * must be the same, pair by pair, in the same order; where ours tells more, docs/differences.md says so.
+ * Tests the audit log by sending the same requests to Apache's server (which writes events to a file with log4j) and to
+ * ours. Every event must have the same fields in the same order. docs/differences.md lists where ours logs more.
  */
 
 let home: string;
@@ -27,7 +27,7 @@ const files = {} as Record<MemberKind, string>;
 
 const ann = { username: 'ann', password: 'secret' };
 
-/** Before all other bindings of slf4j that Debian has. */
+/** These must come before Debian's other slf4j bindings. */
 const log4jJars = ['slf4j-api', 'slf4j-log4j12', 'log4j-1.2']
   .map((name) => `/usr/share/java/${name}.jar`)
   .join(':');
@@ -88,7 +88,7 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-/** The events of a file, without their times. */
+/** Returns a file's events without their timestamps. */
 function eventsIn(file: string): string[] {
   const lines = readFileSync(file, 'utf8').split('\n').slice(0, -1);
   return lines.map((line) => line.slice(line.indexOf(' ') + 1));
@@ -96,7 +96,7 @@ function eventsIn(file: string): string[] {
 
 const hex = (sessionId: bigint): string => `0x${BigInt.asUintN(64, sessionId).toString(16)}`;
 
-/** What both told of a conversation: sessions by their actors, users in the order of the alphabet. */
+/** Returns both servers' audit events for a conversation, with session ids replaced by actor names and users sorted. */
 async function audited(
   play: (s: Stage) => Promise<void>,
   secure: ConnectionOptions | null = null,
@@ -138,13 +138,13 @@ const set = (path: string, version = -1) => ({ path, data: Buffer.from('y'), ver
 
 interface Conversation {
   readonly tells: number;
-  /** Keys of clients that come over TLS. */
+  /** The TLS keys of the clients, if they connect over TLS. */
   readonly secure?: ConnectionOptions;
   readonly play: (s: Stage) => Promise<void>;
 }
 
 const conversations: Readonly<Record<string, Conversation>> = {
-  'users who prove who they are by SASL': {
+  'users authenticated by SASL': {
     tells: 3,
     async play(s) {
       await saslLogin(s, 'a', ann);
@@ -154,7 +154,7 @@ const conversations: Readonly<Record<string, Conversation>> = {
       await s.call('a', 'setData', set('/of-ann'));
     },
   },
-  'users whom a certificate names': {
+  'users authenticated by a certificate': {
     tells: 2,
     secure: { ca: quorumCa, cert: memberStore, key: memberStore },
     async play(s) {
@@ -180,7 +180,7 @@ const conversations: Readonly<Record<string, Conversation>> = {
       await s.call('b', 'sync', { path: '/a' });
     },
   },
-  'values, ACLs and deletes, by whom they are refused too': {
+  'setData, setACL and delete, including rejected requests': {
     tells: 11,
     async play(s) {
       await s.call('a', 'auth', login('bob'), -4);
@@ -207,7 +207,7 @@ const conversations: Readonly<Record<string, Conversation>> = {
       });
     },
   },
-  'transactions by their parts, and as one where they fail': {
+  'each operation of a successful multi, and one event for a failed multi': {
     tells: 5,
     async play(s) {
       const parts = [
@@ -241,7 +241,7 @@ const conversations: Readonly<Record<string, Conversation>> = {
   },
 };
 
-describe('events for which both report the same', () => {
+describe('both servers log the same events', () => {
   test.each(Object.keys(conversations))('%s', async (name) => {
     const { tells, secure, play } = conversations[name]!;
     const { apache, zoodeck } = await audited(play, secure);
@@ -250,7 +250,7 @@ describe('events for which both report the same', () => {
   });
 });
 
-test('what Apache’s audit log leaves out or lets look like another event is reported', async () => {
+test('logs the events that Apache omits, and escapes paths that could forge an event', async () => {
   const { apache, zoodeck } = await audited(async (s) => {
     await s.call('a', 'create', node('/seq'));
     await s.call('a', 'createTTL', { ...node('/ttl', 'x', createFlags.persistentWithTtl), ttl: 60_000n });
@@ -279,7 +279,7 @@ test('what Apache’s audit log leaves out or lets look like another event is re
   ]);
 });
 
-test('a restart is logged; the ephemerals that a replay of the log deletes are, by Apache only, logged again', async () => {
+test('both log a restart, and only Apache logs ephemeral deletions again during log replay', async () => {
   const ends = async (kind: MemberKind): Promise<string[]> => {
     const from = eventsIn(files[kind]).length;
     await members[kind].halt();
@@ -300,7 +300,7 @@ test('a restart is logged; the ephemerals that a replay of the log deletes are, 
   expect(zoodeck).toEqual(restarted);
 });
 
-test('in an ensemble the member that a client is connected to tells of it; ephemerals that end are told by all', async () => {
+test('the client’s member logs its writes, and every member logs ephemeral deletions', async () => {
   const file = path.join(home, 'member.log');
   const ensemble = await MixedEnsemble.start({
     kinds: ['zoodeck', 'apache', 'zoodeck'],

@@ -12,7 +12,7 @@ import { connectTo } from '../support/connect';
 import { memberKinds, root, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-/** zkData backup, restore and check-backup as processes: from Apache's member to ours and back. */
+/** Runs zkData backup, restore and check-backup as processes: from Apache's server to ours and back. */
 
 let dir: string;
 let folder: string;
@@ -62,7 +62,7 @@ async function zkData(...words: readonly string[]): Promise<Run> {
 }
 const at = (index: number): string => `127.0.0.1:${servers[index]!.port}`;
 
-/** Data, ACL and kind of each znode below a path. */
+/** Returns the data, ACL and type of each znode below a path. */
 async function treeOf(client: ZooKeeperClient, from: string): Promise<string[]> {
   const { data, stat } = (await client.getData(from)).value;
   const { acl } = (await client.getACL(from)).value;
@@ -72,7 +72,7 @@ async function treeOf(client: ZooKeeperClient, from: string): Promise<string[]> 
   return [`${from} ${data?.toString('hex')} ${stat.ephemeralOwner} ${rights}`, ...below.flat()];
 }
 
-test('a backup comes back into another cluster znode by znode, but for what cannot', async () => {
+test('restores a backup into another cluster znode by znode, except for ephemerals', async () => {
   const auth = ['--auth', 'digest:ana:secret'];
   const made = await zkData(
     'backup',
@@ -101,7 +101,7 @@ test('a backup comes back into another cluster znode by znode, but for what cann
   const source = (await treeOf(clients[0]!, '/app')).filter((line) => !line.startsWith('/app/mine '));
   expect(await treeOf(clients[1]!, '/app')).toEqual(source);
 
-  // Once more, nothing is left to do; and what others changed is not overwritten unasked.
+  // A second restore has nothing to do, and other clients' changes are not overwritten without --overwrite.
   expect((await zkData('restore', file, '--server', at(1))).output).toContain(
     '0 created, 0 replaced, 6 unchanged',
   );
@@ -113,7 +113,7 @@ test('a backup comes back into another cluster znode by znode, but for what cann
   expect((await zkData('restore', file, '--server', at(1), '--overwrite')).output).toContain('1 replaced');
   expect(await treeOf(clients[1]!, '/app')).toEqual(source);
 
-  // And back again, into Apache's.
+  // Now restore in the other direction, into Apache's server.
   const back = path.join(dir, 'back.jsonl.gz');
   expect((await zkData('backup', '/app', '--server', at(1), '--file', back, ...auth)).code).toBe(0);
   expect((await zkData('restore', back, '--server', at(0), '--to', '/back', ...auth)).code).toBe(0);
@@ -125,7 +125,7 @@ test('a backup comes back into another cluster znode by znode, but for what cann
   expect((await clients[1]!.getData('/app/copies/old/box/中文 name')).value.data?.toString()).toBe('in');
 });
 
-test('only backups of the same kind are removed, and damaged ones are found', async () => {
+test('--keep removes only backups of the same series, and a damaged backup is detected', async () => {
   const other = path.join(dir, 'kept');
   mkdirSync(other);
   const old = (mark: string, day: number) => `2020-01-0${day}T000000Z_zookeeper_all_${mark}.jsonl.gz`;
@@ -139,7 +139,7 @@ test('only backups of the same kind are removed, and damaged ones are found', as
   const made = await make();
   expect(made.output).toContain(`removed ${path.join(other, old(mark, 2))}`);
   expect(readdirSync(other)).toContain(old('00000000', 1));
-  // The newest that holds everything stays, however many came after it that do not.
+  // The newest complete backup is kept, however many incomplete ones follow it.
   expect(readdirSync(other)).toContain(old(mark, 3));
 
   const good = path.join(folder, readdirSync(folder)[0]!);
@@ -154,7 +154,7 @@ test('only backups of the same kind are removed, and damaged ones are found', as
   expect(await zkData('restore', damaged, '--server', at(1))).toMatchObject({ code: 2 });
 });
 
-test('questions that are wrong, a missing subtree and a full disk each have their reason, and leave no file', async () => {
+test('invalid options, a missing subtree and a full disk each fail with a reason and no file', async () => {
   const fails = async (...words: string[]) => {
     const { code, output } = await zkData('backup', '--server', at(0), ...words);
     expect(code, output).toBe(2);
@@ -179,7 +179,7 @@ test('questions that are wrong, a missing subtree and a full disk each have thei
   }
 });
 
-test('standard output takes a backup for another program', async () => {
+test('writes a backup to standard output for another program', async () => {
   const piped = path.join(dir, 'piped.jsonl.gz');
   const command = `"$0" backup /app --server ${at(0)} --auth digest:ana:secret --file - > "$1"`;
   const child = startChild('sh', ['-c', command, path.join(root, 'server/bin/zkData'), piped]);

@@ -10,7 +10,7 @@ import { cluster, startServices, type ServicesHost } from '../support/console-ho
 import { exported, plan, run, upload } from '../support/import-jobs';
 import { startMember, type Member, type MemberKind } from '../support/member';
 
-/** A restored backup equals its source znode by znode: from Apache's member to ours, and from ours back. */
+/** A restored backup must equal its source znode by znode: from Apache's server to ours, and back. */
 
 const kinds: readonly MemberKind[] = ['apache', 'zoodeck'];
 const members = new Map<MemberKind, { readonly member: Member; readonly client: ZooKeeperClient }>();
@@ -33,7 +33,7 @@ afterAll(async () => {
   await Promise.all([...members.values()].map(({ member }) => member.stop()));
 });
 
-/** Numbers that are the same each time, from 0 to below `end`. */
+/** Returns a deterministic generator of numbers from 0 up to, but not including, `end`. */
 function seeded(seed: number): (end: number) => number {
   let state = seed;
   return (end) => {
@@ -79,7 +79,7 @@ async function plant(client: ZooKeeperClient): Promise<void> {
   await client.create('/seed/container', Buffer.from('c'), openAcl, 'container');
   await make('/seed/container/child');
   await client.create('/seed/ttl', Buffer.from('t'), openAcl, 'persistentWithTtl', 86_400_000);
-  // What cannot come back.
+  // Znodes that cannot be restored exactly.
   await client.create('/seed/session', Buffer.from('e'), openAcl, 'ephemeral');
   const alice: Acl = { perms: 31, scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' };
   await make('/seed/alice', Buffer.from('x'), [alice, readable]);
@@ -89,7 +89,7 @@ async function plant(client: ZooKeeperClient): Promise<void> {
   for (let index = 0; index < 3; index += 1) await client.delete(`/seed/queue/item-000000000${index}`, 0);
 }
 
-/** What a znode is, but for its versions and times; without ephemerals. */
+/** Returns each znode's data, ACL and type, without versions and times. Skips ephemerals. */
 async function treeOf(client: ZooKeeperClient, root: string): Promise<Map<string, string>> {
   const tree = new Map<string, string>();
   const reader = {
@@ -107,7 +107,7 @@ async function treeOf(client: ZooKeeperClient, root: string): Promise<Map<string
   return tree;
 }
 
-/** Gives the plan that was run. */
+/** Restores the file, and returns the plan that was run. */
 async function restore(kind: MemberKind, path: string, file: Buffer): Promise<JobView> {
   const { id } = await upload(file, kind);
   const planned = await plan({ kind: 'import', path, upload: id, overwrite: true, prune: false }, kind);
@@ -116,11 +116,11 @@ async function restore(kind: MemberKind, path: string, file: Buffer): Promise<Jo
   return planned;
 }
 
-test('a tree goes from Apache’s member to ours and back, and the plan names what cannot come back', async () => {
+test('restores a tree from Apache’s server to ours and back, and lists what cannot be restored', async () => {
   const [apache, own] = kinds.map((kind) => members.get(kind)!.client) as [ZooKeeperClient, ZooKeeperClient];
   await plant(apache);
   const source = await treeOf(apache, '/seed');
-  // Its ACL hides a digest from the console, which would lock alice out.
+  // Its ACL hides a digest from the console, so restoring it would lock alice out.
   source.delete('/alice');
   const there = await restore('zoodeck', '/seed', await exported('/seed', 'backup', 'apache'));
   expect(there.left).toEqual([

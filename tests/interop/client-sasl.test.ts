@@ -13,8 +13,8 @@ import { removeDir, tempDir } from '../support/temp';
 import { node } from './conformance/scenario';
 
 /**
- * SASL DIGEST-MD5 and authentication providers: the same requests to Apache's server and to ours, whose answers must be
- * the same, and the clients that speak it, kazoo and Apache's shell, against both.
+ * Tests SASL DIGEST-MD5 and authentication providers. Apache's server and ours must give the same replies to the same
+ * requests. Also runs clients that support SASL (kazoo and Apache's shell) against them.
  */
 
 const { ALL, READ } = permissions;
@@ -62,7 +62,7 @@ afterAll(async () => {
 
 const sasl = (id: string): Acl => ({ perms: ALL, scheme: 'sasl', id });
 
-/** What the transcript may not have in common: nonces and what is made of them. */
+/** Removes the parts of a transcript that may differ: nonces and the values derived from them. */
 function comparable(lines: readonly string[]): string {
   return lines
     .map((line) => line.replace(/> sasl .*/, '> sasl').replace(/(nonce=\\"|rspauth=)[^\\"]*/g, '$1…'))
@@ -93,7 +93,7 @@ const bob = { username: 'bob', password: 'se"cret' };
 const ann = { username: 'ann', password: 'pässword' };
 
 const plays: Record<string, Play> = {
-  'who proves a password is that user, and nobody else': async (s) => {
+  'a valid password authenticates only that session as the user': async (s) => {
     await s.open('a');
     await s.open('b');
     await saslLogin(s, 'a', bob);
@@ -107,7 +107,7 @@ const plays: Record<string, Play> = {
     await s.call('a', 'getData', { path: '/any', watch: false });
     await s.call('b', 'getData', { path: '/any', watch: false });
   },
-  'a super user of SASL may do everything, by text beyond ASCII as well': async (s) => {
+  'a SASL super user with a non-ASCII password bypasses ACLs': async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/locked', 'x', 0, [sasl('bob')]));
     await s.call('a', 'getData', { path: '/locked', watch: false });
@@ -116,7 +116,7 @@ const plays: Record<string, Play> = {
     await s.call('a', 'getData', { path: '/locked', watch: false });
     await s.call('a', 'getACL', { path: '/locked' });
   },
-  'the user super has the password that was given apart, and matches every id of SASL': async (s) => {
+  'the user super has the superPassword, and matches every SASL id': async (s) => {
     await s.open('a');
     await saslLogin(s, 'a', { username: 'super', password: 'apart' });
     await s.call('a', 'whoAmI', null);
@@ -126,7 +126,7 @@ const plays: Record<string, Play> = {
     await saslLogin(s, 'b', { username: 'super', password: 'written' });
     await s.expectClosed('b');
   },
-  'a wrong password, an unknown user and tokens out of order are told and closed': async (s) => {
+  'a wrong password, an unknown user or out-of-order tokens fail and close the connection': async (s) => {
     for (const [name, login] of Object.entries({
       wrong: { username: 'bob', password: 'no' },
       eve: { username: 'eve', password: 'x' },
@@ -148,7 +148,7 @@ const plays: Record<string, Play> = {
     await s.call('twice', 'sasl', { token: Buffer.alloc(0) });
     await s.expectClosed('twice');
   },
-  'ids of ACLs are checked as their schemes ask': async (s) => {
+  'ACL ids are validated by the rules of their schemes': async (s) => {
     await s.open('a');
     const ids: [string, string][] = [
       ...['bob', 'bob@REALM', 'bob/host@REALM', 'a@b@c', 'a/b/c@R', '', '@', 'a/b'].map(
@@ -161,7 +161,7 @@ const plays: Record<string, Play> = {
     for (const [index, [scheme, id]] of ids.entries())
       await s.call('a', 'create', node(`/id-${index}`, 'x', 0, [{ perms: READ, scheme, id }]));
   },
-  'auth packets of schemes that authenticate otherwise': async (s) => {
+  'auth packets for the sasl and x509 schemes close the connection': async (s) => {
     for (const scheme of ['sasl', 'x509']) {
       await s.open(scheme);
       await s.call(scheme, 'auth', { type: 0, scheme, auth: Buffer.from('bob') }, -4);
@@ -183,7 +183,7 @@ const plays: Record<string, Play> = {
 test.each(Object.entries(plays))('%s', (_name, play) => expectSame(lenient, play));
 
 const strictPlays: Record<string, Play> = {
-  'nothing is answered to who is nobody, a ping neither': async (s) => {
+  'any request from an unauthenticated client, even a ping, closes the connection': async (s) => {
     const asks: [string, 'ping' | 'exists' | 'whoAmI' | 'closeSession', Record<string, unknown> | null][] = [
       ['p', 'ping', null],
       ['e', 'exists', { path: '/', watch: false }],
@@ -197,7 +197,7 @@ const strictPlays: Record<string, Play> = {
       await s.expectClosed(name);
     }
   },
-  'who fails is told that SASL is required; who authenticates is served': async (s) => {
+  'a failed login is rejected, and an authenticated client is served': async (s) => {
     await s.socket('wrong');
     await s.handshake('wrong', { readOnly: false });
     await saslLogin(s, 'wrong', { username: 'bob', password: 'no' });
@@ -208,7 +208,7 @@ const strictPlays: Record<string, Play> = {
     await s.settle('a');
     await s.call('a', 'exists', { path: '/none', watch: false });
   },
-  'the scheme digest can be switched off': async (s) => {
+  'the digest scheme can be disabled': async (s) => {
     await s.socket('a');
     await s.handshake('a', { readOnly: false });
     await saslLogin(s, 'a', bob);
@@ -243,7 +243,7 @@ test('Apache’s shell authenticates by SASL', async () => {
   expect(output).toContain('sasl: bob');
 });
 
-test('zkCli authenticates by SASL, and says so where it is refused', async () => {
+test('zkCli authenticates by SASL, and reports a wrong password or a missing JAAS section', async () => {
   const cli = async (member: Member, password: string, section = 'Client'): Promise<string> => {
     const jaas = path.join(home, 'cli.conf');
     const module = 'org.apache.zookeeper.server.auth.DigestLoginModule required';

@@ -16,8 +16,8 @@ import { until } from '../support/wait';
 import { node } from './conformance/scenario';
 
 /**
- * Clients over TLS, at a port of their own and at one for both kinds: the same requests to Apache's server and to ours,
- * and the clients that speak it (Apache's shell, kazoo, node-zookeeper-client in lib/client) against ours.
+ * Tests clients over TLS, on a dedicated port and on a unified port. Sends the same requests to Apache's server and to
+ * ours, and runs clients that support TLS (Apache's shell, kazoo, node-zookeeper-client in lib/client) against ours.
  */
 
 const { ALL } = permissions;
@@ -26,7 +26,7 @@ let home: string;
 const members: (Member & { readonly securePort: number })[] = [];
 const at = (name: string): string => path.join(home, name);
 
-/** TLS and plain text on one port, with the stores of this test. */
+/** Settings for TLS and plain text on one port, with this test's key stores. */
 const tlsBesidePlain = () => ({
   'client.portUnification': true,
   serverCnxnFactory: 'org.apache.zookeeper.server.NettyServerCnxnFactory',
@@ -68,7 +68,7 @@ const keys = (store: string | null): ConnectionOptions => ({ ca, ...(store && { 
 type Where = 'port' | 'securePort';
 type Play = (stageOf: (store: string | null) => Stage) => Promise<void>;
 
-/** What each server says to the actors of a play; each has a stage of its own, with its own certificate. */
+/** Checks that both servers give the same replies to a play's actors. Each actor has its own stage and certificate. */
 async function expectSame(where: Where, play: Play): Promise<string> {
   const transcripts = await Promise.all(
     members.map(async (member) => {
@@ -89,32 +89,39 @@ async function expectSame(where: Where, play: Play): Promise<string> {
 
 const x509 = (id: string): Acl => ({ perms: ALL, scheme: 'x509', id });
 
-test.each(['securePort', 'port'] as const)('a certificate is an identity (%s)', async (where) => {
-  const told = await expectSame(where, async (stageOf) => {
-    const [own, nobody, superUser] = [stageOf(memberStore), stageOf(null), stageOf(elsewhereStore)];
-    const of = (name: string): string => `/${where}-${name}`;
-    await own.open('own');
-    await own.call('own', 'whoAmI', null);
-    await own.call('own', 'create', node(of('own'), 'x', 0, [x509('CN=member')]));
-    await own.call('own', 'create', node(of('auth'), 'x', 0, [{ perms: ALL, scheme: 'auth', id: '' }]));
-    await own.call('own', 'getACL', { path: of('auth') });
-    await own.call('own', 'create', node(of('other'), 'x', 0, [x509('CN=other')]));
-    await own.call('own', 'getData', { path: of('own'), watch: false });
-    await own.call('own', 'getData', { path: of('other'), watch: false });
-    await nobody.open('nobody');
-    await nobody.call('nobody', 'whoAmI', null);
-    await nobody.call('nobody', 'getData', { path: of('own'), watch: false });
-    await nobody.call('nobody', 'create', node(of('none'), 'x', 0, [{ perms: ALL, scheme: 'auth', id: '' }]));
-    await superUser.open('root');
-    await superUser.call('root', 'whoAmI', null);
-    await superUser.call('root', 'getData', { path: of('other'), watch: false });
-    await superUser.call('root', 'setACL', { path: of('other'), acl: openAcl, version: 0 });
-  });
-  expect(told).not.toContain('broken off');
-  expect(told).toContain('{authScheme="x509" user="CN=member"}');
-});
+test.each(['securePort', 'port'] as const)(
+  'a client certificate becomes an x509 identity (%s)',
+  async (where) => {
+    const told = await expectSame(where, async (stageOf) => {
+      const [own, nobody, superUser] = [stageOf(memberStore), stageOf(null), stageOf(elsewhereStore)];
+      const of = (name: string): string => `/${where}-${name}`;
+      await own.open('own');
+      await own.call('own', 'whoAmI', null);
+      await own.call('own', 'create', node(of('own'), 'x', 0, [x509('CN=member')]));
+      await own.call('own', 'create', node(of('auth'), 'x', 0, [{ perms: ALL, scheme: 'auth', id: '' }]));
+      await own.call('own', 'getACL', { path: of('auth') });
+      await own.call('own', 'create', node(of('other'), 'x', 0, [x509('CN=other')]));
+      await own.call('own', 'getData', { path: of('own'), watch: false });
+      await own.call('own', 'getData', { path: of('other'), watch: false });
+      await nobody.open('nobody');
+      await nobody.call('nobody', 'whoAmI', null);
+      await nobody.call('nobody', 'getData', { path: of('own'), watch: false });
+      await nobody.call(
+        'nobody',
+        'create',
+        node(of('none'), 'x', 0, [{ perms: ALL, scheme: 'auth', id: '' }]),
+      );
+      await superUser.open('root');
+      await superUser.call('root', 'whoAmI', null);
+      await superUser.call('root', 'getData', { path: of('other'), watch: false });
+      await superUser.call('root', 'setACL', { path: of('other'), acl: openAcl, version: 0 });
+    });
+    expect(told).not.toContain('broken off');
+    expect(told).toContain('{authScheme="x509" user="CN=member"}');
+  },
+);
 
-test('auth packets of the scheme x509 count the certificate again, or are refused without one', async () => {
+test('an x509 auth packet uses the client certificate, and is rejected without one', async () => {
   const told = await expectSame('securePort', async (stageOf) => {
     const [own, nobody] = [stageOf(memberStore), stageOf(null)];
     await own.open('own');
@@ -127,11 +134,11 @@ test('auth packets of the scheme x509 count the certificate again, or are refuse
   expect(told).not.toContain('broken off');
 });
 
-test('who shows a certificate that nobody trusts does not get in', async () => {
+test('rejects a client with an untrusted certificate', async () => {
   const outcome = (port: number): Promise<string> =>
     new Promise((resolve) => {
       const socket = tls.connect({ port, host: '127.0.0.1', ...keys(strangerStore) });
-      // The server's verdict comes behind the client's own end of the handshake.
+      // The server rejects the certificate only after the client has finished its side of the handshake.
       socket.on('error', () => resolve('closed'));
       socket.on('close', () => resolve('closed'));
       socket.on('data', () => resolve('served'));
@@ -145,7 +152,7 @@ test('who shows a certificate that nobody trusts does not get in', async () => {
   expect(members[1]!.child.output()).toMatch(told);
 });
 
-test('with ssl.clientHostnameVerification a certificate must name the machine that its client is on', async () => {
+test('with ssl.clientHostnameVerification, a certificate must name the client’s host', async () => {
   const config = { ...tlsBesidePlain(), 'ssl.clientHostnameVerification': true };
   const member = await startMember('zoodeck', { config });
   const [own, other] = [memberStore, elsewhereStore].map((store) => new Stage(member.port, keys(store)));
@@ -163,7 +170,7 @@ test('with ssl.clientHostnameVerification a certificate must name the machine th
   }
 });
 
-/** What a four-letter word answers over TLS. */
+/** Sends a four-letter word over TLS, and returns the reply. */
 function ask(port: number, word: string): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = tls.connect({ port, host: '127.0.0.1', ...keys(null) }, () => socket.write(word));
@@ -174,7 +181,7 @@ function ask(port: number, word: string): Promise<string> {
   });
 }
 
-test('four-letter words are answered over TLS and beside it, of the port they were asked at', async () => {
+test('answers four-letter words with and without TLS, and cons lists only that port’s clients', async () => {
   for (const { port, securePort } of members) {
     expect(await ask(securePort, 'ruok')).toBe('imok');
     expect(await ask(port, 'ruok')).toBe('imok');
@@ -188,7 +195,7 @@ test('four-letter words are answered over TLS and beside it, of the port they we
   }
 });
 
-test('TLS at clientPort alone: Apache’s server knows no certificates unless configured with them, and closes', async () => {
+test('with TLS on clientPort only, Apache’s server closes the connection and ours accepts it', async () => {
   const config = tlsBesidePlain();
   const handshakes = memberKinds.map(async (kind) => {
     const member = await startMember(kind, { config });
@@ -207,7 +214,7 @@ test('TLS at clientPort alone: Apache’s server knows no certificates unless co
   ]);
 });
 
-test('the AdminServer lists connections over TLS apart', async () => {
+test('the AdminServer lists secure connections separately', async () => {
   for (const { adminPort, securePort, port } of members) {
     const stages = [new Stage(securePort, keys(memberStore)), new Stage(port, keys(null))];
     for (const stage of stages) await stage.open('a', { timeOut: 30_000 });
@@ -220,7 +227,7 @@ test('the AdminServer lists connections over TLS apart', async () => {
   }
 });
 
-test('Apache’s shell comes over TLS', async () => {
+test('Apache’s shell connects over TLS', async () => {
   const flags = {
     'zookeeper.client.secure': 'true',
     'zookeeper.clientCnxnSocket': 'org.apache.zookeeper.ClientCnxnSocketNetty',
@@ -234,7 +241,7 @@ test('Apache’s shell comes over TLS', async () => {
   expect(await runToEnd(java, [...properties, ...args], { timeoutMs: 60_000 })).toContain('x509: CN=member');
 });
 
-test('zkCli comes over TLS, by flags as Apache’s and by a file', async () => {
+test('zkCli connects over TLS, configured by Apache’s flags or by a file', async () => {
   const lines = {
     'zookeeper.client.secure': 'true',
     'zookeeper.ssl.keyStore.location': at('member.pem'),
@@ -252,7 +259,7 @@ test('zkCli comes over TLS, by flags as Apache’s and by a file', async () => {
   }
 });
 
-test('kazoo comes over TLS', async () => {
+test('kazoo connects over TLS', async () => {
   const run = ({ securePort }: Member & { securePort: number }) =>
     runKazoo('tls.py', [`127.0.0.1:${securePort}`, at('ca.pem'), at('certificate.pem'), at('key.pem')]);
   const [expected, actual] = await Promise.all(members.map(run));
@@ -260,7 +267,7 @@ test('kazoo comes over TLS', async () => {
   expect(actual).toBe(expected);
 });
 
-test('node-zookeeper-client comes over TLS, with values beyond one record', async () => {
+test('node-zookeeper-client connects over TLS, with values larger than one TLS record', async () => {
   const [cert, key] = memberStore.split(/(?=-----BEGIN PRIVATE)/);
   const tls = { ca, cert: cert!, key: key!, servername: null };
   const client = connectTo(members[1]!.securePort, { tls });

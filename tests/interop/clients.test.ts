@@ -5,7 +5,7 @@ import { curatorClassPath, root, startMember, type Member } from '../support/mem
 import { removeDir, tempDir } from '../support/temp';
 import { nodeClientFacts } from './node-client';
 
-// Real clients, one run against Apache's server and one against ours; what they print must be the same.
+// Runs real clients against Apache's server and against ours. Their output must be the same.
 let apache: Member;
 let ours: Member;
 let dir: string;
@@ -72,7 +72,7 @@ function isIdLine(line: string | undefined): boolean {
   return /^(ip|digest): /.test(line ?? '');
 }
 
-/** The id line that stands at `index` once its run of id lines is sorted. */
+/** Returns the id line that is at `index` after its run of id lines is sorted. */
 function nextId(lines: readonly string[], index: number): string {
   let start = index;
   while (isIdLine(lines[start - 1])) start -= 1;
@@ -90,15 +90,15 @@ function comparable(output: string): string {
       .replace(/127\.0\.0\.1:\d+/g, 'HOST')
       .split('\n')
       .filter((line) => !/^(\d{4}-\d\d-\d\d |SLF4J|JLine)/.test(line))
-      // whoami lists a connection's ids in no promised order.
+      // whoami lists a connection's ids in no defined order.
       .map((line, index, all) => (isIdLine(line) ? nextId(all, index) : line))
       .join('\n')
   );
 }
 
 /**
- * Another thread prints the events, so their place among the answers is chance; their own order is not. The shell may end
- * before it prints the last one, which says that the session is closed.
+ * Another thread prints the events, so their position among the replies varies, but their own order does not. The shell
+ * may exit before it prints the last event, which reports the closed session.
  */
 function eventsApart(output: string): { answers: string; events: string[] } {
   const lines = output.split('\n').filter((line) => line !== '' && line !== 'WATCHER::');
@@ -108,9 +108,9 @@ function eventsApart(output: string): { answers: string; events: string[] } {
 }
 
 async function shell(address: string): Promise<{ answers: string; events: string[] }> {
-  // Errors go to a file: written to the same place, they can end up in the middle of an event's line.
+  // Errors go to a file. In the same stream, they could appear in the middle of an event's line.
   const command = `/usr/share/zookeeper/bin/zkCli.sh -server ${address} 2>errors <<'END'\n${shellCommands}\nEND`;
-  // The shell ends with 1 when its last command failed, which some here are meant to.
+  // The shell exits with 1 if its last command failed, and some commands here are meant to fail.
   const output = await runToEnd('sh', ['-c', `${command}\ncat errors`], { timeoutMs: 60_000, cwd: dir });
   return eventsApart(comparable(output));
 }
@@ -131,11 +131,12 @@ test('node-zookeeper-client', async () => {
   expect(actual).toEqual(expected);
 });
 
-test('nc: a word in, its answer and the end of the connection out', async () => {
+test('nc sends a four-letter word, gets the reply, and the connection closes', async () => {
   const ask = (member: Member, word: string) =>
     runToEnd('sh', ['-c', `printf '${word}' | nc -w 5 127.0.0.1 ${member.port}`], { timeoutMs: 20_000 });
   expect(await ask(ours, 'ruok')).toBe('imok');
-  // With a newline, as `echo ruok | nc` sends it. Apache's closes with it unread, and the reset may outrun its answer.
+  // With a newline, as `echo ruok | nc` sends it. Apache's server closes without reading it, so the reset may arrive
+  // before the reply.
   expect(await ask(ours, 'ruok\\n')).toBe('imok');
   expect(await ask(ours, 'srvr\\n')).toMatch(
     /^Zookeeper version: 3\.9\.\d+-.*\n[^]*Mode: standalone\nNode count: \d+\n$/,

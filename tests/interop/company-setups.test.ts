@@ -200,7 +200,7 @@ test('the key scheme accepts multiples of the number in /key, and anything witho
   expect(result).toMatchObject({ reads: [false, true, false], acl: [{ scheme: 'key', id: '' }] });
 });
 
-// Not sent to Apache's server, which it would stop.
+// This request is not sent to Apache's server, because it would crash it.
 test('a key ACL without an id is invalid', async () => {
   const acl = [{ perms: 31, scheme: 'key', id: null as unknown as string }];
   await expect(open(ours.port).create('/null', null, acl, 'persistent')).rejects.toMatchObject({
@@ -232,7 +232,7 @@ test('a lock that is released while the KDC is down goes to the next client', as
   expect([holder.status.sessionId, states.has('authFailed')]).toEqual([sessionId, false]);
 });
 
-test('data from a JVM without a UTF-8 locale is sound, and stays so when our server continues it', async () => {
+test('data from a JVM without a UTF-8 locale verifies, also after our server writes to it', async () => {
   const findings = async (): Promise<string[]> => {
     const errors: string[] = [];
     await verify(dataLocationOf(apache.dataDir), false, ({ level, message }) => {

@@ -9,7 +9,7 @@ import { root, startMember, type Member } from '../support/member';
 import { config, makeConfig, onPurpose, plant, rules, treeOf } from '../support/planted';
 import { removeDir, tempDir } from '../support/temp';
 
-/** `zkData compare` and `zkData apply` on two of Apache's servers, with 20 planted differences, of which five are on purpose. */
+/** Tests `zkData compare` and `zkData apply` on two Apache servers with 20 seeded differences, five of them intentional. */
 
 let dir: string;
 let members: Member[];
@@ -45,7 +45,7 @@ const allowed = [
   ...rules.substitute.flatMap((rule) => ['--substitute', rule]),
 ];
 
-test('the plan of a comparison brings over the rest, and nothing else is changed', async () => {
+test('a comparison’s plan syncs the differences that no rule ignores, and changes nothing else', async () => {
   const plain = await zkData('compare', side(0), side(1));
   expect([plain.code, plain.out.trimEnd().split('\n').at(-1)]).toEqual([
     ...[1, 'only left 4, only right 4, different 12, equal 7'],
@@ -69,13 +69,13 @@ test('the plan of a comparison brings over the rest, and nothing else is changed
   expect(after).toMatchObject(source);
   expect(Object.keys(after)).toHaveLength(Object.keys(config).length + 1);
   expect((await zkData('compare', side(0), side(1), ...allowed)).code).toBe(0);
-  // What was made already is not made again.
+  // Changes that were already applied are not applied again.
   const again = await zkData('apply', file, ...server);
   expect([again.code, again.out]).toEqual([1, expect.stringContaining('0 changes made, 15 left out')]);
   expect(JSON.parse((await readFile(file, 'utf8')).split('\n')[0]!)).toMatchObject({ root: '/config' });
 });
 
-test('a znode is not deleted above a child that stays, nor after its ACL was changed', async () => {
+test('does not delete a znode that has a remaining child, or whose ACL has changed', async () => {
   const right = clients[1]!;
   await clients[0]!.create('/few', null, openAcl, 'persistent');
   for (const at of ['', '/gone', '/gone/host', '/closed', '/filled'])
@@ -94,7 +94,7 @@ test('a znode is not deleted above a child that stays, nor after its ACL was cha
   ]);
 });
 
-test('a file of another program is a side, and one that is damaged is named', async () => {
+test('compares another program’s file, and reports the line of a damaged file', async () => {
   const file = path.join(dir, 'common.properties');
   await writeFile(file, '/common/region=eu-2\n/common/log.level=INFO\n');
   const found = await zkData('compare', file, side(0), '--ignore', '/common/motd', '--json');

@@ -5,13 +5,13 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { compare, linesOf, listed, shown, tree } from '../support/comparisons';
 import { recordedConsole } from '../support/recorded-console';
 
-/** The tree at a moment as a side, on Apache's members. */
+/** Tests a point in time as one side of a comparison, on Apache's members. */
 
 const scene = recordedConsole('apache', { chroot: '/top' });
 const make = (path: string, text: string) =>
   scene.client.create(path, Buffer.from(text), openAcl, 'persistent');
 
-test('now and a moment, two moments, and a moment of another subtree', async () => {
+test('compares a point in time with the present, and with another subtree', async () => {
   for (const [path, text] of [
     ...[
       ['/top', ''],
@@ -64,7 +64,7 @@ test('now and a moment, two moments, and a moment of another subtree', async () 
   ).rejects.toThrow('MOMENT_UNKNOWN');
 });
 
-test('the present is that of the copy, without the changes that are recorded during the comparison', async () => {
+test('the present side is the recorder’s copy, without changes recorded during the comparison', async () => {
   await make('/top/busy', '');
   const { value } = await scene.client.setData('/top/busy', Buffer.from('past'), -1);
   const before = Number(value.mtime) + 1;

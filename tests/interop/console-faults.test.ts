@@ -12,7 +12,7 @@ import { startMember, type Member } from '../support/member';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
-/** The ways between the console and a member break; what the console says then, and how it comes back. */
+/** Breaks the connection between the console and a member. Tests what the console reports, and how it recovers. */
 let member: Member;
 beforeAll(async () => {
   member = await startMember('apache', { config: { minSessionTimeout: 1000 } });
@@ -25,7 +25,7 @@ function clientOf(ports: readonly number[], more: object = {}): ZooKeeperClient 
   const client = new ZooKeeperClient({
     connection: { members: ports.map((port) => ({ host: '127.0.0.1', port })), chroot: '' },
     sessionTimeoutMs: 4_000,
-    // The order members are tried in is the order given here.
+    // Makes the client try the members in the given order.
     random: () => 0.999,
     ...more,
   });
@@ -51,7 +51,7 @@ describe('the client', () => {
     await Promise.all(proxies.splice(0).map((proxy) => proxy.stop()));
   });
 
-  test('keeps its session and watches over a lost connection, and says whether the session is new', async () => {
+  test('keeps its session and watches after a lost connection, and reports whether the session is new', async () => {
     const proxy = await proxied();
     const client = open([proxy.port]);
     const attached: boolean[] = [];
@@ -70,7 +70,7 @@ describe('the client', () => {
     await client.delete('/kept', 1);
   });
 
-  test('opens a new session by itself when the old one expired, with its watches', async () => {
+  test('opens a new session after an expiry, and sets its watches again', async () => {
     const proxy = await proxied();
     const client = open([proxy.port], { sessionTimeoutMs: 1_000 });
     const attached: boolean[] = [];
@@ -95,7 +95,7 @@ describe('the client', () => {
     expect(events).toEqual(['NodeCreated /other', 'NodeDeleted /other']);
   });
 
-  test('goes past a member that accepts and says nothing', async () => {
+  test('skips a member that accepts connections but never responds', async () => {
     const hung = await proxied();
     hung.hang(true);
     const client = open([hung.port, member.port], { connectTimeoutMs: 2_000 });
@@ -104,7 +104,7 @@ describe('the client', () => {
     expect(hung.accepted()).toBe(1);
   });
 
-  test('leaves a member that hangs in the middle of a session, and reports the read as timed out', async () => {
+  test('leaves a member that hangs during a session, and reports the read as timed out', async () => {
     const hung = await proxied();
     const client = open([hung.port, member.port], { requestTimeoutMs: 400 });
     await client.exists('/');
@@ -115,7 +115,7 @@ describe('the client', () => {
     await client.exists('/');
   });
 
-  test('notices a dead connection without any request, while its session lives', async () => {
+  test('detects a dead connection while idle, before its session expires', async () => {
     const proxy = await proxied();
     const client = open([proxy.port, member.port], { sessionTimeoutMs: 8_000 });
     const attached: boolean[] = [];
@@ -126,7 +126,7 @@ describe('the client', () => {
     expect(attached).toEqual([true, false]);
   });
 
-  test('tells a write that may have happened from one that was never sent', async () => {
+  test('distinguishes a write that may have happened from one that was never sent', async () => {
     const proxy = await proxied();
     const client = open([proxy.port], { requestTimeoutMs: 500 });
     await client.exists('/');
@@ -148,7 +148,7 @@ describe('the client', () => {
     await other.delete('/maybe', -1);
   });
 
-  test('refuses a reply that is too large without losing the connection', async () => {
+  test('rejects an oversized reply without losing the connection', async () => {
     const client = open([member.port], { replyBytesMax: 10_000 });
     const writer = open([member.port]);
     await client.create('/wide', null, openAcl, 'persistent');
@@ -167,7 +167,7 @@ describe('the client', () => {
     expect(client.status).toMatchObject({ state: 'connected', sessionId, since });
   });
 
-  test('says so when its credentials are refused, and does not hammer', async () => {
+  test('reports rejected credentials, and backs off before retrying', async () => {
     const proxy = await proxied();
     const client = open([proxy.port], { credentials: [{ scheme: 'nonsense', auth: Buffer.from('x') }] });
     await until('it says so', () => (client.status.state === 'authFailed' ? true : undefined));
@@ -177,7 +177,7 @@ describe('the client', () => {
     expect(client.status.nextAttemptAt! - Date.now()).toBeGreaterThan(10_000);
   });
 
-  test('keeps the newest zxid: neither error replies nor notifications move it back', async () => {
+  test('keeps the newest zxid: neither error replies nor notifications decrease it', async () => {
     const client = open([member.port]);
     await client.create('/zxid', null, openAcl, 'persistent');
     await client.addWatch('/zxid', 'persistent');
@@ -209,7 +209,7 @@ describe('the routes', () => {
       body: { path, data: Buffer.from(`v${version + 1}`).toString('base64'), version },
     });
 
-  test('a lost answer is looked into: the change did happen', async () => {
+  test('after a lost reply, checks and reports that the update was applied', async () => {
     await direct.create('/lost', null, openAcl, 'persistent');
     await callRoute(node.GET, 'GET', 'p', { query: { path: '/lost' } });
     proxy.cutAtReplyTo(ops.setData.code);
@@ -221,7 +221,7 @@ describe('the routes', () => {
     });
   });
 
-  test('a lost answer is looked into: the create did happen', async () => {
+  test('after a lost reply, checks and reports that the create was applied', async () => {
     await callRoute(node.GET, 'GET', 'p', { query: { path: '/' } });
     proxy.cutAtReplyTo(ops.create2.code);
     const body = { path: '/made', data: null, mode: 'persistent', acl: null };
@@ -232,7 +232,7 @@ describe('the routes', () => {
     });
   });
 
-  test('a cluster that is away is told as such at once', async () => {
+  test('reports an unreachable cluster as disconnected, with the cause', async () => {
     const first = await callRoute(node.GET, 'GET', 'dead', { query: { path: '/' } });
     expect(first).toMatchObject({ status: 503, body: { error: { code: 'DISCONNECTED' } } });
     const second = await callRoute(node.GET, 'GET', 'dead', { query: { path: '/' } });
@@ -240,7 +240,7 @@ describe('the routes', () => {
     expect(second.body.error.message).toContain('ECONNREFUSED');
   });
 
-  test('a list that ends the connection is explained and not asked for again', async () => {
+  test('explains a child list that breaks the connection, and does not request it again', async () => {
     await direct.create('/huge', null, openAcl, 'persistent');
     for (let at = 0; at < 20_000; at += 4_000) {
       await direct.multi(
@@ -254,7 +254,7 @@ describe('the routes', () => {
       );
     }
     await callRoute(node.GET, 'GET', 'p', { query: { path: '/huge' } });
-    // What a member or a hop that cannot carry the reply looks like: the connection ends instead.
+    // Simulates a member or proxy that cannot carry the reply and closes the connection instead.
     proxy.cutAboveBytes(100_000);
     const list = () => callRoute(children.GET, 'GET', 'p', { query: { path: '/huge' } });
     const first = await list();
@@ -267,7 +267,7 @@ describe('the routes', () => {
     const second = await list();
     expect(second).toMatchObject({ status: 413, body: { error: { code: 'TOO_LARGE' } } });
     expect(proxy.cutsAbove()).toBe(cuts);
-    // Other readers know it too.
+    // Other routes use the remembered failure too.
     const locked = await callRoute(locks.GET, 'GET', 'p', { query: { path: '/huge' } });
     expect(locked).toMatchObject({ status: 413, body: { error: { code: 'TOO_LARGE' } } });
     expect(proxy.cutsAbove()).toBe(cuts);

@@ -55,7 +55,7 @@ afterAll(async () => {
   await network?.stop();
 });
 
-test('session, words, AdminServer and recorder reach hidden members over one SSH connection', async () => {
+test('session, four-letter words, AdminServer and recorder share one SSH connection to the members', async () => {
   await expect(once(net.connect(ensemble.member(1).port, '127.0.0.11'), 'connect')).rejects.toThrow(
     'ECONNREFUSED',
   );
@@ -67,7 +67,7 @@ test('session, words, AdminServer and recorder reach hidden members over one SSH
   await setRecorder(main, { on: true });
   await expect.poll(() => clusterRecorder(main).isInSync).toBe(true);
   const client = clusterSession(main).use();
-  // Together they are larger than the window of a channel.
+  // Together these values are larger than the window of an SSH channel.
   const value = Buffer.alloc(900_000, 'abc');
   for (const path of ['/a', '/b', '/c', '/d']) {
     const { zxid } = await client.create(path, value, openAcl, 'persistent');
@@ -77,7 +77,7 @@ test('session, words, AdminServer and recorder reach hidden members over one SSH
   expect(bastion.connections()).toBe(1);
 });
 
-test('TLS checks the name of the member, and not that of the jump host', async () => {
+test('TLS verifies the member’s host name, not the jump host’s', async () => {
   const own = await network.bastion();
   onTestFinished(own.close);
   const tls = { ca: pem.caPem, cert: pem.clientPem, key: new Secret(pem.clientKey), servername: null };
@@ -92,7 +92,7 @@ test('TLS checks the name of the member, and not that of the jump host', async (
   });
 });
 
-test('the recorder returns after the SSH connection was lost', async () => {
+test('the recorder reconnects after the SSH connection is lost', async () => {
   bastion.cut();
   await expect.poll(bastion.connections).toBe(2);
   await expect.poll(() => clusterSession(main).view().state).toBe('connected');
@@ -100,7 +100,7 @@ test('the recorder returns after the SSH connection was lost', async () => {
   await expect.poll(() => recordedHistoryOf(main).position).toBeGreaterThanOrEqual(zxid);
 });
 
-test('a jump host that is down is the problem, and no member is blamed', async () => {
+test('reports a jump host that is down, and does not report the members as down', async () => {
   bastion.close();
   const closedAt = Date.now();
   const first = async () => {

@@ -13,7 +13,7 @@ import { releases } from '../support/releases.mjs';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** What the console says of a real member in trouble. */
+/** Tests what the console reports about a real member that has problems. */
 let member: Member;
 const sessions: RawConnection[] = [];
 beforeAll(async () => {
@@ -35,7 +35,7 @@ function probe() {
   });
 }
 
-/** A connection counts for sure once the member has answered its handshake. */
+/** A connection is certain to be counted once the member has answered its handshake. */
 async function holdConnection(): Promise<true | undefined> {
   const session = await RawConnection.open(member.port);
   const handshake = { protocolVersion: 0, lastZxidSeen: 0n, timeOut: 30_000, sessionId: 0n, passwd: null };
@@ -45,7 +45,7 @@ async function holdConnection(): Promise<true | undefined> {
   return true;
 }
 
-test('a member that hangs is down, and up again when it goes on', async () => {
+test('a hung member is down, and is up again after it resumes', async () => {
   expect(await probe()).toMatchObject({ up: true, source: 'mntr', product: 'apache' });
   process.kill(member.child.pid, 'SIGSTOP');
   try {
@@ -58,14 +58,14 @@ test('a member that hangs is down, and up again when it goes on', async () => {
   await until('it is up again', async () => ((await probe()).up ? true : undefined));
 });
 
-test('a member at maxClientCnxns is up, and the reason it cannot be read is named', async () => {
+test('a member at maxClientCnxns is up, and the probe reports why it cannot be read', async () => {
   while (sessions.length < 3) await until('a session holds a connection', holdConnection);
   const told = await probe();
   expect(told).toMatchObject({ up: true, role: 'unknown', source: 'client' });
   expect(told.fault).toContain('maxClientCnxns');
 });
 
-test('of members of three releases: roles and figures, connections, watches', async () => {
+test('reads roles, metrics, connections and watches from members of three releases', async () => {
   const ensemble = await startEnsemble({ kinds: ['apache 3.8.0', 'apache 3.8', 'apache 3.9'] });
   const ports = ensemble.members.map(({ port }) => port);
   const settings = cluster('releases', ports);

@@ -10,7 +10,7 @@ import { freePorts } from '../support/ports';
 import * as certificates from '../support/tls-certificates';
 import { until } from '../support/wait';
 
-/** Why a leader cannot be followed: the page says what to do about it. */
+/** Tests the reasons why the recorder cannot follow a leader. The page uses them to say what to do. */
 
 let member: Member;
 let host: ServicesHost;
@@ -56,7 +56,7 @@ const turn = (id: string, on: boolean) => callRoute(recorder.PUT, 'PUT', id, { b
 test.each([
   ['ending', 'refused'],
   ['secured', 'tls'],
-])('a port that is %s is told as %s', async (id, fault) => {
+])('the quorum port of the cluster "%s" is reported with the fault %s', async (id, fault) => {
   await turn(id, true);
   await until(
     `the fault ${fault}`,
@@ -67,7 +67,7 @@ test.each([
   expect(await view(id)).toMatchObject({ state: 'off', fault: null });
 });
 
-test('behind a closed port, a watch takes the place of the leader', async () => {
+test('falls back to a watch if the quorum port is closed', async () => {
   await turn('closed', true);
   await until(
     'the fault',
@@ -85,7 +85,7 @@ test('behind a closed port, a watch takes the place of the leader', async () => 
   expect(told).toMatchObject({ fault: 'closed', addresses: [expect.stringMatching(/^127/)] });
 });
 
-test('what the configuration file says, the page cannot change', async () => {
+test('the page cannot override a recorder setting from the configuration file', async () => {
   expect(await view('fixed')).toMatchObject({ state: 'off', isConfigured: true });
   expect(await turn('fixed', true)).toMatchObject({ status: 400, body: { error: { code: 'BAD_REQUEST' } } });
 });

@@ -4,4 +4,5 @@ import { checkAgainstModel, recreationScene } from '../support/recreated-znodes'
 
 const scene = recreationScene(() => startMember('apache'));
 
-test('on an Apache member, no write reaches a recreated znode unreported', () => checkAgainstModel(scene));
+test('on an Apache member, no write reaches a recreated znode without being reported', () =>
+  checkAgainstModel(scene));

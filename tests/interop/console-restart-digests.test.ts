@@ -45,7 +45,7 @@ const loggedTwice = (payloads: Buffer[]) => [...payloads, ...payloads];
 const otherValue = (payloads: Buffer[]) =>
   payloads.map((payload) => Buffer.from(payload.toString('latin1').replace('value', 'other'), 'latin1'));
 
-test('an idle plan passes a member that logged transactions twice, and stops at one whose data differs', async () => {
+test('an idle restart accepts a member with duplicate log entries, and stops at one with other data', async () => {
   const ensemble = await MixedEnsemble.start({ kinds: ['apache', 'apache', 'apache'], isSteady: true });
   onTestFinished(() => ensemble.stop());
   for (const name of ['/a', '/b', '/c'])

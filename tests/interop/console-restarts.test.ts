@@ -16,7 +16,10 @@ import { type EnsembleMember, MixedEnsemble } from '../support/ensemble-members'
 import { freePort } from '../support/ports';
 import { until } from '../support/wait';
 
-/** Three voters and an observer of ours. Each cluster of the console is this ensemble, with other means to restart it. */
+/**
+ * An ensemble of ours with three voters and an observer. Each of the console's clusters is this ensemble with a
+ * different restart method.
+ */
 
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
@@ -99,12 +102,12 @@ test.each([
   expect(problem(id)).toBeUndefined();
 });
 
-test('a request cannot bring a command, and all voters must be listed', async () => {
+test('rejects a request that contains a command, and a cluster that does not list all voters', async () => {
   expect((await callRoute(start, 'POST', 'person', { body: { run: ['true'] } })).status).toBe(400);
   expect(await refusal('part')).toContain('does not list all voters');
 });
 
-test('the console waits for a person, and one plan runs at a time', async () => {
+test('a manual restart waits for the operator, and only one plan runs at a time', async () => {
   const plan = await begin('person');
   await expect
     .poll(async () => (await plan.view()).waitsFor)
@@ -113,7 +116,7 @@ test('the console waits for a person, and one plan runs at a time', async () => 
   expect((await plan.stop()).body).toMatchObject({ state: 'stopped', cause: 'asked' });
 });
 
-test('a webhook restarts each member once, although one stays away and returns with other settings', async () => {
+test('a webhook restarts each member once, even if one returns late with different settings', async () => {
   const observer = ensemble.member(4);
   const epoch = async () => (await (await ensemble.leader()).zxid())! >> 32n;
   const before = await epoch();

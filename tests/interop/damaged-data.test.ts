@@ -10,8 +10,8 @@ import { treeOf } from '../support/tree-of';
 import { until } from '../support/wait';
 
 /**
- * The same damage to copies of one data folder, and what Apache's server and ours make of it: whether each starts, and with
- * which tree. Where they differ, docs/differences/ says why.
+ * Applies the same damage to copies of one data folder, and compares Apache's server with ours: whether each starts,
+ * and with which tree. docs/differences/ explains where they differ.
  */
 
 let home: string;
@@ -35,7 +35,7 @@ beforeAll(async () => {
   let made = 0;
   const create = () => client.create(`/n${(made += 1)}`, Buffer.from(`value ${made}`), openAcl, 'persistent');
   while (filesOf(base, 'snapshot.').length < 4) await create();
-  // Fewer than bring on the next snapshot: they are in the newest log only.
+  // Too few writes to trigger the next snapshot, so they are only in the newest log.
   for (let count = 0; count < 20; count += 1) await create();
   client.close();
   await member.kill();
@@ -44,7 +44,7 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-/** What a server makes of a copy: every znode with its Stat, or null where it does not start. */
+/** Starts a server on a damaged copy. Returns every znode with its Stat, or null if the server does not start. */
 async function start(
   kind: MemberKind,
   name: string,
@@ -66,7 +66,7 @@ async function start(
   if (member === null) return null;
   const client = connect(member);
   try {
-    // The session that reads is a transaction of its own, and shows nowhere in the tree.
+    // The reading session is a transaction of its own, but does not appear in the tree.
     return await treeOf(client);
   } finally {
     client.close();
@@ -74,7 +74,7 @@ async function start(
   }
 }
 
-/** Where each entry of a log begins; the last is where the next would. */
+/** Returns the offset of each log entry. The last offset is where the next entry would start. */
 function offsetsOf(file: string): number[] {
   const bytes = fs.readFileSync(file);
   const offsets = [16];
@@ -117,7 +117,7 @@ const damages: Readonly<Record<string, (folder: string) => void>> = {
   'a log before the newest snapshot is missing': (folder) => fs.rmSync(filesOf(folder, 'log.')[0]!),
 };
 
-describe('damage of which both make the same', () => {
+describe('damage from which both servers load the same tree', () => {
   test.each(Object.keys(damages))('%s', async (name) => {
     const [theirs, own] = await Promise.all([
       start('apache', name, damages[name]!),
@@ -146,7 +146,7 @@ const fatal: Readonly<Record<string, (folder: string) => void>> = {
   },
 };
 
-describe('damage with which neither starts', () => {
+describe('damage with which neither server starts', () => {
   test.each(Object.keys(fatal))('%s', async (name) => {
     const outcomes = await Promise.all([
       start('apache', name, fatal[name]!),
@@ -156,7 +156,7 @@ describe('damage with which neither starts', () => {
   });
 });
 
-test('with snapshot.trust.empty both begin with the logs alone', async () => {
+test('with snapshot.trust.empty, both servers start from the logs alone', async () => {
   const settings = { 'snapshot.trust.empty': true };
   const damage = fatal['every snapshot is missing']!;
   const [theirs, own] = await Promise.all([
@@ -167,8 +167,8 @@ test('with snapshot.trust.empty both begin with the logs alone', async () => {
   expect(own).toEqual(theirs);
 });
 
-describe('damage of which ours loses nothing', () => {
-  test('a zero-length newest log stops Apache, and is removed here', async () => {
+describe('damage where the servers differ, and ours loses no data', () => {
+  test('a zero-length newest log stops Apache’s server, but ours starts with all data', async () => {
     const damage = (folder: string): void =>
       fs.writeFileSync(path.join(folder, 'version-2', 'log.fff'), Buffer.alloc(0));
     const [whole, theirs, own] = await Promise.all([
@@ -180,7 +180,7 @@ describe('damage of which ours loses nothing', () => {
     expect(own).toEqual(whole);
   });
 
-  test('a wrong marker in the middle of the log ends it for Apache, and stops ours', async () => {
+  test('a bad marker in the middle of a log makes Apache lose the rest, and stops ours', async () => {
     const damage = (folder: string): void => {
       const log = newest(folder, 'log.');
       flip(log, entryOf(log, 5) - 1);
@@ -194,7 +194,7 @@ describe('damage of which ours loses nothing', () => {
     expect(own).toBeNull();
   });
 
-  test('a log missing between snapshot and next log is a hole at Apache’s, and stops ours', async () => {
+  test('a missing log after the snapshot leaves a gap in Apache’s data, and stops ours', async () => {
     const damage = (folder: string): void => {
       for (const file of filesOf(folder, 'snapshot.').slice(1)) fs.rmSync(file);
       fs.rmSync(filesOf(folder, 'log.')[0]!);
@@ -209,13 +209,13 @@ describe('damage of which ours loses nothing', () => {
   });
 });
 
-test('what autopurge removes at the start is the same', async () => {
+test('autopurge removes the same files at startup on both servers', async () => {
   const settings = { 'autopurge.purgeInterval': 1, 'autopurge.snapRetainCount': 3 };
   const removedBy = async (kind: MemberKind): Promise<string[]> => {
     const dataDir = path.join(home, `${kind}-purged`);
     fs.cpSync(base, dataDir, { recursive: true });
     const snapshots = filesOf(dataDir, 'snapshot.');
-    // More snapshots than are kept: older copies under the names of other transactions of the log.
+    // Create more snapshots than are retained, by copying an old one under the names of other transactions in the log.
     for (const zxid of [0x5, 0x9, 0xd])
       fs.copyFileSync(snapshots[0]!, path.join(dataDir, 'version-2', `snapshot.${zxid.toString(16)}`));
     const before = fs.readdirSync(path.join(dataDir, 'version-2'));

@@ -23,8 +23,8 @@ import {
 import { removeDir, tempDir } from '../support/temp';
 
 /**
- * One data folder under both servers: what either wrote, logs and snapshots alike, the other opens with every znode,
- * Stat, ACL, session and digest as it was.
+ * Runs both servers on one data folder. Each must load the other's logs and snapshots with every znode, Stat, ACL,
+ * session and digest unchanged.
  */
 
 const folders: string[] = [];
@@ -67,7 +67,7 @@ const annAcl: Acl[] = [
   { perms: 1, scheme: 'world', id: 'anyone' },
 ];
 
-/** Writes that leave one of everything in the log: kinds of nodes, versions, ACLs, failures, a multi, deletions. */
+/** Writes one of everything to the log: znode types, versions, ACLs, failures, a multi, deletions. */
 async function writeOfEverything(client: ZooKeeperClient): Promise<void> {
   await client.create('/a', Buffer.from('one'), openAcl, 'persistent');
   await client.setData('/a', Buffer.from('two'), 0);
@@ -122,12 +122,12 @@ async function dumpTree(client: ZooKeeperClient, root = '/'): Promise<string[]> 
   return lines;
 }
 
-/** `zoodeck open` loads the folder with every znode, and its newest snapshot alone under another name. */
+/** Checks that `zoodeck open` loads the folder with every znode, and also its newest snapshot alone under another name. */
 async function expectOpens(dataDir: string, written: readonly string[]): Promise<void> {
   const source = (await findSource(dataDir)) as ServerFiles;
   const { database, facts } = await loadSource(source);
   expect(facts).toMatchObject({ znodes: written.length, sessions: 1, ephemerals: 5 });
-  // The kill may have cut off a snapshot.
+  // The kill may have truncated a snapshot.
   expect(facts.notes.filter(({ kind }) => kind !== 'snapshotSkipped')).toEqual([]);
   for (const { root: znode, data, stat, acl } of written.map((line) => JSON.parse(line))) {
     const image = imageAt(database.tree, znode)!;
@@ -144,7 +144,7 @@ async function expectOpens(dataDir: string, written: readonly string[]): Promise
 }
 
 const others: Record<MemberKind, MemberKind> = { apache: 'zoodeck', zoodeck: 'apache' };
-/** By what the folder is: the settings, which may name other folders below it. */
+/** Folder layouts: a name, the settings, and an optional subfolder for the logs. */
 const shapes: readonly (readonly [string, NonNullable<MemberOptions['config']>, string?])[] = [
   ['a log alone', {}],
   ['snapshots and logs', { snapCount: 20 }],
@@ -155,7 +155,7 @@ const shapes: readonly (readonly [string, NonNullable<MemberOptions['config']>, 
 
 for (const writer of ['zoodeck', 'apache'] as const) {
   for (const [shape, settings, logFolder] of shapes) {
-    test(`what ${writer} wrote (${shape}) opens in ${others[writer]} with nothing changed, and back again`, async () => {
+    test(`data that ${writer} wrote (${shape}) opens unchanged in ${others[writer]}, and back again`, async () => {
       const dataDir = await newFolder();
       const apart: MemberOptions['config'] =
         logFolder === undefined ? {} : { dataLogDir: path.join(dataDir, logFolder) };
@@ -187,7 +187,7 @@ for (const writer of ['zoodeck', 'apache'] as const) {
   }
 }
 
-test('without extended types a folder with TTL znodes is refused, and stays as it is', async () => {
+test('without extended types, refuses to start on a folder with TTL znodes and leaves it intact', async () => {
   const dataDir = await newFolder();
   const member = await start('zoodeck', dataDir);
   await writeOfEverything(connect(member));
@@ -200,11 +200,11 @@ test('without extended types a folder with TTL znodes is refused, and stays as i
 
 const zkData = (...args: string[]): Promise<string> => runToEnd(path.join(root, 'server/bin/zkData'), args);
 
-/** Without what only a JVM says. */
+/** Removes the lines that only a JVM prints. */
 const withoutNoise = (text: string): string[] =>
   text.split('\n').filter((line) => line !== '' && !/^(SLF4J|log4j|WARNING)/.test(line));
 
-/** Apache prints the parts of a multi as the bytes they are; ours read as any other. */
+/** Removes multi entries, because Apache prints their parts as raw bytes and zkData decodes them. */
 function withoutMultis(text: string): string[] {
   const entries = withoutNoise(text)
     .join('\n')
@@ -212,7 +212,7 @@ function withoutMultis(text: string): string[] {
   return entries.filter((entry) => !/ zxid 0x[0-9a-f]+ multi /.test(entry));
 }
 
-test('Apache’s own tools read our files, and zkData prints what they print: SnapshotFormatter and TxnLogToolkit', async () => {
+test('SnapshotFormatter and TxnLogToolkit read our files, and zkData prints the same output', async () => {
   const dataDir = await newFolder();
   const member = await start('zoodeck', dataDir, { snapCount: 40 });
   const client = connect(member);
@@ -230,7 +230,7 @@ test('Apache’s own tools read our files, and zkData prints what they print: Sn
   expect(formatted).toContain('\n/a/s-0000000007\n');
   expect(formatted).toMatch(/Session Details \(sid, timeout, ephemeralCount\):\n0x[0-9a-f]+, 30000, /);
   expect(formatted).toMatch(/Last zxid: 0x[0-9a-f]+/);
-  // Apache walks its tree in an order of its own.
+  // Apache traverses its tree in a different order.
   const nodesOf = (text: string): string[] => withoutNoise(text).join('\n').split('----\n').sort();
   expect(nodesOf(await zkData('snapshot', path.join(folder, newest)))).toEqual(nodesOf(formatted));
   expect(await zkData('verify', dataDir)).toMatch(/: errors 0, warnings 0\n$/);

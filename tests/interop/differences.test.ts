@@ -4,7 +4,7 @@ import { startMember, type Member } from '../support/member';
 import { Stage } from '../support/stage';
 import { until } from '../support/wait';
 
-/** What Apache's server does differently, shown at both. */
+/** Shows on both servers where Apache's behaves differently. */
 
 const node = (path: string, flags = 0) => ({ path, data: Buffer.from('x'), acl: [...openAcl], flags });
 
@@ -17,7 +17,7 @@ afterAll(async () => {
   await Promise.all([apache?.stop(), ours?.stop()]);
 });
 
-/** The last line that each server's client heard. */
+/** Returns the last transcript line of each server's client. */
 async function lastLines(play: (s: Stage) => Promise<void>): Promise<[string, string]> {
   const heard = async (member: Member): Promise<string> => {
     const stage = new Stage(member.port);
@@ -31,18 +31,18 @@ async function lastLines(play: (s: Stage) => Promise<void>): Promise<[string, st
   return Promise.all([heard(apache), heard(ours)]);
 }
 
-test('text beyond U+FFFF comes back in UTF-8, as it was sent', async () => {
+test('text beyond U+FFFF is returned in valid UTF-8, as it was sent', async () => {
   const [theirs, own] = await lastLines(async (s) => {
     await s.open('a');
     const reply = await s.call('a', 'sync', { path: '/\u{1f600}' });
     s.say(reply!.subarray(20).toString('hex'));
   });
-  // Java writes each half of a pair of surrogates by itself, which is no UTF-8.
+  // Java encodes each half of a surrogate pair separately, which is not valid UTF-8.
   expect(theirs).toBe('2feda0bdedb880');
   expect(own).toBe('2ff09f9880');
 });
 
-test('a client that asks for a session on its own connection, as servers do, loses the connection', async () => {
+test('a createSession request from a client is accepted by Apache, and unimplemented in ours', async () => {
   const [begun, refused] = await lastLines(async (s) => {
     await s.open('a');
     s.send('a', 'createSession', Buffer.from('00002710', 'hex'));
@@ -55,21 +55,24 @@ test('a client that asks for a session on its own connection, as servers do, los
 test.each([
   ['apache', true],
   ['zoodeck', false],
-] as const)('a TTL of -1 for a znode that can have none: %s ends: %s', async (kind, ends) => {
-  const member = await startMember(kind, { config: { extendedTypesEnabled: true } });
-  const stage = new Stage(member.port);
-  try {
-    await stage.open('a');
-    stage.send('a', 'createTTL', { ...node('/ttl'), ttl: -1n });
-    if (ends) {
-      await until('the server ended', () => (member.child.running() ? undefined : true), 30_000);
-    } else {
-      await stage.receive('a');
-      expect(stage.lines.at(-1)).toMatch(/BADARGUMENTS\(-8\)$/);
+] as const)(
+  'createTTL with a TTL of -1 and a non-TTL mode on %s: the server exits: %s',
+  async (kind, ends) => {
+    const member = await startMember(kind, { config: { extendedTypesEnabled: true } });
+    const stage = new Stage(member.port);
+    try {
+      await stage.open('a');
+      stage.send('a', 'createTTL', { ...node('/ttl'), ttl: -1n });
+      if (ends) {
+        await until('the server ended', () => (member.child.running() ? undefined : true), 30_000);
+      } else {
+        await stage.receive('a');
+        expect(stage.lines.at(-1)).toMatch(/BADARGUMENTS\(-8\)$/);
+      }
+      expect(member.child.running()).toBe(!ends);
+    } finally {
+      stage.leave();
+      await member.stop();
     }
-    expect(member.child.running()).toBe(!ends);
-  } finally {
-    stage.leave();
-    await member.stop();
-  }
-});
+  },
+);

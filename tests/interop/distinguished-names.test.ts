@@ -5,7 +5,7 @@ import { isDistinguishedName, subjectName } from '@/server/processors/distinguis
 import { root } from '../support/member';
 import { Random } from '../sim/random';
 
-/** Names of certificates are what Java makes of them: random ones, theirs and ours side by side. */
+/** Certificate names must be handled as in Java. Compares Java's results with ours on random names. */
 
 const random = new Random(1);
 const one = <Item>(items: readonly Item[]): Item => random.pick(items);
@@ -24,11 +24,11 @@ const pieces =
     '|',
   );
 
-test('which texts are names', () => {
+test('accepts the same texts as distinguished names that Java does', () => {
   const texts = Array.from(
     { length: 20_000 },
     (_, index) => [index % 2 === 0 ? 'CN=' : '', ...many(10, () => one(pieces))].join(''),
-    // Java miscounts what two backslashes before a separator escape.
+    // Java miscounts the escapes when two backslashes come before a separator.
   ).filter((text) => !text.includes('\\\\'));
   const told = java(
     'text',
@@ -84,14 +84,14 @@ function attribute(): Buffer {
   );
 }
 
-/** As much of a certificate as stands before its subject, and that. */
+/** Builds only the start of a certificate, up to and including its subject. */
 function certificate(subject: Buffer): Buffer {
   const number = (value: number): Buffer => der(2, Buffer.of(value));
   const empty = der(0x30);
   return der(0x30, der(0x30, der(0xa0, number(2)), number(1), empty, empty, empty, subject));
 }
 
-test('how the subject of a certificate reads', () => {
+test('formats a certificate’s subject as Java does', () => {
   const names = Array.from({ length: 5_000 }, () =>
     der(0x30, ...many(3, () => der(0x31, attribute(), ...(random.chance(0.2) ? [attribute()] : [])))),
   );

@@ -16,7 +16,7 @@ import { otherClient } from '../support/other-client';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** What Apache's server and ours make of a folder without data, and when they write snapshots by themselves. */
+/** Tests how Apache's server and ours handle an empty data folder, and when they take snapshots automatically. */
 
 type Config = MemberOptions['config'];
 type Prepare = (dataDir: string) => void;
@@ -52,7 +52,7 @@ const write = async (member: Member, path: string, data: Buffer | null = null): 
   }
 };
 
-/** What is on disk once it serves and after a write, and what it says of itself. */
+/** Returns the files on disk after startup and after a write, and the server's zxid and node count. */
 async function begins(kind: MemberKind, config: Config, prepare: Prepare): Promise<unknown> {
   const dataDir = newFolder(prepare);
   const member = await startMember(kind, { dataDir, config: { preAllocSize, ...config } });
@@ -71,7 +71,7 @@ const nothing: Prepare = () => {};
 const mark: Prepare = (dataDir) => fs.writeFileSync(path.join(dataDir, 'initialize'), '');
 const noAutocreate = { 'db.autocreate': false };
 
-describe('a folder without data of which both make the same', () => {
+describe('both servers handle an empty data folder in the same way', () => {
   test.each<[string, Config, Prepare]>([
     ['as it comes', {}, nothing],
     ['with a file initialize', {}, mark],
@@ -88,7 +88,7 @@ describe('a folder without data of which both make the same', () => {
   });
 });
 
-test('db.autocreate=false and nothing that says it is new: Apache lets no client in, ours does not start', async () => {
+test('with db.autocreate=false and no initialize file, Apache rejects clients and ours does not start', async () => {
   const dataDir = newFolder(nothing);
   const apache = await startMember('apache', { dataDir, config: noAutocreate });
   try {
@@ -110,7 +110,7 @@ test.each<{ own: MemberKind; others: MemberKind }>([
   { own: 'zoodeck', others: 'apache' },
   { own: 'zoodeck', others: 'zoodeck' },
 ])(
-  'a member ($own among $others) whose data may be lost has no vote until a leader gave it data',
+  'a member ($own among $others) that may have lost its data cannot vote until it has synced',
   async ({ own, others }) => {
     const ensemble = await MixedEnsemble.prepare({ kinds: [others, others, own], config: noAutocreate });
     const [one, two, blank] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
@@ -126,7 +126,7 @@ test.each<{ own: MemberKind; others: MemberKind }>([
         fs.mkdirSync(dataDir);
         mark(dataDir);
       }
-      // Two of three, who would elect one of them.
+      // Two of three members, which would normally elect a leader.
       await Promise.all([one.start(), blank.start()]);
       await until('server 1 is up', isUp(one));
       await until('server 3 is up', isUp(blank));
@@ -147,7 +147,7 @@ test.each<{ own: MemberKind; others: MemberKind }>([
   },
 );
 
-test('a file initialize serves one start, also where there are data', async () => {
+test('the initialize file is removed after one start, even if the folder has data', async () => {
   const left = async (kind: MemberKind): Promise<boolean> => {
     const dataDir = newFolder(nothing);
     const member = await startMember(kind, { dataDir });
@@ -164,8 +164,8 @@ test('a file initialize serves one start, also where there are data', async () =
 });
 
 /**
- * Writes one value after another until so many snapshots are there. Each begins with a new log, whose first zxid says exactly when;
- * the snapshot itself is written while others are under way.
+ * Writes values until there are `count` snapshots. Each snapshot starts a new log, whose first zxid gives the exact
+ * point; the snapshot itself is written while other writes continue.
  */
 async function snapshotsOf(kind: MemberKind, config: Config, data: Buffer, count: number): Promise<number[]> {
   const dataDir = newFolder(nothing);
@@ -194,14 +194,14 @@ async function snapshotsOf(kind: MemberKind, config: Config, data: Buffer, count
   }
 }
 
-/** How many transactions lie between a snapshot and the next. */
+/** Returns the number of transactions between consecutive snapshots. */
 const gapsOf = (zxids: readonly number[]): number[] =>
   zxids.slice(1).map((zxid, index) => zxid - zxids[index]!);
-/** Of the size of a log that is no value. */
+/** The tolerance in transactions, for log entries that are not value writes. */
 const slack = 4;
 
 describe('when snapshots are written', () => {
-  test('after half of snapCount transactions, and at most that again', async () => {
+  test('after between half of snapCount and snapCount transactions', async () => {
     for (const zxids of await Promise.all(
       memberKinds.map((kind) => snapshotsOf(kind, { snapCount: 100 }, Buffer.alloc(10), 5)),
     )) {
@@ -212,7 +212,7 @@ describe('when snapshots are written', () => {
     }
   });
 
-  test('after half of snapSizeLimitInKb of log, and at most that again', async () => {
+  test('after the log grows by between half and all of snapSizeLimitInKb', async () => {
     const [valueBytes, limitKb] = [10_000, 1_000];
     const entries = (limitKb * 1_024) / valueBytes;
     for (const zxids of await Promise.all(
@@ -220,7 +220,7 @@ describe('when snapshots are written', () => {
         snapshotsOf(kind, { snapSizeLimitInKb: limitKb }, Buffer.alloc(valueBytes), 4),
       ),
     )) {
-      // Apache counts what a log takes on disk, its empty end included.
+      // Apache counts the log's size on disk, including its preallocated empty end.
       const preallocated = (preAllocSize * 1_024) / valueBytes;
       for (const gap of gapsOf(zxids)) {
         expect(gap).toBeGreaterThan(entries / 2 - preallocated - slack);

@@ -9,7 +9,7 @@ import { root } from '../support/member';
 import { serviceScene } from '../support/service-scene';
 import { removeDir, tempDir } from '../support/temp';
 
-/** Exports in the programs that people open them with. */
+/** Opens exports in the programs that people use for them. */
 
 const scene = serviceScene('exports-opened', (port) => [cluster('c', [port])]);
 let dir: string;
@@ -41,32 +41,36 @@ for i in z.infolist(): sys.stdout.buffer.write(('%s %d\\n' % (i.filename, len(z.
   expect((await runToEnd('/usr/bin/python3', ['-c', python, zip])).trim().split('\n').sort()).toEqual(wanted);
 });
 
-/** Excel and LibreOffice make numbers, dates and formulas of these, in one language or another. */
+/** Excel and LibreOffice convert these to numbers, dates or formulas in at least one locale. */
 const rewritten =
   `007|12345678901234567890|=1+1|1.10|true|WAHR|2024-01-02|-5|(5)|1e5|1,5|12:30|SEPT2|5 März|3 de mayo|@x|+49 30 1|50%|
   $5|1/2|1 000|'x| led |a;b,"c"|two\nlines|=cmd|' /C calc'!A0|größe 配置`.split('|');
 
-test.each(['English', 'German'])('LibreOffice in %s keeps each value of a table', async (language) => {
-  const top = `/${language}`;
-  await make({
-    [top]: '',
-    ...Object.fromEntries(rewritten.map((value, index) => [`${top}/${index}`, value])),
-  });
-  const table = path.join(dir, `${language}.csv`);
-  await writeFile(table, await exported(top, 'csv'));
-  const office = (to: string, file: string, ...more: string[]) =>
-    runToEnd('soffice', [
-      ...['--headless', `-env:UserInstallation=file://${dir}/office`, ...more],
-      ...['--convert-to', to, '--outdir', path.join(dir, 'saved'), file],
-    ]);
-  // Separator, quote, UTF-8, first row, columns, language, quoted as text, find dates and the like.
-  const read = `--infilter=Text - txt - csv (StarCalc):44,34,76,1,,${language === 'German' ? 1031 : 1033},false,true`;
-  await office('ods', table, read);
-  await office('csv:Text - txt - csv (StarCalc):59,34,76,1', path.join(dir, 'saved', `${language}.ods`));
-  const saved = await readFile(path.join(dir, 'saved', `${language}.csv`));
-  expect(saved.toString()).toMatch(/^"path";"value"/);
-  const { id, root: from } = await upload(saved);
-  expect(from).toBe(top);
-  const view = await plan({ kind: 'import', path: top, upload: id, overwrite: true, prune: true });
-  expect(view).toMatchObject({ state: 'planned', items: 0, unchanged: rewritten.length + 1 });
-});
+test.each(['English', 'German'])(
+  'LibreOffice in %s preserves every value of a CSV export',
+  async (language) => {
+    const top = `/${language}`;
+    await make({
+      [top]: '',
+      ...Object.fromEntries(rewritten.map((value, index) => [`${top}/${index}`, value])),
+    });
+    const table = path.join(dir, `${language}.csv`);
+    await writeFile(table, await exported(top, 'csv'));
+    const office = (to: string, file: string, ...more: string[]) =>
+      runToEnd('soffice', [
+        ...['--headless', `-env:UserInstallation=file://${dir}/office`, ...more],
+        ...['--convert-to', to, '--outdir', path.join(dir, 'saved'), file],
+      ]);
+    // Filter options: separator, quote, UTF-8, first row, column formats, language, quoted fields as text, detect dates
+    // and other special numbers.
+    const read = `--infilter=Text - txt - csv (StarCalc):44,34,76,1,,${language === 'German' ? 1031 : 1033},false,true`;
+    await office('ods', table, read);
+    await office('csv:Text - txt - csv (StarCalc):59,34,76,1', path.join(dir, 'saved', `${language}.ods`));
+    const saved = await readFile(path.join(dir, 'saved', `${language}.csv`));
+    expect(saved.toString()).toMatch(/^"path";"value"/);
+    const { id, root: from } = await upload(saved);
+    expect(from).toBe(top);
+    const view = await plan({ kind: 'import', path: top, upload: id, overwrite: true, prune: true });
+    expect(view).toMatchObject({ state: 'planned', items: 0, unchanged: rewritten.length + 1 });
+  },
+);

@@ -7,11 +7,11 @@ import { fourLetter } from '../support/four-letter';
 import { type ServerKind, startMember } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-/** ZooKeeper 3.8.0 to 3.8.3 exchange the two sizes (ZOOKEEPER-4730). */
+/** ZooKeeper 3.8.0 to 3.8.3 swap the two sizes (ZOOKEEPER-4730). */
 const exchanging: ServerKind = 'apache 3.8.0';
 
 test.each<ServerKind>([exchanging, 'apache', 'zoodeck'])(
-  '%s gives the sizes of snapshots and logs in separate folders',
+  '%s reports the sizes of separate snapshot and log folders',
   async (kind) => {
     const home = await tempDir('sizes');
     const [dataDir, dataLogDir] = [path.join(home, 'data'), path.join(home, 'log')];

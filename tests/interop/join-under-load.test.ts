@@ -5,21 +5,22 @@ import { MixedEnsemble } from '../support/ensemble-members';
 import { until } from '../support/wait';
 
 /**
- * A member of ours joins a leader of Apache's while clients create znodes, each with an ACL of its own. The snapshot that it
- * gets then names ACLs that came later than its table, and the leader's stream repeats transactions that it holds.
+ * Our member joins an Apache leader while clients create znodes, each with a unique ACL. The snapshot that it receives
+ * then references ACLs that are newer than its ACL table, and the leader's stream repeats transactions that the
+ * snapshot already has.
  */
 
 let ensemble: MixedEnsemble;
 beforeAll(async () => {
   ensemble = await MixedEnsemble.start({
     kinds: ['zoodeck', 'apache', 'apache'],
-    // A leader sends what is older than the last 500 transactions as a snapshot.
+    // The leader then sends a snapshot for anything older than the last 500 transactions.
     properties: ['-Dzookeeper.snapshotSizeFactor=-1'],
   });
 });
 afterAll(async () => ensemble.stop());
 
-/** Creates znodes until it is stopped, some at a time. */
+/** Creates znodes concurrently until it is stopped. */
 class Load {
   count = 0;
   private isStopped = false;
@@ -46,7 +47,7 @@ class Load {
   }
 }
 
-/** Every child with its ACL, as a member has them. */
+/** Returns every child with its ACL, as one member has them. */
 async function aclsOf(id: number, parent: string): Promise<string[]> {
   const client = ensemble.client([id]);
   const { children } = (await client.getChildren(parent)).value;
@@ -60,7 +61,7 @@ async function aclsOf(id: number, parent: string): Promise<string[]> {
 }
 
 test.each(['empty', 'old'] as const)(
-  'from an %s folder it takes one snapshot, and has every ACL',
+  'a member with an %s folder syncs with one snapshot, and has every ACL',
   async (folder) => {
     const own = ensemble.member(1);
     const client = ensemble.client([3]);
@@ -82,7 +83,7 @@ test.each(['empty', 'old'] as const)(
     const acls = await aclsOf(3, `/${folder}`);
     expect(acls).toHaveLength(load.count);
     expect(await aclsOf(1, `/${folder}`)).toEqual(acls);
-    // On its disk they are in the log behind the snapshot.
+    // On its disk, those ACLs are in the log after the snapshot.
     await own.kill();
     await own.start();
     await own.serving();

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { startMember, type Member } from '../support/member';
 import { runKazoo } from '../support/python';
 
-// kazoo, the Python client, gets the same answers from our server as from Apache's: each script prints what it found.
+// kazoo, the Python client, must get the same replies from our server as from Apache's. Each script prints its results.
 let apache: Member;
 let ours: Member;
 

@@ -6,7 +6,7 @@ import { krb5Section } from '../support/jaas-krb5';
 import { startKdc, type Kdc } from '../support/kdc';
 import { runKazoo } from '../support/python';
 
-// The names are those that kazoo's tests ask for.
+// These are the names that kazoo's tests expect.
 let kdc: Kdc;
 let ensemble: MixedEnsemble;
 beforeAll(async () => {
@@ -30,7 +30,7 @@ afterAll(async () => {
   await kdc?.stop();
 });
 
-test('kazoo’s own tests of Kerberos pass on three of our members', async () => {
+test('kazoo’s own Kerberos tests pass on three of our members', async () => {
   const addresses = ensemble.members.map(({ address }) => address);
   const env = { ...kdc.env, KRB5_TEST_ENV: path.join(kdc.dir, 'keytabs') };
   expect(await runKazoo('own_kerberos.py', addresses, env)).toContain('passed: 2');

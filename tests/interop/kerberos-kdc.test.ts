@@ -13,7 +13,7 @@ import { GssapiClient, GssapiServer } from '@/lib/sasl/gssapi';
 import { runToEnd } from '../support/child';
 import { startKdc, type Kdc } from '../support/kdc';
 
-/** The exchanges with MIT's KDC, and its own programs as judges of the files. */
+/** Tests the exchanges with MIT's KDC, and checks our file formats against MIT's tools. */
 
 let kdc: Kdc;
 let console_: string;
@@ -31,7 +31,7 @@ afterAll(() => kdc?.stop());
 const tickets = (path: string, principal: string | null = null): Tickets =>
   new Tickets({ principal, secret: { kind: 'keytab', path }, krb5Conf: kdc.krb5Conf });
 
-test('a keytab gets a ticket for a service, which accepts it and is proved itself', async () => {
+test('a keytab gets a service ticket, and client and service authenticate each other', async () => {
   const own = tickets(console_);
   const credential = await own.ticketFor(principal('zookeeper/localhost'));
   expect(formatPrincipal(credential.client)).toBe('console@EXAMPLE.COM');
@@ -74,7 +74,7 @@ test.each(encryptionTypes)('a password gets a ticket with $name, over TCP too', 
   );
 });
 
-test('refusals of the KDC name what was asked', async () => {
+test('KDC errors name the principal or service that was requested', async () => {
   await expect(tickets(console_).ticketFor(principal('zookeeper/10.0.0.5'))).rejects.toThrow(
     'the KDC of EXAMPLE.COM has no service zookeeper/10.0.0.5@EXAMPLE.COM',
   );
@@ -131,7 +131,7 @@ test('a ticket for a service of another realm comes from that realm', async () =
   }
 });
 
-test('tickets that are valid still serve while no KDC answers', async () => {
+test('valid cached tickets still work while no KDC answers', async () => {
   const own = tickets(console_);
   const wanted = principal('zookeeper/localhost');
   const first = await own.ticketFor(wanted);

@@ -9,13 +9,13 @@ import { TestRecorder } from '../support/recorder';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** Members, ours beside Apache's, that prove to each other by Kerberos who they are. */
+/** Our members and Apache's authenticate to each other with Kerberos. */
 
 let kdc: Kdc;
 beforeAll(async () => void (kdc = await startKdc()));
 afterAll(() => kdc?.stop());
 
-test('members of both kinds let each other and a recorder in by Kerberos, and nobody else', async () => {
+test('members of both kinds accept each other and a recorder by Kerberos, but not another host', async () => {
   const keytab = await kdc.keytab('quorum', 'zkquorum/localhost', 'zkquorum/elsewhere');
   const jaas = async (name: string, principal: string): Promise<string> => {
     const file = path.join(kdc.dir, name);
@@ -53,7 +53,7 @@ test('members of both kinds let each other and a recorder in by Kerberos, and no
   recorder.follow(await ensemble.leader());
   await recorder.reached(0n);
   await recorder.stop();
-  // The same file, read at the next start: a principal whose host no server line names.
+  // Rewrite the file for the next start, with a principal whose host is in no server line.
   const leader = await ensemble.leader();
   const first = ensemble.member(1);
   await first.halt();

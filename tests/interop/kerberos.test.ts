@@ -18,7 +18,7 @@ import { runKazoo } from '../support/python';
 import { Stage } from '../support/stage';
 import { until } from '../support/wait';
 
-/** Clients that log in by Kerberos: kazoo, Apache's shell, ours and the console's client, at Apache's server and at ours. */
+/** Tests Kerberos logins of kazoo, Apache's shell, our zkCli and the console's client, against Apache's server and ours. */
 
 let kdc: Kdc;
 const at = (name: string): string => path.join(kdc.dir, name);
@@ -54,7 +54,7 @@ afterAll(async () => {
 
 const addressOf = (kind: (typeof memberKinds)[number]): string => `localhost:${members[kind]!.port}`;
 
-describe.each(memberKinds)('at %s', (kind) => {
+describe.each(memberKinds)('against %s', (kind) => {
   test('kazoo logs in', async () => {
     const output = await runKazoo('gssapi.py', [addressOf(kind)], kdc.env);
     expect(output).toContain("mine: b'kazoo'");
@@ -66,7 +66,7 @@ describe.each(memberKinds)('at %s', (kind) => {
     expect(await runToEnd(java, [...flags, ...args], { timeoutMs: 60_000 })).toContain('sasl: ann');
   });
 
-  test('zkCli logs in with the flags of Apache’s', async () => {
+  test('zkCli logs in with the same flags as Apache’s shell', async () => {
     const flags = [`-Djava.security.auth.login.config=${at('client.conf')}`, ...kdc.flags];
     const child = startChild(path.join(root, 'server/bin/zkCli'), ['-server', addressOf(kind), 'whoami'], {
       env: { CLIENT_JVMFLAGS: flags.join(' ') },
@@ -93,7 +93,7 @@ describe.each(memberKinds)('at %s', (kind) => {
     }
   });
 
-  test('a ticket that ends disturbs neither a session nor the next connection', async () => {
+  test('an expired ticket affects neither the session nor the next connection', async () => {
     const sasl = new KerberosClient(keytabLogin('short'), defaultNaming);
     const client = clientOf(kind, sasl);
     const me = { scheme: 'sasl', id: 'short' };
@@ -131,7 +131,7 @@ const clientOf = (kind: (typeof memberKinds)[number], sasl: KerberosClient): Zoo
 const tokenOf = async (tickets: Tickets, service: string): Promise<Buffer> =>
   new GssapiClient(await tickets.ticketFor(parsePrincipal(service, 'EXAMPLE.COM')!)).start();
 
-/** Sends tokens on connections of their own, and returns the lines that the server's log has for them. */
+/** Sends each token on its own connection, and returns the server's log lines for them. */
 async function refusalsOf(
   member: Member,
   tokens: readonly Buffer[],
@@ -150,7 +150,7 @@ async function refusalsOf(
   });
 }
 
-test('a foreign ticket and one that comes again are refused, each with a line in the log that says why', async () => {
+test('rejects a replayed token and a ticket for another service, and logs the reasons', async () => {
   const tickets = new Tickets(keytabLogin('ann'));
   const good = await tokenOf(tickets, 'zookeeper/localhost');
   const refusals = await refusalsOf(members.zoodeck!, [good, good, await tokenOf(tickets, 'hbase/h1')], 2);
@@ -161,10 +161,10 @@ test('a foreign ticket and one that comes again are refused, each with a line in
   );
 });
 
-test('so are an old ticket, and one for a key that the keytab does not have yet', async () => {
+test('rejects an expired ticket, and one for a key that the keytab does not have yet', async () => {
   const service = await kdc.keytab('strict', 'zookeeper/strict');
   await writeFile(at('strict.conf'), krb5Section('Server', service, 'zookeeper/strict'));
-  // Clocks are the same here, so that a ticket is old as soon as it ended.
+  // The clocks agree here, so allow almost no skew. A ticket is then rejected as soon as it expires.
   const conf = await readFile(kdc.krb5Conf, 'utf8');
   await writeFile(at('strict-krb5.conf'), conf.replace('[libdefaults]', '[libdefaults]\n clockskew = 1'));
   const flags = [
@@ -201,7 +201,7 @@ describe('zoodeck kerberos test', () => {
     return { code: await child.exited, output: child.output() };
   };
 
-  test('walks from the keytab to the identity', async () => {
+  test('checks each step from the keytab to the identity', async () => {
     const { code, output } = await run('--keytab', at('keytabs/ann.keytab'));
     const titles = output.match(/^(ok|FAILED) .*?(?=: [^:]*$|: )/gm);
     expect(titles).toHaveLength(6);
@@ -210,7 +210,7 @@ describe('zoodeck kerberos test', () => {
     expect(code).toBe(0);
   });
 
-  test('stops where the KDC does not know the service, and names what was asked and where it came from', async () => {
+  test('fails if the KDC does not know the service, and shows the principal and its origin', async () => {
     const { code, output } = await run('--keytab', at('keytabs/ann.keytab'), '--service', 'zk');
     expect(output).toMatch(
       /FAILED {2}localhost:\d+: Ticket: the KDC of EXAMPLE\.COM has no service zk\/localhost@EXAMPLE\.COM.*; localhost has the address \S+, whose reverse lookup gives/,
@@ -218,7 +218,7 @@ describe('zoodeck kerberos test', () => {
     expect(code).toBe(1);
   });
 
-  test('stops at a key that the KDC does not have any more', async () => {
+  test('fails if the KDC no longer has the keytab’s key', async () => {
     await kdc.admin('cpw -randkey old');
     const { code, output } = await run('--keytab', at('keytabs/old.keytab'));
     expect(output).toMatch(

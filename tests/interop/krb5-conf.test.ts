@@ -11,7 +11,7 @@ import { loadKeytab, loadTicketCache } from '@/lib/sasl/kerberos/sources';
 import { runToEnd } from '../support/child';
 import { type Kdc, startKdc } from '../support/kdc';
 
-/** krb5.conf, ticket caches and referrals, with MIT's kinit and Java as judges. */
+/** Tests krb5.conf, ticket caches and referrals, with MIT's kinit and Java as references. */
 
 let kdc: Kdc;
 let other: Kdc;
@@ -95,7 +95,7 @@ function writeForm(form: typeof forms extends fc.Arbitrary<infer Form> ? Form : 
   mkdirSync(`${kdc.dir}/conf.d`, { recursive: true });
   write('conf.d/a.conf.bak', '[libdefaults]\nnonsense');
   const included = save('conf.d/realm.conf', second);
-  // MIT's releases disagree on whether a final marker counts within one file.
+  // MIT's releases disagree on whether a final marker applies within one file.
   const merged = first.replace(']*', ']');
   if (form.place === 'same') return save('main', merged + second);
   if (form.place === 'include') return save('main', `${merged}include ${included}\n`);
@@ -103,7 +103,7 @@ function writeForm(form: typeof forms extends fc.Arbitrary<infer Form> ? Form : 
   return `${kdc.dir}/missing:${save('main', first)}:${form.place === 'list' ? included : `${kdc.dir}/conf.d`}`;
 }
 
-test('generated files give the same ticket as kinit gets', async () => {
+test('generated krb5.conf files give the same ticket as kinit', async () => {
   await fc.assert(
     fc.asyncProperty(forms, async (form) => {
       const KRB5_CONFIG = writeForm(form);
@@ -119,7 +119,7 @@ test('generated files give the same ticket as kinit gets', async () => {
   );
 });
 
-test('forms that only Java reads give a ticket', async () => {
+test('krb5.conf syntax that only Java accepts also gives a ticket', async () => {
   const krb5Conf = write(
     'java.conf',
     `  [ libdefaults ]\n default_realm = 'EXAMPLE.COM'\n dns_lookup_kdc = false\n default_tkt_enctypes = aes128-cts\n empty =\n[realms]\n EXAMPLE.COM =\n\n { kdc = 127.0.0.1:${kdc.port} 127.0.0.1:${other.port}\n }\n`,
@@ -143,7 +143,7 @@ test('forms that only Java reads give a ticket', async () => {
   );
 });
 
-test('the tickets are where default_ccache_name says, also in a collection', async () => {
+test('finds the ticket cache through default_ccache_name, also in a collection', async () => {
   vi.stubEnv('KRB5CCNAME', undefined);
   vi.stubEnv('TMPDIR', kdc.dir);
   const owner = async (krb5Conf: string, principal: string | null = null) =>
@@ -170,7 +170,7 @@ test('the tickets are where default_ccache_name says, also in a collection', asy
     );
 });
 
-test('after error 29 the next KDC is asked, and without one the failure is temporary', async () => {
+test('tries the next KDC after error 29, and reports a temporary failure if there is none', async () => {
   const name = sequence(field(0, integer(2)), field(1, sequence(text('krbtgt'), text('EXAMPLE.COM'))));
   const fields = [
     field(0, integer(5)),
@@ -193,7 +193,7 @@ test('after error 29 the next KDC is asked, and without one the failure is tempo
   });
 });
 
-test('a keytab may have another key version for each type', async () => {
+test('a keytab may have a different key version for each encryption type', async () => {
   const [older, newer] = [18, 17].map((type) => loadKeytab(keytab).find(({ key }) => key.type === type)!);
   const path = `${kdc.dir}/mixed.keytab`;
   writeFileSync(
@@ -210,14 +210,14 @@ test('a keytab may have another key version for each type', async () => {
   expect([await typeWith('aes'), await typeWith('aes256-cts')]).toEqual([17, 18]);
 });
 
-test('a KDC proxy is named as unsupported', async () => {
+test('a KDC proxy is reported as unsupported', async () => {
   const krb5Conf = write('proxy.conf', defaults + realm('EXAMPLE.COM', 'https://localhost/KdcProxy'));
   await expect(tickets({ krb5Conf }).granting()).rejects.toThrow(
     'kdc = https://localhost/KdcProxy is not supported',
   );
 });
 
-test('a referral leads to the realm of the service', async () => {
+test('follows a referral to the service’s realm', async () => {
   const krb5Conf = write('two.conf', defaults + ownRealm() + realm('OTHER.ORG', `127.0.0.1:${other.port}`));
   const own = tickets({ krb5Conf });
   const asked = parsePrincipal('zookeeper/zk1.far.test', 'EXAMPLE.COM')!;

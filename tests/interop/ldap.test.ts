@@ -34,7 +34,7 @@ const group = (...members: string[]) => ({
 let server: LdapServer;
 let closed: LdapServer;
 let host: ServicesHost;
-/** Where the referral leads: nobody may connect. */
+/** The target of the referral. Nothing may connect to it. */
 let elsewhere: Server;
 let strays = 0;
 
@@ -84,11 +84,11 @@ function login(changes: Partial<LdapLogin> = {}): LdapLogin {
   return { url: server.url, base, userFilter, groupFilter, startTls, bind: searcher, ca: null, ...changes };
 }
 const ways = [
-  ['a searcher', searcher],
-  ['the person’s own rights', null],
+  ['a search account', searcher],
+  ['the user’s own bind', null],
 ] as const;
 
-test('the name is the entry’s, and an entry without one cannot log in', async () => {
+test('the user name comes from the entry, and an entry without one cannot log in', async () => {
   const byPrefix = await authenticateByLdap(login({ userFilter: '(uid={user}*)' }), 'AN', 'pass-of-ann');
   expect(byPrefix?.name).toBe('ann');
   await expect(
@@ -98,7 +98,7 @@ test('the name is the entry’s, and an entry without one cannot log in', async 
   });
 });
 
-test.each(ways)('groups come from memberOf and the filter, by %s', async (_name, bind) => {
+test.each(ways)('groups come from memberOf and the group filter, with %s', async (_name, bind) => {
   const known = await authenticateByLdap(login({ bind }), ' ANN ', 'pass-of-ann');
   expect(known).toMatchObject({ name: 'ann', way: 'ldap', facts: { dn: `uid=ann,ou=people,${ldapBase}` } });
   expect(known!.groups.filter((name) => !name.includes('=')).sort()).toEqual([
@@ -115,10 +115,10 @@ test.each([
   ['no password', 'ann', ''],
   ['an unknown name', 'nobody', 'pass-of-ann'],
   ['a pattern', '*', 'pass-of-ann'],
-  ['a name that goes on with a filter', 'ann)(uid=*', 'pass-of-ann'],
-  ['a name of two entries', 'twin', 'pass-of-twin'],
+  ['a name with a filter injection', 'ann)(uid=*', 'pass-of-ann'],
+  ['a name that matches two entries', 'twin', 'pass-of-twin'],
   ['an empty name', ' ', 'pass-of-ann'],
-])('%s is refused', async (_name, name, password) => {
+])('rejects %s', async (_name, name, password) => {
   for (const [, bind] of ways) expect(await authenticateByLdap(login({ bind }), name, password)).toBeNull();
 });
 
@@ -175,7 +175,7 @@ test('all forms of a name share the login throttle', async () => {
   for (const name of forms) await expect(attempt(name, 'pass')).rejects.toMatchObject({ code: 'TOO_MANY' });
 });
 
-test('names and passwords may have any character', async () => {
+test('names and passwords may contain any character', async () => {
   const known = await authenticateByLdap(login(), 'zoë (ops), inc', 'pass*)(');
   expect(known).toMatchObject({ name: 'zoë (ops), inc' });
   expect(known!.groups).toContain('on-call équipe, west');
@@ -184,7 +184,7 @@ test('names and passwords may have any character', async () => {
 test.each([
   ['ldaps', () => ({ url: server.tlsUrl })],
   ['StartTLS', () => ({ startTls: true })],
-])('%s trusts the authority of the configuration, and no other', async (_name, changes) => {
+])('%s trusts only the configured certificate authority', async (_name, changes) => {
   const known = await authenticateByLdap(login({ ...changes(), ca: caPem }), 'ann', 'pass-of-ann');
   expect(known).toMatchObject({ name: 'ann' });
   for (const ca of [otherCaPem, null])
@@ -195,7 +195,7 @@ test.each([
     );
 });
 
-test('what is wrong with the configuration is no wrong password', async () => {
+test('a configuration error is reported as unavailable, not as a wrong password', async () => {
   const wrong: Partial<LdapLogin>[] = [
     { bind: { dn: ldapAdmin.dn, password: new Secret('wrong') } },
     { base: 'dc=example,dc=com' },
@@ -212,7 +212,7 @@ test('what is wrong with the configuration is no wrong password', async () => {
     });
 });
 
-test('a server that never answers is given up', async () => {
+test('times out on a server that never answers', async () => {
   const silent = createServer();
   const port = await freePort();
   await new Promise<void>((resolve) => silent.listen(port, '127.0.0.1', resolve));

@@ -8,7 +8,10 @@ import { Stage } from '../support/stage';
 import { startEnsemble } from '../support/test-ensemble';
 import { Writer } from '../support/writer';
 
-/** Local sessions at the leader, a follower and an observer: what a client sees is the same whoever serves and whoever leads. */
+/**
+ * Local sessions on the leader, a follower and an observer. A client sees the same behaviour, whichever implementation
+ * serves it or leads.
+ */
 
 const node = (path: string, flags = 0) => ({ path, data: Buffer.from('x'), acl: [...openAcl], flags });
 
@@ -21,12 +24,12 @@ function multi(path: string): Buffer {
   return writer.copy();
 }
 
-/** Session part of `dump` and the two gauges, without moments and ids. */
+/** Records the session part of `dump` and the two gauges, without times and IDs. */
 async function sessions(stage: Stage): Promise<void> {
   const dump = (await stage.word('dump'))
     .split('ephemeral nodes')[0]!
     .split('\n')
-    // Apache keeps buckets that ran empty.
+    // Apache keeps empty expiry buckets.
     .filter((line) => !line.startsWith('0 expire'))
     .map((line) =>
       line
@@ -70,7 +73,7 @@ async function play(member: { readonly port: number }, path: string): Promise<st
   return s.lines.map((line) => line.replace(/new, server \d+/, 'new'));
 }
 
-/** A session that began at one member comes to another. */
+/** Moves a session from the member that created it to another member. */
 async function moved(from: EnsembleMember, to: EnsembleMember): Promise<string[]> {
   const home = new Stage(from.port);
   await home.open('a');
@@ -111,14 +114,14 @@ const mixtures: readonly (readonly MemberKind[])[] = [
 ];
 
 test.each([true, false])(
-  'local sessions are as in an ensemble of Apache’s, upgrading: %s',
+  'local sessions behave as in an Apache ensemble, upgrading: %s',
   async (upgrading) => {
     const expected = await transcripts(['apache', 'apache', 'apache', 'apache'], upgrading);
     for (const kinds of mixtures) expect(await transcripts(kinds, upgrading), kinds.join()).toEqual(expected);
   },
 );
 
-test('a server that stands alone takes no notice of the setting', async () => {
+test('a standalone server ignores the local session settings', async () => {
   const config = { localSessionsEnabled: true, localSessionsUpgradingEnabled: false };
   const lines: string[][] = [];
   for (const kind of ['apache', 'zoodeck'] as const) {

@@ -11,7 +11,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Faults on Apache's server, and what the console recognises in the log that the server writes. */
+/** Causes failures on an Apache server and checks that the console recognises them in the server's log. */
 
 async function stage(
   lines: (ports: number[]) => Record<string, string | number> = () => ({}),
@@ -54,12 +54,12 @@ const servers = ([a, b, c, d]: number[]) => ({
   'server.2': `127.0.0.1:${c}:${d}`,
 });
 
-test('a wrong myid, and a member that is not running', async () => {
+test('recognises a wrong myid and a member that is not running', async () => {
   await (await stage(servers, 3)).start().shows('notInServerLines');
   await (await stage(servers, 1)).start().shows('peerRefuses');
 });
 
-test('the faults of a standalone server and its clients', async () => {
+test('recognises failures of a standalone server and its clients', async () => {
   const { port, dataDir, start } = await stage(() => ({ maxClientCnxns: 3, preAllocSize: 64 }));
   const { child, kinds, shows } = start();
   await until('it listens', () => child.output().includes('Snapshot taken') || undefined);

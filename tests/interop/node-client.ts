@@ -1,8 +1,8 @@
 import zookeeper from 'node-zookeeper-client';
 
 /**
- * What node-zookeeper-client, used as its documentation says, is told by a server: one fact a line, without ids and
- * times, so that two servers can be compared.
+ * Records the responses that node-zookeeper-client gets from a server when it is used as documented. Each line is one
+ * result, without IDs and times, so that two servers can be compared.
  */
 type Call = (...args: unknown[]) => void;
 type CallName = 'create' | 'mkdirp' | 'getData' | 'setData' | 'exists' | 'getChildren' | 'getACL' | 'setACL';
@@ -19,7 +19,7 @@ interface Client extends Record<CallName | 'remove', Call> {
   addAuthInfo(scheme: string, auth: Buffer): void;
   transaction(): Transaction;
 }
-/** The package as a user sees it, not as lib/client declares the parts it builds on. */
+/** The package's public API, rather than the internal parts that lib/client declares and builds on. */
 const plain = zookeeper as unknown as {
   createClient(address: string, options: object): Client;
   CreateMode: Record<string, number>;
@@ -34,7 +34,7 @@ function connected(address: string): Promise<Client> {
   });
 }
 
-/** The callback's error name, or what `show` makes of its results. */
+/** Returns one line with the callback's error name or its formatted results. */
 function fact(
   label: string,
   call: (done: (error: unknown, ...results: unknown[]) => void) => void,
@@ -111,7 +111,7 @@ async function watchFacts(client: Client, writer: Client): Promise<string[]> {
   await fact('set', (done) => writer.setData('/nc/w', Buffer.from('x'), done));
   await fact('create', (done) => writer.create('/nc/w/kid', done));
   await fact('delete', (done) => writer.remove('/nc/w/kid', done));
-  // A read on the watching connection: every event that came before it has been delivered by its answer.
+  // A read on the watching connection. All earlier events are delivered before its response.
   await fact('read', (done) => client.getData('/nc/w', done));
   return seen;
 }

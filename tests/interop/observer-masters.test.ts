@@ -7,8 +7,9 @@ import { startReconfigurable, superClient, untilMembers } from '../support/recon
 import { until } from '../support/wait';
 
 /**
- * An observer that gets everything from a follower instead of the leader, ours behind Apache's and the other way round: it
- * serves writes, sessions and syncs, hears of a reconfig, and goes on behind another follower when its own dies.
+ * An observer that replicates from a follower instead of the leader, with our observer behind Apache's follower and the
+ * reverse. It serves writes, sessions and syncs, receives a reconfig, and switches to another follower when its master
+ * dies.
  */
 
 const text = (value: string): Buffer => Buffer.from(value);
@@ -19,7 +20,7 @@ async function metric(member: EnsembleMember, name: string): Promise<number | nu
   return value === undefined ? null : Number(value);
 }
 
-/** The follower that the observer, server 4, gets everything from; not `before`. */
+/** Waits until the observer, server 4, replicates from a follower other than `before`, and returns that follower. */
 async function masterOf(ensemble: MixedEnsemble, before: EnsembleMember | null): Promise<EnsembleMember> {
   const leader = await ensemble.leader();
   const id = await until('the observer has a master', async () => {
@@ -41,40 +42,43 @@ const mixtures: [string, MemberKind, MemberKind][] = [
   ['Apache’s behind ours', 'apache', 'zoodeck'],
 ];
 
-test.each(mixtures)('an observer, %s, goes on behind another master', async (_name, observer, voter) => {
-  const [port] = await freePorts(1);
-  const ensemble = await startReconfigurable([voter, voter, voter, observer], {
-    observers: [4],
-    hostOf: (id) => `127.0.0.${id}`,
-    config: { observerMasterPort: port! },
-  });
-  const master = await masterOf(ensemble, null);
+test.each(mixtures)(
+  'an observer (%s) fails over to another observer master',
+  async (_name, observer, voter) => {
+    const [port] = await freePorts(1);
+    const ensemble = await startReconfigurable([voter, voter, voter, observer], {
+      observers: [4],
+      hostOf: (id) => `127.0.0.${id}`,
+      config: { observerMasterPort: port! },
+    });
+    const master = await masterOf(ensemble, null);
 
-  const client = ensemble.client([4], 30_000);
-  const other = ensemble.client([3]);
-  await client.create('/here', text('0'), openAcl, 'ephemeral');
-  await other.create('/there', text('1'), openAcl, 'persistent');
-  await client.sync('/there');
-  expect((await client.getData('/there')).value.data).toEqual(text('1'));
-  await expect(client.create('/there', null, openAcl, 'persistent')).rejects.toThrow('NODEEXISTS');
+    const client = ensemble.client([4], 30_000);
+    const other = ensemble.client([3]);
+    await client.create('/here', text('0'), openAcl, 'ephemeral');
+    await other.create('/there', text('1'), openAcl, 'persistent');
+    await client.sync('/there');
+    expect((await client.getData('/there')).value.data).toEqual(text('1'));
+    await expect(client.create('/there', null, openAcl, 'persistent')).rejects.toThrow('NODEEXISTS');
 
-  const lines = ensemble.members.map(
-    (member) => `server.${member.id}=${member.line(member.id === 4 ? 'observer' : 'participant')}`,
-  );
-  await untilMembers(ensemble, lines);
-  const [moved] = await freePorts(1);
-  lines[0] = `server.1=${ensemble.member(1).line('participant', moved)}`;
-  await superClient(ensemble, [3]).reconfig({ joining: lines[0] });
-  ensemble.member(1).port = moved!;
-  await untilMembers(ensemble, lines);
+    const lines = ensemble.members.map(
+      (member) => `server.${member.id}=${member.line(member.id === 4 ? 'observer' : 'participant')}`,
+    );
+    await untilMembers(ensemble, lines);
+    const [moved] = await freePorts(1);
+    lines[0] = `server.1=${ensemble.member(1).line('participant', moved)}`;
+    await superClient(ensemble, [3]).reconfig({ joining: lines[0] });
+    ensemble.member(1).port = moved!;
+    await untilMembers(ensemble, lines);
 
-  await master.kill();
-  await masterOf(ensemble, master);
-  await client.setData('/here', text('still here'), 0);
-  await other.sync('/here');
-  expect((await other.getData('/here')).value.data).toEqual(text('still here'));
-  client.close();
-  await until('the ephemeral is gone with its session', async () =>
-    (await other.exists('/here')).value === null ? true : undefined,
-  );
-});
+    await master.kill();
+    await masterOf(ensemble, master);
+    await client.setData('/here', text('still here'), 0);
+    await other.sync('/here');
+    expect((await other.getData('/here')).value.data).toEqual(text('still here'));
+    client.close();
+    await until('the ephemeral is gone with its session', async () =>
+      (await other.exists('/here')).value === null ? true : undefined,
+    );
+  },
+);

@@ -7,7 +7,7 @@ import { root, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** The examples that node-zookeeper-client ships, with nothing changed but where its exports come from. */
+/** Runs the examples that ship with node-zookeeper-client. Only the module that they import is replaced. */
 
 const examples = path.join(root, 'node_modules/node-zookeeper-client/examples');
 let member: Member;
@@ -48,12 +48,12 @@ const command = (name: string, given: readonly string[]): string[] => [
 ];
 const run = (name: string, ...given: string[]): Promise<string> =>
   runToEnd(process.execPath, command(name, given));
-/** An example that goes on until it is stopped. */
+/** Starts an example that runs until it is stopped. */
 const start = (name: string, ...given: string[]): Child => startChild(process.execPath, command(name, given));
 const says = (child: Child, text: RegExp): Promise<true> =>
   until(String(text), () => (text.test(child.output()) ? true : undefined));
 
-test('they do what they did, with callbacks and watchers', async () => {
+test('the examples run unchanged, with callbacks and watchers', async () => {
   expect(await run('mkdirp.js', '/a/b/c')).toContain('Path: /a/b/c is successfully created.');
   const watching = [start('exists.js', '/a/d'), start('list.js', '/a')] as const;
   await says(watching[0], /Node \/a\/d does not exist/);

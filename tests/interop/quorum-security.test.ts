@@ -11,7 +11,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { startEnsemble, untilTestEnds } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** Ensembles whose members prove to each other who they are, ours beside Apache's. */
+/** Mixed ensembles of Zoodeck and Apache members that authenticate each other. */
 
 let home: string;
 const at = (name: string): string => path.join(home, name);
@@ -26,7 +26,7 @@ beforeAll(async () => {
 });
 afterAll(() => removeDir(home));
 
-/** A write through each running member is seen at all of them. */
+/** Checks that a write through each running member is visible on all of them. */
 async function expectOneEnsemble(ensemble: MixedEnsemble, name: string): Promise<void> {
   const running = ensemble.members.filter((member) => member.running);
   const clients = running.map(({ id }) => ensemble.client([id]));
@@ -40,7 +40,7 @@ async function expectOneEnsemble(ensemble: MixedEnsemble, name: string): Promise
   }
 }
 
-/** Apache takes a password for a sign that a PEM key is encrypted, and none at all for a mistake. */
+/** Apache treats a PEM key as encrypted if a password is set, and treats a missing password setting as an error. */
 const stores = (keyStore = 'member.pem'): Record<string, string> => ({
   'ssl.quorum.keyStore.location': at(keyStore),
   'ssl.quorum.keyStore.password': keyStore.endsWith('.p12') ? certificates.storePassword : '',
@@ -51,7 +51,7 @@ const stores = (keyStore = 'member.pem'): Record<string, string> => ({
 test.each([
   ['Apache’s', ['zoodeck', 'zoodeck', 'apache']],
   ['ours', ['apache', 'apache', 'zoodeck']],
-] as const)('over TLS %s leads the others', async (_leader, kinds) => {
+] as const)('a mixed ensemble works over TLS (leader: %s)', async (_leader, kinds) => {
   const ensemble = await startEnsemble({
     kinds,
     config: { sslQuorum: true },
@@ -61,7 +61,7 @@ test.each([
   await expectOneEnsemble(ensemble, 'tls');
 });
 
-/** The second and third member serve with TLS; the first, whatever it is, does not get in. */
+/** Members 2 and 3 serve with TLS. Member 1 is rejected, whichever implementation it is. */
 async function expectShutOut(
   kinds: readonly [MemberKind, MemberKind, MemberKind],
   first: Record<string, string | boolean>,
@@ -88,7 +88,7 @@ async function expectOneEnsembleOf(ensemble: MixedEnsemble, ids: readonly number
   client.close();
 }
 
-test.each(['zoodeck', 'apache'] as const)('a plain member (%s) is refused by name', (kind) =>
+test.each(['zoodeck', 'apache'] as const)('rejects a member (%s) without TLS and logs the reason', (kind) =>
   expectShutOut(
     [kind, 'zoodeck', 'zoodeck'],
     {},
@@ -100,7 +100,7 @@ test.each([
   ['zoodeck', String.raw`its certificate \(CN=stranger\) is not trusted: `],
   // Java sends no certificate that the other side would not trust anyway.
   ['apache', 'it has no certificate'],
-] as const)('a member (%s) with a stranger’s certificate is refused by name', (kind, reason) =>
+] as const)('rejects a member (%s) with an untrusted certificate and logs the reason', (kind, reason) =>
   expectShutOut(
     [kind, 'zoodeck', 'zoodeck'],
     { sslQuorum: true, ...stores('stranger.pem') },
@@ -108,7 +108,7 @@ test.each([
   ),
 );
 
-test('a server of Apache’s with a stranger’s certificate is not believed', async () => {
+test('does not connect to an Apache server with an untrusted certificate', async () => {
   const ensemble = untilTestEnds(
     await MixedEnsemble.prepare({
       kinds: ['zoodeck', 'apache'],
@@ -122,7 +122,7 @@ test('a server of Apache’s with a stranger’s certificate is not believed', a
   for (const member of ensemble.members) expect(await member.role()).toBeNull();
 });
 
-test('plain members become TLS members one by one, while the ensemble serves', async () => {
+test('a rolling restart switches the members from plaintext to TLS', async () => {
   const ensemble = await startEnsemble({ kinds: ['zoodeck', 'apache', 'zoodeck'] });
   await expectOneEnsemble(ensemble, 'plain');
   const steps = [
@@ -142,7 +142,10 @@ test('plain members become TLS members one by one, while the ensemble serves', a
   }
 });
 
-/** A client of each member proves a password there; what it then writes as its own the others take for that. */
+/**
+ * A client authenticates with a password on each member. A znode that it creates with the `auth` scheme gets its SASL
+ * identity, and other clients cannot read it.
+ */
 async function expectSaslClients(ensemble: MixedEnsemble): Promise<void> {
   for (const { id, host, port } of ensemble.members) {
     const connection = { members: [{ host, port }], chroot: '' };
@@ -174,7 +177,7 @@ test.each([
   ['Apache’s', ['zoodeck', 'zoodeck', 'apache'], false],
   ['ours', ['apache', 'apache', 'zoodeck'], true],
 ] as const)(
-  'with SASL %s leads the others, and who does not authenticate is refused',
+  'a mixed ensemble with SASL (leader: %s) rejects a member that does not authenticate',
   async (_leader, kinds, sslQuorum) => {
     const properties = [`-Djava.security.auth.login.config=${at('jaas.conf')}`];
     const ensemble = await startEnsemble({ kinds, config: { ...sasl, sslQuorum, ...stores() }, properties });
@@ -187,7 +190,8 @@ test.each([
     const quorumKeys = Object.keys(sasl).filter((key) => key.startsWith('quorum.'));
     first.change(Object.fromEntries(quorumKeys.map((key) => [key, false])));
     await first.start();
-    // A lesser server of Apache's that is not asked to authenticate hangs up, to be dialled.
+    // An Apache server with a lower ID and no authentication configured closes the connection and waits for the peer to
+    // connect.
     const refusal =
       /from 127\.0\.0\.1:\d+ is closed: as server 1, it (closed the connection during authentication|does not authenticate)/;
     if (leader.kind === 'zoodeck')

@@ -8,11 +8,14 @@ import { Stage } from '../support/stage';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** A member whose quorum is gone, ours and Apache's: who may attach, what is refused and how, what the words say, and its end. */
+/**
+ * Compares a Zoodeck member and an Apache member that lost their quorum: which clients may connect, which requests are
+ * rejected and how, the output of the four-letter words, and how read-only mode ends.
+ */
 
 const node = (path: string, flags = 0) => ({ path, data: Buffer.from('x'), acl: [...openAcl], flags });
 
-/** Server 1 of two, with /p, one ephemeral and one global session; server 2 is gone. */
+/** Leaves server 1 of two running, with /p, one ephemeral znode and one global session. Server 2 is killed. */
 async function cutOff(
   kinds: readonly MemberKind[],
 ): Promise<{ ensemble: MixedEnsemble; known: { sessionId: bigint; passwd: Buffer } }> {
@@ -45,11 +48,11 @@ const refused: readonly (readonly [OpName, Record<string, unknown>])[] = [
   ['setData', { path: '/p', data: null, version: -1 }],
   ['setACL', { path: '/p', acl: [...openAcl], version: -1 }],
   ['sync', { path: '/' }],
-  // Unknown outside of a transaction, which ends the connection.
+  // `check` is unknown outside a transaction, so the server closes the connection.
   ['check', { path: '/p', version: 0 }],
 ];
 
-/** What a word says, without what no two runs share. */
+/** Returns the output of a four-letter word without the parts that differ between runs. */
 function shown(word: string, text: string): string {
   if (word === 'conf')
     return text
@@ -98,7 +101,7 @@ test('a member cut off from its quorum serves reads as Apache’s does', async (
   expect(await play(['zoodeck', 'apache'])).toEqual(expected);
 });
 
-test('Apache’s client and the console’s attach to a read-only member of ours', async () => {
+test('Apache’s zkCli and the console’s client connect to a read-only Zoodeck member', async () => {
   const { ensemble } = await cutOff(['zoodeck', 'zoodeck']);
   const member = ensemble.member(1);
   const [program, ...args] = apacheCliCommand(member.address, ['-r', 'get', '/p']);

@@ -7,12 +7,12 @@ import { memberKinds, startMember } from '../support/member';
 import { Stage } from '../support/stage';
 import { until } from '../support/wait';
 
-/** Requests of a client that is gone while they wait for request_throttle_max_requests, at both servers. */
+/** Requests whose client disconnects while request_throttle_max_requests delays them, on both servers. */
 
-/** Few enough to be read at once, and so many that they are not done before their client is gone. */
+/** Few enough to be read at once, but too many to finish before the client disconnects. */
 const count = 900;
 
-/** So many creates below /s in one segment. */
+/** Builds `count` create requests under /s in one buffer. */
 function creates(): Buffer {
   const frames = Array.from({ length: count }, (_, index) => {
     const body = Buffer.concat([
@@ -65,13 +65,13 @@ async function sendAndLeave(kind: 'apache' | 'zoodeck', settings: Record<string,
 }
 
 for (const kind of memberKinds) {
-  test(`${kind} drops them, counted once a connection`, async () => {
+  test(`${kind} drops stale requests and counts one drop per connection`, async () => {
     const { made, stale, dropped } = await sendAndLeave(kind, {});
     expect(made).toBeLessThan(count);
     expect([stale, dropped]).toEqual([0, 1]);
   });
 
-  test(`${kind} does them where they are not to be dropped, and counts them`, async () => {
+  test(`${kind} runs and counts stale requests when request_throttle_drop_stale is off`, async () => {
     const { made, stale, dropped } = await sendAndLeave(kind, { request_throttle_drop_stale: false });
     if (kind === 'zoodeck') expect(made).toBe(count);
     expect(stale).toBeGreaterThan(0);
@@ -79,7 +79,7 @@ for (const kind of memberKinds) {
   });
 }
 
-test('they are done where a closed connection makes none stale', async () => {
+test('runs all requests of a closed connection when request_stale_connection_check is off', async () => {
   const settings = { request_stale_connection_check: false };
   const { made, stale, dropped } = await sendAndLeave('zoodeck', settings);
   expect([made, stale, dropped]).toEqual([count, 0, 0]);

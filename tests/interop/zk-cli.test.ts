@@ -5,9 +5,9 @@ import { startChild } from '../support/child';
 import { apacheCliCommand, root, startMember, type Member } from '../support/member';
 
 /**
- * The same lines through Apache's shell and through ours, each on an empty server of its own: what a script
- * reads is the same text. Left out are Apache's greeting, the log of its JVM, watch events (they come when they come), and
- * what its parser of options says instead of a sentence.
+ * Runs the same commands through Apache's shell and ours, each on its own empty server. A script must see the same
+ * output. The comparison excludes Apache's greeting, its JVM log, watch events (their timing varies) and the raw errors
+ * of its option parser.
  */
 
 const lines = [
@@ -138,7 +138,10 @@ function piped(command: readonly string[]): Promise<string> {
   });
 }
 
-/** Without events, times, zxids and what only a JVM says. Another thread prints the events, so other lines can come between an event's two. */
+/**
+ * Removes events, times, zxids and JVM output. Another thread prints the events, so other lines can appear between the
+ * two lines of an event.
+ */
 function comparable(printed: string): string[] {
   return printed
     .replaceAll(/ = (0x[0-9a-f]+|\w{3} \w{3} \d\d .*)$/gm, ' = …')
@@ -149,13 +152,13 @@ function comparable(printed: string): string[] {
     );
 }
 
-test('zkCli prints what zkCli.sh prints, line for line', async () => {
+test('zkCli prints the same output as zkCli.sh, line by line', async () => {
   const apache = await piped(apacheCliCommand(members[0]!.address, []));
   const ours = await piped([path.join(root, 'server/bin/zkCli'), '-server', members[1]!.address]);
   expect(comparable(ours)).toEqual(comparable(apache));
 });
 
-/** Of what scripts look at most: done, not there, refused by the server, wrong words, no such command. */
+/** The cases that scripts check most: success, a missing znode, a server error, invalid arguments and an unknown command. */
 const oneShots = [
   'get /zookeeper',
   'get /none',
@@ -173,7 +176,7 @@ const oneShots = [
   'quit',
 ];
 
-test('a command alone ends with the exit code of zkCli.sh', async () => {
+test('a single command exits with the same code as in zkCli.sh', async () => {
   const codeOf = async ([program, ...args]: [string, ...string[]]): Promise<number | string> =>
     startChild(program, args).exited;
   const codes = async (command: (words: string[]) => [string, ...string[]]): Promise<string[]> => {

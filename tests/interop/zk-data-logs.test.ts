@@ -7,7 +7,10 @@ import { runToEnd } from '../support/child';
 import { apacheToolCommand, root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-/** `zkData repair` and `zkData chop`, beside Apache's TxnLogToolkit and LogChopper: the same bytes, and read by them. */
+/**
+ * Compares `zkData repair` and `zkData chop` with Apache's TxnLogToolkit and LogChopper. The output has the same bytes,
+ * and Apache's tools can read it.
+ */
 
 let folder: string;
 let log: string;
@@ -35,7 +38,7 @@ afterAll(async () => {
   await removeDir(folder);
 });
 
-/** A copy of the log by that name, with a bit flipped in the payload of these entries. */
+/** Writes a copy of the log to `name`, with one bit flipped in the payload of each given entry. */
 function damaged(name: string, entries: readonly number[]): string {
   const copy = Buffer.from(bytes);
   let at = 16;
@@ -49,7 +52,7 @@ function damaged(name: string, entries: readonly number[]): string {
   return file;
 }
 
-test('a repaired log is what TxnLogToolkit -r makes of it, and reads without a fault', async () => {
+test('a repaired log matches the output of TxnLogToolkit -r and has no CRC errors', async () => {
   const file = damaged('log.1', [3, 10]);
   const { status, stdout } = zkData('repair', file);
   expect(status).toBe(0);
@@ -67,7 +70,7 @@ test('a repaired log is what TxnLogToolkit -r makes of it, and reads without a f
   expect(shown).not.toMatch(/CRC ERROR/);
 });
 
-test('a chopped log is what LogChopper makes of it, and reads without a fault', async () => {
+test('a chopped log matches the output of LogChopper and is readable by TxnLogToolkit', async () => {
   expect(zkData('chop', log, '0x2a', '--out', path.join(folder, 'own')).status).toBe(0);
   await chopper('42', log, path.join(folder, 'theirs'));
   const [own, theirs] = ['own', 'theirs'].map((name) => fs.readFileSync(path.join(folder, name)));
@@ -75,7 +78,7 @@ test('a chopped log is what LogChopper makes of it, and reads without a fault', 
   expect(await toolkit(path.join(folder, 'own'))).toContain('EOF reached after 42 txns');
 });
 
-test('nothing is written for a transaction that is not there, over a file that is, or over damage', () => {
+test('writes nothing if the zxid is missing, the log is damaged or the output file exists', () => {
   const out = path.join(folder, 'not');
   const absent = zkData('chop', log, '0xfff', '--out', out);
   expect([absent.status, absent.stderr]).toEqual([
@@ -92,7 +95,7 @@ test('nothing is written for a transaction that is not there, over a file that i
   expect(fs.readFileSync(log).equals(bytes)).toBe(true);
 });
 
-test('in place the original is kept, under a name that no server reads', () => {
+test('an in-place repair keeps the original under a name that servers ignore', () => {
   const file = damaged('log.2', [1]);
   const before = fs.readFileSync(file);
   expect(zkData('repair', '--in-place', file).status).toBe(0);

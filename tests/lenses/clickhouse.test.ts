@@ -12,7 +12,7 @@ import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Debian's ClickHouse (18.16) makes its own znodes on our server. Its two replicas are two tables of one process. */
+/** Debian's ClickHouse (18.16) creates its own znodes on our server. The two replicas are two tables in one process. */
 
 const program = '/usr/sbin/clickhouse-server';
 const root = '/clickhouse/tables/01/hits';
@@ -54,7 +54,7 @@ async function sql(query: string): Promise<string> {
   return text;
 }
 
-/** What the lens says of the tree as it is now, so many minutes later. */
+/** Returns the lens's view of the current tree, with the clock advanced by `minutes`. */
 async function seenAfter(minutes: number) {
   const look = new TreeLook(await plantedTree(client), Date.now() + minutes * 60_000);
   const seen = await seenIn(look);
@@ -97,7 +97,7 @@ test('a healthy table has no finding', async () => {
   recordTree('clickhouse', 'healthy', await plantedTree(client));
 });
 
-test('a replica that stopped, with a mutation that waits for it', async () => {
+test('reports a stopped replica and a mutation that waits for it', async () => {
   await sql('DETACH TABLE r2');
   await sql('ALTER TABLE r1 DELETE WHERE n = 1');
   for (let n = 2; n < 16; n += 1) await sql(`INSERT INTO r1 VALUES ('2026-01-01', ${n})`);
@@ -115,7 +115,7 @@ test('a replica that stopped, with a mutation that waits for it', async () => {
   await until('r2 catches up', async () => sentences((await seenAfter(11))(root)).length === 0 || undefined);
 });
 
-test('an ON CLUSTER query names the host that does not answer', async () => {
+test('reports the host that does not answer an ON CLUSTER query', async () => {
   await sql('CREATE DATABASE shop ON CLUSTER main').catch(() => undefined);
   const queue = '/clickhouse/task_queue/ddl';
   const seen = await until('one host answered', async () => {
@@ -127,7 +127,7 @@ test('an ON CLUSTER query names the host that does not answer', async () => {
   );
 });
 
-test('a dropped table leaves nothing that is reported', async () => {
+test('reports nothing for a dropped table', async () => {
   await sql('DROP TABLE r1');
   await sql('DROP TABLE r2');
   expect((await seenAfter(0))(root)).toBeUndefined();

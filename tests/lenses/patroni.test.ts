@@ -77,7 +77,7 @@ afterAll(async () => {
   if (dir !== undefined) await removeDir(dir);
 });
 
-test('a healthy cluster', async () => {
+test('a healthy cluster has no findings', async () => {
   const seen = await until('pg2 follows', async () => {
     const now = await seenNow();
     return factsOf(now)['members'] === '2' && now.findings.length === 0 ? now : undefined;
@@ -86,7 +86,7 @@ test('a healthy cluster', async () => {
   recordTree('patroni', 'healthy', await plantedTree(client));
 });
 
-test('both stopped, and the warning before initialize is deleted', async () => {
+test('reports that both members stopped, and raises the warning about deleting initialize', async () => {
   const before = await seenNow();
   expect(before.warnings[0]).toMatchObject({ at: '/service/batman/initialize', tone: 'warn' });
   for (const child of running.values()) await child.stop(20_000);

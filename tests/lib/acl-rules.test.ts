@@ -16,7 +16,7 @@ const entry = (scheme: string, id: string, ...permissions: AclEntry['permissions
   permissions: permissions.length === 0 ? ['READ'] : permissions,
 });
 
-describe('what a scheme expects of its id', () => {
+describe('ACL entry validation', () => {
   test.each([
     ['world', 'anyone', null],
     ['world', 'everyone', 'worldId'],
@@ -42,11 +42,11 @@ describe('what a scheme expects of its id', () => {
     ['custom', 'x', null],
     ['custom', '', 'idEmpty'],
     ['', 'x', 'schemeEmpty'],
-  ])('%s %j is %s', (scheme, id, fault) => {
+  ])('the error for %s %j is %s', (scheme, id, fault) => {
     expect(aclIdError(scheme, id)).toBe(fault);
   });
 
-  test('the second of two equal entries is named a duplicate, and an entry without permissions is refused', () => {
+  test('flags the second entry for an identity as a duplicate, and an entry without permissions', () => {
     const acl = [
       entry('world', 'anyone'),
       entry('world', 'anyone', 'WRITE'),
@@ -61,7 +61,7 @@ describe('what a scheme expects of its id', () => {
   });
 });
 
-describe('differences', () => {
+describe('ACL comparison', () => {
   const acls = fc.uniqueArray(
     fc.record({
       scheme: fc.constantFrom('world', 'ip', 'sasl'),
@@ -71,7 +71,7 @@ describe('differences', () => {
     { selector: (item) => `${item.scheme}:${item.id}` },
   );
 
-  test('a list differs from itself in nothing, in whatever order its permissions are named', () => {
+  test('compares ACLs as equal regardless of the order of their permissions', () => {
     fc.assert(
       fc.property(acls, (acl) => {
         expect(
@@ -84,7 +84,7 @@ describe('differences', () => {
     );
   });
 
-  test('what stays, goes and comes adds up to both lists', () => {
+  test('a diff accounts for every entry of both ACLs', () => {
     fc.assert(
       fc.property(acls, acls, (before, after) => {
         const changes = diffAcl(before, after);
@@ -96,7 +96,7 @@ describe('differences', () => {
     );
   });
 
-  test('letters stand in ZooKeeper order', () => {
+  test('formats permission letters in ZooKeeper’s order', () => {
     expect(permissionLetters(['ADMIN', 'READ', 'WRITE', 'CREATE', 'DELETE'])).toBe('cdrwa');
     expect(permissionLetters(['READ'])).toBe('--r--');
   });

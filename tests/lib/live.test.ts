@@ -27,7 +27,7 @@ function event(path: string, at = 0): ZnodeEvent {
 }
 
 describe('the state of the stream', () => {
-  test('losing the stream forgets which watches stand; the session is kept until told otherwise', () => {
+  test('losing the stream clears the active watches but keeps the session', () => {
     const hello = reduceLive(initialLiveState, {
       kind: 'hello',
       hello: { stream: 's1', resumed: false, session, brief: false },
@@ -43,7 +43,7 @@ describe('the state of the stream', () => {
     expect(lost.watches.size).toBe(0);
   });
 
-  test('what several screens ask for is set once, and what passes the bound is counted', () => {
+  test('merges duplicate watches from several screens and counts those over the limit', () => {
     const many = Array.from({ length: 300 }, (_, index): WatchTarget => ({
       path: `/${index}`,
       mode: 'node',
@@ -55,7 +55,7 @@ describe('the state of the stream', () => {
   });
 });
 
-/** Stands where the browser's EventSource would: the test decides what arrives. */
+/** A fake EventSource that lets the test send events. */
 class FakeSource extends EventTarget {
   readonly CLOSED = 2;
   readyState = 1;
@@ -97,7 +97,7 @@ function harness() {
 }
 
 describe('the client', () => {
-  test('sets its watches when the stream has a name, sets them again on a new one, and resumes by id', async () => {
+  test('sets its watches after hello, sets them again on a new stream, and resumes by event ID', async () => {
     vi.useFakeTimers();
     const { client, sources, puts, messages } = harness();
     client.watch([{ path: '/a', mode: 'node' }]);
@@ -122,7 +122,7 @@ describe('the client', () => {
     vi.useRealTimers();
   });
 
-  test('a stream that could not be resumed, and events the server dropped, tell screens to read again', async () => {
+  test('emits resync when a stream cannot be resumed or the server drops events', async () => {
     vi.useFakeTimers();
     const { client, sources, messages } = harness();
     client.start();
@@ -136,7 +136,7 @@ describe('the client', () => {
     vi.useRealTimers();
   });
 
-  test('a new stream on the same connection gets its watches set again, and tells when they stand or fall', async () => {
+  test('sets its watches again for a new stream on the same connection, and tracks their state', async () => {
     vi.useFakeTimers();
     const { client, sources, puts } = harness();
     client.watch([{ path: '/a', mode: 'node' }]);
@@ -153,7 +153,7 @@ describe('the client', () => {
     vi.useRealTimers();
   });
 
-  test('the end of a brief answer is no loss, but a console that then does not answer is', () => {
+  test('treats the end of a brief response as normal, but a second error as a lost connection', () => {
     const { client, sources } = harness();
     client.start();
     const [source] = sources;
@@ -185,7 +185,7 @@ describe('the client', () => {
     vi.useRealTimers();
   });
 
-  test('watches that nobody asks for any more are removed', async () => {
+  test('removes watches that no screen needs any more', async () => {
     vi.useFakeTimers();
     const { client, sources, puts } = harness();
     client.start();
@@ -209,14 +209,14 @@ describe('the feed', () => {
     return feed;
   };
 
-  test('is bounded, newest first, and says how many rows gave way', () => {
+  test('keeps a limited number of rows, newest first, and counts the evicted ones', () => {
     const feed = fill(25, 10);
     expect(feed.rows).toHaveLength(10);
     expect(feed.evicted).toBe(15);
     expect(feed.rows[0]).toMatchObject({ event: { path: '/n24' } });
   });
 
-  test('a subtree covers what is below it and not what only starts alike', () => {
+  test('a subtree watch covers descendants but not siblings with the same prefix', () => {
     const targets: WatchTarget[] = [{ path: '/a', mode: 'subtree' }];
     expect(coveredBy(targets, '/a/b/c')).toBe(true);
     expect(coveredBy(targets, '/ab')).toBe(false);
@@ -225,7 +225,7 @@ describe('the feed', () => {
   });
 });
 
-test('demands during a run become one run after it, and the rest grows with the cost', async () => {
+test('coalesces requests during a run into one later run, after a delay based on its duration', async () => {
   vi.useFakeTimers();
   const coalescer = new Coalescer(2, () => Date.now());
   let runs = 0;

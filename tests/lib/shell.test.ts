@@ -18,7 +18,7 @@ const awkward = fc.string({ unit: fc.constantFrom(...'\'"\\ \n-a#$`;*~中\u00a0\
 const command = fc.array(awkward).map((words) => ['set', ...words]);
 const wordsIn = (text: string) => readRunbook(text).lines.map(({ words }) => words);
 
-test('commands are read back from their lines, or have none', () => {
+test('commands round-trip through terminal lines, unless they cannot be quoted', () => {
   fc.assert(
     fc.property(fc.array(command), (all) => {
       const text = terminalLines(all);
@@ -29,12 +29,12 @@ test('commands are read back from their lines, or have none', () => {
   );
 });
 
-test('no value becomes an option', () => {
+test('never parses a value as an option', () => {
   for (const value of ['-s', '--', '-v', '-1'])
     expect(readCommand(wordsOf('set', [], ['/a', value])).given.operands).toEqual(['/a', value]);
 });
 
-test('a POSIX shell passes each word on as it is', async () => {
+test('a POSIX shell passes each word on unchanged', async () => {
   const words = fc.sample(awkward, 300);
   expect((await runToEnd('sh', ['-c', shellLine(['printf', '%s|', ...words])])).split('|')).toEqual([
     ...words,
@@ -43,7 +43,7 @@ test('a POSIX shell passes each word on as it is', async () => {
   expect(netcatLine('srvr', '[::1]:2181')).toBe('echo srvr | nc ::1 2181');
 });
 
-test('any line is a command or gets an error for the user', () => {
+test('any line parses as a command or throws a CommandError', () => {
   fc.assert(
     fc.property(fc.constantFrom(...usages.keys(), 'constructor', '__proto__'), awkward, (name, rest) => {
       try {
@@ -55,7 +55,7 @@ test('any line is a command or gets an error for the user', () => {
   );
 });
 
-test('there is no command where zkCli would write something else', () => {
+test('generates no command if zkCli would write different data', () => {
   for (const data of [null, Buffer.of(0xff), Buffer.from('a\r\n'), Buffer.from('\x1b[0m')])
     expect(setCommands('/a', data, 0).why).toBe('noText');
   expect(setCommands('/a', Buffer.alloc(commandValueBytesMax + 1, 'a'), 0).why).toBe('tooLarge');
@@ -66,13 +66,13 @@ test('help explains each command of the terminal', () => {
   expect(Object.keys(terminal.does).sort()).toEqual([...usages.keys()].sort());
 });
 
-test('the browser stores no line that may have a secret, and ignores a damaged history', () => {
+test('the browser stores no line that may contain a secret, and ignores a corrupt history', () => {
   const lines = ['ls /', 'set /a secret', 'ste /a secret', 'create /a secret', 'ls /\nset /a "secret'];
   expect(parseHistory(storedHistory(lines))).toEqual(['ls /']);
   for (const text of ['{', '7', 'null', '[1]']) expect(parseHistory(text)).toEqual([]);
 });
 
-test('copied zkCli.sh lines are read back with their words and their server', () => {
+test('copied zkCli.sh lines parse back to the same words and server', () => {
   const cluster = { members: ['zk1:2181', '[::1]:2182'], chroot: '/my app' };
   fc.assert(
     fc.property(fc.array(command), (all) => {
@@ -84,7 +84,7 @@ test('copied zkCli.sh lines are read back with their words and their server', ()
   );
 });
 
-test('a shell line has the words that sh gives it', async () => {
+test('splits a shell line into the same words as sh', async () => {
   const rest = String.raw`a\ b 'c'"d"e "\$x \" \\ \n" {"k":1} x#y '' 5$ one\
 two # it's a comment`;
   const printed = await runToEnd('sh', ['-c', `printf '<%s>' ${rest}`]);
@@ -148,7 +148,7 @@ test.each([
   ['zk1:2182/app', false],
   ['zk1:2181,other:2181/app', false],
   ['', false],
-])('the server %j is this cluster: %s', (server, expected) => {
+])('the server %j matches this cluster: %s', (server, expected) => {
   const { hasMembers, hasChroot } = matchServer(
     { members: ['zk1:2181', '127.0.0.1:2182'], chroot: '/app' },
     server,

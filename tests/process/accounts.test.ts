@@ -51,7 +51,7 @@ test('users are added, changed, listed and removed', () => {
   const added = zoodeck('user add ann --group sre --group orders', 'correct horse\n');
   expect(added).toMatchObject({ status: 0, out: '' });
   expect(added.said).toContain('Added ann (sre, orders)');
-  // A new password alone leaves the groups.
+  // Changing only the password keeps the groups.
   expect(zoodeck('user add ann', 'battery staple').said).toContain('Changed ann (sre, orders)');
   expect(zoodeck('user list').out).toMatch(/^NAME +GROUPS +ADDED \(UTC\)\nann +sre, orders +\d{4}-/);
   expect(zoodeck('user remove ann')).toMatchObject({ status: 0, out: 'Removed ann.\n' });
@@ -85,7 +85,7 @@ test.each([
   ['token add t --on other', '', 'There is no cluster "other". There are shop.'],
   ['access check --user ann --can edit --cluster other', '', 'There is no cluster "other"'],
   ['access check --can edit --cluster shop', '', 'Specify a user or a token'],
-])('%s with "%s" is refused with one clear sentence', (line, input, words) => {
+])('rejects %s with input "%s" and prints a clear error', (line, input, words) => {
   const { status, out, said } = zoodeck(line, input);
   expect(status).toBe(1);
   expect(out).toBe('');
@@ -93,7 +93,7 @@ test.each([
   expect(said).not.toContain(' at ');
 });
 
-test('a token is printed alone, once, and listed without its text', () => {
+test('prints a new token once, alone on stdout, and lists it without its secret', () => {
   const { out, said } = zoodeck('token add deploy --ends 30d --can edit --on shop:/orders/live/**');
   expect(out).toMatch(/^zdk_[\w-]{43}\n$/);
   expect(said).toMatch(/shown only once. It expires \d{4}-/);
@@ -117,23 +117,26 @@ describe('access check', () => {
     ['--user ann --can edit --cluster shop /orders', 1, 'role orders is for group:orders, token:deploy'],
     ['--token deploy --can edit --cluster shop /orders', 0, 'grants it to token:deploy'],
     ['--user ann --can members --cluster shop', 1, 'role readers is held by *, and only grants read'],
-  ])('%s ends with %i', (line, status, words) => {
+  ])('%s exits with %i', (line, status, words) => {
     const ended = zoodeck(`access check ${line}`);
     expect(ended.out).toContain(words);
     expect(ended.status).toBe(status);
   });
 });
 
-test.runIf(process.getuid?.() === 0)('called by root, the files belong to who owns the folder', () => {
-  const data = path.join(home, 'of-a-service');
-  chmodSync(home, 0o755);
-  mkdirSync(data);
-  chownSync(data, 1234, 1234);
-  expect(zoodeck('user add ann', 'correct horse', data)).toMatchObject({ status: 0 });
-  expect(statSync(path.join(data, 'console/access.db')).uid).toBe(1234);
-});
+test.runIf(process.getuid?.() === 0)(
+  'when run as root, creates files owned by the owner of the data folder',
+  () => {
+    const data = path.join(home, 'of-a-service');
+    chmodSync(home, 0o755);
+    mkdirSync(data);
+    chownSync(data, 1234, 1234);
+    expect(zoodeck('user add ann', 'correct horse', data)).toMatchObject({ status: 0 });
+    expect(statSync(path.join(data, 'console/access.db')).uid).toBe(1234);
+  },
+);
 
-test('a running console knows new users and tokens at once, and forgets removed ones', async () => {
+test('a running console accepts new users and tokens at once, and rejects removed ones', async () => {
   const running: RunningConsole = await startConsole({ config: config.replace(/ {4}auth:.*\n/, '') });
   const { dataDir, url } = running;
   const logIn = (password: string) =>

@@ -9,7 +9,7 @@ import { removeDir, tempDir } from '../support/temp';
 
 const page = readFileSync(path.join(root, 'docs/alerts.md'), 'utf8');
 
-test('Prometheus accepts the rules of the docs', async () => {
+test('Prometheus accepts the alert rules in the docs', async () => {
   const home = await tempDir('rules');
   const rules = /```yaml\n(groups:[\s\S]*?)```/.exec(page)![1]!;
   const file = path.join(home, 'rules.yml');

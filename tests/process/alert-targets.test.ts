@@ -15,14 +15,14 @@ import { removeDir, tempDir } from '../support/temp';
 import { caPem, memberKey, memberPem } from '../support/tls-certificates';
 import { until } from '../support/wait';
 
-/** Alerts to a real mail server, and through the proxy that a company has between its machines and the others. */
+/** Sends alerts to a real mail server, and through a corporate forward proxy. */
 
 const clusters = [cluster('orders', [1])];
 const problem: Condition = {
   ...{ cluster: 'orders', kind: 'noLeader', member: null, tone: 'danger', since: 0 },
   text: 'There is no leader.',
 };
-/** Trusts the tests' authority, as a company's own is trusted by its machines. */
+/** The tests' CA is trusted, just as a company's machines trust its internal CA. */
 let home: string;
 let proxy: number;
 let host: ServicesHost;
@@ -74,7 +74,7 @@ async function mailing(
   return { server, lookAt, recipients };
 }
 
-test('a recipient that the server refuses among others gets the alert when the server takes it', async () => {
+test('retries a recipient that the mail server rejected, without resending to the others', async () => {
   const to = ['ops@example.org', 'On call <gone@EXAMPLE.org>'];
   const { server, lookAt, recipients } = await mailing({ tls: false }, { to });
   await lookAt(0, 30, 35);
@@ -83,11 +83,11 @@ test('a recipient that the server refuses among others gets the alert when the s
   await server.takeAll();
   await lookAt(40, 50, 60);
   expect(await recipients(2)).toEqual(['ops@example.org', 'gone@example.org']);
-  // All see who else knows.
+  // The To header still lists every recipient.
   expect(await server.mailbox()).toContain('To: ops@example.org, On call <gone@example.org>');
 });
 
-test('a password is sent over TLS only', async () => {
+test('sends a password only over TLS, unless requireTls is off', async () => {
   const login = { username: 'zoodeck', password: new Secret('hunter2'), requireTls: true };
   const plain = await mailing({ tls: false, asksForPassword: true }, login);
   await plain.lookAt(0, 30);
@@ -102,13 +102,13 @@ test('a password is sent over TLS only', async () => {
   expect(host.warnings).toHaveLength(1);
 });
 
-test('a mail server at an IPv6 address', async () => {
+test('delivers to a mail server at an IPv6 address', async () => {
   const { lookAt, recipients } = await mailing({ tls: false, host: '::1' });
   await lookAt(0, 30);
   expect(await recipients(1)).toEqual(['ops@example.org']);
 });
 
-test('a webhook whose certificate the system trusts, through the proxy of HTTPS_PROXY', async () => {
+test('delivers to a webhook with a system-trusted certificate through HTTPS_PROXY', async () => {
   const taken: string[] = [];
   const hook = createServer({ cert: memberPem, key: memberKey }, (request, response) => {
     request.on('data', (chunk) => taken.push(String(chunk))).on('end', () => response.end());
@@ -122,7 +122,7 @@ test('a webhook whose certificate the system trusts, through the proxy of HTTPS_
   };
   const delivery = new Delivery(target, clusters, 0);
   for (const at of [0, 30_000]) await delivery.deliver([problem], at, () => false);
-  // The proxy does not run yet.
+  // The proxy is not running yet.
   expect([taken, host.warnings]).toEqual([[], ['alertNotSent']]);
   const seen = await startForwardProxy(port);
   await delivery.deliver([problem], 40_000, () => false);

@@ -43,7 +43,7 @@ async function start(index: number): Promise<void> {
     `--storage.path=${path.join(home, `data${index}`)}`,
     `--web.listen-address=127.0.0.1:${ports[index]}`,
     '--web.route-prefix=/am',
-    // No port for gossip.
+    // Disables the gossip port.
     '--cluster.listen-address=',
   ]);
   // Its routes exist only after it has read its configuration.
@@ -81,7 +81,7 @@ const downIn = (id: string, more: Partial<Condition> = {}): Condition => ({
   ...{ text: 'zk1:2181 is down. Start it.', link: `https://zk.example/c/${id}/members`, ...more },
 });
 
-/** Rounds happen up to two minutes ago, so that the last one is in the present of Alertmanager's clock. */
+/** Rounds are dated up to two minutes ago, so that the last one matches Alertmanager's current time. */
 function consoleFor(id: string, target = targetFor(id), labels = {}) {
   const clusters = [{ ...cluster(id, [1]), labels }];
   const delivery = new Delivery(target, clusters, Date.now() - 120_000);
@@ -93,7 +93,7 @@ function consoleFor(id: string, target = targetFor(id), labels = {}) {
   return { delivery, clusters, round, fire };
 }
 
-test('two consoles raise one alert in both instances, with the labels of the cluster, and resolve it', async () => {
+test('two consoles raise one alert with the cluster’s labels in both instances, and resolve it', async () => {
   const labels = {
     team: 'shop',
     'app.kubernetes.io/name': 'zk',
@@ -136,7 +136,7 @@ test('an alert is renewed before it expires, and replaced when its severity chan
   expect(await held(0, 'renewed')).toMatchObject([{ labels: { severity: 'critical' } }]);
 });
 
-test('a silence of the console mutes a firing alert in Alertmanager until it ends, also after a restart', async () => {
+test('a console silence mutes a firing alert in Alertmanager until it ends, also after a restart', async () => {
   const { fire, round } = consoleFor('muted');
   const both = [downIn('muted'), downIn('muted', { kind: 'noLeader', member: null })];
   await fire(both[0]!);
@@ -174,7 +174,7 @@ test('a wrong password fails until a reload corrects it, and a test alert arrive
   expect(names.sort()).toEqual(['ZooKeeperMemberDown', 'ZooKeeperTest']);
 });
 
-test('one instance gets the alerts while the other is down, and that one gets them when it returns', async () => {
+test('delivers alerts while one instance is down, and to that instance when it is back', async () => {
   await children[1]!.kill();
   const { delivery, fire, round } = consoleFor('pair');
   await fire(downIn('pair'));

@@ -2,9 +2,9 @@ import { expect, onTestFinished, test } from 'vitest';
 import { discover, fuzzRoutes } from '../fuzz/api/routes';
 import { Scene } from '../fuzz/api/scene';
 
-/** The short form of `npm run fuzz -- --target api`, without its limit on time. */
+/** The short form of `npm run fuzz -- --target api`, without its time limit. */
 
-test('no generated request ends a console with a small heap, fails inside it or gets a long refusal', async () => {
+test('no fuzzed request crashes a console with a small heap, or causes an internal or oversized error', async () => {
   const scene = await Scene.start();
   onTestFinished(() => scene.stop());
   const operations = await discover(scene);

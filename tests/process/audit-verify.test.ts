@@ -6,7 +6,7 @@ import { openAccounts } from '@/lib/access/accounts/database';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-test('zoodeck audit verify ends with 1 once a line is missing, or one that was noted elsewhere', async () => {
+test('zoodeck audit verify exits with 1 if a line is missing or the --has id is not found', async () => {
   const dataDir = await tempDir('audit-verify');
   onTestFinished(() => removeDir(dataDir));
   const verify = (...more: string[]) => {

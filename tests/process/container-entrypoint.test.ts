@@ -5,7 +5,8 @@ import { runToEnd } from '../support/child';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-// What the image's entrypoint writes for a member, as scripts and compose files made for the official image expect it.
+// Checks the files that the image's entrypoint writes for a member. Scripts and compose files made for the official
+// image rely on them.
 let folder: string;
 beforeEach(async () => {
   folder = await tempDir('entrypoint');
@@ -16,7 +17,7 @@ afterEach(() => removeDir(folder));
 const inFolder = (name: string) => path.join(folder, name);
 const config = () => readFileSync(inFolder('conf/zoo.cfg'), 'utf8').replaceAll(folder, '');
 
-/** Runs the entrypoint with a command that does nothing; what it printed. */
+/** Runs the entrypoint with a no-op command and returns its output. */
 const enter = (variables: Record<string, string> = {}) =>
   runToEnd(path.join(root, 'server/deploy/docker-entrypoint.sh'), ['true'], {
     env: {
@@ -40,13 +41,13 @@ standaloneEnabled=true
 admin.enableServer=true
 `;
 
-test('without variables zoo.cfg is that of the official image', async () => {
+test('without variables, zoo.cfg matches that of the official image', async () => {
   await enter();
   expect(config()).toBe(`${defaults}server.1=localhost:2888:3888;2181\n`);
   expect(readFileSync(inFolder('data/myid'), 'utf8')).toBe('1\n');
 });
 
-test('each variable sets its line, and lists are split at blanks and line ends', async () => {
+test('each variable sets its line, and lists are split at spaces and newlines', async () => {
   await enter({
     ZOO_MY_ID: '2',
     ZOO_TICK_TIME: '1000',
@@ -56,13 +57,13 @@ test('each variable sets its line, and lists are split at blanks and line ends',
   });
   const settings = defaults.replace('tickTime=2000', 'tickTime=1000');
   const extra = '4lw.commands.whitelist=*\nquorumListenOnAllIPs=true\nsnapCount=5000\n';
-  // Such a list is from before ZooKeeper 3.5 and names no port for clients.
+  // This list uses the format from before ZooKeeper 3.5, which has no client port.
   const servers = 'server.1=zk1:2888:3888\nserver.2=0.0.0.0:2888:3888\nclientPort=2181\n';
   expect(config()).toBe(settings + extra + servers);
   expect(readFileSync(inFolder('data/myid'), 'utf8')).toBe('2\n');
 });
 
-test('other variables change zoo.cfg, but not a list of servers that the ensemble changed', async () => {
+test('changed variables rewrite zoo.cfg but keep a server list that the ensemble reconfigured', async () => {
   await enter({ ZOO_CFG_EXTRA: 'peerType=observer ssl.clientAuth=a:b' });
   const own = inFolder('conf/zoo.cfg');
   const changed = 'dynamicConfigFile=/conf/zoo.cfg.dynamic.100000003\n';
@@ -72,7 +73,7 @@ test('other variables change zoo.cfg, but not a list of servers that the ensembl
   expect(config()).toBe(defaults.replace('tickTime=2000', 'tickTime=3000') + changed);
 });
 
-test('a zoo.cfg and a myid that somebody else wrote or edited stay as they are', async () => {
+test('does not overwrite a manually edited zoo.cfg or an existing myid', async () => {
   await enter();
   const own = inFolder('conf/zoo.cfg');
   writeFileSync(own, readFileSync(own, 'utf8').replace('tickTime=2000', 'tickTime=2500'));

@@ -13,7 +13,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Every acknowledged write is still there after the process was killed in the middle of its work, or its disk ran full. */
+/** Every acknowledged write survives when the process is killed under load or its disk fills up. */
 
 const clients: ZooKeeperClient[] = [];
 const tidy: (() => Promise<void> | void)[] = [];
@@ -29,7 +29,7 @@ function connect(port: number): ZooKeeperClient {
   return client;
 }
 
-/** What the server has acknowledged: data by path, and for each path written again the versions seen. */
+/** The writes that the server has acknowledged: data by path, and the highest version of each rewritten path. */
 interface Acknowledged {
   readonly created: Map<string, string>;
   readonly versions: Map<string, number>;
@@ -75,9 +75,9 @@ async function missing(client: ZooKeeperClient, seen: Acknowledged): Promise<str
   return faults;
 }
 
-/** A server with what the load works on, and nothing acknowledged yet. */
+/** Starts a server with the znodes that the load uses. No write is acknowledged yet. */
 async function startForLoad(): Promise<{ readonly member: Member; readonly seen: Acknowledged }> {
-  // Small files and frequent snapshots, so that some ends fall into rolling a log and writing a snapshot.
+  // Small files and frequent snapshots, so that some kills happen during a log roll or a snapshot.
   const member = await startMember('zoodeck', { config: { snapCount: 600, preAllocSize: 256 } });
   tidy.push(() => member.stop());
   const client = connect(member.port);
@@ -88,7 +88,7 @@ async function startForLoad(): Promise<{ readonly member: Member; readonly seen:
   return { member, seen: { created: new Map(), versions: new Map() } };
 }
 
-test('after kill -9 under load, again and again, every acknowledged write is there', async () => {
+test('every acknowledged write survives repeated kill -9 under load', async () => {
   const rounds = 8;
   const { member, seen } = await startForLoad();
   for (let round = 0; round < rounds; round += 1) {
@@ -104,7 +104,7 @@ test('after kill -9 under load, again and again, every acknowledged write is the
   }
 });
 
-test('asked to stop under load, the server ends with 0, and every acknowledged write is there', async () => {
+test('exits with 0 on SIGTERM or SIGINT under load, and keeps every acknowledged write', async () => {
   const { member, seen } = await startForLoad();
   for (const signal of ['SIGTERM', 'SIGINT'] as const) {
     const before = seen.created.size;
@@ -119,7 +119,7 @@ test('asked to stop under load, the server ends with 0, and every acknowledged w
   }
 });
 
-/** A file system of its own of `sizeMb`, which only root can make. */
+/** Mounts a separate file system of `sizeMb`. This requires root. */
 async function smallDisk(sizeMb: number): Promise<string> {
   const folder = await tempDir('full-disk');
   tidy.push(() => removeDir(folder));
@@ -133,7 +133,7 @@ async function smallDisk(sizeMb: number): Promise<string> {
   return folder;
 }
 
-test('when the disk is full the server stops with a sentence, and no acknowledged write is lost', async () => {
+test('stops with a clear error when the disk is full, and loses no acknowledged write', async () => {
   const disk = await smallDisk(6);
   const member = await startMember('zoodeck', {
     dataDir: path.join(disk, 'data'),
@@ -153,7 +153,7 @@ test('when the disk is full the server stops with a sentence, and no acknowledge
   );
   expect(seen.created.size).toBeGreaterThan(100);
 
-  // On the full disk it does not start, and says why.
+  // The server does not start on the full disk, and reports why.
   const again = startChild(path.join(root, 'server/bin/zkServer'), [
     'start-foreground',
     `${member.port}`,
@@ -170,7 +170,7 @@ test('when the disk is full the server stops with a sentence, and no acknowledge
   expect(await missing(connect(restarted.port), seen)).toEqual([]);
 });
 
-test('on a disk that is mounted read-only the server does not start, and says so in one line', async () => {
+test('fails to start on a read-only disk, with a one-line error', async () => {
   const disk = await smallDisk(4);
   const dataDir = path.join(disk, 'data');
   const member = await startMember('zoodeck', { dataDir, config: { preAllocSize: 64 } });
@@ -187,7 +187,7 @@ test('on a disk that is mounted read-only the server does not start, and says so
   expect((await connect(member.port).exists('/written')).value).not.toBeNull();
 });
 
-test('a data folder in use, damaged or not allowed stops the start in one line with its own exit code', async () => {
+test('fails to start with exit code 3 if the data folder is in use or damaged', async () => {
   const member = await startMember('zoodeck', {});
   tidy.push(() => member.stop());
   const start = async (...args: string[]): Promise<[number | string, string]> => {
@@ -212,7 +212,7 @@ test('a data folder in use, damaged or not allowed stops the start in one line w
   );
 });
 
-test('more connections than it has file descriptors for cost the server none of those its files need', async () => {
+test('reserves file descriptors for its data files when connections exceed the ulimit', async () => {
   const dataDir = await tempDir('descriptors');
   tidy.push(() => removeDir(dataDir));
   const [port] = await freePorts(1);

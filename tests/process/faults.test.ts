@@ -7,7 +7,7 @@ import type { MemberKind } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
 
-/** The short form of `npm run faults`: each fault once, on an ensemble of ours or on one with a member of Apache's. */
+/** The short form of `npm run faults`: injects each fault once, into a Zoodeck ensemble or one with an Apache member. */
 
 const ours: readonly FaultName[] = [
   'kill the leader',
@@ -56,18 +56,18 @@ async function expectPromisesKept(
 }
 
 test(
-  'three of ours keep every promise under faults',
+  'three Zoodeck members keep all guarantees under injected faults',
   () => expectPromisesKept(['zoodeck', 'zoodeck', 'zoodeck'], ours),
   testMs,
 );
 
 test(
-  'two of ours and one of Apache keep every promise under faults',
+  'two Zoodeck members and one Apache member keep all guarantees under injected faults',
   () => expectPromisesKept(['zoodeck', 'zoodeck', 'apache'], mixed),
   testMs,
 );
 
-test('the network loses what one node sends another, one way and without a word, until it is healed', async () => {
+test('the test network silently drops packets in one direction until it is healed', async () => {
   const network = new MemberNetwork(2);
   const port = 5_000;
   const [program, ...args] = [...network.wrap(1), 'nc', '-l', '-k', network.address(1), String(port)];
@@ -97,6 +97,6 @@ test('the network loses what one node sends another, one way and without a word,
   }
 });
 
-test('no fault is left out here', () => {
+test('this file covers every fault type', () => {
   expect([...new Set([...ours, ...mixed])].sort()).toEqual([...faultNames].sort());
 });

@@ -11,16 +11,16 @@ import { Stranger } from '../support/stranger';
 import { until } from '../support/wait';
 
 /**
- * Three members under load, and strangers at both of their peer ports: what is no member is shown the door with one line
- * that names it, and neither a write, nor the leader, nor the memory of a member suffers.
+ * Three members under load, with unknown peers at both peer ports. A non-member is disconnected with one log line that
+ * identifies it. Writes, the leader and the members' memory use are not affected.
  */
 
 const { FOLLOWERINFO, OBSERVERINFO, ACKEPOCH, ACK, REQUEST, NEWLEADER } = packetTypes;
-/** syncLimit of the members: how long a stranger may take to say who it is. */
+/** The members' syncLimit: the time that a peer has to identify itself. */
 const helloMs = 3_000;
-/** LEADERINFO: head, protocol version, no ids. */
+/** LEADERINFO: header, protocol version, no ids. */
 const leaderInfoBytes = 24;
-/** What all the attacks together may leave in a member's memory; they send and claim far more. */
+/** The most that all attacks together may add to a member's memory. They send and announce far more. */
 const grownMbMax = 150;
 
 const startedMs = performance.now();
@@ -29,7 +29,7 @@ let leader: EnsembleMember;
 let follower: EnsembleMember;
 const residentBefore: number[] = [];
 const load = { done: 0, failures: [] as string[], stop: false, running: [] as Promise<void>[] };
-/** Kinds of lines that are to be expected at each member, ports and large numbers left out. */
+/** The kinds of log lines expected from each member, without ports and large numbers. */
 const expected = new Map<number, Set<string>>([1, 2, 3].map((id) => [id, new Set()]));
 
 async function write(client: ZooKeeperClient, id: number): Promise<void> {
@@ -64,7 +64,7 @@ function warningLines(member: EnsembleMember): string[] {
   return lines.flatMap((line) => / (?:WARN|ERROR) (.*)$/.exec(line)?.[1] ?? []);
 }
 
-/** What the member warned of, ports and large numbers left out, each line once. */
+/** The member's distinct warnings, without ports and large numbers. */
 function warnings(member: EnsembleMember): string[] {
   const kinds = warningLines(member).map((line) =>
     line
@@ -75,13 +75,13 @@ function warnings(member: EnsembleMember): string[] {
   return [...new Set(kinds)];
 }
 
-/** Waits for a line at a member, and remembers that it may be there. */
+/** Waits for a member to log a line, and marks the line as expected. */
 async function told(member: EnsembleMember, line: string): Promise<void> {
   expected.get(member.id)!.add(line);
   await until(`server ${member.id} tells: ${line}`, () => warnings(member).includes(line) || undefined);
 }
 
-/** Says something at a port, and is shown the door for it. */
+/** Sends bytes to a port, and expects a disconnect and a log line. */
 async function refused(member: EnsembleMember, port: number, bytes: Uint8Array, line: string): Promise<void> {
   const stranger = (await Stranger.open(port)).say(bytes);
   await stranger.closed();
@@ -104,7 +104,7 @@ const election = (reason: string): string =>
 const quorum = (reason: string): string =>
   `A connection to the quorum port from STRANGER is closed: ${reason}.`;
 
-test('garbage is refused at both ports', async () => {
+test('rejects garbage at both peer ports', async () => {
   const { election: electionPort } = follower.peerPorts;
   await refused(
     follower,
@@ -134,7 +134,7 @@ test('garbage is refused at both ports', async () => {
   );
 });
 
-test('a length that lies is refused before it is believed', async () => {
+test('rejects an oversized length field without waiting for the data', async () => {
   const { election: electionPort } = follower.peerPorts;
   const address = Buffer.concat([long(-65_536n), long(9n), intBytes(0x7fff_ffff)]);
   await refused(
@@ -156,7 +156,7 @@ test('a length that lies is refused before it is believed', async () => {
   await refused(leader, quorumPort, ids, quorum('N is not a valid number of ids at byte 40'));
 });
 
-test('who says to be somebody else is refused', async () => {
+test('rejects a peer that impersonates another server', async () => {
   const { election: electionPort } = follower.peerPorts;
   const own = `STRANGER claims this server's id ${follower.id} on the election port.`;
   await refused(follower, electionPort, hello(follower.id), own);
@@ -175,7 +175,7 @@ test('who says to be somebody else is refused', async () => {
   );
 });
 
-test('what a follower said once is worth nothing when it is said again', async () => {
+test('rejects replayed follower packets and an out-of-range epoch', async () => {
   const epoch = (await leader.zxid())! >> 32n;
   const replay = [
     packetBytes(FOLLOWERINFO, makeZxid(epoch - 1n, 0n), learnerInfoBytes(follower.id, 0n)),
@@ -194,7 +194,7 @@ test('what a follower said once is worth nothing when it is said again', async (
   );
 });
 
-test('a leader of an old epoch, and one that nobody elected, find no followers', async () => {
+test('ignores votes for a leader with an old epoch or one that was never elected', async () => {
   const epoch = (await leader.zxid())! >> 32n;
   for (const member of ensemble.members) {
     for (const peerEpoch of [0n, epoch + 5n]) {
@@ -203,7 +203,7 @@ test('a leader of an old epoch, and one that nobody elected, find no followers',
         const stranger = await Stranger.open(member.peerPorts.election);
         const notification = writeNotification(state, vote, '');
         stranger.say(hello(9), intBytes(notification.length), notification);
-        // Who looks for a leader is told who leads; nobody else is answered.
+        // A LOOKING peer receives the current leader; other peers get no reply.
         if (state === 'LOOKING' && member.id < 9) await stranger.heard(48);
         stranger.leave();
       }
@@ -211,7 +211,7 @@ test('a leader of an old epoch, and one that nobody elected, find no followers',
   }
 });
 
-test('a learner that follows as it should, and then does not, is let go', async () => {
+test('disconnects a learner that violates the protocol after a valid handshake', async () => {
   const stranger = await Stranger.open(leader.peerPorts.quorum);
   stranger.say(infoOf(77, OBSERVERINFO));
   const info = await stranger.heard(leaderInfoBytes);
@@ -228,7 +228,7 @@ test('a learner that follows as it should, and then does not, is let go', async 
   );
 });
 
-test('who trickles is shown the door when its time is over', async () => {
+test('disconnects a peer that sends its handshake too slowly', async () => {
   const both = [
     [follower, follower.peerPorts.election, hello(9), election],
     [leader, leader.peerPorts.quorum, infoOf(9), quorum],
@@ -247,7 +247,7 @@ test('who trickles is shown the door when its time is over', async () => {
   );
 });
 
-test('a flood of connections drives out itself', async () => {
+test('a connection flood evicts only its own connections', async () => {
   const strangers: Stranger[] = [];
   const flood = async (member: EnsembleMember, port: number, line: string): Promise<void> => {
     for (let count = 0; count < 400; count += 1) strangers.push(await Stranger.open(port));
@@ -256,14 +256,14 @@ test('a flood of connections drives out itself', async () => {
   const reason = '64 connections are waiting to identify themselves, most of them from 127.0.0.1';
   await flood(follower, follower.peerPorts.election, election(reason));
   await flood(leader, leader.peerPorts.quorum, quorum(reason));
-  // Beyond the flood a member that comes anew is let in.
+  // A new member can still connect during the flood.
   const stranger = (await Stranger.open(leader.peerPorts.quorum)).say(infoOf(78, OBSERVERINFO));
   await stranger.heard(leaderInfoBytes);
   stranger.leave();
   for (const one of strangers) one.leave();
 });
 
-test('anonymous servers are taken up to a bound', async () => {
+test('limits the number of connected servers without an id', async () => {
   const { election: electionPort } = follower.peerPorts;
   const anonymous = Buffer.concat([long(-65_536n), long(2n ** 63n - 1n), hello(9).subarray(16)]);
   const strangers: Stranger[] = [];
@@ -273,11 +273,11 @@ test('anonymous servers are taken up to a bound', async () => {
   for (const one of strangers) one.leave();
 });
 
-test('garbage without end fills no memory', async () => {
+test('handles repeated large garbage messages at both peer ports', async () => {
   const mebibyte = Buffer.alloc(1 << 20, 0x41);
   const { election: electionPort } = follower.peerPorts;
   for (let count = 0; count < 100; count += 1) {
-    // A message that is as long as one may be, but for its last byte.
+    // A message of the maximum length, without its last byte.
     const stranger = await Stranger.open(electionPort);
     stranger.say(hello(9), intBytes(512 << 10), mebibyte.subarray(0, (512 << 10) - 1));
     const flooding = await Stranger.open(leader.peerPorts.quorum);
@@ -288,7 +288,7 @@ test('garbage without end fills no memory', async () => {
   expected.get(leader.id)!.add(quorum('N is not a valid quorum packet type at byte 0'));
 });
 
-test('through all of it every write was done, and the leader led', async () => {
+test('no attack caused a failed write, a leader change or excessive memory growth', async () => {
   const done = load.done;
   await until('the load goes on', () => (load.done > done + 200 ? true : undefined));
   load.stop = true;
@@ -300,7 +300,7 @@ test('through all of it every write was done, and the leader led', async () => {
     expect(member.output().match(/LOOKING ->/g)).toHaveLength(1);
     const kinds = expected.get(member.id)!;
     expect(new Set(warnings(member))).toEqual(kinds);
-    // One line a kind and minute, of hundreds of causes.
+    // At most one line per kind and minute, despite hundreds of events.
     const minutes = Math.ceil((performance.now() - startedMs) / 60_000);
     expect(warningLines(member).length).toBeLessThanOrEqual(kinds.size * minutes);
   }

@@ -6,14 +6,14 @@ import * as uploads from '@/app/api/clusters/[cluster]/uploads/route';
 import { cluster, startServices } from '../support/console-host';
 import { removeDir, tempDir } from '../support/temp';
 
-/** A file for an import does not take the room that the console's history needs. */
+/** An import upload must not use the disk space that the console's history needs. */
 
 const tidy: (() => unknown)[] = [];
 afterAll(async () => {
   for (const step of tidy.reverse()) await step();
 });
 
-test('a file that does not fit on the console’s disk is refused, and nothing of it stays', async () => {
+test('rejects an upload that does not fit on the console’s disk, and leaves no partial file', async () => {
   const folder = await tempDir('small-disk');
   tidy.push(() => removeDir(folder));
   execFileSync('mount', ['-t', 'tmpfs', '-o', 'size=96m', 'tmpfs', folder]);

@@ -19,7 +19,10 @@ import { type Bastion, HiddenNetwork } from '../support/hidden-network';
 import { freePort } from '../support/ports';
 import { until } from '../support/wait';
 
-/** Debian's sshd and microsocks. The target is the sshd inside the hidden network, which greets each connection. */
+/**
+ * Uses Debian's sshd and microsocks. The target is the sshd inside the hidden network, which sends a banner on each
+ * connection.
+ */
 
 let network: HiddenNetwork;
 let bastion: Bastion;
@@ -72,7 +75,7 @@ test('all connections share one SSH connection through two hops, and leave no ch
     .toEqual({ hops: [`root@127.0.0.1:${own.port}`, 'root@inner.hidden:22'], channels: 0 });
 });
 
-test('ProxyJump of an SSH configuration leads to the members', async () => {
+test('reaches the members through ProxyJump in an SSH configuration', async () => {
   const config = network.file(
     'config',
     `Host zk*.hidden\n ProxyJump second\nHost second\n HostName inner.hidden\n ProxyJump gate
@@ -83,7 +86,7 @@ test('ProxyJump of an SSH configuration leads to the members', async () => {
   expect(await greeting()).toBe('SSH-2.0');
 });
 
-test('a lost connection ends its channels, and the next channel opens a new one', async () => {
+test('a lost connection closes its channels, and the next channel reconnects', async () => {
   const own = await network.bastion();
   const { open, greeting } = through(own.ssh);
   const stream = (await open()).resume();
@@ -93,7 +96,7 @@ test('a lost connection ends its channels, and the next channel opens a new one'
   expect(own.connections()).toBe(2);
 });
 
-test('a command on a member’s host returns its output and exit code, and one that never ends is given up', async () => {
+test('a command on a member’s host returns its output and exit code, and an endless one can be aborted', async () => {
   const hop = await lastHop(bastion.ssh, { ...target, user: 'root' });
   const host = { hop, way: through({}).tunnels.transport, passphrase: undefined };
   const ending = new AbortController();
@@ -105,7 +108,7 @@ test('a command on a member’s host returns its output and exit code, and one t
   await expect(endless).rejects.toThrow('late');
 });
 
-test('the end of a log on a member’s host is read with the time of its last write', async () => {
+test('reads the tail of a log on a member’s host, with its modification time', async () => {
   const settings = { ...cluster('hidden', []), members: [target], ssh: bastion.ssh };
   const host = startServices([settings]);
   onTestFinished(() => host.stop());
@@ -125,7 +128,7 @@ test('the end of a log on a member’s host is read with the time of its last wr
 });
 
 describe('host keys', () => {
-  test('an unknown key is refused with a line that works without a restart', async () => {
+  test('rejects an unknown key and suggests a known_hosts line that works without a restart', async () => {
     const knownHosts = network.file('new_hosts');
     const { fault, greeting } = through({ knownHosts });
     const { message } = await fault();
@@ -138,7 +141,7 @@ describe('host keys', () => {
     expect(await until('it connects', greeting)).toBe('SSH-2.0');
   });
 
-  test('a changed key is refused with a warning and the place of the old line', async () => {
+  test('rejects a changed key with a warning and the location of the old line', async () => {
     const lines = [
       '# ours',
       `[127.0.0.1]:* ${network.publicKey('host')}`,
@@ -150,7 +153,7 @@ describe('host keys', () => {
     expect(message).toContain(`${knownHosts}:3`);
   });
 
-  test('a hashed line with another type of key is enough', async () => {
+  test('accepts a hashed known_hosts line with a different key type', async () => {
     const knownHosts = network.file(
       'hashed',
       `[127.0.0.1]:${bastion.port} ${network.publicKey('second-host')}\n`,
@@ -159,7 +162,7 @@ describe('host keys', () => {
     expect(await through({ knownHosts }).greeting()).toBe('SSH-2.0');
   });
 
-  test('a revoked key is refused although another line lists it', async () => {
+  test('rejects a revoked key even if another line lists it', async () => {
     const key = network.publicKey('host');
     const knownHosts = network.file('revoked', `* ${key}\n@revoked * ${key}\n`);
     expect((await through({ knownHosts }).fault()).message).toContain(`${knownHosts}:2 revokes`);
@@ -167,7 +170,7 @@ describe('host keys', () => {
 });
 
 describe('logins', () => {
-  test('a refused key is named, and many connections make one attempt', async () => {
+  test('names the rejected key, and concurrent connections share one login attempt', async () => {
     const own = await network.bastion();
     const keyFile = network.key('stranger');
     const { fault } = through({ ...own.ssh, keyFile });
@@ -182,7 +185,7 @@ describe('logins', () => {
     expect(await through({ keyFile, passphrase: new Secret('open sesame') }).greeting()).toBe('SSH-2.0');
   });
 
-  test('files that Windows saved work', async () => {
+  test('reads UTF-16 key and known_hosts files saved on Windows', async () => {
     const saved = (name: string) => {
       const text = readFileSync(network.file(name), 'utf8').replaceAll('\n', ' \r\n');
       return network.file(`${name}.txt`, Buffer.from(`\ufeff${text}`, 'utf16le'));
@@ -192,7 +195,7 @@ describe('logins', () => {
     );
   });
 
-  test('an agent logs in, and a missing one is named', async () => {
+  test('logs in with an SSH agent, and reports a missing agent', async () => {
     const settings = { keyFile: network.file('none'), agent: network.file('agent') };
     expect((await through(settings).fault()).message).toMatch(/offered: agent .*Failed to connect to agent/);
     const agent = startChild('ssh-agent', ['-D', '-a', settings.agent]);
@@ -214,7 +217,7 @@ describe('each failure names its hop', () => {
     expect(second.message).toContain('The jump host root@inner.hidden:23 refuses connections');
   });
 
-  test('it hangs before the login, or speaks another protocol', async () => {
+  test('the jump host hangs before the login, or speaks another protocol', async () => {
     const silent = await listening(() => {});
     expect((await through({ jump: [silent] }).fault(target, 300)).message).toContain(
       `:${silent.port} does not answer`,
@@ -223,7 +226,7 @@ describe('each failure names its hop', () => {
     expect((await through({ jump: [web] }).fault()).message).toContain(`:${web.port} ended the connection`);
   });
 
-  test('it hangs after the login', async () => {
+  test('the jump host hangs after the login', async () => {
     const own = await network.bastion();
     const { greeting, fault } = through({ jump: [...own.ssh.jump, inner] });
     await greeting();
@@ -231,14 +234,14 @@ describe('each failure names its hop', () => {
     expect((await fault(target, 1_000)).message).toContain(`127.0.0.1:${own.port} does not answer`);
   });
 
-  test('it forbids forwarding', async () => {
+  test('the jump host forbids forwarding', async () => {
     const own = await network.bastion('AllowTcpForwarding no');
     expect((await through(own.ssh).fault()).message).toContain(
       `:${own.port} forbids forwarding to zk1.hidden:22`,
     );
   });
 
-  test('a member that is down is no fault of the jump host', async () => {
+  test('a member that is down is not reported as a jump host failure', async () => {
     expect(await through({}).fault({ ...target, port: 23 })).toMatchObject({
       step: 'connection',
       code: 'ECONNREFUSED',
@@ -257,12 +260,12 @@ describe('SOCKS5', () => {
   });
   afterAll(() => server?.stop());
 
-  test('a proxy leads to a host, and to a jump host', async () => {
+  test('reaches a host and a jump host through a proxy', async () => {
     expect(await through(null, socks).greeting({ host: '127.0.0.1', port: bastion.port })).toBe('SSH-2.0');
     expect(await through({}, socks).greeting()).toBe('SSH-2.0');
   });
 
-  test('failures of the proxy differ from those of a member', async () => {
+  test('distinguishes proxy failures from member failures', async () => {
     const nobody = { host: '127.0.0.1', port: await freePort() };
     const fault = (change: Partial<SocksSettings>, withinMs?: number) =>
       through(null, { ...socks, ...change }).fault(nobody, withinMs);

@@ -13,7 +13,7 @@ import { root, startMember } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** A snapshot that is large enough for a second thread, and for large blocks of memory. */
+/** A snapshot that is large enough to use a second thread and large memory blocks. */
 
 const nodes = 300_000;
 let dataDir: string;
@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 afterAll(() => removeDir(dataDir));
 
-test('the server’s program prepares the rows as a thread, and a missing program gives none', async () => {
+test('the server bundle computes row CRCs in a worker thread, and a missing bundle yields no rows', async () => {
   const helpOf = (program: string) => {
     const help = crcThread(pathToFileURL(path.join(root, program)), 2)(file, fs.statSync(file.path).size)!;
     onTestFinished(() => help.stop());
@@ -44,7 +44,7 @@ test('the server’s program prepares the rows as a thread, and a missing progra
   expect(missing.rows(1)).toBeNull();
 });
 
-test('a server passes over a damaged large snapshot, and has the digest of the good one', async () => {
+test('a server skips a damaged large snapshot and loads the good one without a digest mismatch', async () => {
   const damaged = path.join(path.dirname(file.path), 'snapshot.ffffff');
   fs.writeFileSync(damaged, fs.readFileSync(file.path).subarray(0, 20 << 20));
   const member = await startMember('zoodeck', { dataDir });

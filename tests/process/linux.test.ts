@@ -22,17 +22,17 @@ import { freePort, freePorts } from '../support/ports';
 import { transportWith } from '../support/transport';
 import { until } from '../support/wait';
 
-/** Unit tests that need more than Node: /proc, /dev/full, other loopback addresses than 127.0.0.1, `ps` or Python. */
+/** Unit tests that need more than Node: /proc, /dev/full, loopback addresses other than 127.0.0.1, `ps` or Python. */
 
 afterEach(() => vi.restoreAllMocks());
 
-test('a data folder below /proc is refused in one line', () => {
+test('rejects a data folder below /proc with a one-line error', () => {
   expect(() => lockDataFolder('/proc/nowhere')).toThrow(
     'The data folder /proc/nowhere cannot be used (ENOENT).',
   );
 });
 
-test('without /proc, a running server keeps its folder, and an id that was given to another process does not', () => {
+test('without /proc, respects the lock of a running server but not that of a reused pid', () => {
   const { readFileSync } = fs;
   vi.spyOn(fs, 'readlinkSync').mockImplementation(() => {
     throw new Error('ENOENT');
@@ -50,7 +50,7 @@ test('without /proc, a running server keeps its folder, and an id that was given
   expect(fs.readdirSync(folder)).toEqual([]);
 });
 
-test('the real ps knows the age of this process', () => {
+test('gets the age of this process from the real ps', () => {
   const file = path.join(temporaryFolder(), 'server.pid');
   fs.writeFileSync(file, '');
   expect(isAsOldAs(process.pid, file)).toBe(true);
@@ -78,7 +78,7 @@ test('a rotating file reports a full disk, and can still be closed', async () =>
   expect(events).toEqual(['failure']);
 });
 
-/** Whether a descriptor of this process is open on the file with O_DSYNC, as the kernel tells. */
+/** Whether this process has the file open with O_DSYNC, according to the kernel. */
 function hasDurableDescriptor(file: string): boolean {
   return fs.readdirSync('/proc/self/fd').some((fd) => {
     try {
@@ -91,27 +91,22 @@ function hasDurableDescriptor(file: string): boolean {
   });
 }
 
-test.each([true, false])(
-  'with forceSync=%s, the log is opened with O_DSYNC or without',
-  async (forceSync) => {
-    const logDir = temporaryFolder();
-    const log = new LogWriter({
-      logDir,
-      forceSync,
-      preAllocBytes: 64 << 10,
-      fileBytesMax: -1,
-      onCommit: () => {},
-    });
-    appendTxn(log, 1n);
-    await new Promise<void>((resolve, reject) =>
-      Object.assign(log, { onSynced: resolve, onFailure: reject }),
-    );
-    expect(hasDurableDescriptor(path.join(logDir, 'log.1'))).toBe(forceSync);
-    await log.close();
-  },
-);
+test.each([true, false])('forceSync=%s decides whether the log is opened with O_DSYNC', async (forceSync) => {
+  const logDir = temporaryFolder();
+  const log = new LogWriter({
+    logDir,
+    forceSync,
+    preAllocBytes: 64 << 10,
+    fileBytesMax: -1,
+    onCommit: () => {},
+  });
+  appendTxn(log, 1n);
+  await new Promise<void>((resolve, reject) => Object.assign(log, { onSynced: resolve, onFailure: reject }));
+  expect(hasDurableDescriptor(path.join(logDir, 'log.1'))).toBe(forceSync);
+  await log.close();
+});
 
-test('with quorumListenOnAllIPs the port answers at other addresses of the machine too', async () => {
+test('with quorumListenOnAllIPs, the port also accepts connections on other local addresses', async () => {
   const [port] = await freePorts(1);
   const heard: number[] = [];
   const everywhere = transportWith({}, [], null, { listensOnAllIps: true });
@@ -133,7 +128,7 @@ test('with quorumListenOnAllIPs the port answers at other addresses of the machi
   }
 });
 
-test('a name that leads elsewhere is reported with the address that worked', async () => {
+test('reports the last working address when a host name resolves to a new one', async () => {
   const port = await freePort();
   const server = createServer((socket) => socket.resume().end('here I am')).listen(port, '127.0.0.1');
   onTestFinished(() => void server.close());

@@ -8,10 +8,13 @@ import { startMember, type Member } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
 
-/** Ten thousand clients at once: each has a session, a watch and its event, and the server answers everybody else. */
+/**
+ * Ten thousand concurrent clients: each has a session and a watch and receives its event, while the server still
+ * answers others.
+ */
 
 const connectionCount = 10_000;
-/** Connections that are being opened at once, well below what a listener's backlog holds. */
+/** The number of connections opened concurrently, well below the listen backlog. */
 const openingMax = 200;
 
 let member: Member | null = null;
@@ -56,7 +59,7 @@ async function openAll(port: number): Promise<Set<bigint>> {
   return sessions;
 }
 
-test('10,000 connections each have a session, a watch and its event', async () => {
+test('10,000 connections each get a session, set a watch and receive its event', async () => {
   member = await startMember('zoodeck');
   const { port } = member;
   const sessions = await openAll(port);

@@ -6,7 +6,7 @@ import { clientAddress, proxyClient, siteName, type ProxyClient } from '../suppo
 import { until } from '../support/wait';
 import { idleSeconds, proxyUser, startWebProxy, webProxyKinds, type WebProxy } from '../support/web-proxy';
 
-/** The configurations of docs/proxies.md, run by the programs that they are for. */
+/** Runs the configurations in docs/proxies.md with the real proxy programs. */
 
 const api = '/api/clusters/local';
 const config = `
@@ -42,7 +42,7 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
       headers,
     });
 
-  test('values and files near the largest pass both ways', async () => {
+  test('passes values and files near the size limit in both directions', async () => {
     const root = `/${kind}-large`;
     expect((await create(root)).status).toBe(200);
     const value = Buffer.alloc(1_000_000, 'Zoodeck ');
@@ -57,13 +57,13 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
     expect((await client.ask('POST', `${api}/jobs`, { body: plan })).status).toBe(200);
   });
 
-  test('long addresses and the cookies of single sign-on pass', async () => {
+  test('passes long URLs and large single sign-on cookies', async () => {
     const headers = { cookie: `session=${'x'.repeat(32_000)}` };
     const { status } = await client.ask('GET', `/api/health?${'x'.repeat(16_000)}`, { headers });
     expect(status).toBe(200);
   });
 
-  test('event streams and slow uploads last, and connections are kept', async () => {
+  test('event streams and slow uploads do not time out, and connections are kept alive', async () => {
     const path = `/${kind}-live`;
     expect((await create(path)).status).toBe(200);
     const stream = await client.open('GET', `${api}/events`, { headers: { accept: 'text/event-stream' } });
@@ -76,7 +76,7 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
     expect((await client.ask('PUT', `${api}/events/${id}`, { body: { watches } })).status).toBe(200);
     await create(`${path}/at-once`);
     await has('/at-once"');
-    // The second heartbeat comes after the time that the proxies allow for silence, and the fifth after Traefik's for a request.
+    // The second heartbeat comes after the proxies' idle timeout, and the fifth after Traefik's request timeout.
     const heartbeats = kind === 'traefik' ? 5 : 2;
     const part = Buffer.alloc(50_000, 'Zoodeck ');
     async function* slowFile() {
@@ -94,7 +94,7 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
     expect([hop.opened() > 0, hop.endedByConsole()]).toEqual([true, 0]);
   });
 
-  test('the history has the client’s address and name, and no other site can make a change', async () => {
+  test('the history records the client’s address and name, and cross-site changes are rejected', async () => {
     const path = `/${kind}-guard`;
     const forged = { 'x-forwarded-for': '198.51.100.1', 'x-forwarded-user': 'somebody' };
     expect((await create(path, undefined, forged)).status).toBe(200);
@@ -108,7 +108,7 @@ describe.concurrent.each(webProxyKinds)('behind %s', (kind) => {
       await create(`${path}/a`, undefined, foreign),
       await create(`${path}/a`, undefined, { ...foreign, 'x-forwarded-host': siteName }),
     ].map(({ status }) => status);
-    // Traefik knows no other host itself.
+    // Traefik itself has no route for other hosts.
     expect(statuses).toEqual(kind === 'traefik' ? [403, 404, 404] : [403, 421, 421]);
   });
 });

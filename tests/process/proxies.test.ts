@@ -10,7 +10,7 @@ import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** The console as probes and proxies reach it. */
+/** Accesses the console the way health probes and proxies do. */
 
 let running: RunningConsole;
 beforeAll(async () => {
@@ -18,7 +18,7 @@ beforeAll(async () => {
 }, 300_000);
 afterAll(() => running?.stop());
 
-/** The whole answer to a request written out, as programs without a browser's care send it. */
+/** Sends a raw request, as simple non-browser clients do, and returns the whole response. */
 function answerTo(...lines: readonly string[]): Promise<string> {
   return new Promise((resolve, reject) => {
     const socket = connect(running.port, '127.0.0.1', () => socket.write(`${lines.join('\r\n')}\r\n\r\n`));
@@ -28,13 +28,13 @@ function answerTo(...lines: readonly string[]): Promise<string> {
   });
 }
 
-test('a client that offers to go on with HTTP/2 is answered over HTTP/1.1', async () => {
+test('answers an HTTP/2 upgrade request over HTTP/1.1', async () => {
   const offer = [
     'Connection: close, Upgrade, HTTP2-Settings',
     'Upgrade: h2c',
     'HTTP2-Settings: AAMAAABkAAQAoAAA',
   ];
-  // The first page makes Next listen for upgrades on the server that it was given.
+  // The first page request makes Next.js listen for upgrades on the server that it was given.
   for (const path of ['/c/local/overview', '/api/health']) {
     expect(await answerTo(`GET ${path} HTTP/1.1`, 'Host: localhost', ...offer), path).toMatch(
       /^HTTP\/1\.1 200 /,
@@ -42,7 +42,7 @@ test('a client that offers to go on with HTTP/2 is answered over HTTP/1.1', asyn
   }
 });
 
-test('no redirect and no error page has the path of the build', async () => {
+test('redirects and error pages do not contain the build’s base path', async () => {
   const others = [
     ['/login', '307 /'],
     ['/login?next=%2F%3Fa%3D1', '307 /?a=1'],
@@ -63,32 +63,29 @@ describe('a probe', () => {
     ['over HTTP/1.0', 'HTTP/1.0'],
   ];
 
-  test.each(ways)(
-    '%s gets health, readiness and figures, and nothing else',
-    async (_, version, ...headers) => {
-      const ask = (path: string) => answerTo(`GET ${path} ${version}`, ...headers);
-      expect(await ask('/api/health')).toMatch(/^HTTP\/1\.1 200 [^]*"version":/);
-      expect(await ask('/api/health/ready')).toMatch(/^HTTP\/1\.1 200 [^]*"ready":true/);
-      expect(await ask('/api/metrics')).toMatch(/^HTTP\/1\.1 200 [^]*\n# TYPE zoodeck_/);
-      for (const path of ['/', '/api/clusters', '/c/local/overview']) {
-        expect(await ask(path), path).toMatch(/^HTTP\/1\.1 421 /);
-      }
-    },
-  );
+  test.each(ways)('%s can reach only health, readiness and metrics', async (_, version, ...headers) => {
+    const ask = (path: string) => answerTo(`GET ${path} ${version}`, ...headers);
+    expect(await ask('/api/health')).toMatch(/^HTTP\/1\.1 200 [^]*"version":/);
+    expect(await ask('/api/health/ready')).toMatch(/^HTTP\/1\.1 200 [^]*"ready":true/);
+    expect(await ask('/api/metrics')).toMatch(/^HTTP\/1\.1 200 [^]*\n# TYPE zoodeck_/);
+    for (const path of ['/', '/api/clusters', '/c/local/overview']) {
+      expect(await ask(path), path).toMatch(/^HTTP\/1\.1 421 /);
+    }
+  });
 
-  test('of a browser is refused by a name that is not the console’s', async () => {
+  test('from a browser is rejected if the host name is not allowed', async () => {
     const browser = ['Accept-Language: en', 'Connection: close'];
     const answer = await answerTo('GET /api/health HTTP/1.1', 'Host: evil.example', ...browser);
     expect(answer).toMatch(/^HTTP\/1\.1 421 [^]*ZOODECK_ALLOWED_HOSTS/);
   });
 });
 
-test('Prometheus scrapes the console by the name of a service, as the docs configure it', async () => {
+test('Prometheus scrapes the console by service name with the configuration from the docs', async () => {
   const home = await tempDir('scrape');
   const docs = await readFile(path.join(root, 'docs/alerts.md'), 'utf8');
   const config = /```yaml\n(scrape_configs:\n[^]*?)```/.exec(docs)![1]!;
   const file = path.join(home, 'prometheus.yml');
-  // No network here knows the name, so the console is also the proxy that finds it.
+  // The name does not resolve here, so the console also acts as the proxy for it.
   const more = `    scrape_interval: 1s\n    proxy_url: http://127.0.0.1:${running.port}\n`;
   await writeFile(file, config + more);
   const address = `127.0.0.1:${await freePort()}`;

@@ -39,7 +39,7 @@ let client: ZooKeeperClient;
 let s3: S3Server;
 let relay: Relay;
 let host: ServicesHost;
-/** Called when a connection has sent a megabyte. That connection then passes nothing on. */
+/** Called when a connection has sent a megabyte. That connection then stops forwarding data. */
 let onUploading: (() => void) | null = null;
 
 const nightly = { name: 'nightly', paths: ['/app'], when: 'manually', timeZone: 'UTC', keep: 2 };
@@ -98,7 +98,7 @@ const idle = (name = 'nightly'): Promise<BackupSchedule> =>
 
 async function start(name = 'nightly'): Promise<string> {
   const { id, last } = (await list()).schedules.find((each) => each.name === name)!;
-  // File names have whole seconds.
+  // File names have a resolution of one second.
   await until(
     'another second',
     () => Date.now() >= Math.ceil((last?.endedAt ?? 0) / 1_000) * 1_000 || undefined,
@@ -137,7 +137,7 @@ test('a schedule uploads its backups to S3, and keeps the newest ones there', as
   );
 });
 
-test('a failed upload is a failed backup, whose file is kept and uploaded once the key is corrected', async () => {
+test('a failed upload fails the backup, and the file is kept until the key is corrected', async () => {
   const before = await stored();
   await configure({}, { ...s3Keys.admin, secretAccessKey: 'outdated-secret' });
   const failed = await backUp();
@@ -248,7 +248,7 @@ test('roles and masks apply to backups in a bucket, and a form can only choose a
     ).toBe(400);
 });
 
-test('retention deletes exactly what a model does, among more than 1,000 objects of others', async () => {
+test('retention deletes the same files as a model does, among over 1,000 unrelated objects', async () => {
   const random = new Random(50);
   await idle();
   await configure({ prefix: 'model' });
@@ -256,7 +256,7 @@ test('retention deletes exactly what a model does, among more than 1,000 objects
   const nameAt = (hour: number, mark: string, complete = true) =>
     backupFileName({ cluster: 'c', paths: ['/app'], mark }, Date.UTC(2020, 0, 1, hour), complete);
   const oldest = nameAt(0, schedule.id);
-  // The first page of the listing ends among these, so that its token has odd characters.
+  // The first page of the listing ends within these keys, so its continuation token has special characters.
   const others = Array.from({ length: 1_010 }, (_, at) => `model/c/1 it's (odd)*! <&> +%é ${at}`).concat(
     [`${oldest}.bak`, `${oldest} `, `copy of ${oldest}`, `old/${oldest}`, nameAt(0, '0badc0de')].map(
       (name) => `model/c/${name}`,
@@ -286,7 +286,7 @@ test('retention deletes exactly what a model does, among more than 1,000 objects
   await configure();
 });
 
-test('a large backup goes up in parts; a stalled upload blocks nothing, and is aborted on request', async () => {
+test('a large backup uses multipart upload; a stalled upload blocks nothing and can be aborted', async () => {
   await client.create('/large', null, openAcl, 'persistent');
   for (let index = 0; index < 9; index += 1)
     await client.create(`/large/${index}`, randomBytes(1_000_000), openAcl, 'persistent');

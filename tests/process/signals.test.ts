@@ -14,8 +14,8 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
 /**
- * `npm start` and what ends it: whichever of its processes a signal reaches, console and server stop in order. All cases use
- * the same ports and data folder, so that each start shows that the end before it left both free.
+ * Stopping `npm start`: whichever of its processes gets a signal, the console and the server shut down cleanly. All
+ * cases use the same ports and data folder, so each start proves that the previous shutdown released both.
  */
 
 let home: string;
@@ -29,7 +29,7 @@ beforeAll(async () => {
   ports = (await freePorts(2)) as [number, number];
 }, 300_000);
 afterEach(async () => {
-  // What a failed case left would fail all that follow.
+  // Processes left by a failed case would make all later cases fail.
   for (const pid of running === null ? [] : [running.launcher, running.server]) {
     if (!isGone(pid)) process.kill(pid, 'SIGKILL');
   }
@@ -39,7 +39,7 @@ afterEach(async () => {
 afterAll(() => removeDir(home));
 
 interface Processes {
-  /** The first process, with what all of them print. */
+  /** The first process. Its output includes that of all the others. */
   readonly child: Child;
   readonly npm: number;
   readonly shell: number;
@@ -52,7 +52,7 @@ const read = (...names: string[]) => readFile(path.join(data, ...names), 'utf8')
 async function start(command: string, ...before: string[]): Promise<Processes> {
   const [port, serverPort] = ports.map(String) as [string, string];
   const args = [...before, '--single', '--port', port, '--server-port', serverPort, '--data', data];
-  // The tests may run under nohup themselves, which `_` would tell.
+  // The tests may run under nohup themselves, which `_` would reveal.
   const env = { ...consoleEnv, _: undefined };
   const child = startChild(command, args, { cwd: root, env });
   await until('the console serves', () => {
@@ -76,7 +76,7 @@ const isGone = (pid: number) => !existsSync(`/proc/${pid}`);
 
 const lockFile = () => path.join(data, 'server', 'data', 'version-2', 'zoodeck.lock');
 
-/** Ports and folders are free, the server has closed its log, and the next start has nothing to mend or wait for. */
+/** Ports and folders are released, the server has closed its log, and the next start has nothing to repair or wait for. */
 async function stopsInOrder({ child, launcher, server }: Processes): Promise<void> {
   await child.exited;
   await until('all have ended', () => [launcher, server].every(isGone) || undefined);
@@ -85,7 +85,7 @@ async function stopsInOrder({ child, launcher, server }: Processes): Promise<voi
   expect((await read('server', 'server.log')).match(/Stopping on/g)).toHaveLength(1);
 }
 
-describe.each(['SIGTERM', 'SIGHUP', 'SIGKILL'] as const)('on %s, everything stops in order', (signal) => {
+describe.each(['SIGTERM', 'SIGHUP', 'SIGKILL'] as const)('on %s, everything shuts down cleanly', (signal) => {
   test.each(['npm', 'shell', 'launcher'] as const)('sent to the %s', async (name) => {
     const processes = await npmStart();
     process.kill(processes[name], signal);
@@ -95,24 +95,24 @@ describe.each(['SIGTERM', 'SIGHUP', 'SIGKILL'] as const)('on %s, everything stop
 
 // Ctrl-C, `killall` and service managers reach all of them. A shell that gets SIGINT alone waits for its command to end.
 test.each(['SIGINT', 'SIGTERM'] as const)(
-  '%s to every process, twice, stops all in order',
+  '%s sent twice to every process shuts everything down cleanly',
   async (signal) => {
     const processes = await npmStart();
     const { npm, shell, launcher, server } = processes;
-    // Some end before their second signal.
+    // Some processes exit before their second signal.
     for (const pid of [npm, shell, launcher, server, server, launcher])
       if (!isGone(pid)) process.kill(pid, signal);
     await stopsInOrder(processes);
   },
 );
 
-test.each(['SIGTERM', 'SIGKILL'] as const)('%s of npx stops the command it runs', async (signal) => {
+test.each(['SIGTERM', 'SIGKILL'] as const)('%s to npx stops the command that it runs', async (signal) => {
   const processes = await start('npx', 'zoodeck');
   process.kill(processes.npm, signal);
   await stopsInOrder(processes);
 });
 
-test('a console under nohup goes on without its terminal, and without npm, until it is stopped', async () => {
+test('a console under nohup keeps running without its terminal and npm until it is stopped', async () => {
   const processes = await start('bash', '-c', 'nohup "$0" "$@"', 'npm', 'start', '--');
   const { child, npm, shell, launcher } = processes;
   for (const pid of [npm, shell, launcher]) process.kill(pid, 'SIGHUP');
@@ -125,14 +125,14 @@ test('a console under nohup goes on without its terminal, and without npm, until
 
 test.each([
   ['A background job whose shell has ended', 'npm start -- "$@" &'],
-  ['A session of its own', 'setsid --fork npm start -- "$@"'],
-])('%s serves, and ends with its npm', async (_, script) => {
+  ['A console started with setsid', 'setsid --fork npm start -- "$@"'],
+])('%s serves, and stops when its npm does', async (_, script) => {
   const processes = await start('bash', '-c', script, 'bash');
   process.kill(processes.npm, 'SIGTERM');
   await stopsInOrder(processes);
 });
 
-test('on Windows, where a signal would end it at once, a bundled server stops in order by its channel', async () => {
+test('on Windows, where a signal would kill it, a bundled server shuts down cleanly over IPC', async () => {
   const folder = path.join(data, 'server');
   const configFile = path.join(folder, 'zoo.cfg');
   const address = { host: '127.0.0.1', port: ports[1], dataDir: path.join(folder, 'data') };

@@ -12,7 +12,7 @@ import { startMember, type Member } from '../support/member';
 import { RawConnection } from '../support/raw-connection';
 import { until } from '../support/wait';
 
-/** Clients that never read what they are sent: what they cost in memory, and whether others are served meanwhile. */
+/** Clients that never read their responses: checks their memory cost, and that other clients are still served. */
 
 /** Longer than a test: a client that reads nothing sends no pings either. */
 const sessionMs = 600_000;
@@ -41,7 +41,7 @@ interface Session {
   readonly passwd: Buffer;
 }
 
-/** A session of the longest timeout there is; the id and password of one that comes back. */
+/** Opens a session with the maximum timeout, or resumes `before` with its id and password. */
 async function session(before?: Session): Promise<Session> {
   const connection = await RawConnection.open(member.port);
   opened.push(connection);
@@ -57,7 +57,7 @@ async function session(before?: Session): Promise<Session> {
   return { connection, sessionId, passwd: passwd! };
 }
 
-/** One that watches everything, and reads nothing from now on. */
+/** Opens a session that watches everything and then stops reading. */
 async function deafWatcher(): Promise<Session> {
   const one = await session();
   const body = proto.addWatchRequest.encode({ path: '/', mode: 1 });
@@ -67,13 +67,13 @@ async function deafWatcher(): Promise<Session> {
   return one;
 }
 
-/** The most memory the server ever held, MiB. */
+/** The server's peak memory use, in MiB. */
 function peakMiB(): number {
   const line = /^VmHWM:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${member.child.pid}/status`, 'utf8'));
   return Number(line![1]) / 1024;
 }
 
-/** Sends requests of the client that reads, so many at a time, and takes every answer. */
+/** Sends requests from the well-behaved client in batches of `atOnce`, and reads every response. */
 async function ask(
   count: number,
   type: number,
@@ -96,7 +96,7 @@ const createOf = (path: string, data: Buffer | null): Buffer =>
 const setOf = (path: string, data: Buffer | null): Buffer =>
   proto.setDataRequest.encode({ path, data, version: -1 });
 
-/** One transaction that sets a znode so many times over, each time an event. */
+/** One transaction that sets a znode `times` times, causing one event each time. */
 function setsOf(path: string, times: number): Buffer {
   const writer = new JuteWriter();
   const set = { op: 'setData', path, data: null, version: -1 } as const;
@@ -104,18 +104,21 @@ function setsOf(path: string, times: number): Buffer {
   return writer.copy();
 }
 
-/** Connections that the server has let go. Its log has a line for the first of a kind, and none for those that follow soon. */
+/**
+ * The number of connections that the server has dropped. It logs the first of each kind, but not those that follow soon
+ * after.
+ */
 const letGo = async (): Promise<number> => Number((await mntr(member.port)).get('connection_drop_count'));
 const told = (reason: string): number =>
   member.child.output().match(new RegExp(`A connection was closed: it ${reason}`, 'g'))?.length ?? 0;
 
-test('a client that asks and never reads costs bounded memory, and others are served meanwhile', async () => {
+test('a client that never reads its responses uses bounded memory, and others are still served', async () => {
   await start();
   await ask(1, ops.create.code, () => createOf('/big', Buffer.alloc(1_000_000, 'v')));
   const { connection: slow } = await session();
   slow.socket.pause();
   const before = peakMiB();
-  // Four gigabytes of answers, were they all made.
+  // Four gigabytes of responses, if all were generated.
   const read = proto.getDataRequest.encode({ path: '/big', watch: false });
   for (let index = 0; index < 4_000; index += 1) slow.write(request(index + 1, ops.getData.code, read));
   await ask(2_000, ops.setData.code, () => setOf('/big', Buffer.alloc(10)));
@@ -123,34 +126,34 @@ test('a client that asks and never reads costs bounded memory, and others are se
   expect(await letGo()).toBe(0);
 });
 
-test('a client that watches and never reads is let go at a bound, and others are served meanwhile', async () => {
+test('disconnects a watcher that never reads at the limit, and still serves others', async () => {
   await start();
   const path = `/${'long'.repeat(15_000)}`;
   await ask(1, ops.create.code, () => createOf(path, null));
   await deafWatcher();
   const before = peakMiB();
-  // More events, by their paths alone, than the bound of 32 MiB and all that lies in sockets on the way.
+  // The paths of these events alone exceed the 32 MiB limit plus the socket buffers.
   await ask(1_000, ops.setData.code, () => setOf(path, null));
   expect(await letGo()).toBe(1);
   expect(told('does not read its events, and they exceed unreadEventsLimitInKb=32768')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(160);
 });
 
-test('small events that nobody reads, one a transaction, cost little more than their bytes', async () => {
+test('small unread events, one per transaction, use little more memory than their size', async () => {
   await start({ unreadEventsLimitInKb: 4_096, globalOutstandingLimit: 10_000 });
   const path = `/${'x'.repeat(400)}`;
   await ask(1, ops.create.code, () => createOf(path, null));
   await ask(20_000, ops.setData.code, () => setOf(path, null), 20);
   const before = peakMiB();
   await deafWatcher();
-  // About 20 MiB of events in 22,500 turns, twice what the sockets on the way can hold.
+  // About 20 MiB of events in 22,500 rounds, twice what the socket buffers can hold.
   await ask(45_000, ops.setData.code, () => setOf(path, null), 2);
   expect(await letGo()).toBe(1);
   expect(told('does not read its events, and they exceed unreadEventsLimitInKb=4096')).toBe(1);
   expect(peakMiB() - before).toBeLessThan(32);
 });
 
-test('what all clients leave unread is bounded too: those with the most are let go until it is', async () => {
+test('limits the total unread data by disconnecting the clients with the most', async () => {
   await start({ unreadLimitInKb: 16_384 });
   const path = `/${'x'.repeat(1_000)}`;
   await ask(1, ops.create.code, () => createOf(path, null));
@@ -166,13 +169,13 @@ test('what all clients leave unread is bounded too: those with the most are let 
   await ask(transactions, ops.multi.code, () => setsOf(path, times), 1);
   await all;
   expect(await letGo()).toBeGreaterThan(8);
-  // One line tells of all that are let go within seconds of one another.
+  // One log line covers all clients that are dropped within seconds of each other.
   const line = 'has \\d+ bytes unread, the most of any client, and the total exceeds unreadLimitInKb=16384';
   expect(told(line)).toBeGreaterThan(0);
   expect(peakMiB() - before).toBeLessThan(96);
 });
 
-test('who is let go has read nothing but events in order, knows it by the end, and comes back to what it missed', async () => {
+test('a dropped client reads only intact events, then resumes its session and gets the missed event', async () => {
   await start({ unreadEventsLimitInKb: 1_024 });
   await ask(1, ops.create.code, () => createOf('/v', null));
   const slow = await deafWatcher();
@@ -204,7 +207,7 @@ test('who is let go has read nothing but events in order, knows it by the end, a
   });
 });
 
-/** Of a read now: what the tree has by then. */
+/** The reply to a fresh read, which carries the tree's current zxid. */
 async function lastReply(): Promise<Buffer> {
   other.write(request((xid += 1), ops.exists.code, proto.existsRequest.encode({ path: '/v', watch: false })));
   return until('it is answered', async () => (await other.next()) ?? undefined);

@@ -12,7 +12,7 @@ import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Keys, certificates and `known_hosts` at Debian's sshd on loopback. The member is an alias of the same sshd. */
+/** Tests keys, certificates and `known_hosts` against Debian's sshd on loopback. The member is an alias of the same sshd. */
 
 let home: string;
 let port: number;
@@ -69,7 +69,7 @@ beforeAll(async () => {
   agent = startChild('ssh-agent', ['-D', '-a', file('agent')]);
   const isReady = () => (/listening/.test(sshd.output()) && /Agent pid/.test(agent.output())) || undefined;
   await until('sshd and the agent listen', isReady, 60_000);
-  // More keys than the host allows attempts.
+  // More keys than the host allows login attempts.
   addToAgent(...Array.from({ length: 7 }, (_, index) => key(`stranger-${index}`)));
 });
 afterAll(async () => {
@@ -108,7 +108,7 @@ describe('keys', () => {
     ['ecdsa', 'PKCS8', 'open sesame'],
     ['rsa', 'PEM', 'open sesame'],
     ['rsa', 'RFC4716', ''],
-  ])('a key of the type %s in the format %s logs in (passphrase %j)', async (type, format, phrase) => {
+  ])('logs in with a key of type %s in format %s (passphrase %j)', async (type, format, phrase) => {
     const name = key(`${type}-${format}`, type, '-m', format, '-N', phrase);
     authorize(publicKey(name));
     expect(await outcome(`IdentityFile ./${name}`, undefined, { passphrase })).toBe('connected');
@@ -122,7 +122,7 @@ describe('keys', () => {
     expect(await outcome('IdentityFile ./pkcs8')).toBe('connected');
   });
 
-  test('a locked key or a .pub file selects a key of the agent, and IdentitiesOnly offers no other', async () => {
+  test('an encrypted key or a .pub file selects an agent key, and IdentitiesOnly offers no other', async () => {
     authorize(publicKey(key('locked', 'rsa')));
     addToAgent('locked');
     keygen('-p', '-f', 'locked', '-N', 'open sesame', '-a', '1');
@@ -134,7 +134,7 @@ describe('keys', () => {
     expect(await only('stranger-0.pub')).toContain('(offered: stranger-0.pub)');
   });
 
-  test.each(['ed25519', 'ecdsa', 'rsa'])('a certificate for a key of the type %s logs in', async (type) => {
+  test.each(['ed25519', 'ecdsa', 'rsa'])('logs in with a certificate for a key of type %s', async (type) => {
     const name = key(`certified-${type}`, type);
     expect(await outcome(`IdentityFile ./${name}`)).toContain('refuses the key');
     keygen('-s', 'ca', '-I', 'user', '-n', username, `${name}.pub`);
@@ -150,7 +150,7 @@ describe('keys', () => {
     expect(await outcome('IdentityFile ./short-lived.pub\nIdentityAgent ./agent')).toBe('connected');
   });
 
-  test('a login method that only ssh has is named', async () => {
+  test('reports a login method that only OpenSSH supports', async () => {
     expect(await outcome('PKCS11Provider /card.so\nIdentityFile none')).toContain(
       'not supported: PKCS11Provider at config:2',
     );
@@ -161,7 +161,7 @@ describe('trust', () => {
   const withKey = (known: string, lines = '') => outcome(`${lines}\nIdentityFile ./user`, known);
   const authority = (name: string): string => `@cert-authority * ${publicKey(name)}`;
 
-  test('a line without the port counts, unless another has the port', async () => {
+  test('a known_hosts line without a port applies unless another line has the port', async () => {
     const portless = `127.0.0.1 ${publicKey('host')}`;
     expect(await withKey(portless)).toBe('connected');
     expect(await withKey(`${portless}\n[127.0.0.1]:${port} ${publicKey('user')}`)).toContain(
@@ -178,12 +178,12 @@ describe('trust', () => {
     );
   });
 
-  test('a CA vouches for the host', async () => {
+  test('accepts a host certificate signed by a trusted CA', async () => {
     expect(await withKey(authority('ca'))).toBe('connected');
     expect(await withKey(authority('ecdsa-ca'), 'HostKeyAlgorithms rsa-sha2-512-cert*')).toBe('connected');
   });
 
-  test('a certificate counts only from that CA, for that name, in time, and unless it is revoked', async () => {
+  test('rejects a host certificate that is expired, revoked, from another CA or for another name', async () => {
     expect(await withKey(authority('user'))).toContain(
       'at known:1 does not apply: the host certificate is from another CA',
     );
@@ -194,7 +194,7 @@ describe('trust', () => {
       expect(await withKey(`${authority('ca')}\n@revoked * ${publicKey(name)}`)).toContain('known:2 revokes');
   });
 
-  test('directives that restrict trust apply, and those that widen it are named', async () => {
+  test('applies directives that restrict trust, and reports those that widen it as unsupported', async () => {
     const known = `* ${publicKey('host')}`;
     expect(await withKey(known, 'RevokedHostKeys ./host.pub')).toContain(
       'RevokedHostKeys at config:2 revokes',
@@ -209,7 +209,7 @@ describe('trust', () => {
     );
   });
 
-  test('lists of algorithms and the local address apply', async () => {
+  test('applies algorithm lists and BindAddress', async () => {
     const known = `* ${publicKey('host')}`;
     const lists = 'Ciphers unknown,aes256-ctr\nMACs ^hmac-sha2-512\nKexAlgorithms -curve*';
     expect(await withKey(known, `${lists}\nAddressFamily inet\nBindAddress 127.0.0.9`)).toBe('connected');

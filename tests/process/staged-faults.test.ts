@@ -10,7 +10,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 
-/** The faults that guided scenes cause, on members as `npm start` starts them. Each ends by itself. */
+/** The faults that guided scenarios inject, on members started as `npm start` starts them. Each fault ends automatically. */
 
 let data: string;
 let members: readonly BundledMember[];
@@ -31,7 +31,7 @@ afterAll(async () => {
 
 const nameOf = ({ clientPort: port }: BundledMember): string => memberName({ host: bundledHost, port });
 
-/** `leader`, `follower`, `observer`, `looking` for one that serves nobody, `down` for one that is not there. */
+/** Returns `leader`, `follower`, `observer`, `looking` (running but not serving) or `down` (unreachable). */
 async function roleOf({ clientPort }: BundledMember): Promise<string> {
   try {
     const answer = await fourLetter(clientPort, 'srvr', 2_000);
@@ -59,7 +59,7 @@ async function writeMs(port: number, path: string): Promise<number> {
   return performance.now() - startedMs;
 }
 
-test('a member that is stopped comes back after its time', async () => {
+test('a stopped member restarts after the given duration', async () => {
   const member = await leader();
   expect(running.control.stop(nameOf(member), 2_000)).toBe(true);
   // It cannot be stopped again meanwhile.
@@ -71,7 +71,7 @@ test('a member that is stopped comes back after its time', async () => {
   await untilRoles('it is back', isWhole);
 });
 
-test('all that is stopped or disturbed is back at once when it is asked for', async () => {
+test('restore() immediately recovers all stopped and isolated members', async () => {
   const [one, two] = members.map(nameOf);
   expect(running.control.stop(one!, 30_000)).toBe(true);
   expect(running.control.inject(two!, 'cutOff', 30_000)).toBe(true);
@@ -82,7 +82,7 @@ test('all that is stopped or disturbed is back at once when it is asked for', as
   expect(performance.now() - startedMs).toBeLessThan(15_000);
 });
 
-test('a leader that is cut off serves nobody, another leads, and it follows when its time is over', async () => {
+test('an isolated leader stops serving, another takes over, and it rejoins as a follower', async () => {
   const member = await leader();
   expect(running.control.inject(nameOf(member), 'cutOff', 4_000)).toBe(true);
   await untilRoles(
@@ -93,7 +93,7 @@ test('a leader that is cut off serves nobody, another leads, and it follows when
   expect(now[members.indexOf(member)]).toBe('follower');
 });
 
-test('one slow disk delays no write, and two delay each, until their time is over', async () => {
+test('one slow disk does not delay writes, but two do until the fault ends', async () => {
   await untilRoles('all serve', isWhole);
   const now = await roles();
   const [first, second] = members.filter((_, index) => now[index] === 'follower');
@@ -108,7 +108,7 @@ test('one slow disk delays no write, and two delay each, until their time is ove
   running.control.restore();
 });
 
-test('no other member can be reached by it', () => {
+test('cannot stop or isolate a member that is not bundled', () => {
   expect(running.control.stop('127.0.0.1:1', 1_000)).toBe(false);
   expect(running.control.inject('10.0.0.1:2181', 'cutOff', 1_000)).toBe(false);
 });

@@ -15,7 +15,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 
-/** `npm start` as people run it: its addresses, its end, its one-line refusals, and what its HTTP server lets through. */
+/** `npm start` as users run it: its addresses, its shutdown, its one-line startup errors, and its HTTP security. */
 
 const startFile = path.join(root, 'lib/launch/start.mjs');
 const env = { ...consoleEnv, ZOODECK_SAMPLE_SECONDS: '2' };
@@ -71,7 +71,7 @@ async function get<T>(url: string): Promise<T> {
   return (await response.json()) as T;
 }
 
-/** Ends as a start that must not happen ends: one line, exit code 1, and soon. */
+/** Runs a start that must fail quickly with exit code 1, and returns its one-line error. */
 async function refusal(args: readonly string[], more: Record<string, string> = {}): Promise<string> {
   const child = start(args, more);
   expect(await child.exited).toBe(1);
@@ -86,7 +86,7 @@ function isListening(port: number): Promise<boolean> {
 }
 
 describe('from start to stop', () => {
-  test('prints both addresses, serves both, and a signal ends both with exit code 0', async () => {
+  test('prints and serves both addresses, and SIGINT stops both with exit code 0', async () => {
     const started = await startAll(path.join(home, 'one'));
     expect(started.child.output()).toContain(`Console:           ${started.url}\n`);
     expect(started.child.output()).toContain(`ZooKeeper server:  127.0.0.1:${started.serverPort} `);
@@ -102,7 +102,7 @@ describe('from start to stop', () => {
     await expect(fetch(started.url)).rejects.toThrow();
   });
 
-  test('a closed terminal ends both too; a doubled Ctrl-C, as npm makes it, is one', async () => {
+  test('SIGHUP stops both, and a second signal right after it (as npm sends) is harmless', async () => {
     const started = await startAll(path.join(home, 'hangup'));
     process.kill(started.child.pid, 'SIGHUP');
     process.kill(started.child.pid, 'SIGINT');
@@ -110,7 +110,7 @@ describe('from start to stop', () => {
     expect(await isListening(started.serverPort)).toBe(false);
   });
 
-  test('open event streams and connections do not hold up the end', async () => {
+  test('open event streams and connections do not delay the shutdown', async () => {
     const started = await startAll(path.join(home, 'streams'));
     const stream = await fetch(`${started.url}/api/clusters/local/events`, {
       headers: { accept: 'text/event-stream' },
@@ -127,12 +127,12 @@ describe('from start to stop', () => {
     await until('the server is gone', async () =>
       (await isListening(started.serverPort)) ? undefined : true,
     );
-    // What the kill left locked or lying about does not keep the next start from its data.
+    // Locks and leftover files from the kill do not block the next start.
     const again = await startAll(path.join(home, 'killed'));
     expect(await get(`${again.url}/api/health`)).toMatchObject({ databases: { answers: true } });
   });
 
-  test('samples, events and the zoo.cfg an operator edited outlive a restart', async () => {
+  test('samples and an operator’s zoo.cfg edits survive a restart', async () => {
     const data = path.join(home, 'kept');
     const first = await startAll(data);
     const metricsUrl = (started: Started) => `${started.url}/api/clusters/local/metrics?range=5m`;
@@ -149,7 +149,7 @@ describe('from start to stop', () => {
     expect(await readFile(zooCfg, 'utf8')).toContain(`clientPort=${second.serverPort}\n`);
   });
 
-  test('the bundled server that dies is told of and started again', async () => {
+  test('reports and restarts a bundled server that dies', async () => {
     const started = await startAll(path.join(home, 'dies'));
     const { pid } = started.child;
     const [serverPid] = (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).split(' ');
@@ -172,7 +172,7 @@ describe('the ensemble', () => {
   }
   const addresses = (serverPort: number) => [0, 1, 2, 3].map((index) => `127.0.0.1:${serverPort + index}`);
 
-  test("takes over a single server's data, serves with four members, and a signal ends them all", async () => {
+  test('takes over a single server’s data, serves with four members, and a signal stops them all', async () => {
     const data = path.join(home, 'upgraded');
     const single = await startAll(data);
     await new Writer(single.serverPort).create('/before', 'kept');
@@ -200,7 +200,7 @@ describe('the ensemble', () => {
     expect(again.child.output()).not.toContain("is now the ensemble's");
   });
 
-  test('zkServer stops a member of it, which is then left alone, and starts it again from the same zoo.cfg', async () => {
+  test('zkServer can stop and start a member from its zoo.cfg, and the launcher leaves it alone', async () => {
     const serverPort = await ensemblePorts();
     const started = await startEnsemble(path.join(home, 'handed'), serverPort);
     const zkServer = (command: string) =>
@@ -232,8 +232,8 @@ describe('the ensemble', () => {
   });
 });
 
-describe('reasons not to start are one line each, with exit code 1', () => {
-  test('a taken port, of the console and of the server', async () => {
+describe('startup errors are one line each, with exit code 1', () => {
+  test('the console port or the server port is in use', async () => {
     const holder = createServer();
     const [taken, free] = (await freePorts(2)) as [number, number];
     await new Promise<void>((resolve) => holder.listen(taken, '127.0.0.1', resolve));
@@ -267,7 +267,7 @@ describe('reasons not to start are one line each, with exit code 1', () => {
     );
   });
 
-  test('faulty options and a faulty file, a line a fault', async () => {
+  test('invalid options or an invalid config file, one line per error', async () => {
     const file = path.join(home, 'faulty.yaml');
     await writeFile(file, 'port: 70000\nclusters:\n  - { id: a, connect: "zk1:x" }\n');
     const lines = (await refusal(['--config', file])).split('\n');
@@ -279,7 +279,7 @@ describe('reasons not to start are one line each, with exit code 1', () => {
     expect(await refusal(['--port', 'many'])).toBe('--port: must be a whole number (it is "many")');
   });
 
-  test('a folder that holds no packages yet says what to run', async () => {
+  test('missing packages, with the command that installs them', async () => {
     const bare = path.join(home, 'bare');
     await mkdir(path.join(bare, 'lib/launch'), { recursive: true });
     for (const name of [
@@ -302,7 +302,7 @@ describe('reasons not to start are one line each, with exit code 1', () => {
   });
 });
 
-describe('what the HTTP server lets through', () => {
+describe('HTTP security', () => {
   let started: Started;
   let child: Child;
 
@@ -325,7 +325,7 @@ describe('what the HTTP server lets through', () => {
   });
   afterAll(() => child.stop(20_000));
 
-  /** fetch sets Host itself; a browser that was rebound would send the attacker's name. */
+  /** fetch sets Host itself. After DNS rebinding, a browser would send the attacker's host name. */
   function statusWithHost(host: string): Promise<number> {
     return new Promise((resolve, reject) => {
       const sent = request(
@@ -339,7 +339,7 @@ describe('what the HTTP server lets through', () => {
     });
   }
 
-  test('each page has a policy with a nonce of its own, and all its scripts carry it', async () => {
+  test('each page has a content security policy with its own nonce, and all its scripts carry it', async () => {
     const pages = await Promise.all(
       ['/', '/c/locked/overview', '/nope', '/'].map((page) =>
         fetch(`${started.url}${page}`, { redirect: 'manual' }),
@@ -360,7 +360,7 @@ describe('what the HTTP server lets through', () => {
     expect(new Set(nonces).size).toBe(nonces.length);
   });
 
-  test('a policy sent by the client is not taken for the server’s', async () => {
+  test('ignores a content security policy sent by the client', async () => {
     const policy = "script-src 'nonce-attacker'";
     const page = await fetch(`${started.url}/c/locked/overview`, {
       headers: { 'content-security-policy': policy },
@@ -368,7 +368,7 @@ describe('what the HTTP server lets through', () => {
     expect(await page.text()).not.toContain('attacker');
   });
 
-  test('only its own host names are answered', async () => {
+  test('answers only requests for its own host names', async () => {
     expect(await statusWithHost(`localhost:${started.port}`)).toBe(200);
     expect(await statusWithHost('evil.example')).toBe(421);
     expect(await statusWithHost(`evil.example:${started.port}`)).toBe(421);
@@ -383,7 +383,7 @@ describe('what the HTTP server lets through', () => {
     expect(page.headers.get('x-powered-by')).toBeNull();
   });
 
-  test('a change from another origin, and one on a read-only cluster, are refused on the server', async () => {
+  test('the server rejects a cross-origin change and a change on a read-only cluster', async () => {
     const member = `127.0.0.1:${started.serverPort}`;
     const post = async (origin: string) => {
       const response = await fetch(`${started.url}/api/clusters/locked/commands`, {
@@ -398,13 +398,13 @@ describe('what the HTTP server lets through', () => {
     expect(await post(started.url)).toEqual([403, 'READ_ONLY_CLUSTER']);
   });
 
-  test('a member that is away does not keep the overview from saying why', async () => {
+  test('the overview reports why a member is down', async () => {
     const { members } = await get<OverviewResponse>(`${started.url}/api/clusters/locked/overview`);
     expect(members[0]).toMatchObject({ up: false, role: 'down' });
     expect(members[0]?.fault).toContain('refuses connections');
   });
 
-  test('the secret is in no reply, no output and no argument of a process', async () => {
+  test('the secret appears in no response, output or process argument', async () => {
     const replies = await Promise.all(
       ['/api/clusters', '/api/clusters/locked/overview', '/c/locked/overview'].map(async (url) =>
         (await fetch(`${started.url}${url}`)).text(),
@@ -416,7 +416,7 @@ describe('what the HTTP server lets through', () => {
   });
 });
 
-test('the zoodeck script does the same', async () => {
+test('server/bin/zoodeck runs from another folder and prints the version', async () => {
   const script = spawn(path.join(root, 'server/bin/zoodeck'), ['--version'], { cwd: home });
   let said = '';
   script.stdout.on('data', (text) => (said += text));

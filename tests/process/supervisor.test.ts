@@ -14,8 +14,8 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 
 /**
- * The supervisor of `npm start` over real servers: what it writes serves Apache's and ours alike, a member that dies
- * comes back, and the data of a standalone server is all there when its folder becomes an ensemble's.
+ * The supervisor of `npm start` with real servers. Its config files work for both Apache's server and ours, a member
+ * that dies is restarted, and a standalone server's data is preserved when its folder is upgraded to an ensemble.
  */
 
 let data: string;
@@ -55,7 +55,7 @@ async function modeOf(member: BundledMember): Promise<string | undefined> {
   return /^Mode: (\S+)/m.exec(answer)?.[1];
 }
 
-/** The process that listens on a port, by its command line: the tests end it as an operator's accident would. */
+/** Finds a member's process by its command line, so that the tests can kill it as an operator might by accident. */
 async function pidOf(member: BundledMember): Promise<number> {
   const configFile = path.join(data, member.name, 'zoo.cfg');
   for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
@@ -67,7 +67,7 @@ async function pidOf(member: BundledMember): Promise<number> {
 
 const kinds: readonly MemberKind[] = ['apache', 'zoodeck'];
 describe.each(kinds)('an ensemble of %s', (kind) => {
-  test('has one leader, two followers and an observer; a killed leader is told of and comes back', async () => {
+  test('has one leader, two followers and an observer; a killed leader is reported and restarted', async () => {
     const members = await start(kind);
     const modes = await Promise.all(members.map(modeOf));
     expect(modes.toSorted()).toEqual(['follower', 'follower', 'leader', 'observer']);
@@ -96,7 +96,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     await Promise.all(members.map((member) => expect(modeOf(member)).rejects.toThrow()));
   });
 
-  test('leaves a member that somebody stops to them, and stops what is its own', async () => {
+  test('reports a member that was stopped externally, and does not restart it', async () => {
     const members = await start(kind);
     const zk2 = members[1]!;
     const pidFile = path.join(data, 'zk2', 'zookeeper_server.pid');
@@ -117,7 +117,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     const writer = new Writer(single.port);
     for (let index = 0; index < 20; index += 1) await writer.create(`/kept-${index}`, String(index));
     await single.stop();
-    // zk1 comes last: the others are a majority without it.
+    // zk1 starts last: the others form a majority without it.
     const late = path.join(data, 'late');
     const held = (configFile: string) =>
       configFile.includes('zk1')
@@ -155,7 +155,7 @@ describe('a member that cannot start', () => {
         ? ['sh', '-c', 'echo the disk is gone; exit 3']
         : commands.apache(configFile);
 
-  test('does not keep a majority from serving; it is told of and tried again', async () => {
+  test('is reported and retried while the majority serves', async () => {
     await start('apache', failing(['zk2']));
     expect(told).toContain('Member zk2 stopped (code 3) and is started again in 1 s: the disk is gone');
     await until(
@@ -164,7 +164,7 @@ describe('a member that cannot start', () => {
     );
   });
 
-  test('and another leave no majority: the start fails in one line, and nothing is left running', async () => {
+  test('fails the start with one line if no majority remains, and leaves nothing running', async () => {
     await expect(start('apache', failing(['zk2', 'zk3']))).rejects.toThrow(
       /^Member zk[23] stopped while starting \(code 3\): the disk is gone$/,
     );
@@ -173,7 +173,7 @@ describe('a member that cannot start', () => {
   });
 });
 
-test('a zoo.cfg of somebody else that listens elsewhere is one line', async () => {
+test('rejects a user-written zoo.cfg with another client port in a one-line error', async () => {
   await mkdir(path.join(data, 'zk2'), { recursive: true });
   await writeFile(path.join(data, 'zk2', 'zoo.cfg'), 'clientPort=1\n');
   await expect(start('apache')).rejects.toThrow(

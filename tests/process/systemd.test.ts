@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-/** The units of server/deploy/systemd in a system that has nothing but systemd's own units and the two programs. */
+/** Checks the units in server/deploy/systemd in a root that has only systemd's own units and the two programs. */
 
 const units = ['zoodeck.service', 'zoodeck-server.service'];
 let system: string;
@@ -30,11 +30,11 @@ const analyze = (...args: readonly string[]) => {
   return { status, output: stdout + stderr };
 };
 
-test('systemd finds no fault in the units', () => {
+test('systemd-analyze verify finds no errors in the units', () => {
   expect(analyze('verify', ...units)).toEqual({ status: 0, output: '' });
 });
 
-test.each(units)('%s exposes little of the system', (unit) => {
+test.each(units)('%s has a low exposure score in systemd-analyze security', (unit) => {
   const { status, output } = analyze('security', '--offline=true', '--threshold=20', unit);
   expect(status, output).toBe(0);
 });

@@ -10,7 +10,10 @@ import { freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** The scripts that Apache ships beside zkServer.sh, with its flags, on the folders of a server that they set up. */
+/**
+ * Runs our versions of the scripts that Apache ships with zkServer.sh, with Apache's flags, on the folders of a server
+ * that they initialized.
+ */
 
 let home: string;
 
@@ -63,7 +66,7 @@ beforeAll(async () => {
 });
 afterAll(() => removeDir(home));
 
-test('zkSnapShotToolkit.sh prints a snapshot, and its sizes as ncdu reads them', () => {
+test('zkSnapShotToolkit.sh prints a snapshot, and its sizes in ncdu’s JSON format', () => {
   const snapshot = newest(files('data', 'snapshot'));
   expect(run('zkSnapShotToolkit.sh', [snapshot]).stdout).toMatch(/^ZNode Details \(count=\d+\):\n----\n\/\n/);
   const sizes = JSON.parse(run('zkSnapShotToolkit.sh', ['-json', snapshot]).stdout) as unknown[];
@@ -81,7 +84,7 @@ test('zkSnapShotToolkit.sh prints a snapshot, and its sizes as ncdu reads them',
   );
 });
 
-test('zkTxnLogToolkit.sh prints a log, mends its checksums when told to, and cuts it off', () => {
+test('zkTxnLogToolkit.sh prints a log, repairs its checksums on confirmation, and truncates it', () => {
   const log = newest(files('log', 'log').filter((name) => fs.statSync(path.join(home, name)).size > 0));
   const first = /zxid (0x[0-9a-f]+) /.exec(run('zkTxnLogToolkit.sh', ['-d', log]).stdout)![1]!;
   expect(run('zkTxnLogToolkit.sh', ['-c', log, '-z', first])).toMatchObject({ status: 0 });
@@ -101,7 +104,7 @@ test('zkTxnLogToolkit.sh prints a log, mends its checksums when told to, and cut
   });
 });
 
-test('zkCleanup.sh keeps as many snapshots as told, in the folders of zoo.cfg', () => {
+test('zkCleanup.sh keeps the requested number of snapshots in the folders from zoo.cfg', () => {
   expect(run('zkCleanup.sh', ['-n', '2'])).toMatchObject({ status: 1 });
   expect(files('data', 'snapshot').length).toBeGreaterThan(3);
   expect(run('zkCleanup.sh', ['-n', '3'])).toMatchObject({ status: 0 });

@@ -22,7 +22,7 @@ async function cli(...command: string[]): Promise<[number | string, string]> {
   return [await child.exited, child.output()];
 }
 
-/** Feeds lines to the shell as a pipe would; resolves with its exit code and what it printed. */
+/** Pipes lines into the shell, and resolves with its exit code and output. */
 function piped(lines: readonly string[]): Promise<[number | null, string]> {
   return new Promise((resolve, reject) => {
     const child = spawn(script, ['-server', member.address]);
@@ -35,7 +35,7 @@ function piped(lines: readonly string[]): Promise<[number | null, string]> {
   });
 }
 
-test('one command: what it prints and its exit code', async () => {
+test('single commands print the expected output and exit code', async () => {
   expect(await cli('create', '/one', 'first value')).toEqual([0, 'Created /one\n']);
   expect(await cli('get', '/one')).toEqual([0, 'first value\n']);
   expect(await cli('set', '-s', '-v', '0', '/one', 'second')).toEqual([
@@ -67,7 +67,7 @@ test('one command: what it prints and its exit code', async () => {
   expect(await cli('nonsense')).toEqual([127, 'Command not found: nonsense (help lists the commands)\n']);
 });
 
-test('a deep and wide subtree is listed whole, and deleted whole', async () => {
+test('lists and deletes a deep and wide subtree completely', async () => {
   const lines = ['create /tree'];
   for (let index = 0; index < 230; index += 1) lines.push(`create /tree/n${index}`);
   lines.push('create /tree/n7/a', 'create /tree/n7/a/b');
@@ -78,7 +78,7 @@ test('a deep and wide subtree is listed whole, and deleted whole', async () => {
   expect(await cli('ls', '/')).toEqual([0, '[zookeeper]\n']);
 });
 
-test('lines from a pipe share one session: auth, ephemerals, watches, history; a failure shows in the exit code', async () => {
+test('piped lines share one session (auth, ephemerals, watches, history); a failure sets the exit code', async () => {
   const [code, printed] = await piped([
     'addauth digest ann:pw',
     'create /mine "the data" auth::cdrwa',
@@ -95,7 +95,7 @@ test('lines from a pipe share one session: auth, ephemerals, watches, history; a
     'WATCHER::\n\nWatchedEvent state:SyncConnected type:NodeDataChanged path:/mine\n',
   );
   expect(printed).toMatch(/6 - history\n\[\/gone\]\n$/);
-  // Without ann's credentials; and the ephemeral went with its session.
+  // A new session lacks ann's credentials, and the ephemeral was deleted with the old session.
   expect(await cli('get', '/mine')).toEqual([1, 'Insufficient permission : /mine\n']);
   expect(await cli('ls', '/')).toEqual([0, '[mine, zookeeper]\n']);
   expect(await piped(['ls /nowhere', 'ls /', 'quit', 'ls /never'])).toEqual([
@@ -104,7 +104,7 @@ test('lines from a pipe share one session: auth, ephemerals, watches, history; a
   ]);
 });
 
-test('the forms of ZooKeeper 3.4 go on working, with a notice; a version given by position counts', async () => {
+test('supports ZooKeeper 3.4 syntax with a deprecation notice, and positional versions', async () => {
   expect(await cli('create', '/old', 'x')).toEqual([0, 'Created /old\n']);
   expect(await cli('set', '/old', 'y', '0')).toEqual([0, '']);
   expect(await cli('set', '/old', 'z', '0')).toEqual([1, 'version No is not valid : /old\n']);
@@ -116,7 +116,7 @@ test('the forms of ZooKeeper 3.4 go on working, with a notice; a version given b
   expect((await cli('rmr', '/old'))[0]).toBe(0);
 });
 
-test('answers as JSON and as a table; errors stay sentences with an exit code', async () => {
+test('prints JSON or a table on request; errors remain plain text with an exit code', async () => {
   expect((await cli('create', '/json', '{"a":1}'))[0]).toBe(0);
   const json = async (...command: string[]) => {
     const child = startChild(script, ['-server', member.address, '--output', 'json', ...command]);
@@ -147,7 +147,7 @@ test('answers as JSON and as a table; errors stay sentences with an exit code', 
   expect((await cli('deleteall', '/json', '-b', '1'))[0]).toBe(0);
 });
 
-test('a server that is not there, and a wrong address, are told in one line', async () => {
+test('reports an unreachable server or an invalid address in one line', async () => {
   const child = startChild(script, ['-server', `127.0.0.1:${await freePort()}`, 'ls', '/']);
   expect(await child.exited).toBe(1);
   expect(child.output()).toMatch(/^127\.0\.0\.1:\d+: connect ECONNREFUSED .*\n$/);

@@ -5,7 +5,7 @@ import { runZkData, writeBigDirectory } from '../support/big-log';
 import { root } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 
-/** server/bin/zkData as a process: exit codes, pipes that end early, and the memory that a long log takes. */
+/** server/bin/zkData as a process: exit codes, pipes that close early, and memory use on a long log. */
 
 const script = path.join(root, 'server/bin/zkData');
 const bytes = 96 << 20;
@@ -23,13 +23,13 @@ afterAll(async () => {
   await removeDir(small);
 });
 
-test('a log far larger than the memory allowed is verified and printed in the memory of a short one', async () => {
+test('verifies and prints a log far larger than the heap with the memory use of a short one', async () => {
   const heapMb = 32;
   for (const command of [['verify'], ['verify', '--checksums-only'], ['log', '--json']]) {
     const short = await runZkData([...command, small], heapMb);
     const long = await runZkData([...command, folder], heapMb);
     expect(long.code, long.output).toBe(0);
-    // Garbage not yet collected differs from run to run; a log kept in memory would be three times this.
+    // Uncollected garbage varies between runs. A log kept in memory would need three times this margin.
     expect(long.peakMiB, command.join(' ')).toBeLessThan(short.peakMiB + 32);
     if (command[0] === 'verify')
       expect(long.output).toMatch(
@@ -39,7 +39,7 @@ test('a log far larger than the memory allowed is verified and printed in the me
   }
 });
 
-test('exit codes: 0 in order, 1 something is wrong, 2 the question was; a pipe that ends early is no failure', () => {
+test('exits with 0 if OK, 1 on a finding and 2 on a usage error, and tolerates a closed pipe', () => {
   const run = (...args: string[]) => {
     const { status, stdout, stderr } = spawnSync(script, args, { encoding: 'utf8' });
     return [status, stdout, stderr];
@@ -49,7 +49,7 @@ test('exit codes: 0 in order, 1 something is wrong, 2 the question was; a pipe t
   expect(run('purge', small)[0]).toBe(2);
   expect(run('purge', '-n', '2', small)[2]).toContain('It must be a number of snapshots, 3 or more.');
   expect(run('nonsense')[0]).toBe(2);
-  // What was given may be a password.
+  // The error must not repeat the value, which may be a password.
   const auth = run('backup', '--server', '127.0.0.1:1', '--folder', small, '--auth', 'hunter2');
   expect(auth).toEqual([2, '', '--auth must be scheme:auth, such as digest:user:password.\n']);
   expect(run('--help')[1]).toMatch(/log .*\n[^]*snapshot .*\n[^]*verify .*\n[^]*compare .*\n[^]*purge /);

@@ -12,7 +12,7 @@ import * as certificates from '../support/quorum-certificates';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** server/bin/zkServer as an operator who knows Apache's script uses it. */
+/** Uses server/bin/zkServer as an operator who knows Apache's script would. */
 
 const script = path.join(root, 'server/bin/zkServer');
 let home: string;
@@ -41,7 +41,7 @@ async function run(...args: string[]): Promise<{ code: number | string; output: 
 
 const pidFile = (): string => path.join(home, 'data', 'zookeeper_server.pid');
 
-test('a server with a port for TLS only is asked over TLS, with its own key', async () => {
+test('status queries a TLS-only server over TLS, using the server’s own key', async () => {
   const keyStore = path.join(home, 'key.pem');
   const trustStore = path.join(home, 'ca.pem');
   fs.writeFileSync(keyStore, certificates.memberStore);
@@ -61,7 +61,7 @@ test('a server with a port for TLS only is asked over TLS, with its own key', as
   });
 });
 
-test('start, status, restart and stop leave and read a pid file, and say what Apache’s script says', async () => {
+test('start, status, restart and stop use a pid file and print the same as Apache’s script', async () => {
   expect(await run('start', configFile)).toEqual({
     code: 0,
     output: `Using config: ${configFile}\nStarting zookeeper ... STARTED\n`,
@@ -98,7 +98,7 @@ test('start, status, restart and stop leave and read a pid file, and say what Ap
   });
 });
 
-test('SIGHUP passes a server in the background by, and stops one in the foreground in good order', async () => {
+test('a background server ignores SIGHUP, and a foreground server shuts down cleanly', async () => {
   expect(await run('start', configFile)).toMatchObject({ code: 0 });
   process.kill(Number(fs.readFileSync(pidFile(), 'utf8')), 'SIGHUP');
   await until(
@@ -125,7 +125,7 @@ test('a server that does not start shows why, and leaves no pid file', async () 
   expect(await run('start-foreground', configFile)).toMatchObject({ code: 2 });
 });
 
-test('a port that another server holds is not taken for a start', async () => {
+test('start fails if another server holds the client port', async () => {
   expect(await run('start', configFile)).toMatchObject({ code: 0 });
   const second = path.join(home, 'second.cfg');
   fs.writeFileSync(
@@ -140,15 +140,15 @@ test('a port that another server holds is not taken for a start', async () => {
 
 test.each([
   ['no.such.host.invalid', 2, 'clientPortAddress names a host that is not found'],
-  // An address kept for documents (RFC 5737), which no machine has.
+  // An address reserved for documentation (RFC 5737), which no machine has.
   ['192.0.2.1', 1, 'clientPortAddress is not an address of this machine'],
-])('clients cannot be let in at %s: exit code %i, as Apache’s', async (host, code, sentence) => {
+])('cannot listen for clients at %s: exits with %i, like Apache’s server', async (host, code, sentence) => {
   fs.appendFileSync(configFile, `clientPortAddress=${host}\n`);
   const started = await run('start-foreground', configFile);
   expect(started).toEqual({ code, output: expect.stringContaining(sentence) });
 });
 
-test('a member whose election port is taken tries as often as it may, says so, and ends with 14 as Apache’s', async () => {
+test('retries a busy election port electionPortBindRetry times, then exits with 14 like Apache’s server', async () => {
   const election = createServer();
   await new Promise<void>((resolve) => election.listen(0, '127.0.0.1', resolve));
   const { port: taken } = election.address() as AddressInfo;
@@ -177,7 +177,7 @@ test('a member whose election port is taken tries as often as it may, says so, a
   }
 });
 
-test('a pid that now belongs to another program is not taken for the server', async () => {
+test('does not mistake another program that reused the pid for the server', async () => {
   fs.mkdirSync(path.join(home, 'data'));
   fs.writeFileSync(pidFile(), `${process.pid}\n`);
   expect(await run('stop', configFile)).toMatchObject({
@@ -196,7 +196,7 @@ test('zoo.cfg is found in --config, and print-cmd shows the command that runs th
   );
 });
 
-test('a name alone is looked for in the configuration folder, by every command', async () => {
+test('commands look up a bare file name in the configuration folder', async () => {
   fs.mkdirSync(path.join(home, 'conf'));
   const moved = path.join(home, 'conf', 'other.cfg');
   fs.renameSync(configFile, moved);
@@ -214,7 +214,7 @@ test('a name alone is looked for in the configuration folder, by every command',
   fs.renameSync(moved, configFile);
 });
 
-test('the configuration folder’s java.env and zookeeper-env.sh count, and ZOOCFG names another file, as with Apache’s script', async () => {
+test('reads java.env, zookeeper-env.sh and ZOOCFG like Apache’s script', async () => {
   const conf = path.join(home, 'conf');
   fs.mkdirSync(conf);
   fs.renameSync(configFile, path.join(conf, 'other.cfg'));
@@ -241,7 +241,7 @@ test('the configuration folder’s java.env and zookeeper-env.sh count, and ZOOC
   fs.renameSync(path.join(conf, 'other.cfg'), configFile);
 });
 
-test('settings are bash as people save it; one that is lost stops the start, one that may fail does not', async () => {
+test('loads java.env as bash (also with BOM and CRLF), and fails only if a setting would be lost', async () => {
   const javaEnv = path.join(home, 'java.env');
   const printed = async (text: string) => {
     fs.writeFileSync(javaEnv, text);
@@ -270,7 +270,7 @@ test('settings are bash as people save it; one that is lost stops the start, one
     });
 });
 
-test('ZOO_DATADIR_AUTOCREATE_DISABLE starts no server without its folders', async () => {
+test('with ZOO_DATADIR_AUTOCREATE_DISABLE, does not start if the data folders are missing', async () => {
   const child = startChild(script, ['start-foreground', configFile], {
     cwd: home,
     env: { ZOO_DATADIR_AUTOCREATE_DISABLE: '1' },
@@ -279,7 +279,7 @@ test('ZOO_DATADIR_AUTOCREATE_DISABLE starts no server without its folders', asyn
   expect(child.output()).toContain('does not exist and zookeeper.datadir.autocreate is false');
 });
 
-test('a Node that is too old is told in one line, by every script', async () => {
+test('every script reports an outdated Node.js version in one line', async () => {
   const bin = path.join(home, 'bin');
   fs.mkdirSync(bin);
   const [major, minor] = oldestNode as [number, number];
@@ -300,14 +300,14 @@ test('a Node that is too old is told in one line, by every script', async () => 
   }
 });
 
-test('version, and a wrong command with the usage', async () => {
+test('prints the version, and the usage for an unknown command', async () => {
   const { output } = await run('version');
-  // The date behind the comma is that of the build, which differs between the bundle and this source.
+  // The date after the comma is the build date, which differs between the bundle and this source.
   expect(output).toContain(`ZooKeeper server of Zoodeck, version: ${versionText.split(',')[0]}, built on `);
   expect(await run('begin')).toMatchObject({ code: 2, output: expect.stringContaining('Usage: zkServer') });
 });
 
-test('through a symbolic link it finds the server; without a build it says which command makes one', async () => {
+test('works through a symbolic link, and names the build command if there is no build', async () => {
   const link = path.join(home, 'zk');
   fs.symlinkSync(script, link);
   const linked = startChild(link, ['version']);

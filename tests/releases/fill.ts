@@ -11,7 +11,7 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 import { password, type Feature, type Fixture } from './fixture';
 
-/** Stores one of each thing that a release can store. use.ts uses them. */
+/** Stores one item of each kind of data that a release supports. use.ts then uses them. */
 
 type Kept = Omit<Fixture, 'features' | 'at'>;
 

@@ -1,7 +1,7 @@
 import path from 'node:path';
 import { root } from '../support/member';
 
-/** A fixture is an archive of a release's data folder, and a JSON file with what its user kept elsewhere. */
+/** A fixture is an archive of a release's data folder, plus a JSON file with the data that its user kept elsewhere. */
 
 export const fixtureFolder = path.join(root, 'tests/releases/data');
 

@@ -28,7 +28,7 @@ const releases = readdirSync(fixtureFolder).flatMap((name) => /^(.+)\.json$/.exe
 export const oldestAndNewest = ['d1fa8ee', '03d1e143'];
 export const otherReleases = releases.filter((release) => !oldestAndNewest.includes(release));
 
-// Those of the release that is being tested.
+// State of the release under test.
 let running: RunningConsole;
 let api: ConsoleApi;
 let jobs: JobView[];
@@ -57,7 +57,7 @@ function testCommonData(fixture: Fixture): void {
     expect(await api.value('/single-create')).toBeNull();
   });
 
-  test('plans that had not run are run', async () => {
+  test('pending plans can be run', async () => {
     for (const znode of ['/planned', '/planned-copy', '/planned-import']) await api.run(jobAt(znode));
     expect(await api.value('/planned')).toBeNull();
     expect(await api.value('/planned-copy/child')).toBe('child of source');
@@ -88,7 +88,7 @@ function testCommonData(fixture: Fixture): void {
   });
 
   test('samples are read, and changes are on the timeline', async () => {
-    // Charts show only the present members, and these have other ports now.
+    // Charts show only the current members, and these have different ports now.
     const db = openDatabase(path.join(running.dataDir, 'console/metrics.db'));
     const samples = new SampleStore(db).samples('local', 0, fixture.at);
     db.close();
@@ -133,7 +133,7 @@ function testDataFromUsers(fixture: Fixture): void {
   testWith(
     fixture,
     'tokens',
-    'a token keeps its limits, a user logs in and approves, and the audit log goes on',
+    'a token keeps its limits, a user logs in and approves, and the audit log stays complete',
     async () => {
       const reader = api.withToken(fixture.token!);
       expect(await reader.value('/source/child')).toBe('child of source');
@@ -179,7 +179,7 @@ function testBackgroundWork(fixture: Fixture): void {
     );
   });
 
-  testWith(fixture, 'recorder', "the past is read, and another client's change is undone", async () => {
+  testWith(fixture, 'recorder', 'a past value is read, and another client’s change is undone', async () => {
     expect(await api.value('/recorded', `&at=${fixture.beforeOtherClient}`)).toBe('first');
     const { changes } = await api.get<ChangesResponse>('changes?by=others&path=/recorded');
     expect(changes.map(({ kind }) => kind)).toEqual(['set', 'create']);
@@ -198,7 +198,7 @@ function testBackgroundWork(fixture: Fixture): void {
   });
 }
 
-/** Defines the tests in which today's console uses each thing that a release stored (fill.ts). */
+/** Defines the tests in which the current console uses each item that a release stored (fill.ts). */
 export function testDataOf(release: string): void {
   const file = path.join(fixtureFolder, release);
   const fixture = JSON.parse(readFileSync(`${file}.json`, 'utf8')) as Fixture;
@@ -215,7 +215,7 @@ export function testDataOf(release: string): void {
       },
     });
     api = new ConsoleApi(running.url);
-    // The cookie's name has the console's port.
+    // The cookie's name contains the console's port.
     if (fixture.cookie !== undefined)
       api = api.withCookie(fixture.cookie.replace(/\d+/, String(running.port)));
     await until('the cluster answers', () => api.get('node?path=/'));

@@ -18,7 +18,7 @@ import { zhCN as serverZh } from '@/lib/i18n/zh-CN/server';
 import { startPage as startPageZh } from '@/lib/i18n/zh-CN/start-page';
 import { sources } from '../support/sources';
 
-// Both languages say the same things: the same keys, and in each message the same arguments and tags.
+// Both languages must have the same keys, and the same arguments and tags in each message.
 
 function flatten(catalogue: object, prefix = ''): Map<string, string> {
   const messages = new Map<string, string>();
@@ -87,7 +87,7 @@ test('a Chinese message of several words is not left in English', () => {
   expect(left).toEqual([]);
 });
 
-test('each message of the server is valid ICU', () => {
+test('every server message is valid ICU', () => {
   for (const [key, message] of flatten({ en: serverEn, zh: serverZh }))
     expect(() => compile(message), key).not.toThrow();
 });
@@ -101,7 +101,7 @@ test('only lenses have inline translations', () => {
   expect(filesWith(inline, /^lib\/lenses\//)).toEqual([]);
 });
 
-test('browsers load neither the ICU compiler nor the texts of the server', () => {
+test('browsers load neither the ICU compiler nor the server’s messages', () => {
   // layers.json keeps components from importing the allowed folders, except lib/i18n.
   const serverOnly = /from '(icu-minify\/compile|[^']*\/(localize|compiled|(en|zh-CN)\/server(\/\w+)?))'/;
   const allowed =

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { zookeeperVersion } from '@/server/admin/version';
 import { releases } from '../support/releases.mjs';
 
-/** The pages below docs/differences name a test for each difference: every one must exist, under that very name. */
+/** The pages in docs/differences name a test for each difference. Each test must exist with exactly that title. */
 
 const folder = path.resolve('docs/differences');
 const oneLine = (text: string): string => text.replace(/\s+/g, ' ');
@@ -14,7 +14,7 @@ const items = fs.readdirSync(folder).flatMap((page) =>
     .slice(1),
 );
 
-/** The release that ours is compared with, by the tests and by these pages. */
+/** The Apache release that the tests and these pages compare our server with. */
 const compared = releases['ZooKeeper 3.9'];
 
 test('all pages compare with the release that the tests run', () => {
@@ -34,7 +34,7 @@ test('README and docs/members.md name every release that the tests run', () => {
     for (const page of [list, readme]) expect(page, name).toContain(version);
 });
 
-test('there are differences to look at', () => {
+test('the pages list more than 15 differences', () => {
   expect(items.length).toBeGreaterThan(15);
 });
 

@@ -6,11 +6,11 @@ import { problemKindNames } from '@/lib/api/problem-kinds';
 import { root } from '../support/member';
 import { sources } from '../support/sources';
 
-/** What the docs refer to is there, and their programs have the right types. */
+/** Everything that the docs refer to exists, and their code samples type-check. */
 
 const pages = sources(/^([A-Z]+|docs\/.*)\.md$/);
 
-/** As GitHub names the headings of a page. */
+/** Returns the anchors that GitHub generates for a page's headings. */
 function anchors(text: string): string[] {
   return [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
     heading!
@@ -28,7 +28,7 @@ function isThere(file: string, target: string): boolean {
   return anchor === undefined || page === undefined || anchors(page.text).includes(anchor);
 }
 
-test('every link of the docs leads somewhere', () => {
+test('every relative link in the docs has a target', () => {
   const broken = pages.flatMap(({ file, text }) =>
     [...text.matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, target]) => target!)
@@ -48,13 +48,13 @@ test('every source path that the docs name exists', () => {
   expect(missing).toEqual([]);
 });
 
-test('docs/alerts.md lists the kinds of problems in their order', () => {
+test('docs/alerts.md lists the problem kinds in the same order as the code', () => {
   const { text } = pages.find(({ file }) => file === 'docs/alerts.md')!;
   const list = text.slice(text.indexOf('The kinds of problems are'));
   expect([...list.matchAll(/`(\w+)`/g)].map(([, kind]) => kind)).toEqual(problemKindNames);
 });
 
-/** What a page's reader has at hand. */
+/** Declarations that the code samples assume. */
 const given = `import type { ZooKeeperClient } from 'zoodeck/client';
 declare const client: ZooKeeperClient;
 declare function pay(how: { fence: bigint; signal: AbortSignal }): Promise<void>;
@@ -65,7 +65,7 @@ declare function lead(signal: AbortSignal, fence: bigint): Promise<void>;
 const compileMs = 900_000;
 
 test(
-  'the programs of the docs have the right types',
+  'the code samples in the docs type-check',
   () => {
     const programs = new Map(
       pages.flatMap(({ file, text }) =>

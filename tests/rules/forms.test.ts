@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sources } from '../support/sources';
 
-// The pages have one form for each thing, and one word for each concept.
+// The UI uses one style for each kind of element, and one word for each concept.
 
 const pages = sources(/^(app|components)\/.*\.tsx?$/);
 const filesWith = (pattern: RegExp, allowed: RegExp): string[] =>

@@ -4,7 +4,8 @@ import { expect, test } from 'vitest';
 import { homeOf, layerOf, mayImport } from '../support/layers.mjs';
 import { projectFiles } from '../support/project-files.mjs';
 
-// Every import between folders goes the way ARCHITECTURE.md draws it. Text is enough: the project has no computed imports.
+// Imports between folders must follow the direction in ARCHITECTURE.md. A text search is enough, because the project
+// has no computed imports.
 const importPattern =
   /(?:^|\n)\s*(?:import|export)\s[^'"]*?from\s*['"]([^'"]+)['"]|import\(\s*['"]([^'"]+)['"]\s*\)|(?:^|\n)import\s*['"]([^'"]+)['"]/g;
 
@@ -24,7 +25,7 @@ function resolve(file: string, specifier: string): string | null {
   return null;
 }
 
-test('no file imports against the direction of its folder', () => {
+test('no import violates the dependency direction between folders', () => {
   const wrong: string[] = [];
   for (const file of sources()) {
     for (const specifier of importsOf(file)) {
@@ -42,7 +43,7 @@ test('lib never imports the server', () => {
   expect(wrong).toEqual([]);
 });
 
-test('the server knows nothing of React, Next or the console', () => {
+test('the server imports neither React nor Next.js', () => {
   const wrong = sources()
     .filter((file) => file.startsWith('server/'))
     .filter((file) => importsOf(file).some((name) => /^(react|next)(\/|$)/.test(name)));
@@ -64,7 +65,7 @@ test('the browser-safe folders import no Node module', () => {
   expect(wrong).toEqual([]);
 });
 
-/** What a browser gets of a file: all that it names, but for types. */
+/** The imports that a browser loads for a file: all except type-only imports. */
 function loadedBy(file: string): string[] {
   const text = readFileSync(file, 'utf8').replace(/^(import|export) type [^;]*;/gm, '');
   const loaded = [...text.matchAll(/^(?:import|export) ([^;]*?) from '([^']+)';/gm)];
@@ -74,7 +75,7 @@ function loadedBy(file: string): string[] {
   });
 }
 
-test('pages load no schemas: the checker is large, and makes code of text, which pages refuse', () => {
+test('pages do not load zod, which is large and generates code that their CSP forbids', () => {
   const found = new Map<string, string>();
   const waiting = sources().filter((file) => /^(components|lib\/queries)\//.test(file));
   for (const file of waiting) {
@@ -90,7 +91,7 @@ test('pages load no schemas: the checker is large, and makes code of text, which
   expect(found.get('zod')).toBe(undefined);
 });
 
-/** What is left of a graph when all that imports nothing else of it is taken away, again and again: its circles. */
+/** Finds the cycles of a graph by repeatedly removing nodes that have no incoming or no outgoing edges. */
 function circlesIn(imported: Map<string, Set<string>>): string[] {
   for (let isSmaller = true; isSmaller;) {
     const used = new Set([...imported.values()].flatMap((own) => [...own]));
@@ -103,7 +104,7 @@ function circlesIn(imported: Map<string, Set<string>>): string[] {
   return [...imported.keys()];
 }
 
-test('no folders import each other in a circle', () => {
+test('there are no import cycles between folders', () => {
   const imported = new Map<string, Set<string>>();
   for (const file of sources()) {
     const home = homeOf(file) as string;
@@ -111,7 +112,8 @@ test('no folders import each other in a circle', () => {
     imported.set(home, own);
     for (const specifier of importsOf(file)) {
       const target = resolve(file, specifier);
-      // The longest folder that a path without its ending lies in; a file of the folder's own name counts as one too.
+      // The longest folder that contains the path (which has no extension). A file named like a folder counts as that
+      // folder.
       const other = target === null ? null : homeOf(`${target}/`);
       if (other !== null && other !== home) own.add(other);
     }
@@ -119,7 +121,7 @@ test('no folders import each other in a circle', () => {
   expect(circlesIn(imported)).toEqual([]);
 });
 
-test('no files import each other in a circle, also not for types', () => {
+test('there are no import cycles between files, even for types', () => {
   const nameOf = (file: string): string => file.replace(/(\/index)?\.tsx?$/, '');
   const imported = new Map(
     sources().map((file) => {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { sources } from '../support/sources';
 
-// Pages take limits from lib/api/limits.ts; a copy of one would part from it unnoticed.
-test('browser code holds no copy of a limit that the server has', () => {
+// Pages import limits from lib/api/limits.ts. A copy could diverge unnoticed.
+test('browser code does not duplicate a server limit', () => {
   const [limits] = sources(/^lib\/api\/limits\.ts$/);
   const names = [...limits!.text.matchAll(/export const (\w+)/g)].map(([, name]) => name);
   const defined = new RegExp(`\\bconst (${names.join('|')})\\b`);

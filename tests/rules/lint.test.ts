@@ -38,7 +38,7 @@ const examples: readonly (readonly [string, string, ...string[]])[] = [
   ['lib/launch/name.mjs', 'console.log(process.pid, missing);', 'no-undef'],
 ];
 
-test('the linter applies each of our rules to the folders that it is for', async () => {
+test('the linter applies each project rule to the intended folders', async () => {
   const folder = await tempDir('lint');
   for (const [file, code] of examples) {
     mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });

@@ -12,9 +12,9 @@ const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as {
   packages: Readonly<Record<string, Locked>>;
 };
 
-/** npm can leave out of the lock file what the system that writes it does not need (npm/cli#4828). */
+/** npm can omit packages from the lock file that the system that writes it does not need (npm/cli#4828). */
 test.each(['linux-x64', 'linux-arm64', 'darwin-x64', 'darwin-arm64', 'win32-x64'])(
-  'each package with native parts has one for %s in the lock file',
+  'the lock file has a %s binary for each native package',
   (platform) => {
     const [os, cpu] = platform.split('-') as [string, string];
     const native = Object.entries(packages).flatMap(([name, { dev, optionalDependencies = {} }]) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { testPorts } from '../support/ports';
 
-/** Fails each request before it is sent, so only the check of its port takes place. */
+/** Fails each request before it is sent, so only fetch's port check runs. */
 const dispatcher = {
   dispatch() {
     throw new Error('not sent');

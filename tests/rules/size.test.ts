@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sources, type Source } from '../support/sources';
 
 /**
- * Small things stay small: a file holds one subject, a function fits a screen. An exception gives its reason and its
+ * Keeps code small: a file covers one subject, and a function fits on a screen. An exception records its reason and its
  * size when it was granted, so that it can shrink but not grow.
  */
 const fileLinesMax = 450;
@@ -17,14 +17,17 @@ const longFiles: Record<string, Exception> = {};
 const longFunctions: Record<string, Exception> = {};
 
 const code = /^(app|components|lib|server|tests)\/.*\.(ts|tsx|mjs|css|py|c)$/;
-// Catalogues are lists of sentences; their length is the product's, not the code's.
+// Message catalogues are lists of sentences. Their length depends on the product, not on the code.
 const catalogue = /^lib\/i18n\/(en|zh-CN)[/.]/;
 
 function lineCount(text: string): number {
   return text.split('\n').length - 1;
 }
 
-/** Name and length of every function in a file; a test file's outermost callbacks are its layout, not functions. */
+/**
+ * The name and length of every function in a file. A test file's outermost callbacks are structure and do not count as
+ * functions.
+ */
 function functionsOf(source: Source): { name: string; lines: number }[] {
   const tree = ts.createSourceFile(source.file, source.text, ts.ScriptTarget.Latest, true);
   const found: { name: string; lines: number }[] = [];
@@ -65,7 +68,7 @@ test(
   parseAllMs,
 );
 
-test('an exception that is no longer needed is taken off the list', () => {
+test('the exception lists have no obsolete entries', () => {
   const byFile = new Map(sources(code).map((source) => [source.file, source]));
   const stale = [
     ...Object.keys(longFiles).filter((file) => lineCount(byFile.get(file)?.text ?? '') <= fileLinesMax),

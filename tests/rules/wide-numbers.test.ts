@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { sources } from '../support/sources';
 
-// A zxid or session id does not fit a JavaScript number: one rounded id names another session. They stay bigint, and
-// text at every JSON boundary. This reads text, so it cannot see a conversion hidden behind another name; types (Zxid,
-// SessionId) see most of those.
+// A zxid or session id does not fit in a JavaScript number: a rounded id refers to another session. They must stay
+// bigint, and be strings in JSON. This rule searches the source text, so it misses a conversion hidden behind another
+// name. The types (Zxid, SessionId) catch most of those.
 const wide = /(zxid|session_?id|ephemeralowner|\bowner\b|\bsid\b)/i;
 const conversion =
   /\b(?:Number|parseInt|parseFloat)\(([^()]*(?:\([^()]*\)[^()]*)*)\)|(?<![\w)\]'"`+])\+([a-z][\w.]*)/gi;
 
-/** A line whose conversion is right says why on the line before: `// not wide: …`. */
+/** A safe conversion must give its reason on the previous line: `// not wide: …`. */
 const granted = /\/\/ not wide: \S/;
 
 function conversionsOf(text: string): string[] {
@@ -19,14 +19,14 @@ function conversionsOf(text: string): string[] {
   });
 }
 
-test('no zxid or session id becomes a number', () => {
+test('no zxid or session id is converted to a number', () => {
   const wrong = sources(/^(app|components|lib|server)\/.*\.tsx?$/).flatMap(({ file, text }) =>
     conversionsOf(text).map((line) => `${file}: ${line.trim()}`),
   );
   expect(wrong).toEqual([]);
 });
 
-test('the rule sees the conversions it is there for', () => {
+test('the rule detects unsafe conversions and ignores safe ones', () => {
   expect(conversionsOf('const a = Number(stat.czxid);')).toHaveLength(1);
   expect(conversionsOf('const a = Number(formatZxid(header.zxid));')).toHaveLength(1);
   expect(conversionsOf('const a = parseInt(sessionId, 16);')).toHaveLength(1);

@@ -11,9 +11,9 @@ import type { BugName, Bugs } from './faults';
 import { replace } from './replace';
 import { storageBugs } from './storage-bugs';
 
-/** Bugs put into the program's own classes for one run; `reordersLinks` is in the simulated network. */
+/** Bugs injected into the production classes for one run. `reordersLinks` is in the simulated network. */
 
-/** Methods of the tree that are its own business. */
+/** Private methods of the tree. */
 const treeParts = DataTree.prototype as unknown as {
   closeSession(txn: Txn): number;
   deleteEphemeral(path: string, txn: Txn): void;
@@ -100,7 +100,7 @@ const changes: Partial<Record<BugName, () => () => void>> = {
     ),
 };
 
-/** Runs `run` with these bugs in the program. */
+/** Runs `run` with these bugs injected. */
 export async function withBugs(bugs: Bugs, run: () => Promise<void>): Promise<void> {
   const undo = Object.entries(changes).flatMap(([name, change]) => (bugs[name as BugName] ? [change()] : []));
   try {

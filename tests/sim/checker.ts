@@ -15,8 +15,9 @@ import type { SimMember } from './member';
 import type { World } from './world';
 
 /**
- * What must hold at every moment. The truth is the one sequence of transactions that members apply as committed: whoever
- * applies first writes it, everybody else must agree, and every answer to a client is held against it.
+ * The invariants that must always hold. `truth` is the single sequence of transactions that members apply as committed.
+ * The first member to apply a transaction defines it, all others must agree, and every client response is checked
+ * against it.
  */
 
 interface Truth {
@@ -26,7 +27,7 @@ interface Truth {
   readonly cxid: number;
 }
 
-/** A znode's value from a zxid on; null where it is deleted then. */
+/** A znode's value from a zxid onwards; null if that zxid deleted it. */
 interface Value {
   readonly zxid: bigint;
   readonly data: string | null;
@@ -34,34 +35,40 @@ interface Value {
 
 export class Checker {
   readonly truth: Truth[] = [];
-  /** The greatest zxid of a write that a client was told of. */
+  /** The highest zxid of a write that was acknowledged to a client. */
   acknowledgedZxid = 0n;
   isIsolated: (member: SimMember) => boolean = () => false;
   private readonly indexOf = new Map<bigint, number>();
   private readonly values = new Map<string, Value[]>();
-  /** Of each parent: every child there ever was, and when one came or went. */
+  /** Per parent: every child it ever had, and the zxids at which a child was created or deleted. */
   private readonly children = new Map<string, { readonly paths: Set<string>; readonly changes: bigint[] }>();
-  /** Of each session: the last request of its client that became a transaction. */
+  /** Per session: the last client request that became a transaction. */
   private readonly lastCxids = new Map<bigint, number>();
-  /** Of ephemeral znodes: the sessions that made them. */
+  /** Per ephemeral znode: the session that created it. */
   private readonly owners = new Map<string, bigint>();
-  /** What was ever on a disk, and behind what: a zxid names one transaction and one history before it. */
+  /**
+   * Every transaction that was ever on a disk, with its predecessor. A zxid must identify one transaction and one
+   * history before it.
+   */
   private readonly everLogged = new Map<bigint, { readonly payload: Buffer; readonly previous: bigint }>();
   private readonly leaders = new Map<number, ServerId>();
-  /** Of each member's present life: where in the truth it stands, −1 until it has applied something committed. */
+  /** Per member, since its last start: its position in `truth`, or −1 until it has applied a committed transaction. */
   private readonly places = new Map<SimMember, { life: number; last: bigint }>();
 
-  /** The configs that began to count somewhere, by version. */
+  /** The configs that became active on any member, by version. */
   private readonly configs = new Map<bigint, string>();
 
   constructor(
     private readonly world: World,
     private readonly members: readonly SimMember[],
-    /** The config in force: the latest that is committed. */
+    /** The active config: the latest committed one. */
     public config: QuorumConfig,
   ) {}
 
-  /** Sees every transaction a member applies from now on; what recovery replays is seen before. */
+  /**
+   * Observes every transaction that a member applies from now on. Transactions replayed by recovery were observed
+   * earlier.
+   */
   watch(member: SimMember, database: Database): void {
     const place = { life: member.life, last: database.lastApplied };
     this.places.set(member, place);
@@ -101,7 +108,7 @@ export class Checker {
     this.append(txn, what);
   }
 
-  /** Who says that `zxid` is committed has a quorum that has it on disk. */
+  /** A member may commit `zxid` only if a quorum has it on disk. */
   private checkQuorum(member: SimMember, config: QuorumConfig, zxid: bigint): void {
     const having = this.members.filter(({ platter }) => platter.last >= zxid).map(({ serverId }) => serverId);
     if (!isQuorum(config, having))
@@ -110,7 +117,10 @@ export class Checker {
       );
   }
 
-  /** A config begins to count at a member: the first to say so is a leader with quorums of the old one and the new one. */
+  /**
+   * A config becomes active on a member. The first to activate it must be a leader with quorums of both the old and the
+   * new config.
+   */
   configured(member: SimMember, config: QuorumConfig): void {
     const { version } = config;
     const text = config.toText();
@@ -138,17 +148,17 @@ export class Checker {
     this.learn(txn);
   }
 
-  /** A client's writes happen in the order in which it asked for them, over whatever members. */
+  /** A client's writes must be applied in the order in which it sent them, through whichever members. */
   private checkOrder({ type, clientId, cxid, err }: Txn, what: string): void {
     if (type === ops.createSession.code || type === ops.closeSession.code) return;
-    // What arrives late is refused, and that is a transaction too.
+    // A late request is rejected, and the rejection is also a transaction.
     if (type === ops.error.code && err === errorCodes.SESSIONMOVED) return;
     const last = this.lastCxids.get(clientId) ?? 0;
     if (cxid <= last) this.world.fail(`${what} comes behind request ${last} of its session`);
     this.lastCxids.set(clientId, cxid);
   }
 
-  /** What a transaction makes of the values. */
+  /** Updates the modelled values with a transaction. */
   private learn(txn: Txn): void {
     for (const part of txn.type === ops.multi.code ? txn.txns : [txn]) {
       if (txn.txns.some(({ type }) => type === ops.error.code)) return;
@@ -160,7 +170,7 @@ export class Checker {
     }
   }
 
-  /** With a session go its ephemerals, all of them and none of another's; null where the transaction lists none. */
+  /** Closing a session must delete all its ephemerals and no others. `listed` is null if the transaction has no list. */
   private closed(sessionId: bigint, listed: readonly string[] | null, zxid: bigint): void {
     const owned = [...this.owners].filter(([, owner]) => owner === sessionId).map(([path]) => path);
     const paths = listed ?? owned;
@@ -199,7 +209,7 @@ export class Checker {
     return this.values.get(path)?.findLast((value) => value.zxid <= zxid);
   }
 
-  /** Log lines that say something to check. */
+  /** Checks the log lines that announce a new leader. */
   said(member: SimMember, message: string): void {
     const epoch = /^Leading epoch (\d+)\./.exec(message)?.[1];
     if (epoch === undefined) return;
@@ -210,14 +220,17 @@ export class Checker {
     this.inherit(member, member.platter.last);
   }
 
-  /** A member joins a leader's epoch: one it never joined before, nor any later one, as long as it has its disk. */
+  /**
+   * A member accepts a leader's epoch. As long as it keeps its disk, the epoch must be higher than any that it accepted
+   * before.
+   */
   accepted(member: SimMember, epoch: number): void {
     const { promise } = member.platter;
     if (epoch <= promise) this.world.fail(`${member.name} accepts epoch ${epoch} after epoch ${promise}`);
     member.platter.promise = epoch;
   }
 
-  /** A transaction reaches a disk behind `previous`: whatever disk that is, it says the same there. */
+  /** A transaction is written to a disk after `previous`. Its content and predecessor must be the same on every disk. */
   logged(member: SimMember, { zxid, payload }: LoggedTxn, previous: bigint): void {
     const there = this.everLogged.get(zxid);
     if (there === undefined) this.everLogged.set(zxid, { payload, previous });
@@ -228,8 +241,9 @@ export class Checker {
   }
 
   /**
-   * An established leader's whole history is committed, and so is what lies before anything that is applied as committed:
-   * also where every member that has it got it by recovery or in a snapshot, so that nobody is seen to apply it.
+   * An established leader's whole history is committed, and so is everything before a transaction that is applied as
+   * committed. This also holds if every member got it through recovery or a snapshot, so that the checker never saw it
+   * applied.
    */
   private inherit(member: SimMember, upTo: bigint): void {
     const last = this.truth.at(-1)?.zxid ?? 0n;
@@ -251,7 +265,7 @@ export class Checker {
 
   answered(client: SimClient, asked: Asked, err: number, zxid: bigint, body: Buffer): void {
     this.checkWatches(client, zxid);
-    // A member without a quorum does nothing but read; nobody else says so.
+    // Only a member without a quorum returns this error, and such a member only serves reads.
     if (err === errorCodes.NOTREADONLY) return;
     if (asked.op === 'sync') return;
     if (watchKindOf(asked.op) !== undefined) return this.checkRead(client, asked, err, zxid, body);
@@ -290,7 +304,7 @@ export class Checker {
     if (asked.watch && (err === 0 || op === 'exists')) client.watches[watchKindOf(op)!].set(path, zxid);
   }
 
-  /** What reading at `zxid` gives; null where there is no such node. */
+  /** The expected result of a read at `zxid`; null if the node does not exist. */
   private expected(op: OpName, path: string, zxid: bigint): string | null {
     const value = path === '/' ? { data: '', zxid: 0n } : this.valueAt(path, zxid);
     if (value === undefined || value.data === null) return null;
@@ -298,7 +312,7 @@ export class Checker {
     return op === 'exists' ? value.zxid.toString(16) : value.data;
   }
 
-  /** Whoever sees a zxid has heard of every change, up to it, of what it watches. */
+  /** A client that sees a zxid must have received the events for all earlier changes of the znodes that it watches. */
   private checkWatches(client: SimClient, zxid: bigint): void {
     const missed = (path: string, since: bigint, changed: bigint | undefined): void => {
       if (changed !== undefined && changed > since)
@@ -318,18 +332,18 @@ export class Checker {
     }
   }
 
-  /** Sessions whose clients were told that they are over. */
+  /** Sessions that were reported to their clients as expired. */
   readonly toldOver = new Set<bigint>();
 
   /**
-   * A leader that has given a session up says so before the end of it is committed (Apache's, too), and may then lose its
-   * office; but in the end such a session must be gone.
+   * Like Apache's, a leader reports a session as expired before the closeSession is committed, and it may lose
+   * leadership in between. Such a session must still be gone at the end of the run.
    */
   expired(sessionId: bigint): void {
     if (sessionId !== 0n) this.toldOver.add(sessionId);
   }
 
-  /** In the end what counts is the same in memory, on disk and in `/zookeeper/config`. */
+  /** At the end, the active config must be the same in memory, on disk and in `/zookeeper/config`. */
   private checkConfig({ name, peer, platter, database }: SimMember): void {
     const { nodes } = database!.tree;
     const shown = nodes.data(nodes.find(specialPaths.config));
@@ -344,7 +358,7 @@ export class Checker {
       this.world.fail(`${name} still awaits a config`);
   }
 
-  /** After everything is healed: all members are alike. */
+  /** After all faults are healed, all members must have the same state. */
   finish(members: readonly SimMember[]): void {
     const [first, ...others] = members.map((member) => summary(member));
     for (const other of others)
@@ -363,13 +377,13 @@ export class Checker {
   }
 }
 
-/** Not by the program's own count, which may be what is wrong. */
+/** Does not use the production majority count, because that may be the bug. */
 export function isQuorum(config: QuorumConfig, serverIds: readonly ServerId[]): boolean {
   if (isHierarchical(config)) return config.hasQuorum(new Set(serverIds));
   return serverIds.filter((serverId) => config.voters.has(serverId)).length * 2 > config.voters.size;
 }
 
-/** Leads without a quorum yet: what it applies is its own history, which nobody has agreed to. */
+/** Elected, but without a quorum yet. It applies only its own history, which no other member has agreed to. */
 const isElectedOnly = ({ peer }: SimMember): boolean =>
   peer?.leader !== null && peer?.leader !== undefined && peer.leader.phase !== 'BROADCAST';
 
@@ -383,7 +397,7 @@ function summary({ database }: SimMember): string {
   return `${tree.lastZxid.toString(16)} ${tree.digest.value.toString(16)} ${tree.nodes.size} [${ids.join(' ')}] ${acls.join(' ')}`;
 }
 
-/** What an answer says of a node, as `Checker.expected` has it. */
+/** Formats a read response for comparison with `Checker.expected`. */
 function told(op: OpName, body: Buffer): string {
   const reader = new JuteReader(body);
   if (op === 'exists') return proto.existsResponse.read(reader).stat.mzxid.toString(16);

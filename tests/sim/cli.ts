@@ -5,8 +5,8 @@ import { bugNames, type BugName } from './faults';
 import { runSeed, type Outcome } from './scenario';
 
 /**
- * `npm run sim`: many seeds on several cores, or one seed with its story. Each failure is a line with what was wrong and
- * the command that replays it; the last line sums up. Exit code 1 where a seed failed.
+ * `npm run sim`: runs many seeds on several cores, or one seed with its trace. Each failure prints what went wrong and
+ * the command that replays it. The last line is a summary. Exits with 1 if a seed failed.
  */
 
 interface Range {
@@ -22,7 +22,7 @@ interface Options {
   readonly first: boolean;
 }
 
-/** Seeds a worker takes at a time: some seconds of work; who looks for the first failure wants no others. */
+/** How many seeds a worker takes at a time: a few seconds of work, or only one with `--first`, so that it stops early. */
 const portionOf = ({ first }: Options): number => (first ? 1 : 50);
 
 function whole(text: string): number {
@@ -76,7 +76,7 @@ const bugsOf = (names: readonly BugName[]) => Object.fromEntries(names.map((name
 const replayOf = (seed: number, bugs: readonly BugName[]): string =>
   ['npm run sim --', `--seed ${seed}`, ...bugs.map((name) => `--bug ${name}`)].join(' ');
 
-/** A worker runs the portions it is sent, and tells each seed's outcome without its story. */
+/** A worker runs the batches that it receives, and reports each seed's outcome without its trace. */
 function work(bugs: readonly BugName[]): void {
   const run = async ({ from, to }: Range): Promise<void> => {
     for (let seed = from; seed <= to; seed += 1) {

@@ -11,21 +11,24 @@ import { randomReconfig } from './configs';
 import type { SimMember } from './member';
 import type { World } from './world';
 
-/** A client of the ensemble: one session, moved from member to member, one request at a time, all of it checked. */
+/**
+ * A client of the ensemble: one session that moves between members and sends one request at a time. Every response is
+ * checked.
+ */
 
-/** What was asked, and what the checker needs to judge the answer. */
+/** A request, with the data that the checker needs to validate its response. */
 export interface Asked {
   readonly op: OpName;
   readonly path: string;
   readonly xid: number;
-  /** The greatest zxid that any client had been answered with when this was sent. */
+  /** The highest zxid acknowledged to any client when this request was sent. */
   readonly floor: bigint;
   readonly watch: boolean;
-  /** A sync was answered on this connection, and nothing else was asked since. */
+  /** Set if a sync was answered on this connection and no other request was sent since. */
   readonly afterSync: bigint;
 }
 
-/** What `exists` and `getData` watch is one kind, as in the server. */
+/** `exists` and `getData` set the same kind of watch, as in the server. */
 export type WatchKind = 'data' | 'child';
 
 const reads: Partial<Record<OpName, WatchKind>> = { getData: 'data', exists: 'data', getChildren: 'child' };
@@ -33,12 +36,12 @@ export const watchKindOf = (op: OpName): WatchKind | undefined => reads[op];
 
 const eventTypes = { created: 1, deleted: 2, changed: 3, children: 4 };
 
-/** All that clients create. */
+/** All paths that clients create. */
 export const paths = ['/a', '/b', '/c', '/a/x', '/b/y'];
 const timeoutMs = 2_000;
 const largeBytes = 300_000;
 const replyHeaderBytes = 16;
-/** How long an answer may take before the client looks for another member. */
+/** How long the client waits for a response before it tries another member. */
 const patienceMs = 1_500;
 
 export class SimClient {
@@ -50,17 +53,17 @@ export class SimClient {
   private out = new JuteWriter(1024);
   private asked: Asked | null = null;
   private isClosing = false;
-  /** The first frame of a connection answers its handshake. */
+  /** The first frame on a connection is the handshake response. */
   private awaitsWelcome = true;
-  /** The member at the other end has no quorum: it shows what it has logged, which may come to nothing. */
+  /** The connected member has no quorum. It serves its logged state, which may never be committed. */
   isReadOnly = false;
   private readonly arrivals = { up: 0, down: 0 };
   private nextXid = 1;
   private value = 0;
   private syncFloor = 0n;
-  /** The process at the other end of the present connection. */
+  /** Identifies the member's process for the current connection. */
   private memberLife = 0;
-  /** Connections that were left, and whose members have not heard of it. */
+  /** Abandoned connections whose members have not noticed yet. */
   private readonly lingering = new Set<Client>();
   /** One-time watches of this connection, by kind and path: the zxid at which they were set. */
   readonly watches: Readonly<Record<WatchKind, Map<string, bigint>>> = { data: new Map(), child: new Map() };
@@ -72,9 +75,9 @@ export class SimClient {
     private readonly world: World,
     private readonly members: readonly SimMember[],
     private readonly checker: Checker,
-    /** Whether this client may ask for another ensemble now. */
+    /** Whether this client may request a reconfig now. */
     private readonly reconfigures: () => boolean,
-    /** It is content with members that may only be read. */
+    /** Whether it accepts read-only members. */
     private readonly isContentToRead: boolean,
   ) {}
 
@@ -129,7 +132,7 @@ export class SimClient {
     });
   }
 
-  /** When what is sent now arrives: never before what was sent earlier. */
+  /** The delay of a message sent now. It never arrives before an earlier message. */
   private delay(direction: 'up' | 'down'): number {
     const { world, arrivals } = this;
     const at = Math.max(world.nowMs + world.random.int(1, 20) / 10, arrivals[direction]);
@@ -138,8 +141,8 @@ export class SimClient {
   }
 
   /**
-   * Goes to another member; what was asked is of unknown outcome. The member that is left may hear of it late: what is under
-   * way to it arrives, and must not be done behind what the session asks elsewhere.
+   * Switches to another member, so the outcome of the pending request is unknown. The old member may notice late.
+   * Requests in flight still reach it, and must not be applied after the session's later requests on another member.
    */
   private leave(): void {
     const { member, client, memberLife, world } = this;
@@ -164,7 +167,7 @@ export class SimClient {
     if (!this.isStopped) this.world.after(this.world.random.int(10, 200), () => this.connect());
   }
 
-  /** Its program starts anew, and leaves its session to expire. */
+  /** Simulates a restart of the client program, which leaves its session to expire. */
   restart(): void {
     this.leave();
     this.forgetSession();
@@ -180,7 +183,7 @@ export class SimClient {
     this.leave();
   }
 
-  /** The socket side of one connection: what a member writes to one that was left goes nowhere. */
+  /** The socket side of one connection. Output for an abandoned connection is discarded. */
   private ioOf(client: () => Client): ClientIo {
     const isCurrent = (): boolean => client() === this.client;
     return {
@@ -204,7 +207,7 @@ export class SimClient {
     this.lostConnection();
   }
 
-  /** The member lets out what it wrote for this client. */
+  /** Sends the member's buffered output to this client. */
   flush(): void {
     if (this.out.size === 0) {
       if (this.isClosing) this.drop();
@@ -252,7 +255,8 @@ export class SimClient {
 
   private welcomed(frame: Buffer): void {
     this.awaitsWelcome = false;
-    // As Apache's, a member without a quorum answers who wants a global session with the refusal of a request, and hangs up.
+    // Like Apache's, a member without a quorum answers a request for a global session with an error reply, and closes
+    // the connection.
     if (frame.length === replyHeaderBytes) return;
     const response = proto.connectResponse.read(new JuteReader(frame));
     this.isReadOnly = frame.at(-1) === 1;
@@ -320,7 +324,7 @@ export class SimClient {
     return { op: 'multi', path, body: writer.copy() };
   }
 
-  /** No other znode has it, so that a snapshot's table may lack it. */
+  /** No other znode has this ACL, so a snapshot's ACL table may lack it. */
   private ownAcl(): Acl[] {
     return [...openAcl, { perms: permissions.READ, scheme: 'digest', id: `${this.name}:${this.value}` }];
   }

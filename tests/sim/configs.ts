@@ -5,16 +5,19 @@ import type { ReconfigRequest } from '@/server/quorum/reconfig';
 import { formatServer } from '@/server/quorum/server-line';
 import type { Random } from './random';
 
-/** Configs of simulated ensembles: the first one, what operators write for newcomers, and what clients ask for. */
+/**
+ * Configs of simulated ensembles: the initial one, those that operators write for new servers, and those that clients
+ * request.
+ */
 
-/** Every server has a host of its own, and listens at the same ports there until it moves. */
+/** Every server has its own host, and all use the same ports until a reconfig moves them. */
 const hostOf = (serverId: ServerId): string => `m${serverId}`;
 export const serverOfHost = (host: string): ServerId => Number(host.slice(1));
 const quorumPort = 2888;
 const electionPort = 3888;
 const clientPort = 2181;
 
-/** A server's line; it moves to other ports with another `move` (0 to 9). */
+/** A server's config line. A different `move` (0 to 9) gives it different ports. */
 function serverOf(serverId: ServerId, type: LearnerType, move = 0): QuorumServer {
   const host = hostOf(serverId);
   return {
@@ -26,7 +29,7 @@ function serverOf(serverId: ServerId, type: LearnerType, move = 0): QuorumServer
   };
 }
 
-/** What an ensemble of these voters and observers starts with; sometimes with groups or weights. */
+/** The initial config for these voters and observers, sometimes with groups or weights. */
 export function firstConfig(random: Random, voters: number, observers: number): QuorumConfig {
   const servers = new Map<ServerId, QuorumServer>();
   for (let serverId = 1; serverId <= voters + observers; serverId += 1)
@@ -52,7 +55,7 @@ function hierarchyOf(random: Random, voters: readonly ServerId[]): Hierarchy {
   };
 }
 
-/** The file an operator writes for a server anew: what counts now, and the server itself, without a version. */
+/** The config file that an operator writes for a server: the active config plus the server itself, without a version. */
 export function operatorsConfig(random: Random, serverId: ServerId, current: QuorumConfig): QuorumConfig {
   if (current.servers.has(serverId)) return current.withVersion(0n);
   const type = isHierarchical(current) ? 'observer' : random.pick(['observer', 'participant'] as const);
@@ -68,7 +71,7 @@ const linesOf = (config: QuorumConfig): string[] =>
 
 const lineOf = (server: QuorumServer): string => `server.${server.serverId}=${formatServer(server)}`;
 
-/** A change that makes sense to ask for, which is not to say that it is possible. */
+/** A plausible reconfig request. It may still be rejected. */
 export function randomReconfig(
   random: Random,
   ids: readonly ServerId[],
@@ -94,7 +97,7 @@ export function randomReconfig(
   };
 }
 
-/** Newcomers, servers that change their part, and servers that move. */
+/** New servers, servers that change their role, and servers that change their ports. */
 function joinersOf(random: Random, ids: readonly ServerId[], current: QuorumConfig): QuorumServer[] {
   return random
     .shuffled(ids)

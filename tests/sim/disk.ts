@@ -4,18 +4,18 @@ import { Inode, type FileSystem } from './file-system';
 import type { World } from './world';
 
 /**
- * The port of server/storage as one simulated process has it. Any call may fail or be the last of the process, a write may be
- * short, and calls off the event loop overtake each other.
+ * The `Disk` interface of server/storage for one simulated process. Any call may fail or crash the process, a write may
+ * be short, and asynchronous calls can complete out of order.
  */
 
-/** An error that the simulation caused. The process may end by it, and by no other. */
+/** An error that the simulation injected. Only such errors may terminate the process. */
 class Planted extends Error {
   constructor(readonly code: string) {
     super(code);
   }
 }
 
-/** Thrown where the process ends, and caught by the member. */
+/** Thrown at the point where the process crashes, and caught by the member. */
 export class Crash extends Planted {
   constructor() {
     super('ECRASH');
@@ -31,7 +31,7 @@ const refusal = (code: string, file: string): Error => Object.assign(new Error(`
 export class SimDisk implements Disk {
   readonly hasDurableWrites: boolean;
   readonly zeroStepBytes = 4096;
-  /** Whether a call has failed, so that the process may still end by it. */
+  /** Whether a call has failed, so that the process may still crash because of it. */
   isFaulty = false;
   /** Files that are open for reading. */
   readers = 0;
@@ -48,7 +48,7 @@ export class SimDisk implements Disk {
     this.hasDurableWrites = world.seed % 3 !== 0;
   }
 
-  /** The process is over: what it began never ends. */
+  /** The process is dead: its pending operations never complete. */
   die(): void {
     this.hasCrashed = this.isGone = true;
   }
@@ -60,7 +60,7 @@ export class SimDisk implements Disk {
   private mayCrash(): void {
     if (!this.hasCrashed && this.faults.crashesHere()) {
       this.hasCrashed = this.isFaulty = true;
-      // The program may catch the error, but it gets no further event.
+      // The program may catch the error, but it receives no further events.
       this.after(0, () => {});
     }
     this.requireAlive();
@@ -80,7 +80,7 @@ export class SimDisk implements Disk {
     return result;
   }
 
-  /** One system call off the event loop, which takes up to `msMax`. */
+  /** One asynchronous system call, which takes up to `msMax`. */
   private later(msMax: number, work: () => void, done: Done): void {
     this.after(this.world.random.next() * msMax, () => {
       try {
@@ -143,7 +143,7 @@ export class SimDisk implements Disk {
     const store = (): void => void (written = this.store(file, taken, position));
     // A large write may wait long for free pages.
     const stalls = this.faults.isOn && bytes.length >= this.zeroStepBytes && random.chance(0.1);
-    // Transactions pass between the first two writes of a snapshot, as if the tree were large.
+    // Transactions can run between the first two writes of a snapshot, as if the tree were large.
     const usualMs = mode === 'replace' && position === 0 ? 100 : 0.5;
     this.later(stalls ? 3_000 : usualMs, store, (error) => {
       if (error || mode !== 'createDurable') finish(error);
@@ -151,7 +151,7 @@ export class SimDisk implements Disk {
     });
   }
 
-  /** Returns how many bytes found room. */
+  /** Returns how many bytes fit on the disk. */
   private store(file: Inode, bytes: Buffer, position: number): number {
     const count = Math.min(bytes.length, this.files.freeBytes);
     if (count === 0 && bytes.length > 0) this.fail('ENOSPC');
@@ -197,7 +197,7 @@ export class SimDisk implements Disk {
     this.call(() => this.files.syncFolder(folder));
   }
 
-  /** Time passes between two readings, so that a snapshot has several slices. */
+  /** Each call advances the time, so that a snapshot is written in several slices. */
   nowMs(): number {
     this.workedMs += 1;
     return this.world.nowMs + this.workedMs;

@@ -1,58 +1,58 @@
 import type { Random } from './random';
 
-/** Bugs put in on purpose, to show that the checks see them. None is in the program itself. */
+/** Bugs injected on purpose, to prove that the checks detect them. None is in the production code. */
 export const bugNames = [
-  /** The log says "synced" when the write begins. */
+  /** The log reports a write as synced when the write begins. */
   'acknowledgesUnsynced',
   /** acceptedEpoch never reaches the disk. */
   'forgetsAcceptedEpoch',
-  /** What must wait for the log's sync goes on at once: the acknowledgement of a leader, a new election. */
+  /** Steps that must wait for the log sync run at once: acknowledging a leader, and starting a new election. */
   'waitsForNothing',
   /** Half of the voters count as a quorum. */
   'halfIsQuorum',
-  /** TRUNC leaves the log as it is. */
+  /** TRUNC leaves the log unchanged. */
   'truncatesNothing',
-  /** What a link delivers is sometimes out of order. */
+  /** A link sometimes delivers data out of order. */
   'reordersLinks',
-  /** What the leader has logged counts as committed at once. */
+  /** A transaction counts as committed as soon as the leader has logged it. */
   'commitsBeforeQuorum',
-  /** A reconfig counts the old config's quorum alone. */
+  /** A reconfig needs only a quorum of the old config. */
   'countsOldQuorumOnly',
-  /** A config counts from its proposal on. */
+  /** A config becomes active as soon as it is proposed. */
   'takesUpProposedConfig',
   /** Every twentieth event reaches no watcher. */
   'losesWatches',
   /** The first ephemeral znode of a session outlives it. */
   'leavesEphemerals',
-  /** With a session go only those of its ephemerals that the transaction lists. */
+  /** Closing a session deletes only the ephemerals that the transaction lists. */
   'deletesListedEphemerals',
-  /** A znode that came in a snapshot without its ACL never gets it. */
+  /** A znode that arrived in a snapshot without its ACL never gets it. */
   'losesAcls',
-  /** A follower leaves a leader that skips a zxid. */
+  /** A follower disconnects from a leader that skips a zxid. */
   'refusesSkippedZxids',
-  /** A new log counts before its name is on disk. */
+  /** A new log is treated as durable before its directory entry is synced. */
   'forgetsLogName',
-  /** A snapshot gets its name before its bytes are on disk. */
+  /** A snapshot is renamed before its contents are synced. */
   'namesUnsyncedSnapshot',
-  /** The log takes a write that failed for done. */
+  /** The log treats a failed write as successful. */
   'ignoresWriteErrors',
-  /** A write of which the disk took a part counts as whole. */
+  /** A partial write is treated as complete. */
   'ignoresShortWrites',
-  /** Entries do not wait for the zeros that are on their way to the same place. */
+  /** Entries do not wait for pending preallocation zeros at the same offset. */
   'zeroesOverEntries',
-  /** Recovery leaves the torn end in the log. */
+  /** Recovery leaves the torn tail in the log. */
   'keepsTornEnd',
-  /** Logs that were taken back can come back with a power loss. */
+  /** Logs that a truncation removed can reappear after a power loss. */
   'forgetsRemovals',
-  /** A start builds on what a killed process left in the system's cache. */
+  /** A start relies on unsynced data that a killed process left in the page cache. */
   'trustsCache',
 ] as const;
 export type BugName = (typeof bugNames)[number];
 export type Bugs = Readonly<Partial<Record<BugName, boolean>>>;
 
-/** How rough a run is. */
+/** The fault rates of a run. */
 export class Faults {
-  /** While false, nothing goes wrong any more. */
+  /** While false, no more faults are injected. */
   isOn = true;
   readonly crashChance: number;
   private readonly errorChance: number;
@@ -67,12 +67,12 @@ export class Faults {
     this.snapshotEvery = random.pick([8, 30, 1_000]);
   }
 
-  /** Asked at every call to a disk. */
+  /** Called on every disk operation. */
   failsHere(): boolean {
     return this.isOn && this.errorChance > 0 && this.random.chance(this.errorChance);
   }
 
-  /** Asked at every write to a disk. */
+  /** Called on every disk write. */
   crashesHere(): boolean {
     return this.isOn && this.crashChance > 0 && this.random.chance(this.crashChance);
   }

@@ -2,8 +2,8 @@ import path from 'node:path';
 import type { Random } from './random';
 
 /**
- * A file system that promises no more than POSIX. Processes see its cache. A power loss keeps what was synced, and of the rest
- * any part in any order: each sector, each size and each change of a name by itself.
+ * A file system that guarantees no more than POSIX. Processes see its cache. A power loss keeps the synced data and any
+ * subset of the rest: each sector, size change and name change survives independently.
  */
 
 const sectorBytes = 512;
@@ -15,7 +15,7 @@ function resized(bytes: Buffer, size: number): Buffer {
 export class Inode {
   cached: Buffer = Buffer.alloc(0);
   durable: Buffer = Buffer.alloc(0);
-  /** What a check worked out from the durable bytes and name; null again when they change. */
+  /** A check's cached result for the durable bytes and name. Reset to null when they change. */
   noted: bigint | null = null;
   private readonly dirtySectors = new Set<number>();
 
@@ -60,7 +60,7 @@ export class Inode {
   }
 }
 
-/** A creation has no `from`, a removal no `to`, and a rename happens whole or not at all. */
+/** A creation has no `from`, a removal has no `to`, and a rename is atomic. */
 interface NameChange {
   readonly file: Inode;
   readonly from?: string;
@@ -76,9 +76,9 @@ function apply(names: Map<string, Inode>, { file, from, to }: NameChange): void 
 export class FileSystem {
   names = new Map<string, Inode>();
   readonly durableNames = new Map<string, Inode>();
-  /** How many more bytes it takes. */
+  /** The free space in bytes. */
   freeBytes = Infinity;
-  /** How long a sync takes: 1, or more on a slow disk. */
+  /** A factor for the sync time: 1, or more on a slow disk. */
   slowness = 1;
   private unsynced: NameChange[] = [];
 

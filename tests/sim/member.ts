@@ -18,20 +18,20 @@ import { SimStorage } from './storage';
 import type { Timer, World } from './world';
 
 /**
- * One member: the real QuorumPeer, pipeline, tree, sessions and storage on a virtual disk, network and clock. A life is one process:
- * it ends with a crash, and the next begins with what the disk kept.
+ * One member: the real QuorumPeer, pipeline, tree, sessions and storage on a virtual disk, network and clock. A "life"
+ * is one process. It ends with a crash, and the next one starts from the data that survived on disk.
  */
 
 const tickTimeMs = 200;
 const initLimitTicks = 10;
 const syncLimitTicks = 5;
 
-/** What an operator decides for all members alike. */
+/** Settings that are the same on all members. */
 export interface EnsembleSettings {
   readonly reconfigEnabled: boolean;
   readonly standaloneEnabled: boolean;
   readonly readOnlyModeEnabled: boolean;
-  /** The end of a session lists its ephemerals. */
+  /** A closeSession transaction lists the session's ephemerals. */
   readonly closeSessionTxnEnabled: boolean;
 }
 
@@ -64,7 +64,7 @@ export class SimMember {
   readonly election: SimElection;
   readonly quorum: SimQuorum;
   readonly clients = new Set<SimClient>();
-  /** Counts processes: what belongs to an earlier one is void. */
+  /** The process generation. Events that belong to an earlier process are ignored. */
   life = 0;
   isUp = false;
   isPaused = false;
@@ -73,10 +73,10 @@ export class SimMember {
   database: Database | null = null;
   storage: SimStorage | null = null;
   nowMs = 0;
-  /** The process ended at a call to its disk. */
+  /** Called when the process crashed during a disk operation. */
   onDiskFault: () => void = () => {};
   private wallOffsetMs = 0;
-  /** Virtual milliseconds of this member's clock for one of the world's. */
+  /** The speed of this member's clock relative to the simulation's. */
   private readonly rate: number;
   private readonly waiting: (() => void)[] = [];
   private readonly timers = new Set<Timer>();
@@ -89,7 +89,7 @@ export class SimMember {
     private readonly ensemble: EnsembleSettings,
     private readonly faults: Faults,
     private readonly checker: Checker,
-    /** Where observers look for masters; 0 where they follow the leader. */
+    /** The port where observers connect to observer masters; 0 if they follow the leader. */
     private readonly observerMasterPort: number,
   ) {
     this.platter = new Platter(world.random);
@@ -110,7 +110,7 @@ export class SimMember {
     this.wallOffsetMs += ms;
   }
 
-  /** Runs one event of this process, and then lets out what it wrote. A stopped process runs it when it goes on. */
+  /** Runs one event in this process, then flushes its output. A paused process runs the event when it resumes. */
   handle(event: () => void): void {
     if (!this.isUp) return;
     if (this.isPaused) return void this.waiting.push(event);
@@ -167,7 +167,7 @@ export class SimMember {
     this.peer = this.pipeline = this.database = this.storage = null;
   }
 
-  /** A removed server starts as one that goes on running; a real one asks its operator for a line of its own first. */
+  /** A removed server starts as if it had kept running. A real one first needs its operator to add its own server line. */
   start(): void {
     if (this.isUp || this.platter.config === null) return;
     this.isUp = true;
@@ -274,7 +274,7 @@ export class SimMember {
     let isCancelled = false;
     const timer = this.world.after(ms / this.rate, () => {
       this.timers.delete(timer);
-      // A process that stood still may cancel it when it goes on.
+      // A paused process may cancel the timer when it resumes.
       if (this.life === life) this.handle(() => !isCancelled && event());
     });
     this.timers.add(timer);

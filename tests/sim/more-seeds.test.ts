@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { simulate, simulateClients } from './simulate';
 
-test('340 more seeds than `npm test` runs: nothing acknowledged is lost, one history, and healed ensembles go on', async () => {
+test('340 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
   const { code, output } = await simulate(['--seeds', '61..400'], { hasLowPriority: true });
   expect(output).toContain('340 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
-test('90 more seeds of the client and the recipes', async () => {
+test('90 more seeds of the client and the recipes pass', async () => {
   const { code, output } = await simulateClients(['--seeds', '41..130'], { hasLowPriority: true });
   expect(output).toContain('90 seeds, 0 failed');
   expect(code).toBe(0);

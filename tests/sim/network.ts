@@ -8,15 +8,16 @@ import type { SimMember } from './member';
 import { Violation, type World } from './world';
 
 /**
- * The network between members: ordered streams with latency, cut in one direction or both, clogged, reset. What is sent
- * into a cut waits, as TCP would keep trying; what was on its way when a member dies is lost with it.
+ * The network between members: ordered streams with latency that can be cut in one or both directions, congested or
+ * reset. Data sent during a cut is queued, because TCP would retransmit it. Data in flight is lost when its sender
+ * dies.
  */
 export class SimNetwork {
   readonly members = new Map<ServerId, SimMember>();
   /** `from>to` pairs that deliver nothing now. */
   private readonly cuts = new Set<string>();
   readonly links = new Set<SimPipe>();
-  /** Pairs of servers, the lower first, that have a connection between their election ports. */
+  /** Pairs of servers, lower id first, that have a connection between their election ports. */
   readonly electionLinks = new Set<string>();
   latencyMaxMs = 3;
 
@@ -42,7 +43,7 @@ export class SimNetwork {
     return this.world.random.int(1, this.latencyMaxMs * 10) / 10;
   }
 
-  /** Every connection between two members ends, and both hear of it. */
+  /** Resets every connection between two members, and notifies both. */
   reset(a: ServerId, b: ServerId): void {
     for (const pipe of [...this.links]) if (pipe.joins(a, b)) pipe.reset();
   }
@@ -80,10 +81,10 @@ export class SimPipe {
   }
 }
 
-/** One side of a connection, as its member holds it. */
+/** One member's end of a connection. */
 export class SimEnd implements PeerLink {
   readonly remote: string;
-  /** Which life of its member it belongs to. */
+  /** The process generation (`life`) of its member that it belongs to. */
   private readonly life: number;
   private handler: LinkHandler | null = null;
   private readonly onTheWay: (Buffer | 'end')[] = [];
@@ -125,7 +126,7 @@ export class SimEnd implements PeerLink {
     if (this.own.life === this.life && !this.isClosed) this.own.handle(() => !this.isClosed && event());
   }
 
-  /** Sends what is on the way, in pieces, one after the other. */
+  /** Delivers the queued data in order, in batches. */
   deliverLater(): void {
     const { network } = this.pipe;
     if (this.isDelivering || this.onTheWay.length === 0) return;
@@ -154,7 +155,7 @@ export class SimEnd implements PeerLink {
       const cutAt = piece.length > 1 && world.random.chance(0.2) ? world.random.int(1, piece.length - 1) : 0;
       if (cutAt > 0) this.inbox.unshift(piece.subarray(cutAt));
       this.handler.bytes(cutAt > 0 ? piece.subarray(0, cutAt) : piece, this.own.nowMs);
-      // The rest of a piece may be long in coming, and anything may happen before.
+      // The rest of a piece may arrive much later, and anything may happen in between.
       if (cutAt > 0 && world.random.chance(0.5))
         return void world.after(world.random.int(0, 50), () => this.inOwn(() => this.read()));
     }
@@ -167,7 +168,7 @@ export class SimEnd implements PeerLink {
     handler?.closed(reason, this.own.nowMs);
   }
 
-  /** The other side, or the network, ends it. */
+  /** The peer or the network closes the connection. */
   hear(reason: string): void {
     if (this.isClosed || this.own.life !== this.life) return;
     this.own.handle(() => this.gone(reason));
@@ -190,7 +191,7 @@ export class SimEnd implements PeerLink {
     this.handler = null;
   }
 
-  /** Its member died: the other side may hear of it, or only its silence. */
+  /** Its member died. The peer either sees the connection close, or only silence. */
   died(): void {
     this.isClosed = true;
     this.handler = null;
@@ -210,13 +211,13 @@ export class SimEnd implements PeerLink {
 const pairOf = (a: ServerId, b: ServerId): string => `${Math.min(a, b)}-${Math.max(a, b)}`;
 
 /**
- * The election port of one member: of what is to be said to a server, the newest alone is kept. Whoever knows the other's
- * address makes the connection; it carries both ways.
+ * The election port of one member. Only the newest unsent notification for each server is kept. A server that knows the
+ * other's address opens the connection, which then works in both directions.
  */
 export class SimElection implements ElectionNetwork {
   private readonly unsent = new Map<ServerId, Buffer>();
   private servers: ReadonlyMap<ServerId, QuorumServer> = new Map();
-  /** Where this member listens; a server that no config names any more, where it did. */
+  /** The port where this member listens. A server that is no longer in any config keeps its last port. */
   port = 0;
 
   constructor(
@@ -229,7 +230,7 @@ export class SimElection implements ElectionNetwork {
     this.connect(to);
   }
 
-  /** Takes what time a message takes, and lets out what waits here; over a new connection also what waits there. */
+  /** After the network latency, delivers this member's pending notification. A new connection also delivers the peer's. */
   private connect(to: ServerId): void {
     const { network, own } = this;
     const { life } = own;
@@ -282,7 +283,7 @@ export class SimElection implements ElectionNetwork {
   }
 }
 
-/** The same at every host. */
+/** The same port on every host. */
 export const observerMasterPort = 2191;
 
 type Accepting = (link: PeerLink, nowMs: number) => LinkHandler | null;
@@ -340,7 +341,7 @@ export class SimQuorum implements QuorumNetwork {
     from.handle(() => pipe.ends[0].attach(connected(pipe.ends[0], from.nowMs)));
   }
 
-  /** Nowhere without an address, as a server that no config names any more. */
+  /** Without addresses it listens nowhere, like a server that is no longer in any config. */
   listen(addresses: readonly HostPort[], connected: Accepting): { close(): void } {
     for (const { port } of addresses) this.listeners.set(port, connected);
     return {

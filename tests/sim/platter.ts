@@ -9,17 +9,17 @@ import { FileSystem } from './file-system';
 import type { Random } from './random';
 import { Violation } from './world';
 
-/** What a member keeps from one process to the next, and what the checks expect of it. */
+/** A member's persistent state across restarts, and what the checks expect of it. */
 export class Platter {
   files: FileSystem;
   readonly folders: Folders;
-  /** The greatest epoch ever accepted: what acceptedEpoch should be. */
+  /** The highest epoch ever accepted, which acceptedEpoch must equal. */
   promise = -1;
   /** A start must find this transaction, because the storage reported it as synced. */
   atLeast = 0n;
-  /** A start must find nothing later: it was never written, or was taken back. */
+  /** A start must find no later transaction: any such was never written, or was truncated. */
   atMost = 0n;
-  /** The text of the dynamic file and of `.dynamic.next`; null where an operator has written none yet. */
+  /** The text of the dynamic file and of `.dynamic.next`; null if no operator has written one yet. */
   config: string | null = null;
   nextConfig: string | null = null;
 
@@ -37,7 +37,7 @@ export class Platter {
     this.promise = -1;
   }
 
-  /** The configs a start finds; one seen before that is not later than what counts is passed over. */
+  /** The configs that a start finds. A last-seen config is ignored unless it is newer than the active one. */
   readConfigs(): { readonly config: QuorumConfig; readonly lastSeen: QuorumConfig | null } {
     if (this.config === null) throw new Violation('a server starts without a config');
     const config = parseQuorumText(this.config);
@@ -45,7 +45,10 @@ export class Platter {
     return { config, lastSeen: next !== null && next.version > config.version ? next : null };
   }
 
-  /** The last transaction that no power loss can take. Not by the program's own reader, which may be what is wrong. */
+  /**
+   * The last transaction that survives any power loss. Does not use the production log reader, because that may be the
+   * bug.
+   */
   get last(): bigint {
     let last = 0n;
     for (const [name, file] of this.files.durableNames) {
@@ -70,7 +73,7 @@ function lastIn(name: string, bytes: Buffer): bigint {
   return last < 0 ? 0n : bytes.readBigInt64BE(last + 24);
 }
 
-/** The configuration files; the power may go before and after each step of server/config/dynamic-config. */
+/** The configuration files. Power may fail before and after each step of server/config/dynamic-config. */
 export class SimConfigStore implements ConfigStore {
   constructor(
     private readonly platter: Platter,

@@ -1,4 +1,4 @@
-/** All chance of a simulation: the same seed gives the same run. */
+/** The source of all randomness in a simulation: the same seed gives the same run. */
 export class Random {
   private state: number;
 
@@ -7,7 +7,7 @@ export class Random {
     for (let index = 0; index < 8; index += 1) this.next();
   }
 
-  /** From 0 up to 1 (xorshift and a multiplication). */
+  /** A number from 0 (inclusive) to 1 (exclusive), using xorshift and a multiplication. */
   next(): number {
     let x = this.state;
     x ^= x << 13;

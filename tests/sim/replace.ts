@@ -2,7 +2,7 @@ type Method<Owner, Name extends keyof Owner> = Owner[Name] extends (...args: inf
   ? (this: Owner, ...args: Args) => Result
   : never;
 
-/** Puts another method in place of one, and returns what puts the first one back. */
+/** Replaces a method, and returns a function that restores the original. */
 export function replace<Owner extends object, Name extends keyof Owner & string>(
   owner: Owner,
   name: Name,

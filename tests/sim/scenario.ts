@@ -8,14 +8,17 @@ import { observerMasterPort, SimNetwork } from './network';
 import { withVariants } from './variants';
 import { Violation, World } from './world';
 
-/** One seed's run: an ensemble, clients, a time of faults, then peace, in which everything must come right. */
+/**
+ * One seed's run: an ensemble with clients, a phase of faults, and then a fault-free phase in which everything must
+ * recover.
+ */
 
 export interface Outcome {
   readonly seed: number;
-  /** null where nothing is wrong. */
+  /** Null if the run passed. */
   readonly fault: string | null;
   readonly trace: readonly string[];
-  /** What happened, for totals. */
+  /** Statistics for the totals. */
   readonly transactions: number;
   readonly answers: number;
   readonly virtualMs: number;
@@ -27,9 +30,9 @@ export interface ScenarioOptions {
 }
 
 const faultyMs = 12_000;
-/** What was asked by then has reached a leader, or nobody, when peace comes. */
+/** Reconfigs requested by this time have either reached a leader or been lost when the faults stop. */
 const lastReconfigMs = 8_000;
-/** Within this, a healed ensemble must serve, and have served everybody everything. */
+/** Within this time, a healed ensemble must serve again and all members must have caught up. */
 const recoveryMs = 20_000;
 
 export async function runSeed(seed: number, options: ScenarioOptions = {}): Promise<Outcome> {
@@ -39,7 +42,7 @@ export async function runSeed(seed: number, options: ScenarioOptions = {}): Prom
   try {
     await withBugs(options.bugs ?? {}, () => withVariants(world.random, () => scenario.run()));
   } catch (error) {
-    // An assertion of the program, or a check of ours; either way the seed has found something.
+    // A production assertion or one of our checks failed. Either way, the seed has found a bug.
     fault = error instanceof Violation ? error.message : String((error as Error).stack);
     world.log(() => fault!);
   }
@@ -110,7 +113,7 @@ class Scenario {
     this.nextFault();
     await world.play(faultyMs);
     this.makePeace();
-    // Who may be missed is known once no reconfig is left half done, and all voters have heard of its commit.
+    // Which members may be down is known only once no reconfig is pending and all voters have received its commit.
     if (this.ensemble.reconfigEnabled && !this.isAgreed()) {
       await this.serveWithout([]);
       if (!(await world.play(world.nowMs + recoveryMs, () => this.isKnown())))
@@ -166,7 +169,7 @@ class Scenario {
     });
   }
 
-  /** A newcomer first gets a file from its operator. */
+  /** A new server first gets a config file from its operator. */
   private start(member: SimMember): void {
     const { platter, serverId } = member;
     if (platter.config === null)
@@ -226,8 +229,8 @@ class Scenario {
   }
 
   /**
-   * Disks lost whole. Such members have forgotten what they promised, so it is safe only while every quorum has somebody who
-   * has not: when all others are up and follow one leader, and these are down.
+   * Wipes whole disks. Such members have forgotten what they acknowledged, so this is safe only if every quorum
+   * contains a member that has not: all others must be up and follow one leader while these are down.
    */
   private wipe(): void {
     const { random } = this.world;
@@ -255,7 +258,7 @@ class Scenario {
     }
   }
 
-  /** As many voters as can be missed, and sometimes an observer. */
+  /** As many voters as can fail without losing the quorum, and sometimes an observer. */
   private minority(): readonly SimMember[] {
     const { random } = this.world;
     const { config } = this.checker;
@@ -270,9 +273,9 @@ class Scenario {
     return missed;
   }
 
-  // The end.
+  // The recovery phase.
 
-  /** With these down for good, in a whole network, all others serve, and what is written now is answered. */
+  /** With these members down permanently and the network healed, all others must serve and new writes must succeed. */
   private async serveWithout(missed: readonly SimMember[]): Promise<void> {
     const { world } = this;
     world.log(() => `all but [${missed.map(({ name }) => name).join(' ')}] must serve`);
@@ -288,12 +291,15 @@ class Scenario {
     await this.checkProgress();
   }
 
-  /** The config in force names it. */
+  /** Whether the active config includes the member. */
   private isInForce({ serverId }: SimMember): boolean {
     return this.checker.config.servers.has(serverId);
   }
 
-  /** Must serve when all is well. Observers of observer masters cannot where a leader is the only voter, as with Apache. */
+  /**
+   * Whether the member must serve once the faults stop. As with Apache, observers that use observer masters cannot if
+   * the leader is the only voter.
+   */
   private isNeeded(member: SimMember): boolean {
     const { voters } = this.checker.config;
     const voting = this.members.filter(({ serverId, isUp }) => isUp && voters.has(serverId));
@@ -305,7 +311,7 @@ class Scenario {
     return pipeline?.isServing === true && peer!.config.version === this.checker.config.version;
   }
 
-  /** Everybody knows the config in force, and nobody has seen one that is to come. */
+  /** Every member has the active config, and none has seen a pending one. */
   private isAgreed(): boolean {
     const { config } = this.checker;
     return this.members.every(({ platter }) => {
@@ -315,7 +321,7 @@ class Scenario {
     });
   }
 
-  /** Whoever must serve knows the config in force, and of none that is to come. */
+  /** Every member that must serve has the active config and no pending one. */
   private isKnown(): boolean {
     return this.members.every((member) => {
       if (!this.isNeeded(member)) return true;
@@ -334,8 +340,9 @@ class Scenario {
   }
 
   /**
-   * A reconfig was on its way when every voter lost, and a voter to come kept, the same transaction. The latter has no right
-   * to lead, and the former must not take back what may be committed: as with Apache, an operator has to know better.
+   * During a reconfig, every current voter lost a transaction that a future voter kept. The future voter may not lead,
+   * and the current voters must not truncate a transaction that may be committed. As with Apache, an operator has to
+   * intervene.
    */
   private freeStuck(): boolean {
     const { config, truth } = this.checker;
@@ -353,7 +360,7 @@ class Scenario {
     return ahead.length > 0;
   }
 
-  /** Whoever knows only servers that are gone, or have moved, needs its operator: nobody else can tell it. */
+  /** A member that knows only removed or moved servers cannot learn the new config, so its operator has to update it. */
   private fetchStrays(members: readonly SimMember[]): void {
     for (const member of members) {
       const { platter, serverId } = member;

@@ -2,15 +2,18 @@ import { expect, test } from 'vitest';
 import { bugNames } from './faults';
 import { simulate } from './simulate';
 
-/** Whole ensembles under faults, a seed each (scenario.ts), in the bundle that `npm run sim` runs. */
+/** Runs whole ensembles under faults, once per seed (scenario.ts), using the same bundle as `npm run sim`. */
 
-test('60 seeds: nothing acknowledged is lost, one history, and healed ensembles go on', async () => {
+test('60 seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
   const { code, output } = await simulate(['--seeds', '1..60']);
   expect(output).toContain('60 seeds, 0 failed');
   expect(code).toBe(0);
 });
 
-/** Rare ones are looked for shortly before the seed that found them last; where it no longer does, the search goes on. */
+/**
+ * The search for a rare bug starts shortly before the seed that found it last, and continues if that seed no longer
+ * does.
+ */
 const beginAt: Readonly<Record<string, number>> = {
   forgetsAcceptedEpoch: 11,
   leavesEphemerals: 13,
@@ -21,8 +24,8 @@ const beginAt: Readonly<Record<string, number>> = {
   forgetsRemovals: 16,
 };
 
-/** Bugs put in on purpose. How many seeds that takes: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
-test.each(bugNames)('finds a server that %s', async (name) => {
+/** Bugs injected on purpose. To see how many seeds one needs: `npm run sim -- --seeds 1..3000 --first --bug NAME`. */
+test.each(bugNames)('detects the injected server bug %s', async (name) => {
   const { code, output } = await simulate([
     '--bug',
     name,

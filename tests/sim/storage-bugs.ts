@@ -7,11 +7,11 @@ import { SimDisk } from './disk';
 import type { BugName } from './faults';
 import { replace } from './replace';
 
-/** Bugs put into server/storage for one run: a method is replaced, or a call that it makes to its port is left out. */
+/** Bugs injected into server/storage for one run: a method is replaced, or one of its disk calls is skipped. */
 
 type Undo = () => void;
 
-/** Changes the calls to the files that are opened in one way. */
+/** Overrides the operations of the opened files that `isMeant` selects. */
 function changeFiles(
   isMeant: (name: string, mode: OpenMode) => boolean,
   change: (file: DiskFile) => Partial<DiskFile>,
@@ -104,7 +104,7 @@ export const storageBugs: Partial<Record<BugName, () => Undo>> = {
     ),
   keepsTornEnd: () => {
     let isTorn = false;
-    // Recovery copies a torn end right before it cuts the log.
+    // Recovery copies a torn tail just before it truncates the log.
     const follows = (name: string): boolean => {
       const was = isTorn;
       isTorn = name.includes('/torn.');

@@ -12,13 +12,13 @@ import type { Faults } from './faults';
 import type { SimMember } from './member';
 import { Violation, type World } from './world';
 
-/** The real storage of one process on a simulated disk. This class joins it to the member, and checks what it promises. */
+/** The real storage of one process on a simulated disk. This class connects it to the member and checks its guarantees. */
 export class SimStorage {
   readonly disk: SimDisk;
   private storage!: Storage;
   private history: History | null = null;
   private recent: LoggedTxn[] = [];
-  /** What the next transaction is appended behind. */
+  /** The zxid after which the next transaction is appended. */
   private last = 0n;
   private readonly unsynced: bigint[] = [];
 
@@ -54,7 +54,7 @@ export class SimStorage {
     };
   }
 
-  /** Throws in an event of the member, which ends by a planted error and reports every other. */
+  /** Throws inside an event of the member, which crashes on an injected error and reports any other. */
   private readonly failed = (error: unknown): void =>
     this.disk.after(0, () => {
       throw error;
@@ -65,7 +65,7 @@ export class SimStorage {
     return {
       warn: (sentence) => {
         world.log(() => `${member.name} ${sentence}`);
-        // This disk never changes what was synced.
+        // This disk never corrupts synced data.
         if (sentence.includes('is damaged')) this.failed(new Violation(`${member.name}: ${sentence}`));
       },
       onCommit: () => {},
@@ -101,7 +101,7 @@ export class SimStorage {
     };
   }
 
-  /** What a start does. */
+  /** Runs the recovery of a server start. */
   recover(done: (history: History) => void): void {
     const { world, member, disk } = this;
     const { platter } = member;
@@ -133,7 +133,7 @@ export class SimStorage {
     return this.history;
   }
 
-  /** The storage says that its history ends here, and a power loss must not change that. */
+  /** The storage reports that its history ends here, and a power loss must not change that. */
   private endsAt(zxid: bigint): void {
     const { platter, name } = this.member;
     if (platter.last !== zxid)
@@ -181,7 +181,7 @@ export class SimStorage {
         this.checker.accepted(member, epoch);
       },
       setCurrentEpoch: (epoch) => {
-        // What goes with the epoch (the leader's history; a vote's) is on disk before it.
+        // The data that belongs to the epoch (the leader's history, or a vote's) must be on disk before the epoch is.
         const { pending } = storage.log;
         if (pending > 0)
           world.fail(`currentEpoch ${epoch} is set with ${pending} transactions on their way to the disk`);
@@ -205,7 +205,7 @@ export class SimStorage {
       log: this.log(),
       epochs: real.epochs,
       get snapshotBytes() {
-        // As of a larger tree, so that leaders also send from their log files.
+        // Pretends that the tree is larger, so that leaders also sync from their log files.
         return real.snapshotBytes * (world.seed % 2 === 0 ? 100 : 1);
       },
       whenSynced: (done) => real.whenSynced(done),
@@ -229,7 +229,7 @@ export class SimStorage {
     };
   }
 
-  /** The process ends. Mostly the power goes with it; otherwise the system's cache stays. */
+  /** The process dies. Usually the power fails too; otherwise the page cache survives. */
   die(): void {
     const { world, member } = this;
     this.disk.die();

@@ -6,9 +6,12 @@ import { Leader } from '@/server/zab/leader';
 import type { Random } from './random';
 import { replace } from './replace';
 
-/** Ways in which some ensembles work otherwise, and must keep every promise too. Each returns what ends it. */
+/**
+ * Behavioural variants of some ensembles, under which all guarantees must still hold. Each returns a function that
+ * undoes it.
+ */
 
-/** Snapshots as Apache's members write them: with znodes that are younger than the table of ACLs. */
+/** Snapshots as Apache's members write them: with znodes that are newer than the ACL table. */
 const youngZnodes = (): (() => void) =>
   replace(
     TreeWalk.prototype,
@@ -30,21 +33,21 @@ function skip(counters: Counters, count: number): void {
   counters.zxidLow += count;
 }
 
-/** Leaders skip zxids, as Apache's do behind a request that makes no transaction. */
+/** Leaders skip zxids, as Apache's do after a request that produces no transaction. */
 const skippedZxids = (random: Random): (() => void) =>
   replace(
     PrepProcessor.prototype,
     'prepare',
     (original) =>
       function (...args) {
-        // Recovery needs a digest to tell several skipped numbers from a hole, and a request that fails has none.
+        // Recovery needs a digest to distinguish several skipped zxids from a gap, and a failed request has none.
         const most = args[0].type === ops.createSession.code ? 3 : 1;
         if (random.chance(most > 1 ? 0.2 : 0.02)) skip(this as unknown as Counters, random.int(1, most));
         return original.apply(this, args);
       },
   );
 
-/** Epochs have a few transactions instead of four thousand million, so that leaders run out of zxids. */
+/** Epochs have a few transactions instead of four billion, so that leaders run out of zxids. */
 function shortEpochs(random: Random): () => void {
   const length = BigInt(random.int(10, 80));
   return replace(

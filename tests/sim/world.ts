@@ -1,7 +1,7 @@
 import type { SimNetwork } from './network';
 import { Random } from './random';
 
-/** Virtual time: events in order of their moment, then of their making. Nothing else moves time on. */
+/** Virtual time: events run in order of their time, then of their creation. Nothing else advances the clock. */
 
 interface Event {
   readonly atMs: number;
@@ -14,12 +14,12 @@ export interface Timer {
   cancel(): void;
 }
 
-/** What a run has found wrong; carries the seed to the outside. */
+/** A failure that a run has found. It is reported together with the seed. */
 export class Violation extends Error {
   override readonly name = 'Violation';
 }
 
-/** A hundred times what a run takes. */
+/** A hundred times as many events as a normal run needs. */
 const eventsMax = 3_000_000;
 
 export class World {
@@ -28,7 +28,7 @@ export class World {
   /** Set by an event that may have settled a promise. */
   hasPromises = false;
   network!: SimNetwork;
-  /** What happened, for whoever replays a seed. */
+  /** The event trace, for replaying a seed. */
   readonly trace: string[] = [];
   private readonly heap: Event[] = [];
   private made = 0;
@@ -60,7 +60,7 @@ export class World {
     };
   }
 
-  /** Runs events until `untilMs`, or until `done` says so. */
+  /** Runs events until `untilMs`, or until `done` returns true. */
   run(untilMs: number, done: () => boolean = () => false): boolean {
     for (;;) {
       const next = this.heap[0];
@@ -78,7 +78,7 @@ export class World {
     }
   }
 
-  /** As `run`, and after each event the promises that it settled have their turn. */
+  /** Like `run`, but lets settled promises run their callbacks after each event. */
   async play(untilMs: number, done: () => boolean = () => false): Promise<boolean> {
     for (;;) {
       if (this.hasPromises) await new Promise((resolve) => queueMicrotask(() => process.nextTick(resolve)));

@@ -1,7 +1,10 @@
 import { get } from 'node:http';
 import { builtBasePath } from '@/lib/launch/built-base-path.mjs';
 
-/** Requests a path exactly as it is written, which fetch would normalize. Throws if the response has the build's path. */
+/**
+ * Requests a path exactly as written, which fetch would normalize. Throws if the response contains the build's base
+ * path.
+ */
 export function statusAndLocation(
   port: number,
   path: string,
@@ -20,7 +23,7 @@ export function statusAndLocation(
   });
 }
 
-/** Paths below the base path, and their answers for any visitor. `~` is the base path. */
+/** Paths below the base path, and their responses for any visitor. `~` is the base path. */
 const answers: readonly (readonly [string, string])[] = [
   ['/api/health/?a=//b', '308 ~/api/health?a=//b'],
   ['/api//health', '308 ~/api/health'],

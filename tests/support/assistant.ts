@@ -1,7 +1,7 @@
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import type { Transport } from '@modelcontextprotocol/sdk/shared/transport.js';
 
-/** The official MCP client, in the place of an assistant. */
+/** The official MCP client, acting as an assistant. */
 
 export interface Told {
   readonly text: string;
@@ -24,7 +24,7 @@ export async function assistantOn(transport: Transport): Promise<Assistant> {
     async call(name, input = {}) {
       const { content, isError } = await client.callTool({ name, arguments: input });
       const [{ text }] = content as [{ text: string }];
-      // The SDK itself refuses wrong arguments, in plain text.
+      // The SDK itself rejects invalid arguments, in plain text.
       return { text, isError: isError === true, ...(text.startsWith('{') && JSON.parse(text)) };
     },
   };

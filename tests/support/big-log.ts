@@ -11,7 +11,7 @@ import { emptyDatabase } from '@/server/tools/data/empty-database';
 import { startChild } from './child';
 import { root } from './member';
 
-/** Data directories larger than memory, and what a tool needs to go through them. */
+/** Writes data directories larger than the heap, and measures the time and memory that a tool needs to read them. */
 
 const chunkBytes = 4 << 20;
 
@@ -25,7 +25,7 @@ function putEntry(writer: JuteWriter, zxid: bigint, type: number, body: (writer:
   writer.byte(entryMarker);
 }
 
-/** One snapshot of an empty tree, and one log of at least `bytes` in which `/a` is set to 1 KB again and again. */
+/** One snapshot of an empty tree, and one log of at least `bytes` that repeatedly sets `/a` to 1 KB. */
 export async function writeBigDirectory(dataDir: string, bytes: number): Promise<number> {
   const snapDir = path.join(dataDir, 'version-2');
   fs.mkdirSync(snapDir, { recursive: true });
@@ -54,11 +54,14 @@ export interface ToolRun {
   readonly code: number | string;
   readonly seconds: number;
   readonly peakMiB: number;
-  /** Empty where it was not kept. */
+  /** Empty if the output was discarded. */
   readonly output: string;
 }
 
-/** Runs zkData with a heap of `heapMb`, its output kept or not; its peak of resident memory is what it says itself at its end. */
+/**
+ * Runs zkData with a heap of `heapMb`, optionally keeping its output. The process reports its own peak resident memory
+ * on exit.
+ */
 export async function runZkData(
   args: readonly string[],
   heapMb: number,

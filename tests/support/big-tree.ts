@@ -8,7 +8,7 @@ import { Txn } from '@/server/tree/txn';
 const parents = 1_000;
 const data = Buffer.alloc(26, 'd');
 
-/** Parents get their children in turns, as from many clients: siblings do not follow each other in the file. */
+/** Children are created round-robin across the parents, as with many clients, so siblings are not adjacent in the file. */
 export async function writeTree(snapDir: string, nodes: number): Promise<string> {
   const database = emptyDatabase();
   let count = 0;

@@ -1,8 +1,9 @@
 import { chromium, type Browser, type BrowserContextOptions, type Page } from 'playwright-core';
 
 /**
- * Chromium of the system, with nothing that calls out of this machine: the shell without the browser's own windows, which
- * are web pages by now and cost as much as ours. `localNames` are host names of this machine.
+ * Launches the system's Chromium with all outgoing background traffic disabled. Uses the headless shell, because the
+ * full browser's own UI consists of web pages that cost as much as ours. `localNames` are host names that resolve to
+ * this machine.
  */
 export function launchBrowser(options: { readonly localNames?: readonly string[] } = {}): Promise<Browser> {
   const { localNames = [] } = options;
@@ -17,7 +18,8 @@ export function launchBrowser(options: { readonly localNames?: readonly string[]
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
-      // Pages live for seconds, and never earn back the best compiler. Only their hottest functions get the middle one.
+      // Pages live for seconds, so V8's top-tier compiler never pays off. Only their hottest functions get the mid-tier
+      // one.
       '--js-flags=--no-turbofan --invocation-count-for-maglev=3000',
       `--host-resolver-rules=${localNames.map((name) => `MAP ${name} 127.0.0.1`).join(', ')}`,
     ],
@@ -26,7 +28,7 @@ export function launchBrowser(options: { readonly localNames?: readonly string[]
 
 let shared: Promise<Browser> | undefined;
 
-/** One Chromium for all files of a worker, which ends with the worker. Call `closePages` instead of closing it. */
+/** One Chromium for all files of a worker. It exits with the worker, so call `closePages` instead of closing it. */
 export function sharedBrowser(): Promise<Browser> {
   return (shared ??= launchBrowser());
 }
@@ -39,15 +41,15 @@ export async function closePages(): Promise<void> {
   await Promise.all((await shared)?.contexts().map((context) => context.close()) ?? []);
 }
 
-/** A page that remembers everything a user would never see: violations of the CSP, console errors, thrown errors. */
+/** A page that records the errors that a user would never see: CSP violations, console errors and uncaught exceptions. */
 export interface WatchedPage {
   readonly page: Page;
-  /** What went wrong so far, one line each. */
+  /** The errors so far, one line each. */
   readonly faults: string[];
   close(): Promise<void>;
 }
 
-/** Benchmarks open pages too, and must get what users get. */
+/** Benchmarks also open pages, and must get the same responses as users. */
 const isTest = process.env.VITEST !== undefined;
 
 export async function openPage(
@@ -68,7 +70,7 @@ export async function openPage(
     },
   });
   const page = await context.newPage();
-  // Only ends what hangs: a busy machine is no fault of a page.
+  // Only catches hangs: a busy machine must not fail a page.
   page.setDefaultTimeout(60_000);
   const faults: string[] = [];
   const note = (text: string) => {

@@ -1,5 +1,6 @@
 /**
- * A root with two intermediate CAs, made once for tests and valid until 2126. The keys protect nothing. Each key store has its whole chain.
+ * A root CA with two intermediate CAs, generated once for tests and valid until 2126. The keys protect nothing. Each
+ * key store has its whole chain.
  */
 
 const root = `-----BEGIN CERTIFICATE-----

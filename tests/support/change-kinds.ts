@@ -5,7 +5,7 @@ import type { OpName } from '@/lib/protocol/ops';
 import type { RouteReply } from './console-host';
 import { until } from './wait';
 
-/** Each kind of change that the console makes, for tests that let something go wrong in the middle of it. */
+/** Every kind of change that the console makes, for tests that inject a failure in the middle of one. */
 
 /** One request to a resource of the cluster: `data`, `changes/7/undo`, `node?path=/a`. */
 export type Ask = (method: string, resource: string, body?: object) => Promise<RouteReply>;
@@ -64,7 +64,7 @@ export async function takeBack(ask: Ask, change: ChangeRow): Promise<void> {
   await runJob(ask, body.id as string);
 }
 
-/** The newest change below a path, as the history has it. */
+/** The newest change below a path in the change history. */
 export async function lastChange(ask: Ask, root: string): Promise<ChangeRow | undefined> {
   const { body } = await ask('GET', `changes?below=1&path=${encodeURIComponent(root)}`);
   return (body.changes as ChangeRow[] | undefined)?.[0];

@@ -1,17 +1,17 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import type { Readable } from 'node:stream';
 
-/** A process that a test started, with everything it printed. Ended by its own id only. */
+/** A process that a test started, with its output. It is only ever stopped by its own pid. */
 export interface Child {
   readonly pid: number;
-  /** Exit code once it ended, or the signal that ended it. */
+  /** Resolves with the exit code, or with the signal that terminated it. */
   readonly exited: Promise<number | string>;
   running(): boolean;
-  /** What it printed so far, standard output and error as they came. */
+  /** Its output so far: stdout and stderr, interleaved as received. */
   output(): string;
-  /** SIGTERM, then SIGKILL after `graceMs`; resolves when it is gone. */
+  /** Sends SIGTERM, then SIGKILL after `graceMs`. Resolves when the process has exited. */
   stop(graceMs?: number): Promise<number | string>;
-  /** SIGKILL: no chance to tidy up. */
+  /** Sends SIGKILL, so the process cannot clean up. */
   kill(): Promise<number | string>;
 }
 
@@ -21,17 +21,17 @@ export interface ChildOptions {
   readonly env?: Record<string, string | undefined>;
   /** Its standard input; by default it has none. */
   readonly input?: Readable;
-  /** Another user to run it as, which root may ask for. */
+  /** Runs it as another user. Requires root. */
   readonly user?: { readonly uid: number; readonly gid: number };
-  /** For long work without a deadline, which then slows no other test. */
+  /** For long work without a deadline, so that it does not slow down other tests. */
   readonly hasLowPriority?: boolean;
 }
 
-/** The most output kept of one child; what is older is dropped. */
+/** The maximum output kept per child. Older output is dropped. */
 const outputCharsMax = 400_000;
 const alive = new Set<ChildProcess>();
 
-// A test run that is interrupted must not leave servers behind; vitest ends its workers by a signal, too.
+// An interrupted test run must not leave servers behind. vitest also stops its workers with a signal.
 process.on('exit', () => {
   for (const child of alive) child.kill('SIGKILL');
 });
@@ -45,7 +45,7 @@ export function startChild(command: string, args: readonly string[], options: Ch
     ...options.user,
     stdio: [options.input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
   });
-  // A child that has ended fails the test by its missing output.
+  // If the child has already exited, the test fails on its missing output instead.
   options.input?.pipe(child.stdin!.on('error', () => {}));
   alive.add(child);
   let printed = '';
@@ -82,7 +82,7 @@ export function startChild(command: string, args: readonly string[], options: Ch
   };
 }
 
-/** Runs a command to its end; rejects with what it printed when it fails or takes longer than `timeoutMs`. */
+/** Runs a command to completion. Rejects with its output if it fails or takes longer than `timeoutMs`. */
 export async function runToEnd(
   command: string,
   args: readonly string[],

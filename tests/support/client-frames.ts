@@ -4,7 +4,7 @@ import { writeMultiRequest } from '@/lib/protocol/multi';
 import { ops, type OpName } from '@/lib/protocol/ops';
 import * as proto from '@/lib/protocol/proto';
 
-/** Frames of a client, for those who send them damaged. */
+/** Client frames, for tests that corrupt them. */
 
 export function frame(payload: Buffer): Buffer {
   const bytes = Buffer.alloc(4 + payload.length);
@@ -17,7 +17,7 @@ export function request(xid: number, type: number, body: Buffer = Buffer.alloc(0
   return frame(Buffer.concat([proto.requestHeader.encode({ xid, type }), body]));
 }
 
-/** Without its length. */
+/** Without the length prefix. */
 export const handshakeBody = Buffer.concat([
   proto.connectRequest.encode({
     protocolVersion: 0,
@@ -43,14 +43,14 @@ function multiBody(): Buffer {
   return writer.copy();
 }
 
-/** Operations that a client may send alone. */
+/** Operations that a client may send as a standalone request. */
 export type ClientOp = {
   [Name in OpName]: (typeof ops)[Name] extends { readonly forClients: true } ? Name : never;
 }[OpName];
 
 const watches = { relativeZxid: 0n, dataWatches: ['/fuzz/a'], existWatches: ['/fuzz/b'], childWatches: ['/fuzz'] }; // prettier-ignore
 
-/** One body of every operation, except for the end of a session and SASL, which cannot be repeated. */
+/** One body for every operation except closeSession and SASL, which cannot be repeated. */
 const bodies: Readonly<Record<Exclude<ClientOp, 'closeSession' | 'sasl'>, Buffer | undefined>> = {
   create: proto.createRequest.encode({ path: '/fuzz/a', data, acl, flags: 0 }),
   create2: proto.createRequest.encode({ path: '/fuzz/s-', data, acl, flags: 3 }),
@@ -92,7 +92,7 @@ const bodies: Readonly<Record<Exclude<ClientOp, 'closeSession' | 'sasl'>, Buffer
 const { ping, setWatches, auth } = proto.xids;
 const ownXids: Partial<Record<OpName, number>> = { ping, setWatches, setWatches2: setWatches, auth };
 
-/** One request of every kind, as frames; the last ends its connection where it fails. */
+/** One request frame of every kind. The last one (auth) closes its connection if it fails. */
 export const requestTemplates: readonly Buffer[] = Object.entries(bodies).map(([name, body], index) =>
   request(ownXids[name as OpName] ?? index + 1, ops[name as OpName].code, body),
 );

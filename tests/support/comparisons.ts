@@ -12,7 +12,7 @@ import type {
 import { callRoute } from './console-host';
 import { until } from './wait';
 
-/** Comparisons through the console's routes, each followed until it is over. */
+/** Runs comparisons through the console's routes, and polls each until it finishes. */
 
 type Headers = Readonly<Record<string, string>>;
 
@@ -31,7 +31,7 @@ async function over(id: string, cluster: string, headers: Headers): Promise<Comp
   );
 }
 
-/** Throws the refusal. */
+/** Throws if the request is rejected. */
 export async function compare(
   body: Partial<ComparisonRequest>,
   headers: Headers = {},

@@ -64,6 +64,6 @@ function cacheIn(folder) {
   });
 }
 
-// Members, recorders and npm inherit NODE_OPTIONS.
+// Members, recorders and npm also inherit NODE_OPTIONS, but must not use the cache.
 const isConsole = /\/(start|held-build-main)\.mjs$/.test(process.argv[1] ?? '');
 if (isConsole) cacheIn(path.join(process.env.TEST_RUN_FOLDER, 'bytecode'));

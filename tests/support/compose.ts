@@ -6,7 +6,7 @@ import { type ContainerOptions, newVolume, ownHosts } from './container';
 import type { Image } from './image';
 import { root } from './member';
 
-/** What server/deploy/compose.yaml says of a service. Another key would need a part of Compose that is not here. */
+/** A service in server/deploy/compose.yaml. Any other key would need a Compose feature that is not emulated here. */
 interface Service {
   readonly image: 'zoodeck';
   readonly build: object;
@@ -20,7 +20,10 @@ interface Service {
   readonly volumes: readonly string[];
 }
 
-/** The services as Compose starts them, from address 1 on: each finds the others by name and has its named volumes. */
+/**
+ * The services as Compose would start them, with addresses from 1 upwards. Each resolves the others by name and has its
+ * named volumes.
+ */
 export function composeServices(image: Image, home: string, network: MemberNetwork): ContainerOptions[] {
   const text = readFileSync(path.join(root, 'server/deploy/compose.yaml'), 'utf8');
   const { services }: { services: Record<string, Service> } = parse(

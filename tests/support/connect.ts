@@ -1,7 +1,7 @@
 import { ZooKeeperClient } from '@/lib/client/client';
 import type { ClientOptions } from '@/lib/client/client-options';
 
-/** The console's own client, connecting to one server on this machine; the test closes it. */
+/** Connects the console's own client to one server on this machine. The test must close it. */
 export function connectTo(
   port: number,
   options: Partial<Omit<ClientOptions, 'connection'>> = {},

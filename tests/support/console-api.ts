@@ -46,7 +46,7 @@ export class ConsoleApi {
     return (await (await this.fetch('GET', resource)).json()) as Reply;
   }
 
-  /** Reads a resource until it is as wanted. */
+  /** Polls a resource until `isWanted` accepts it. */
   when<Reply>(resource: string, isWanted: (reply: Reply) => boolean, timeoutMs?: number): Promise<Reply> {
     const attempt = async (): Promise<Reply | undefined> => {
       const reply = await this.get<Reply>(resource);
@@ -75,7 +75,7 @@ export class ConsoleApi {
     return this.when<JobView>(`jobs/${id}`, ({ state }) => state !== 'planning');
   }
 
-  /** Throws unless the job does all its items. */
+  /** Throws unless all items of the job succeed. */
   async run({ id, path: top }: JobView): Promise<JobView> {
     await this.send('POST', `jobs/${id}`, { confirm: path.posix.basename(top) });
     const job = await this.when<JobView>(`jobs/${id}`, ({ state }) => state !== 'running');
@@ -90,7 +90,7 @@ export class ConsoleApi {
 
 export const base64 = (text: string): string => Buffer.from(text).toString('base64');
 
-/** Runs a command of `zoodeck` to its end. Returns its standard output, and throws if it fails. */
+/** Runs a `zoodeck` command to completion. Returns its standard output, and throws if it fails. */
 export function zoodeck(args: readonly string[], input = '', checkout = root): string {
   const program = path.join(checkout, 'lib/launch/start.mjs');
   const { status, stdout, stderr } = spawnSync(process.execPath, [program, ...args], {

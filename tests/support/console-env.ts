@@ -1,4 +1,4 @@
-/** Only the tiers' commands have such a folder (tests/runner/steps.mjs). */
+/** Only runs started by a tier's npm command have such a folder (tests/runner/steps.mjs). */
 const hasRunFolder = process.env.TEST_RUN_FOLDER !== undefined;
 const compileCache = `--import=${new URL('./compile-cache.mjs', import.meta.url).href}`;
 

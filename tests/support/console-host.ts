@@ -15,7 +15,10 @@ import type { RouteHandler } from '@/lib/services/http';
 import { root } from './member';
 import { dropAllSingletons } from './singletons';
 
-/** The console's services in the test's own process: settings as the launcher gives them, routes called as Next does. */
+/**
+ * Runs the console's services in the test process, with settings as the launcher provides them and routes called as
+ * Next.js does.
+ */
 
 export interface HostOptions {
   readonly readOnly?: boolean;
@@ -86,8 +89,8 @@ function forgetStoppedServices(): void {
 }
 
 /**
- * Installs the host with these clusters; `stop` ends their sessions. One at a time in a process. `access` says who may do what
- * (tests/support/people.ts).
+ * Installs the host with these clusters; `stop` closes their sessions. Only one can exist per process at a time.
+ * `access` defines the permissions (tests/support/people.ts).
  */
 export function startServices(
   clusters: readonly ClusterSettings[],

@@ -1,6 +1,6 @@
 /**
- * A browser without a screen: it keeps cookies as browsers do and follows redirects, between a provider that really listens and the
- * console's routes in this process.
+ * A minimal headless browser. It stores cookies as browsers do, and follows redirects between a real provider on a
+ * socket and the console's routes in this process.
  */
 
 export type Routes = Readonly<Record<string, (request: Request) => Promise<Response>>>;
@@ -21,12 +21,12 @@ export class ConsoleVisitor {
     private readonly routes: Routes,
   ) {}
 
-  /** Cookies that this browser does not keep. */
+  /** Cookies that this browser rejects. */
   refuses: RegExp | null = null;
-  /** It goes to no address that begins so. */
+  /** Stops before any URL with this prefix. */
   stopsAt: string | null = null;
 
-  /** What it would send to this address of the console. */
+  /** The request that it would send to this console URL. */
   request(address: string): Request {
     return new Request(address, { headers: this.headersFor(new URL(address)) });
   }
@@ -44,7 +44,7 @@ export class ConsoleVisitor {
       ({ host, path }) => host === url.host && `${url.pathname}/`.startsWith(path.replace(/\/?$/, '/')),
     );
     const cookie = sent.map(({ name, value }) => `${name}=${value}`).join('; ');
-    // What Chromium sends when a provider's page leads here.
+    // The headers that Chromium sends when a provider's page redirects here.
     return { cookie, host: url.host, 'sec-fetch-site': 'cross-site', 'sec-fetch-mode': 'navigate' };
   }
 

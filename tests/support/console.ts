@@ -8,20 +8,20 @@ import { ensemblePorts, freePorts } from './ports';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
-/** The console as `npm start` runs it, on ports and a data folder of its own. */
+/** The console as `npm start` runs it, with its own ports and data folder. */
 export interface RunningConsole {
   /** `http://127.0.0.1:port`, without a slash at the end. */
   readonly url: string;
   readonly port: number;
   /** Client port of the (first) bundled server, when it has one. */
   readonly serverPort: number;
-  /** What `--data` names. */
+  /** The folder passed as `--data`. */
   readonly dataDir: string;
   /** The running process; another one after `killAndRestart`. */
   readonly child: Child;
-  /** SIGKILL, and the same console anew over what it left. */
+  /** Sends SIGKILL, then starts the same console again on the data that it left. */
   killAndRestart(): Promise<void>;
-  /** Moves the clock of its services ahead, and waits for the background work that falls due. A restart puts the clock back. */
+  /** Advances the clock of its services, and waits for the background work that becomes due. A restart resets the clock. */
   advance(ms: number): Promise<void>;
   stop(): Promise<void>;
 }
@@ -31,7 +31,7 @@ export interface ConsoleOptions {
   readonly ensemble?: boolean;
   /** `host:port,…`: one cluster through `--connect`. */
   readonly connect?: string;
-  /** The text of a configuration file naming clusters, instead. */
+  /** Alternatively, the text of a configuration file that lists clusters. */
   readonly config?: string;
   readonly env?: Record<string, string>;
   /** Another built checkout to run. */
@@ -40,7 +40,10 @@ export interface ConsoleOptions {
   readonly prepare?: (dataDir: string) => unknown;
 }
 
-/** Starts it, building first what is stale, and waits until it answers. With no options it has one bundled server. */
+/**
+ * Starts the console, rebuilding stale parts first, and waits until it responds. Without options it has one bundled
+ * server.
+ */
 export async function startConsole(options: ConsoleOptions = {}): Promise<RunningConsole> {
   const home = await tempDir('console');
   const [port, singlePort, clockPort] = (await freePorts(3)) as [number, number, number];

@@ -5,25 +5,25 @@ import { type Child, startChild } from './child';
 import type { Image } from './image';
 
 /**
- * A container as Docker and Kubernetes run one, by the same program (runc), in process and mount namespaces of its own. Its
- * network is the one that `wrap` leads to.
+ * Runs a container with runc, as Docker and Kubernetes do, in its own process and mount namespaces. `wrap` selects its
+ * network.
  */
 export interface ContainerOptions {
   readonly name: string;
-  /** A folder of the test's for what belongs to this container. */
+  /** A test folder for this container's files. */
   readonly home: string;
-  /** LocalizedText before a command that then runs in the container's network. */
+  /** A command prefix that runs a command in the container's network. */
   readonly wrap: readonly string[];
   readonly args?: readonly string[];
-  /** In place of the image's. */
+  /** Overrides the image's entrypoint. */
   readonly entrypoint?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
   readonly user?: { readonly uid: number; readonly gid: number };
   readonly capabilities?: readonly string[];
   readonly writableRoot?: boolean;
-  /** Folders of this machine by where the container sees them. Volumes of the image that are missing here get a new one. */
+  /** Host folders, keyed by their mount point in the container. Image volumes that are not listed get a new volume. */
   readonly volumes?: Readonly<Record<string, string>>;
-  /** Names of other containers. */
+  /** A hosts file with the names of other containers. */
   readonly hostsFile?: string;
 }
 
@@ -32,9 +32,9 @@ export const ownHosts = '127.0.0.1 localhost\n::1 localhost ip6-localhost ip6-lo
 
 export interface Container {
   readonly child: Child;
-  /** As `docker exec`, and as the probes of Kubernetes. */
+  /** Works like `docker exec` and Kubernetes probes. */
   exec(...command: readonly string[]): Promise<{ readonly code: number | string; readonly output: string }>;
-  /** Sends the image's stop signal; the exit code, or the signal that had to end it after `graceMs`. */
+  /** Sends the image's stop signal. Returns the exit code, or the signal that killed it after `graceMs`. */
   stop(graceMs?: number): Promise<number | string>;
 }
 
@@ -44,7 +44,7 @@ const kernelFiles = [
   { destination: '/dev', type: 'tmpfs', source: 'tmpfs', options: ['nosuid', 'mode=755', 'size=65536k'] },
 ];
 
-/** As Docker makes it: a new volume begins with the image's folder, and with its owner. */
+/** As in Docker, a new volume starts with the contents and owner of the image's folder. */
 export function newVolume(image: Image, folder: string, inside: string): string {
   const original = path.join(image.files, inside);
   mkdirSync(path.dirname(folder), { recursive: true });

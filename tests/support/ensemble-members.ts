@@ -10,51 +10,54 @@ import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
 /**
- * An ensemble on loopback whose members are ours or Apache's, one by one: each can be killed, halted, held still, emptied,
- * and started again as the other implementation over the same data folder.
+ * An ensemble on loopback in which each member is either ours or Apache's. Each can be killed, stopped, suspended,
+ * wiped, and restarted as the other implementation on the same data folder.
  */
 
 export type Role = 'leader' | 'follower' | 'observer' | 'read-only';
 type Lines = Readonly<Record<string, string | number | boolean>>;
 
 export interface EnsembleOptions {
-  /** One a member, server.1 first. */
+  /** One per member, starting with server.1. */
   readonly kinds: readonly ServerKind[];
-  /** Ids of the members that observe. */
+  /** Ids of the observers. */
   readonly observers?: readonly number[];
-  /** Ids of members that are to join later: not started, and in nobody's zoo.cfg but their own. */
+  /** Ids of members that join later. They are not started, and appear only in their own zoo.cfg. */
   readonly joiners?: readonly number[];
-  /** Client ports stand in the server lines, as a reconfig wants them, and not as clientPort. */
+  /** Puts client ports in the server lines, as reconfig requires, instead of in clientPort. */
   readonly clientPortInLine?: boolean;
-  /** Lines of every zoo.cfg besides the usual ones. */
+  /** Additional lines for every zoo.cfg. */
   readonly config?: Lines;
-  /** Lines of one member's zoo.cfg, by id; they win. */
+  /** Additional lines for one member's zoo.cfg, by id. They take precedence. */
   readonly configOf?: (id: number) => Lines;
   readonly tickMs?: number;
-  /** Where no member fails: members wait for one that a busy machine holds up, and their clients stay connected. */
+  /**
+   * For tests in which no member fails: members wait longer for one that a busy machine delays, so their clients stay
+   * connected.
+   */
   readonly isSteady?: boolean;
-  /** As a member's own (member.ts). */
+  /** Same as the option of a single member (member.ts). */
   readonly heapMb?: number;
   /** -D flags for both kinds. */
   readonly properties?: readonly string[];
-  /** Data folders are made here instead of in a new temporary folder, and stay. */
+  /** Creates the data folders here instead of in a new temporary folder, and keeps them. */
   readonly home?: string;
-  /** Address a member's ports are bound to, by id; 127.0.0.1 unless said. */
+  /** The address that a member's ports bind to, by id. Defaults to 127.0.0.1. */
   readonly hostOf?: (id: number) => string;
-  /** Starts a member's process elsewhere, for instance in a network namespace: words put before the command. */
+  /** A command prefix that starts a member's process elsewhere, for example in a network namespace. */
   readonly wrap?: (id: number) => readonly string[];
 }
 
 export class EnsembleMember {
   kind: ServerKind;
   private child: Child | null = null;
-  /** What earlier processes of this member printed. */
+  /** The output of this member's earlier processes. */
   private past = '';
 
   constructor(
     readonly id: number,
     readonly host: string,
-    /** For clients; a reconfig may change it. */
+    /** The client port. A reconfig may change it. */
     public port: number,
     readonly dataDir: string,
     readonly configFile: string,
@@ -72,13 +75,13 @@ export class EnsembleMember {
     return this.child?.running() ?? false;
   }
 
-  /** Of the running process. */
+  /** The pid of the running process. */
   get pid(): number {
     if (this.child === null || !this.running) throw new Error(`server ${this.id} does not run`);
     return this.child.pid;
   }
 
-  /** The ports at which members meet. */
+  /** The ports for communication between members. */
   get peerPorts(): { readonly quorum: number; readonly election: number } {
     const [, quorum, election] = /^[^:]+:(\d+):(\d+)/.exec(this.line())!.map(Number);
     return { quorum: quorum!, election: election! };
@@ -89,24 +92,24 @@ export class EnsembleMember {
     return `${this.past}${this.child?.output() ?? ''}`;
   }
 
-  /** Lines of its zoo.cfg that are so from its next start on. */
+  /** Overrides lines of its zoo.cfg, effective from its next start. */
   change(lines: Lines): void {
     this.lines = { ...this.lines, ...lines };
   }
 
-  /** Starts its process, as `kind` where that is given; does not wait until it serves. */
+  /** Starts its process, as `kind` if given. Does not wait until it serves. */
   async start(kind: ServerKind = this.kind): Promise<void> {
     if (this.running) throw new Error(`server ${this.id} runs already`);
     this.past = this.output();
     this.kind = kind;
     await mkdir(this.dataDir, { recursive: true });
     await writeFile(path.join(this.dataDir, 'myid'), `${this.id}\n`);
-    // Written anew each time: Apache rewrites the file in some modes.
+    // Written again on each start, because Apache rewrites the file in some modes.
     await writeFile(this.configFile, zooCfg(this.lines));
     this.child = this.launch();
   }
 
-  /** Starts it with the configuration as it stands, which a reconfig may have rewritten. */
+  /** Starts it with the existing configuration file, which a reconfig may have rewritten. */
   restart(): void {
     if (this.running) throw new Error(`server ${this.id} runs already`);
     this.past = this.output();
@@ -148,7 +151,7 @@ export class EnsembleMember {
     if (this.child !== null && this.running) process.kill(this.child.pid, name);
   }
 
-  /** SIGSTOP: the process is there, holds its connections and does nothing. */
+  /** SIGSTOP: the process keeps its connections open but does nothing. */
   suspend(): void {
     this.signal('SIGSTOP');
   }
@@ -161,7 +164,7 @@ export class EnsembleMember {
         /^State:\s+T/m.test(readFileSync(`${threads}/${id}/status`, 'utf8')),
       );
     } catch (error) {
-      // A thread has ended in between.
+      // A thread exited in the meantime.
       if (['ENOENT', 'ESRCH'].includes((error as NodeJS.ErrnoException).code!)) return false;
       throw error;
     }
@@ -171,7 +174,7 @@ export class EnsembleMember {
     this.signal('SIGCONT');
   }
 
-  /** Removes what it stored; the process must not run. */
+  /** Deletes its data folder. The process must not be running. */
   async wipe(): Promise<void> {
     if (this.running) throw new Error(`server ${this.id} runs`);
     await rm(this.dataDir, { recursive: true, force: true });
@@ -220,8 +223,8 @@ export class MixedEnsemble {
   ) {}
 
   /**
-   * Starts all members and waits until each serves. The last voter leads: it begins with as few others as make a quorum, who
-   * must all agree on the greatest id.
+   * Starts all members and waits until each serves. The last voter becomes the leader: it starts with just enough
+   * others for a quorum, and they must all agree on the highest id.
    */
   static async start(options: EnsembleOptions): Promise<MixedEnsemble> {
     const ensemble = await MixedEnsemble.prepare(options);
@@ -241,7 +244,7 @@ export class MixedEnsemble {
     return ensemble;
   }
 
-  /** Folders, ports and configurations; nothing runs yet. */
+  /** Prepares folders, ports and configurations, but starts nothing. */
   static async prepare(options: EnsembleOptions): Promise<MixedEnsemble> {
     const home = options.home ?? (await tempDir('ensemble'));
     const size = options.kinds.length;
@@ -295,7 +298,7 @@ export class MixedEnsemble {
     );
   }
 
-  /** The member that leads, once one does. */
+  /** Waits for a leader and returns it. */
   async leader(timeoutMs = 60_000): Promise<EnsembleMember> {
     return until(
       'a member leads',
@@ -309,7 +312,7 @@ export class MixedEnsemble {
     );
   }
 
-  /** A session at these members (ids), or at all of them. */
+  /** Opens a session on these members (ids), or on all of them. */
   client(
     ids: readonly number[] = this.members.map(({ id }) => id),
     sessionTimeoutMs = 10_000,
@@ -342,7 +345,7 @@ export class MixedEnsemble {
     );
   }
 
-  /** Everything all members printed, kept in the folder, for a failed test to show. */
+  /** Saves the output of all members in the folder, so that a failed test can show it. */
   async keepOutputs(): Promise<void> {
     for (const member of this.members)
       await appendFile(path.join(this.home, `out${member.id}.txt`), member.output());

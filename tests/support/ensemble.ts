@@ -4,7 +4,7 @@ import { freePorts } from './ports';
 import { startMember, type Member, type MemberOptions } from './member';
 import { removeDir, tempDir } from './temp';
 
-/** Apache 3.8.0 as an ensemble on loopback: what the console meets in real life. */
+/** An Apache 3.8.0 ensemble on loopback, like those that the console manages in production. */
 export interface Ensemble {
   readonly members: readonly Member[];
   /** `host:port,host:port,…` of all members. */

@@ -2,19 +2,19 @@ import { createServer, type AddressInfo, type Server, type Socket } from 'node:n
 import type { Member } from '@/lib/base/connection-string';
 
 /**
- * Something that listens like a member and misbehaves on purpose: faults that a real server cannot be made to have at
- * will (silence, a cut answer, an endless one).
+ * A listener that imitates a member and misbehaves on purpose. It produces failures that cannot be triggered in a real
+ * server: silence, a truncated response, an endless response.
  */
 export interface FakeMember {
   readonly member: Member;
-  /** LocalizedText received, in order. */
+  /** The four-letter words received, in order. */
   readonly words: string[];
   /** The most connections that were open at once. */
   readonly openMost: () => number;
   stop(): Promise<void>;
 }
 
-/** Answers each word as told; an answer of null leaves the connection open and silent. */
+/** Responds to each word with the result of `answer`. Null leaves the connection open and silent. */
 export async function startFakeMember(
   answer: (word: string, socket: Socket) => string | Buffer | null,
 ): Promise<FakeMember> {

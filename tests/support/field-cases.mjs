@@ -1,4 +1,7 @@
 import { fileURLToPath } from 'node:url';
 
-/** Inputs from the field lie beside the checkout, never in it. Without them `npm run test:system` leaves out the project `field`. */
+/**
+ * Real-world inputs are stored next to the checkout, never in it. Without them `npm run test:system` skips the `field`
+ * project.
+ */
 export const fieldCases = fileURLToPath(new URL('../../../shared/cases', import.meta.url));

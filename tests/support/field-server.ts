@@ -6,13 +6,13 @@ import { root } from './member';
 import { freePorts } from './ports';
 import { until } from './wait';
 
-/** Configuration folders from the field: copied with ports and data folders of their own, and started as operators do. */
+/** Real-world configuration folders, copied with their own ports and data folders, and started as operators do. */
 
 const usualPorts = /\b(?:337|463)\d\d\b/g;
 
 /**
- * Copies the case into `folder`, and returns the free ports that stand for those its `files` name, lowest first. Relative data
- * folders and those below /var/tmp become folders in `home`.
+ * Copies the case into `folder`, and returns the free ports that replace those in its `files`, lowest first. Relative
+ * data folders and those below /var/tmp become folders in `home`.
  */
 export async function copyCase(
   name: string,
@@ -32,7 +32,7 @@ export async function copyCase(
   return ports;
 }
 
-/** Resolves when the server serves or has ended. */
+/** Resolves when the server serves or has exited. */
 export async function startServer(
   script: string,
   args: string[],

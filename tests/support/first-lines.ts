@@ -6,7 +6,7 @@ import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { callRoute } from './console-host';
 import { until } from './wait';
 
-/** What an operator reads on the overview of a cluster whose console runs in the test's process. */
+/** The lines that an operator sees on a cluster's overview, with the console running in the test process. */
 
 export interface Line {
   readonly problem: Problem;
@@ -21,7 +21,10 @@ const lineOf = (problem: Problem): Line => ({
   chinese: `${sentenceOf(problem, chinese)}。${nextStepOf(problem, chinese)}`,
 });
 
-/** The worst first; notes come last. Asking counts as somebody who looks, so members are read every few seconds. */
+/**
+ * The most severe problem comes first and notes come last. The request counts as a viewer, so members are probed every
+ * few seconds.
+ */
 export async function linesOf(cluster: string): Promise<Line[]> {
   const body = (await callRoute(overview.GET, 'GET', cluster)).body as OverviewResponse;
   return [...body.problems, ...body.notes].map(lineOf);

@@ -19,7 +19,7 @@ export function fourLetter(
   });
 }
 
-/** The numbers and words of `mntr` by key, without the `zk_` prefix. */
+/** The values of `mntr` by key, without the `zk_` prefix. */
 export async function mntr(port: number): Promise<Map<string, string>> {
   const text = await fourLetter(port, 'mntr');
   return new Map(

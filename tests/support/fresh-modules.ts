@@ -2,8 +2,9 @@ import { afterAll, vi } from 'vitest';
 // Imported first, so that its ports stay claimed until the process really ends: a forgotten client may still connect to one.
 import './ports';
 
-// Runs before each file of most projects (tests/tiers.mjs). The end of a file then stands for the end of its process: the next file gets
-// new modules, and with them new services. Evaluating them again takes an eighth of the time that a new process needs to load them.
+// Runs before each file of most projects (tests/tiers.mjs). It makes the end of a file act like the end of its process:
+// the next file gets new modules, and so new services. Evaluating them again takes an eighth of the time that a new
+// process needs to load them.
 
 const env = { ...process.env };
 process.setMaxListeners(0);

@@ -1,6 +1,6 @@
 import net from 'node:net';
 
-/** A hop to a member that can hold back requests without losing them, so that work stays in progress. */
+/** A proxy to a member that can hold back requests without losing them, so that work stays in progress. */
 export async function startGate(memberPort: number) {
   const sockets = new Set<net.Socket>();
   let hold: { text: string; reached: () => void; released: Promise<void> } | null = null;

@@ -7,7 +7,10 @@ import { freePorts } from './ports';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
-/** A first start with one bundled server, whose build ends when the test says so. It is stopped with the test. */
+/**
+ * A first start with one bundled server, whose build finishes when the test calls `endBuild`. It is stopped when the
+ * test ends.
+ */
 export interface HeldBuild {
   readonly url: string;
   readonly port: number;

@@ -4,7 +4,7 @@ import { Tunnels } from '@/lib/connect/tunnel/tunnels';
 import { type EnsembleOptions, MixedEnsemble } from './ensemble-members';
 import type { HiddenNetwork } from './hidden-network';
 
-/** An ensemble in a hidden network. The test reaches it through a bastion of its own, with `dialer`. */
+/** An ensemble in a hidden network. The test reaches it with `dialer`, through its own bastion. */
 export async function hiddenEnsemble(
   network: HiddenNetwork,
   options: EnsembleOptions,

@@ -10,19 +10,20 @@ import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
 /**
- * A network namespace without any link to this machine, with names of its own: `inner.hidden` and `zk1.hidden` to `zk3.hidden`. Debian's
- * sshd listens inside at port 22. The only way in is a `bastion`: a loopback port that hands each connection to an sshd inside. Needs root.
+ * A network namespace without any link to this machine and with its own host names: `inner.hidden` and `zk1.hidden` to
+ * `zk3.hidden`. Debian's sshd listens inside on port 22. The only way in is a `bastion`: a loopback port that hands
+ * each connection to an sshd inside. Needs root.
  */
 
 export interface Bastion {
   readonly port: number;
-  /** Settings that log in there. */
+  /** SSH settings for logging in to this bastion. */
   readonly ssh: SshSettings;
-  /** SSH connections so far. */
+  /** The number of SSH connections so far. */
   connections(): number;
-  /** Open connections carry nothing any more. */
+  /** Stops forwarding data on open connections. */
   freeze(): void;
-  /** Ends open connections. */
+  /** Closes open connections. */
   cut(): void;
   close(): void;
 }
@@ -45,7 +46,7 @@ export class HiddenNetwork {
     return file;
   }
 
-  /** Makes a key, and returns its file. */
+  /** Generates a key and returns its file. */
   key(name: string, type = 'ed25519', passphrase = ''): string {
     execFileSync('ssh-keygen', [
       '-q',
@@ -67,7 +68,7 @@ export class HiddenNetwork {
     return readFileSync(this.file(`${name}.pub`), 'utf8').trim();
   }
 
-  /** LocalizedText before a command that then runs inside. */
+  /** A command prefix that runs a command inside the network. */
   readonly wrap = (): string[] => ['nsenter', '--net', '--mount', '--target', String(this.sshd.pid)];
 
   private async start(): Promise<void> {

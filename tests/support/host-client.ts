@@ -6,7 +6,10 @@ import * as proto from '@/lib/protocol/proto';
 import { ops } from '@/lib/protocol/ops';
 import { RawConnection } from './raw-connection';
 
-/** A client of another host: it connects from an address of its own, such as 127.0.0.61, and speaks the protocol itself. */
+/**
+ * Simulates a client on another host. It connects from its own address, such as 127.0.0.61, and implements the protocol
+ * itself.
+ */
 
 interface Ticket {
   readonly sessionId: bigint;
@@ -50,7 +53,7 @@ export class HostClient {
   readonly list = (path: string) =>
     this.ask(ops.getChildren2.code, proto.getChildren2Request.encode({ path, watch: false }));
 
-  /** Creates so many sequential znodes at once. */
+  /** Creates `count` sequential znodes in one multi. */
   createMany(path: string, count: number): Promise<Buffer | null> {
     const writer = new JuteWriter();
     const create = { op: 'create', path, data: Buffer.alloc(0), acl: [...openAcl], flags: 2 } as const;
@@ -64,14 +67,14 @@ export class HostClient {
     this.connection.destroy();
   }
 
-  /** Logs in by a way that no member knows; null once the member ended the connection. */
+  /** Authenticates with an unknown scheme. Returns null once the member has closed the connection. */
   async logInWrongly(): Promise<Buffer | null> {
     const login = { type: 0, scheme: 'unknown', auth: Buffer.from('ann:secret') };
     await this.ask(ops.auth.code, proto.authPacket.encode(login));
     return this.connection.next();
   }
 
-  /** Sends the length of a request that no member takes, waits until the member ends the connection, and comes back. */
+  /** Sends an oversized request length, waits until the member closes the connection, and reconnects. */
   async breakOff(): Promise<void> {
     this.connection.write(Buffer.from('7000000000000000', 'hex'));
     if ((await this.connection.next()) !== null) throw new Error('the member took it');
@@ -83,7 +86,7 @@ export class HostClient {
   }
 }
 
-/** Does the same again and again with one client, which begins anew where that fails, until the loop is stopped. */
+/** Repeats `work` with one client until the loop is stopped. Opens a new client after a failure. */
 export function loop(
   everyMs: number,
   open: () => Promise<HostClient>,

@@ -1,11 +1,11 @@
 import { createServer, request as send, type OutgoingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 
-/** A proxy that shares its host among several programs: the console is one of them, below a sub-path. */
+/** A proxy that shares its host among several applications. The console is one of them, below a sub-path. */
 export interface HttpProxy {
   /** `http://127.0.0.1:port/zk` */
   readonly url: string;
-  /** Addresses asked for that are not below the sub-path: another program would have answered. */
+  /** Requested URLs outside the sub-path, which another application would have received. */
   readonly strays: string[];
   stop(): Promise<void>;
 }
@@ -13,9 +13,9 @@ export interface HttpProxy {
 export interface HttpProxyOptions {
   readonly target: number;
   readonly prefix: string;
-  /** Whether the prefix is taken off before the request is passed on. */
+  /** Whether the prefix is removed before the request is forwarded. */
   readonly strips: boolean;
-  /** Names itself in X-Forwarded-Prefix and -Host, and passes the target's own name on as Host, as nginx does by default. */
+  /** Sets X-Forwarded-Prefix and X-Forwarded-Host, and sends the target's own address as Host, as nginx does by default. */
   readonly forwards?: boolean;
 }
 

@@ -4,7 +4,7 @@ import { runToEnd } from './child';
 import { root } from './member';
 import { newestNode, nodeOfVersion } from './node-versions';
 
-/** The image of the Dockerfile, built by buildah, which needs no daemon and no privileges beyond root's. */
+/** The Dockerfile's image, built with buildah, which needs no daemon and no privileges beyond root's. */
 export interface Image {
   /** The folder with the image's files. */
   readonly files: string;
@@ -22,7 +22,7 @@ const certificates = '/etc/ssl/certs/ca-certificates.crt';
 const debian =
   'base-files,base-passwd,bash,coreutils,dash,findutils,grep,libatomic1,libc-bin,libstdc++6,sed,util-linux';
 
-/** Builds images in a storage of its own below `home`. */
+/** Builds images in its own storage below `home`. */
 export class ImageBuilder {
   private readonly storage: readonly string[];
 
@@ -35,7 +35,10 @@ export class ImageBuilder {
     return (await runToEnd('buildah', [...this.storage, ...args], options)).trim();
   }
 
-  /** What `node:*-slim` is for the Dockerfile: Debian's packages with the newest Node, and this machine's npm. */
+  /**
+   * Builds a substitute for the Dockerfile's `node:*-slim` base: Debian's packages, the newest Node, and this machine's
+   * npm.
+   */
   async buildBase(name: string): Promise<void> {
     const files = path.join(this.home, 'base');
     mkdirSync(files, { recursive: true });
@@ -79,8 +82,8 @@ export class ImageBuilder {
   }
 
   /**
-   * The files that the Dockerfile adds to the base of another processor, by the name that Docker gives that one. The first stage is
-   * the same for all processors, so the package of `image` takes its place.
+   * The files that the Dockerfile adds to the base for another CPU architecture, given by its Docker name. The first
+   * stage is the same for all architectures, so the package from `image` replaces it.
    */
   async filesFor(base: string, processor: string, image: Image): Promise<string> {
     const stage = path.join(this.home, 'package');

@@ -7,9 +7,9 @@ import type { UploadView } from '@/lib/api/transfer';
 import { callRoute } from './console-host';
 import { until } from './wait';
 
-/** Jobs of a cluster, `c` unless named, through the console's routes, each followed until it is over. */
+/** Runs jobs on a cluster (`c` by default) through the console's routes, and polls each until it finishes. */
 
-/** One of many znodes takes its time. */
+/** A job with many znodes takes a long time. */
 const waitMs = 150_000;
 
 async function over(id: string, moving: string, cluster: string): Promise<JobView> {

@@ -3,14 +3,12 @@ import { startServer, type RunningServer } from '@/server/node/node';
 import { systemClock, type Clock } from '@/server/runtime/clock';
 import { createLog } from '@/server/runtime/log';
 
-/** A real server in the test's own process, on a port the system chose, with what it logged at hand. */
+/** A real server in the test process, on a port chosen by the system, with access to its log lines. */
 export interface InProcessServer extends RunningServer {
   readonly logged: readonly string[];
 }
 
-/**
- * `settings` are lines of zoo.cfg besides those every test needs; null leaves one of those out. `properties` are given as by -D.
- */
+/** `settings` are zoo.cfg lines in addition to the test defaults; null removes a default. `properties` act like -D flags. */
 export async function startInProcess(
   dataDir: string,
   settings: Readonly<Record<string, string | number | null>> = {},

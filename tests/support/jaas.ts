@@ -2,13 +2,13 @@ const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 
 const digestModule = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 
-/** A JAAS file as a server has it for its clients. */
+/** A server's JAAS file for authenticating its clients. */
 export function serverJaasText(users: Readonly<Record<string, string>>): string {
   const options = Object.entries(users).map(([name, password]) => `\n  user_${name}=${quoted(password)}`);
   return `Server {\n  ${digestModule}${options.join('')};\n};\n`;
 }
 
-/** A JAAS file as members have it: the one user that is let in, and as whom to connect, beside sections of others. */
+/** A member's JAAS file: the one user that it accepts and connects as, next to unrelated sections. */
 export function jaasText(username: string, password: string): string {
   return `/* as Java writes it */
 Client {

@@ -1,5 +1,6 @@
 /**
- * Key stores as Java's keytool writes them, in base64: the certificates of ./quorum-certificates under their password.
+ * Key stores written by Java's keytool, in base64. They hold the certificates of ./quorum-certificates and use the same
+ * password.
  */
 /** JKS, with the key of a member. */
 export const memberJks = `/u3+7QAAAAIAAAABAAAAAQAGbWVtYmVyAAABoo97izUAAADIMIHFMA4GCisGAQQBKgIRAQEFAASBssZFUXZ8m0xpMGzdwRSCud/ry2Dp6ggiGe
@@ -11,14 +12,14 @@ YBSnGN7ARxcqIzNoaJ7exaipeav9ARwZiG+M1huephn5jcWsJeXYUt2nFmE5gYBarzFCFraXTwkKNsMG
 FgQUuwNYQNuJuP6Ve6NziJCnMPnQxZowHwYDVR0jBBgwFoAUmPhUYTlYHF2ij869K1fND89kng8wGgYDVR0RBBMwEYcEfwAAAYIJbG9jYWxob3
 N0MAoGCCqGSM49BAMCA0cAMEQCICw5o2pjQRRc9IngH2B5oc7+r3HDDhWXga72LANVpl2wAiAxBC4zH2wq/yP2lUti30S9VtGD3q4kechrPW+b
 lFJVkDr+TTeZ8TiUWhVQZAdnbNmS/XHK`;
-/** JKS, with the authority. */
+/** JKS, with the CA. */
 export const trustJks = `/u3+7QAAAAIAAAABAAAAAgACY2EAAAGij3uNaQAFWC41MDkAAAGMMIIBiDCCAS+gAwIBAgIUUUk9kHLaR9oj/bjBIP3GVbxtePowCgYIKoZIzj
 0EAwIwGTEXMBUGA1UEAwwOcXVvcnVtLXRlc3QtY2EwIBcNMjAwMTAxMDAwMDAwWhgPMjEyNjAxMDEwMDAwMDBaMBkxFzAVBgNVBAMMDnF1b3J1
 bS10ZXN0LWNhMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgAErxklkjmvdDBCGNY0Fn2c6utrrlIZcpswtcVrRsgQ3occLSx9dp1wblnWw57f9q
 XsbKeEkEk4bUIpAonwyNqfqaNTMFEwDwYDVR0TAQH/BAUwAwEB/zAdBgNVHQ4EFgQUmPhUYTlYHF2ij869K1fND89kng8wHwYDVR0jBBgwFoAU
 mPhUYTlYHF2ij869K1fND89kng8wCgYIKoZIzj0EAwIDRwAwRAIgChsIdUdNHC0c6so+V07XWm2Omd7ZHGdwazLyK+C/2hcCIBaX4I/RzRaKwR
 TqsF/Y/0UJkOKWNDQFQEXLMhkhdv03S79VGeTlFUi/zw2BWGyIuTaFLDc=`;
-/** PKCS12 in the encryptions of Java 8, with the key of a member. */
+/** PKCS12 with Java 8's encryption algorithms, with the key of a member. */
 export const memberJava8 = `MIID/QIBAzCCA7cGCSqGSIb3DQEHAaCCA6gEggOkMIIDoDCCAS0GCSqGSIb3DQEHAaCCAR4EggEaMIIBFjCCARIGCyqGSIb3DQEMCgECoIHAMI
 G9MCgGCiqGSIb3DQEMAQMwGgQUjRa1AM29E7/Cq1pGZ2wVag+yheYCAgPoBIGQTANt+DPHH1egpIABeOJOzbrqGPzcrGySYekST2NRL/N1eBae
 rcGJYwPIhl68sbYT99yV79ifSGjftBDjXRtfsqttb1OYe9h3UMFt7R+N3JyrBzltQxlv3DNSvguFAGWpKDuaypcgRb7xHtNoFwDxd/5Po3tA5U
@@ -32,7 +33,7 @@ bgeEEdEf7fJektthBGpNUwPj37S3BIRCbe6hMkNUSGTyk8hOyMpl4OGdVkJFrx9N4h2ZezPzwQyH6N1N
 NgwRpiNAmBZ2n2A54sWKBExhK1uNmleg0XxuSFr7ryw+NXPLjyNCez6w6aHbuogmf3e61dPKsVTDYB8u93aPHhdo1w18q3GmEwkvQBgmT/9kQU
 wt+lc6LE+msl2AR8qj7VNyDGx7aUQoTFTw9USpaxamPWK/TPxUZjh9MmANuc8c0aC06LW+Tl8wPTAhMAkGBSsOAwIaBQAEFDFb6GsiqnJQvw6t
 +SsfphEr+S5UBBQuuvw/dVAukltRwQQfztgn6BKNXgICA+g=`;
-/** PKCS12, with the authority. */
+/** PKCS12, with the CA. */
 export const trustPkcs12 = `MIIC8gIBAzCCApwGCSqGSIb3DQEHAaCCAo0EggKJMIIChTCCAoEGCSqGSIb3DQEHBqCCAnIwggJuAgEAMIICZwYJKoZIhvcNAQcBMGYGCSqGSI
 b3DQEFDTBZMDgGCSqGSIb3DQEFDDArBBTrx4YhjVX1Ss+lMhhLbgI35AiBgQICA+gCASAwDAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEEKb5
 HJmANQQiTJatucQIkA+AggHwZOAyh0ygnA7z1anwy1UaQd3TW5cpTlpm/9mxly++Tj5FX7WI9P6N3HC9dmEqcwKzVmY2SsW7weT83b3gXmTiTC
@@ -43,7 +44,7 @@ wxsera3jCSmj8Y6jPswNeKIqBNmgZ1dvy0SdfPerbUGjNRdMxsYeThiFmBNrFv2gpO2FRP759LKi62U/
 1kmenxzagmwCRHPtoUSe1tZSg7PL176Vj5dROfBj1DXDUDT+/MH+9fmJ4PUns3gfIFKv2klUiT6VNDoG4EDOxJeAkmT3FgimEZQiiyPmouZD4H
 SLW7j0K+Wmp/c0+5hUw3G2nA+DBNMDEwDQYJYIZIAWUDBAIBBQAEIBGBsj0Os+yZYo4jmrlBgbXk3xlq0zg9J6SyWrHlmXhFBBThGbtP5YLvoG
 1mgQapuj6ybF9mHAICA+g=`;
-/** The password of the following three, which hold the key of a member. */
+/** The password of the next three stores, which hold the key of a member. */
 export const umlautPassword = 'schlüssel';
 /** JKS, by keytool. */
 export const umlautJks = `/u3+7QAAAAIAAAABAAAAAQAGbWVtYmVyAAABoqcvrR0AAADIMIHFMA4GCisGAQQBKgIRAQEFAASBsp6NbCpAClPEIYdHuEPNzrrb/69uaNeaAaY+2SO
@@ -59,7 +60,7 @@ wMDAwMDBaMBkxFzAVBgNVBAMMDnF1b3J1bS10ZXN0LWNhMFkwEwYHKoZIzj0CAQYIKoZIzj0DAQcDQgA
 VrRsgQ3occLSx9dp1wblnWw57f9qXsbKeEkEk4bUIpAonwyNqfqaNTMFEwDwYDVR0TAQH/BAUwAwEB/zAdBgNVHQ4EFgQUmPhUYTlYHF2ij869K1fND
 89kng8wHwYDVR0jBBgwFoAUmPhUYTlYHF2ij869K1fND89kng8wCgYIKoZIzj0EAwIDRwAwRAIgChsIdUdNHC0c6so+V07XWm2Omd7ZHGdwazLyK+C/
 2hcCIBaX4I/RzRaKwRTqsF/Y/0UJkOKWNDQFQEXLMhkhdv03IRGTZUSIdF95/BY8XhAVCjFIxEk=`;
-/** PKCS12 by OpenSSL 3, in its newer encryption, */
+/** PKCS12 from OpenSSL 3, with its newer encryption. */
 export const umlautPkcs12 = `MIIEaQIBAzCCBB8GCSqGSIb3DQEHAaCCBBAEggQMMIIECDCCAqIGCSqGSIb3DQEHBqCCApMwggKPAgEAMIICiAYJKoZIhvcNAQcBMFcGCSqGSIb3DQE
 FDTBKMCkGCSqGSIb3DQEFDDAcBAjg2j8+Y/aoBwICCAAwDAYIKoZIhvcNAgkFADAdBglghkgBZQMEASoEELjVG/r2lqd8yGxFhOBzg+GAggIgKkzTVA
 4zgHfOyB0tYLgIBg9jAFRZclYsZZ+6aFTsU53My+ou5542PMnddGyZ3Lmv2WLvOm8Fy1RRb0rip6Ensl3B9axwaoQJ/OIYaYAax8t2/nopnyoILZoMA
@@ -74,7 +75,7 @@ wfGshV+VuD7tPjDglTMbwrZU4S5KFwsS9e5QNVP6C4JnR7R11ZvTMpyiJSxf6khrZvklFriyP1dim9E7
 tBCGqCdWLj5CZT2KAeW71Yc1ZEB8JZEyHZ4zNBQtzPAhwfIvDrIKy8uAFgmHiKbVwExQjAbBgkqhkiG9w0BCRQxDh4MAG0AZQBtAGIAZQByMCMGCSqG
 SIb3DQEJFTEWBBQh6Ed3U/NyUrYFML45GKDCG72kujBBMDEwDQYJYIZIAWUDBAIBBQAEIAojVU99eq86kNjuAlvUUVsPJDZLbMQA0nDlGr6ATNHeBAi
 lhCjNG02PIwICCAA=`;
-/** and in its older one. */
+/** PKCS12 from OpenSSL 3, with its older encryption. */
 export const umlautPkcs12Old = `MIID2wIBAzCCA6EGCSqGSIb3DQEHAaCCA5IEggOOMIIDijCCAl8GCSqGSIb3DQEHBqCCAlAwggJMAgEAMIICRQYJKoZIhvcNAQcBMBwGCiqGSIb3DQE
 MAQYwDgQIBE8G081BSBACAggAgIICGM2ZG7atkiqi/8+xFzM7Vx+QufGepwRj04TB/LPQhJV4bA8jVHw+TLAntBIHPXRRDXNvhXFfIy/Ti6C3jw2ynK
 9jCafZAtYV1mTGjoYm4tUhuJT2hzq2WPNIeyZJoeaVRtI0CMg/fs4o/PEt3AEpYVaNEjzkbed1A/far1e7JSUwqnaCpaJelKYCi7dP0fqwBzK/dQazW

@@ -6,7 +6,7 @@ import { freePort } from './ports';
 import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
-/** Debian's KDC on loopback, with a port, a database and a krb5.conf of its own. */
+/** Debian's KDC on loopback, with its own port, database and krb5.conf. */
 export interface Kdc {
   readonly realm: string;
   readonly port: number;
@@ -16,11 +16,11 @@ export interface Kdc {
   readonly env: Readonly<Record<string, string>>;
   /** For Java. */
   readonly flags: readonly string[];
-  /** Runs commands of kadmin.local. */
+  /** Runs kadmin.local commands. */
   admin(...commands: string[]): Promise<string>;
   /** Adds the principals with random keys, and writes these to a new keytab. */
   keytab(name: string, ...principals: string[]): Promise<string>;
-  /** Ends it; its database stays. */
+  /** Stops the KDC and keeps its database. */
   halt(): Promise<void>;
   resume(): Promise<void>;
   stop(): Promise<void>;
@@ -28,7 +28,7 @@ export interface Kdc {
 
 export interface KdcOptions {
   readonly realm?: string;
-  /** Of all tickets. */
+  /** The lifetime of all tickets. */
   readonly lifeSeconds?: number;
   /** Lines for [libdefaults]. */
   readonly defaults?: readonly string[];

@@ -5,14 +5,14 @@ import { fieldCases } from './field-cases.mjs';
 import { freePort } from './ports';
 import { until } from './wait';
 
-/** What stands in for ClickHouse Keeper, written from its source: it lies beside the checkout. */
+/** A mock of ClickHouse Keeper, based on its source code. It is stored next to the checkout. */
 const program = path.join(fieldCases, 'members', 'clickhouse-keeper.mjs');
 
 export const hasKeeper = existsSync(program);
 
 export interface Keeper {
   readonly port: number;
-  /** What it wrote: sessions, and connections that it ended. */
+  /** Its log: sessions, and the connections that it closed. */
   readonly log: () => string;
   stop(): Promise<void>;
 }

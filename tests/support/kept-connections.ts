@@ -1,11 +1,11 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
-/** A hop between a proxy and the console that sees which of them ends a connection. */
+/** A relay between a proxy and the console that records which side closes a connection. */
 export interface KeptConnections {
   readonly port: number;
   /** Connections that the proxy opened so far. */
   readonly opened: () => number;
-  /** Those that the console ended first: a proxy that sends its next request at that moment gets a reset. */
+  /** Connections that the console closed first. A proxy that sends its next request at that moment gets a reset. */
   readonly endedByConsole: () => number;
   stop(): Promise<void>;
 }

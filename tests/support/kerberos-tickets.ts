@@ -5,7 +5,7 @@ import { sealedRecord } from '@/lib/sasl/kerberos/messages';
 import { parsePrincipal, type Principal } from '@/lib/sasl/kerberos/principal';
 import type { Credential } from '@/lib/sasl/kerberos/ticket-cache';
 
-/** Tickets as a KDC makes them, for tests of who takes them. */
+/** Builds tickets as a KDC does, for testing the code that accepts them. */
 
 export const principal = (name: string): Principal => parsePrincipal(name, 'EXAMPLE.COM')!;
 
@@ -15,7 +15,7 @@ const nameRecord = ({ names }: Principal): Buffer =>
 export interface TicketParts {
   readonly client?: string;
   readonly service?: string;
-  /** The entry of the service whose key seals the ticket. */
+  /** The service's keytab entry, whose key encrypts the ticket. */
   readonly entry: KeytabEntry;
   readonly startTime?: number;
   readonly endTime?: number;

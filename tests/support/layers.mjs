@@ -1,4 +1,4 @@
-// The one reading of tests/rules/layers.json, shared by lint-layers.mjs and tests/rules/imports.test.ts.
+// The only parser of tests/rules/layers.json, shared by lint-layers.mjs and tests/rules/imports.test.ts.
 import { readFileSync } from 'node:fs';
 
 /**
@@ -9,7 +9,7 @@ import { readFileSync } from 'node:fs';
  */
 export const layers = JSON.parse(readFileSync(new URL('../rules/layers.json', import.meta.url), 'utf8'));
 
-/** The rule's key that covers a file, or null where none does (tests may import anything). */
+/** The key of the rule that covers a file, or null if none does (tests may import anything). */
 export function layerOf(file) {
   const matches = Object.keys(layers).filter((key) => {
     const folder = key.endsWith('/*') ? key.slice(0, -1) : `${key}/`;

@@ -23,11 +23,11 @@ type Entries = Readonly<Record<string, Readonly<Record<string, string | string[]
 export interface LdapServerOptions {
   /** DN below the base -> attributes, parents first. */
   readonly entries: Entries;
-  /** Whether somebody who is not logged in may search. */
+  /** Whether anonymous users may search. */
   readonly answersAll?: boolean;
 }
 
-/** Active Directory's names, for entries of the class `extensibleObject`. */
+/** Active Directory's attribute names, for entries of the class `extensibleObject`. */
 const windowsAttribute = (name: string, index: number): string =>
   `attributetype ( 1.1.2.1.${index} NAME '${name}' EQUALITY caseIgnoreMatch SYNTAX 1.3.6.1.4.1.1466.115.121.1.15 )`;
 

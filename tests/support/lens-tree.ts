@@ -8,7 +8,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath, pathError } from '@/lib/protocol/path';
 import { readValue } from '@/lib/data/values/read';
 
-/** A tree in memory that lenses read as they read a cluster, and that counts what they ask. */
+/** An in-memory tree that lenses read like a cluster. It records their requests. */
 
 const startOfTest = Date.UTC(2026, 0, 15, 12);
 export const minutesAgo = (minutes: number): number => startOfTest - minutes * 60_000;
@@ -19,9 +19,9 @@ export interface Planted {
   readonly owner?: bigint;
   /** When it was created and changed. */
   readonly at?: number;
-  /** Children that a long list is said to have besides those planted. */
+  /** The number of extra children to report in addition to those in the tree, to simulate a long list. */
   readonly more?: number;
-  /** Sequential creates that it has seen. */
+  /** The number of sequential creates so far. */
   readonly cversion?: number;
   readonly isHidden?: boolean;
 }
@@ -45,7 +45,7 @@ const isValue = (one: Tree[string]): one is string | Uint8Array | null =>
   one === null || typeof one === 'string' || one instanceof Uint8Array;
 
 export class TreeLook implements LensReader {
-  /** Paths asked for, each once. */
+  /** The distinct paths that were requested. */
   readonly asked = new Set<string>();
   readonly valuesAsked = new Set<string>();
   readonly followed: string[] = [];
@@ -143,7 +143,7 @@ export interface Seen extends Report {
   readonly root: string;
 }
 
-/** All that lenses say of a tree, as a cluster's page would. */
+/** All lens reports for a tree, as a cluster's page would show them. */
 export async function seenIn(tree: Tree | TreeLook): Promise<Seen[]> {
   const look = tree instanceof TreeLook ? tree : new TreeLook(tree);
   const { roots } = await findRoots(look, lenses);
@@ -155,7 +155,7 @@ export async function seenIn(tree: Tree | TreeLook): Promise<Seen[]> {
   return seen;
 }
 
-/** The only system of a tree. */
+/** The report of the only system in a tree. */
 export async function onlySeen(tree: Tree | TreeLook): Promise<Seen> {
   const seen = await seenIn(tree);
   if (seen.length !== 1)

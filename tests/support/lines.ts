@@ -1,6 +1,6 @@
 import { LineOutput } from '@/server/tools/data/output';
 
-/** Keeps what a command prints. */
+/** Collects the lines that a command prints. */
 export class Lines extends LineOutput {
   readonly all: string[] = [];
   override line(text: string): void {

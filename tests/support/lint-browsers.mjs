@@ -1,5 +1,5 @@
-// Refuses what one of the supported browsers lacks (newer-apis.mjs). Globals and members of globals are certain; a method
-// of some object is known by its name, where no older API has the same.
+// Rejects APIs that a supported browser lacks (newer-apis.mjs). Globals and their members are detected reliably. A
+// method of an arbitrary object is detected by name, if no older API has the same name.
 import { newerApis, tellingNames } from './newer-apis.mjs';
 
 const byName = new Map(

@@ -1,5 +1,5 @@
-// Shows a wrong import direction in the editor, from the same table that tests/rules/imports.test.ts makes certain in
-// CI. An own rule, because paths are an alias and a relative form of one thing here and no resolver is needed for that.
+// Shows a wrong import direction in the editor, using the same table that tests/rules/imports.test.ts enforces in CI.
+// It is a custom rule because imports here are either an alias or a relative path, so no resolver is needed.
 import path from 'node:path';
 import { layerOf, layers, mayImport } from './layers.mjs';
 
@@ -10,7 +10,7 @@ function targetOf(file, specifier) {
   return path.posix.normalize(path.posix.join(path.posix.dirname(file), specifier));
 }
 
-/** What a layer may import, in words. */
+/** Describes what a layer may import. */
 function allowedOf(layer) {
   const rule = layers[layer];
   if (Array.isArray(rule)) return rule.join(', ') || 'nothing';

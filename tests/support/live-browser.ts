@@ -13,7 +13,7 @@ interface Message {
   readonly at: number;
 }
 
-/** A browser's end of the live stream: reads the response and keeps every event. */
+/** The browser's end of the live stream: reads the response and stores every event. */
 export class Browser {
   readonly messages: Message[] = [];
   private readonly abort = new AbortController();

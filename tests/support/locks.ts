@@ -4,8 +4,9 @@ import { startChild, type Child } from './child';
 import { until } from './wait';
 
 /**
- * Four sessions of Debian's kazoo below `base` of the server at `address`: a lock in line, a deadlock, readers and a writer, seats,
- * elections (tests/interop/kazoo/locks.py says which). They stay until the child is stopped.
+ * Opens four sessions with Debian's kazoo below `base` on the server at `address`. They create a lock with waiters, a
+ * deadlock, readers and a writer, semaphore leases and elections (see tests/interop/kazoo/locks.py). These remain until
+ * the child is stopped.
  */
 export async function startLocks(address: string, base: string): Promise<Child> {
   const script = path.join(root, 'tests/interop/kazoo/locks.py');

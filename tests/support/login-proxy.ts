@@ -9,18 +9,18 @@ import { memberKey, memberPem } from './tls-certificates';
 import { until } from './wait';
 
 /**
- * nginx as docs/login-providers.md configures it, with TLS and the console below /console. In place of oauth2-proxy stands a server that
- * answers nginx in the same way, for whom the test says.
+ * nginx as docs/login-providers.md configures it, with TLS and the console below /console. A mock replaces
+ * oauth2-proxy: it answers nginx in the same way, with the user that the test sets.
  */
 export interface LoginProxy {
-  /** Who is logged in at the proxy from now on; null for nobody, whom it lets through all the same. */
+  /** Sets the user who is logged in at the proxy. With null nobody is, but the proxy still lets requests through. */
   admit(person: { readonly name: string; readonly groups: string } | null): void;
   stop(): Promise<void>;
 }
 
 export interface LoginProxyOptions {
   readonly port: number;
-  /** Where the console listens. */
+  /** The console's port. */
   readonly target: number;
 }
 
@@ -33,7 +33,7 @@ export async function startLoginProxy({ port, target }: LoginProxyOptions): Prom
   });
   await new Promise<void>((resolve) => gate.listen(0, '127.0.0.1', resolve));
   const dir = await tempDir('login-proxy');
-  // The workers are other users.
+  // The nginx workers run as a different user.
   await chmod(dir, 0o755);
   const certificate = path.join(dir, 'certificate.pem');
   await writeFile(certificate, memberPem + memberKey);
@@ -69,7 +69,7 @@ export async function startLoginProxy({ port, target }: LoginProxyOptions): Prom
   try {
     await until('nginx listens', async () => {
       if (!child.running()) return true;
-      // It refuses plain HTTP there, which is an answer.
+      // nginx rejects plain HTTP on this port, which proves that it is listening.
       return (await fetch(`http://127.0.0.1:${port}/`)).status === 400 ? true : undefined;
     });
     if (!child.running()) throw new Error('it ended');

@@ -7,12 +7,12 @@ import { removeDir, tempDir } from './temp';
 import { memberKey, memberPem } from './tls-certificates';
 import { until } from './wait';
 
-/** Exim, as a company's mail server: it keeps what it takes in one file and passes nothing on. */
+/** Exim acting as a corporate mail server. It stores accepted mail in one file and relays nothing. */
 export interface MailServer {
   readonly port: number;
   /** All mail that it delivered, each with its `Envelope-to`. */
   mailbox(): Promise<string>;
-  /** From now on it takes mail for those whom it refused. */
+  /** Makes it accept the recipients that it rejected so far. */
   takeAll(): Promise<void>;
   stop(): Promise<void>;
 }
@@ -20,12 +20,12 @@ export interface MailServer {
 export interface MailServerOptions {
   /** STARTTLS, with the tests' certificate for 127.0.0.1 and localhost. */
   readonly tls: boolean;
-  /** Takes one account, also without encryption: `zoodeck`, `hunter2`. */
+  /** Requires a login, and accepts it even without encryption: `zoodeck`, `hunter2`. */
   readonly asksForPassword?: boolean;
   readonly host?: '127.0.0.1' | '::1';
 }
 
-/** Refuses every address that begins with `gone`, until the file `back` is in its folder. */
+/** Rejects every address that begins with `gone`, until the file `back` exists in its folder. */
 const configuration = (dir: string, { tls, asksForPassword = false }: MailServerOptions): string => `
 primary_hostname = mail.example.org
 spool_directory = ${dir}/spool

@@ -10,27 +10,30 @@ import { removeDir, tempDir } from './temp';
 import { until } from './wait';
 
 /**
- * One ZooKeeper server as a process of its own: Apache's, of the release that the project names (tests/tiers.mjs), or ours through
- * `server/bin/zkServer`. Both are started from a zoo.cfg with the same lines, so a suite can run on either.
+ * One ZooKeeper server in its own process: Apache's, in the release that the test project selects (tests/tiers.mjs), or
+ * ours through `server/bin/zkServer`. Both start from the same zoo.cfg lines, so a suite can run on either.
  */
 export type MemberKind = 'apache' | 'zoodeck';
 export const memberKinds: readonly MemberKind[] = ['apache', 'zoodeck'];
-/** One of Apache's releases, whatever the project names: the newest of each line (releases.mjs), and Debian's 3.8.0. */
+/**
+ * A specific Apache release, regardless of the test project: the newest of each release line (releases.mjs), and
+ * Debian's 3.8.0.
+ */
 export const apacheReleases = ['apache 3.9', 'apache 3.8', 'apache 3.8.0'] as const;
 type Release = (typeof apacheReleases)[number];
 export type ServerKind = MemberKind | Release;
 
 export interface MemberOptions {
-  /** Lines of zoo.cfg besides those every member has; a key set here replaces the default. */
+  /** Additional zoo.cfg lines. A key set here replaces the default. */
   readonly config?: Readonly<Record<string, string | number | boolean>>;
   /** An existing data folder to use (and keep) instead of a new one. */
   readonly dataDir?: string;
   readonly port?: number;
   /** JVM or Node flags, and `-Djute.maxbuffer=…` and the like for both. */
   readonly flags?: readonly string[];
-  /** Turns the AdminServer on, on a port of its own. */
+  /** Enables the AdminServer on its own port. */
   readonly admin?: boolean;
-  /** Heap of Apache's JVM in MiB (512); with it, the JVM's own choice of collector and compilers. */
+  /** The heap of Apache's JVM in MiB (default 512). If set, the JVM also chooses its own garbage collector and compilers. */
   readonly heapMb?: number;
   /** How long it may take until it serves. */
   readonly readyMs?: number;
@@ -39,26 +42,29 @@ export interface MemberOptions {
 export interface Member {
   readonly kind: ServerKind;
   readonly port: number;
-  /** `127.0.0.1:port`, as connection strings want it. */
+  /** `127.0.0.1:port`, for connection strings. */
   readonly address: string;
   readonly adminPort: number | null;
   readonly dataDir: string;
   readonly child: Child;
-  /** Ends it cleanly and removes what it owns. */
+  /** Stops it cleanly and removes its temporary files. */
   stop(): Promise<void>;
   /** kill -9; the data stays. */
   kill(): Promise<void>;
   /** Starts it again on the same port and data after `kill` or `halt`. */
   restart(): Promise<void>;
-  /** Ends it cleanly; the data stays. */
+  /** Stops it cleanly and keeps the data. */
   halt(): Promise<void>;
 }
 
 export const root = fileURLToPath(new URL('../..', import.meta.url)).replace(/\/$/, '');
 const debian = (names: string): string[] => names.split(' ').map((name) => `/usr/share/java/${name}.jar`);
-/** Libraries of every release. All of /usr/share/java, which Debian's own scripts name, is 500 archives for a JVM to open. */
+/**
+ * Libraries that every release needs. Debian's own scripts use all of /usr/share/java, which is 500 archives for a JVM
+ * to open.
+ */
 const libraries = debian('slf4j-api slf4j-nop servlet-api log4j-1.2');
-/** What the manifest of Debian's zookeeper.jar names, without its netty. */
+/** The libraries in the manifest of Debian's zookeeper.jar, except netty. */
 const named = debian(
   'commons-cli commons-io jackson-annotations jackson-core jackson-databind jetty9-http jetty9-io jetty9-security jetty9-server jetty9-servlet jetty9-util metrics-core snappy-java',
 );
@@ -69,7 +75,7 @@ const archivesOf: Readonly<Record<Release, () => readonly string[]>> = {
   'apache 3.8.0': () => debian('zookeeper netty-codec netty-resolver'),
 };
 
-/** What `apache` stands for. */
+/** The release that `apache` refers to. */
 const usual = (process.env.APACHE_RELEASE ?? 'apache 3.8.0') as Release;
 
 /** The class path of Apache's server, shell and tools. */
@@ -77,19 +83,22 @@ function classPathOf(release: Release | 'apache' = 'apache'): string {
   return [...archivesOf[release === 'apache' ? usual : release](), ...libraries].join(':');
 }
 
-/** The class path of Curator, with the newest client of Apache's. */
+/** The class path of Curator, with Apache's newest client. */
 export function curatorClassPath(): string {
   const folders = (['curator', 'zookeeper-3.9', 'netty'] as const).map((name) => `${releaseFolder(name)}/*`);
   return [...folders, ...debian('commons-io slf4j-api slf4j-nop')].join(':');
 }
 
-/** For JVMs that live for seconds. They never earn back the second compiler or a collector with threads, and need not verify classes. */
+/**
+ * For JVMs that live for seconds. The second compiler and a multi-threaded collector never pay off, and classes need no
+ * verification.
+ */
 export const shortLived = [
   ...['-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', '-XX:CompileThresholdScaling=4', '-XX:-UsePerfData'],
   ...['-XX:+UnlockDiagnosticVMOptions', '-XX:-BytecodeVerificationRemote'],
 ];
 
-/** Where a long run keeps the loaded classes of a release (class-archives-main.ts). */
+/** The file where a long run caches the loaded classes of a release (class-archives-main.ts). */
 export function classArchiveOf(release: Release | 'apache'): string | null {
   const folder = process.env.TEST_RUN_FOLDER;
   const name = (release === 'apache' ? usual : release).replace(' ', '-');
@@ -104,7 +113,7 @@ function shortLivedWith(release: Release | 'apache' = 'apache'): string[] {
     : shortLived;
 }
 
-/** The command that serves a configuration file with Apache's server. */
+/** The command that starts Apache's server with a configuration file. */
 export function apacheCommand(
   configFile: string,
   options: Pick<MemberOptions, 'flags' | 'heapMb'> & { readonly release?: Release | 'apache' } = {},
@@ -141,7 +150,7 @@ function launch(kind: ServerKind, configFile: string, options: MemberOptions): C
   return startChild(program, args);
 }
 
-/** Waits until the member answers `srvr` with a mode; a member that ended instead fails with what it printed. */
+/** Waits until the member answers `srvr` with a mode. If the member exits instead, fails with its output. */
 async function untilServing(child: Child, port: number, timeoutMs: number): Promise<void> {
   await until(
     `the server on port ${port} serves`,
@@ -188,7 +197,7 @@ export async function startMember(kind: ServerKind, options: MemberOptions = {})
   };
   const readyMs = options.readyMs ?? 60_000;
   const start = async () => {
-    // Written anew each time: Apache rewrites the file in some modes.
+    // Written again on each start, because Apache rewrites the file in some modes.
     await writeFile(configFile, zooCfg(config));
     const child = launch(kind, configFile, options);
     await untilServing(child, port, readyMs);

@@ -1,9 +1,9 @@
 import { JuteWriter } from '@/lib/jute/writer';
 import type { TxnLog } from '@/server/storage/contract';
 
-/** A transaction log without a disk: entries are kept in memory, and are "on disk" when a test says so. */
+/** A transaction log without a disk. Entries are kept in memory, and count as durable when the test calls `sync`. */
 export class MemoryLog implements TxnLog {
-  /** Payloads of all entries sealed, oldest first. */
+  /** The payloads of all sealed entries, oldest first. */
   readonly entries: Buffer[] = [];
   onSynced: (count: number) => void = () => {};
   onFailure: (error: Error) => void = () => {};
@@ -22,7 +22,7 @@ export class MemoryLog implements TxnLog {
 
   roll(): void {}
 
-  /** Everything sealed, or only the oldest `count`, is on disk now. */
+  /** Marks all sealed entries, or only the oldest `count`, as durable. */
   sync(count = this.pending): void {
     this.pending -= count;
     this.onSynced(count);

@@ -1,12 +1,12 @@
-// What of JavaScript and the DOM at least one of the supported browsers lacks ("browserslist" in package.json), by MDN's
-// compatibility data. The lint refuses these names in browser code (lint-browsers.mjs), and a test runs the built pages
-// without them (tests/e2e/old-browsers.test.ts).
+// The JavaScript and DOM APIs that at least one supported browser lacks ("browserslist" in package.json), according to
+// MDN's compatibility data. The linter rejects these names in browser code (lint-browsers.mjs), and a test runs the
+// built pages without them (tests/e2e/old-browsers.test.ts).
 import { readFileSync } from 'node:fs';
 import data from '@mdn/browser-compat-data' with { type: 'json' };
 
 const packageFile = new URL('../../package.json', import.meta.url);
 
-/** The oldest supported version of each browser, by the data's names: `{ chrome: 111, … }`. */
+/** The oldest supported version of each browser, keyed by MDN's names: `{ chrome: 111, … }`. */
 export const supportedBrowsers = Object.fromEntries(
   JSON.parse(readFileSync(packageFile, 'utf8')).browserslist.map((entry) => {
     const [browser, version] = entry.split(' ');
@@ -14,7 +14,7 @@ export const supportedBrowsers = Object.fromEntries(
   }),
 );
 
-/** The versions that have it by its own name and without a setting, as `[first, first without]`. */
+/** The version ranges that support an API under its standard name and without a flag, as `[first, first without]`. */
 function spans(statements) {
   return [statements].flat().flatMap((statement) => {
     const { version_added: added, version_removed: removed } = statement;
@@ -25,7 +25,10 @@ function spans(statements) {
   });
 }
 
-/** What the browsers that lack it need instead, as `Firefox 124`; empty where all supported versions have it. */
+/**
+ * The minimum versions that the browsers without the API would need, such as `Firefox 124`. Empty if all supported
+ * versions have it.
+ */
 function neededFor({ __compat: compat }) {
   if (compat === undefined) return [];
   return Object.entries(supportedBrowsers).flatMap(([browser, oldest]) => {
@@ -54,13 +57,13 @@ const apis = [data.api, data.javascript.builtins].flatMap((group) =>
   }),
 );
 
-/** `owner` is null for a global; else `name` is a member of the owner itself or of its instances. */
+/** `owner` is null for a global. Otherwise `name` is a member of the owner itself or of its instances. */
 export const newerApis = apis.filter(({ needs }) => needs.length > 0);
 
 const common = new Set(
   apis.filter(({ owner, needs }) => owner !== null && needs.length === 0).map(({ name }) => name),
 );
-/** Whose methods pages call. Not Iterator: objects of our own have a `take` and a `drop` too. */
+/** The types whose methods pages call. Iterator is excluded, because our own objects also have `take` and `drop`. */
 const everydayOwners = new Set(
   `AbortSignal Animation Array ArrayBuffer Blob Clipboard Document Element EventTarget FormData Headers HTMLButtonElement
   HTMLDialogElement HTMLElement HTMLInputElement Map Navigator Node Object Performance Promise Range ReadableStream RegExp
@@ -68,7 +71,7 @@ const everydayOwners = new Set(
     /\s+/,
   ),
 );
-/** Methods whose name alone says what they are: nothing that all browsers have is called so. */
+/** Methods that their name alone identifies: no API that all browsers support has the same name. */
 export const tellingNames = new Map(
   newerApis
     .filter(({ owner, name }) => everydayOwners.has(owner) && !common.has(name))

@@ -6,14 +6,14 @@ import { npm } from './packed';
 
 export const newestNode = '26';
 
-/** The folder with the program of another Node, which npm fetches once for all runs on this machine. */
+/** The folder with the binary of another Node version. npm fetches it once for all runs on this machine. */
 export async function nodeOfVersion(version: string): Promise<string> {
   const name = `node-${process.platform}-${process.arch}`;
   const cache = path.join(process.env.XDG_CACHE_HOME || path.join(homedir(), '.cache'), 'zoodeck-tests');
   const folder = path.join(cache, `${name}-${version}`);
   if (!existsSync(folder)) {
     await mkdir(cache, { recursive: true });
-    // It gets its name when it is complete.
+    // The folder is renamed only when it is complete.
     const draft = await mkdtemp(`${folder}.`);
     await npm(draft, 'install', '--prefix', draft, `${name}@${version}`);
     await rename(draft, folder).catch((error: NodeJS.ErrnoException) => {

@@ -9,7 +9,7 @@ Date.now = () => realNow() + aheadMs;
 const { default: Provider } = await import('oidc-provider');
 const page = (body) => `<!doctype html><html lang="en"><title>Provider</title><body>${body}</body></html>`;
 
-/** With new keys. */
+/** Creates a provider with new keys. */
 function made({ port, accounts, client, inIdToken, jwtAccessTokens, endsSessions }) {
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const issuer = `http://127.0.0.1:${port}`;
@@ -60,12 +60,12 @@ function made({ port, accounts, client, inIdToken, jwtAccessTokens, endsSessions
         useGrantedResource: () => true,
       },
     },
-    // The pages of the package load fonts from elsewhere.
+    // The package's own pages load fonts from the internet.
     renderError(context, out) {
       context.body = page(`<h1>${out.error}</h1>`);
     },
     interactions: { url: (_context, interaction) => `/interaction/${interaction.uid}` },
-    // People agreed already that the console may know them.
+    // Skips the consent page: users have already granted the console access.
     async loadExistingGrant({ oidc }) {
       const grant = new provider.Grant({ clientId: oidc.client.clientId, accountId: oidc.session.accountId });
       grant.addOIDCScope('openid profile email');

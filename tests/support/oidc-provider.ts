@@ -4,20 +4,20 @@ import { root } from './member';
 import { freePort } from './ports';
 import { until } from './wait';
 
-/** A certified OpenID provider (the npm package oidc-provider) on loopback. It asks who somebody is by a page with a link for each account. */
+/** A certified OpenID provider (the npm package oidc-provider) on loopback. Its login page has one link for each account. */
 
 export interface OidcProviderOptions {
-  /** Of the only client that it knows. */
+  /** The redirect URI of its only client. */
   readonly redirectUri: string;
   readonly loggedOutUri?: string;
-  /** Null for a client without one. */
+  /** Null for a client without a secret. */
   readonly secret?: string | null;
   readonly secretIn?: 'client_secret_basic' | 'client_secret_post';
   /** Name -> claims. */
   readonly accounts: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-  /** False for a provider that puts them into userinfo alone. */
+  /** False for a provider that returns the claims only from userinfo. */
   readonly inIdToken?: boolean;
-  /** Access tokens are JWTs with these claims, and open no userinfo. */
+  /** If set, access tokens are JWTs with these claims, and are not valid for userinfo. */
   readonly inAccessToken?: Readonly<Record<string, unknown>>;
   readonly endsSessions?: boolean;
 }
@@ -25,7 +25,7 @@ export interface OidcProviderOptions {
 export interface OidcProvider {
   readonly issuer: string;
   readonly port: number;
-  /** Puts its clock ahead of this machine's. */
+  /** Sets its clock ahead of this machine's. */
   setAhead(ms: number): Promise<void>;
   rotateKeys(): Promise<void>;
   stop(): Promise<void>;
@@ -52,7 +52,10 @@ async function settingsOf(options: OidcProviderOptions) {
   };
 }
 
-/** All in one process, because loading the package takes longest. They share a clock, and end together. */
+/**
+ * Starts all providers in one process, because loading the package is the slowest part. They share a clock and stop
+ * together.
+ */
 export async function startOidcProviders(all: readonly OidcProviderOptions[]): Promise<OidcProvider[]> {
   const settings = await Promise.all(all.map(settingsOf));
   const main = path.join(root, 'tests/support/oidc-provider-main.mjs');

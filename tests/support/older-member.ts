@@ -3,16 +3,16 @@ import { FrameReader } from '@/lib/client/framing';
 import { startRelay, type Relay } from './relay';
 
 /**
- * Makes a server of ours one of an older release, as ZooKeeperServer.submitRequest and UnimplementedRequestProcessor of 3.4 and
- * 3.5 have it: an operation that it does not know is answered UNIMPLEMENTED at once, ahead of earlier requests, and the
- * connection ends. So what these lose on the way is lost here as well.
+ * Makes our server behave like an older release, following ZooKeeperServer.submitRequest and
+ * UnimplementedRequestProcessor in 3.4 and 3.5. An unknown operation gets UNIMPLEMENTED at once, ahead of earlier
+ * requests, and the connection closes. So the responses that those releases lose are lost here too.
  */
 export interface OlderMember extends Relay {
-  /** Codes of the operations that it did not know, in order. */
+  /** The codes of the unsupported operations that it received, in order. */
   readonly refused: readonly number[];
-  /** Connections with a session so far. */
+  /** The number of connections with a session so far. */
   readonly sessions: () => number;
-  /** From the next connection on it is another release. */
+  /** Acts as another release from the next connection on. */
   become(release: OldRelease): void;
 }
 
@@ -36,7 +36,7 @@ function refusal(xid: number): Buffer {
   return reply;
 }
 
-/** With `isSilent` it ends the connection without an answer, as ClickHouse Keeper does. */
+/** With `isSilent`, it closes the connection without a response, as ClickHouse Keeper does. */
 export async function startOlderMember(
   targetPort: number,
   first: OldRelease,

@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { connectTo } from './connect';
 
-/** Somebody else's session on a server of this machine, connecting; `close` it. */
+/** Opens another client's session on a local server. The caller must `close` it. */
 export function otherClient(port: number, sessionTimeoutMs = 10_000): ZooKeeperClient {
   return connectTo(port, { sessionTimeoutMs });
 }

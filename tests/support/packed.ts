@@ -4,9 +4,9 @@ import manifest from '@/package.json';
 import { type ChildOptions, runToEnd } from './child';
 import { root } from './member';
 
-/** Zoodeck as npm packs and installs it, and a user who runs it without rights where it is installed. */
+/** Zoodeck as npm packs and installs it, run by a user without write permission on the installation folder. */
 
-/** What npm and vitest say to these tests is not for what they start. */
+/** Variables that npm and vitest set for these tests must not reach the processes that the tests start. */
 const testsOwn = /^(NODE_ENV|NODE_OPTIONS|INIT_CWD|VITEST|XDG_|ZOODECK|npm_(?!config_))/;
 export const userEnv = {
   ...Object.fromEntries(
@@ -31,11 +31,14 @@ export async function installPacked(folder: string): Promise<void> {
 
 const nobody = 65_534;
 
-/** How a user runs commands: in `home`, which is theirs, with those of `bin` on the path. Root's tests run them as nobody. */
+/**
+ * Options for running commands as a user: in their own `home`, with `bin` on the PATH. Tests that run as root use the
+ * user nobody.
+ */
 export async function userOf(home: string, bin: string): Promise<ChildOptions> {
   await mkdir(home);
   const PATH = `${bin}:${process.env.PATH}`;
-  // npx would add a notice of npm's newest release to what the command prints.
+  // npx would add an npm update notice to the command's output.
   const env = { ...userEnv, HOME: home, PATH, npm_config_update_notifier: 'false' };
   if (process.getuid?.() !== 0) return { cwd: home, env };
   await chown(home, nobody, nobody);

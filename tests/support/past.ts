@@ -4,7 +4,10 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import type { Sample } from '@/lib/services/ensemble/metrics/fields';
 import type { RunningConsole } from './console';
 
-/** Gives a console samples of an hour ago, as if it had watched the cluster then. It restarts, and reads them at once. */
+/**
+ * Stores a sample dated one hour ago, as if the console had monitored the cluster then. Restarts the console so that it
+ * reads the sample at once.
+ */
 export async function rememberHour(
   console: RunningConsole,
   cluster: string,

@@ -3,7 +3,7 @@ import type { AccessSettings } from '@/lib/config/access-settings';
 import { trustedProxyHeader } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
 
-/** Settings with which people log in, and requests of them, as the launcher hands over those of a trusted proxy. */
+/** Access settings with logins, and user requests as the launcher forwards them from a trusted proxy. */
 
 /** `roles` as in zoodeck.yaml. */
 export const loginWith = (roles: readonly unknown[]): AccessSettings => ({
@@ -17,7 +17,7 @@ export const loginWith = (roles: readonly unknown[]): AccessSettings => ({
   roles: rolesSchema.parse(roles),
 });
 
-/** The same with `masked` and `approval` as in zoodeck.yaml. */
+/** Like `loginWith`, plus `masked` and `approval` as in zoodeck.yaml. */
 export const rulesWith = (
   roles: readonly unknown[],
   rules: { readonly masked?: readonly unknown[]; readonly approval?: readonly unknown[] },
@@ -27,7 +27,7 @@ export const rulesWith = (
   approval: accessScopeEntries.parse(rules.approval),
 });
 
-/** Headers of a request of this person. */
+/** The request headers for this user. */
 export const asUser = (name: string, ...groups: string[]): Record<string, string> => ({
   [trustedProxyHeader]: '1',
   'x-forwarded-user': name,

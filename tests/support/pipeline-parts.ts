@@ -30,7 +30,7 @@ export const silentMeter: PipelineMeter = {
   nodeWritten() {},
 };
 
-/** Bounds nothing. */
+/** Limits nothing. */
 export const noThrottle: PipelineSettings['throttle'] = {
   requestsMax: 0,
   opWaitMs: 0,

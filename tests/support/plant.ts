@@ -4,7 +4,7 @@ import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';
 import type { Planted, Tree } from './lens-tree';
 
-/** So many creates are under way at once. */
+/** The number of concurrent creates. */
 const together = 1_000;
 
 function plantedOf(one: Tree[string] | undefined): Planted {
@@ -19,7 +19,10 @@ function dataOf({ data = null }: Planted): Buffer | null {
   return Buffer.from(JSON.stringify(data));
 }
 
-/** Creates the tree of a lens' test on a real server. Ephemerals belong to the client; times and long lists cannot be planted. */
+/**
+ * Creates a lens test's tree on a real server. Ephemerals belong to the client. Timestamps and simulated long lists
+ * cannot be reproduced.
+ */
 export async function plant(client: ZooKeeperClient, tree: Tree): Promise<void> {
   const levels: string[][] = [];
   const known = new Set(['/']);

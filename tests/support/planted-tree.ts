@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { joinPath } from '@/lib/protocol/path';
 import type { Planted, Tree } from './lens-tree';
 
-/** The tree of a real server as the tests of lenses take it, so that a lens can be shown how it looks later. */
+/** Reads a real server's tree in the format of the lens tests, so that a lens can read it as of a later time. */
 export async function plantedTree(
   client: ZooKeeperClient,
   path = '/',

@@ -2,14 +2,14 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { joinPath } from '@/lib/protocol/path';
 
-/** The configuration of some services, and the differences that tests plant into a copy of it. */
+/** The configuration of some services, and the differences that tests add to a copy of it. */
 
 const readOnly: readonly Acl[] = [
   { scheme: 'world', id: 'anyone', perms: permissions.READ | permissions.ADMIN },
 ];
 const json = (value: object): string => JSON.stringify(value);
 
-/** Settings as services keep them: JSON, YAML, XML, .properties, plain text and bytes. */
+/** Settings in the formats that services use: JSON, YAML, XML, .properties, plain text and bytes. */
 export const config: Readonly<Record<string, string>> = {
   '/config': '',
   '/config/common': '',
@@ -44,14 +44,14 @@ export async function makeConfig(client: ZooKeeperClient): Promise<void> {
 const text = async (client: ZooKeeperClient, path: string): Promise<string> =>
   `${(await client.getData(path)).value.data?.toString() ?? ''} ${(await client.getACL(path)).value.acl.map(({ perms }) => perms).join()}`;
 
-/** All that a subtree has, by path. */
+/** The values and ACLs of a subtree, by path. */
 export async function treeOf(client: ZooKeeperClient, path: string): Promise<Record<string, string>> {
   const { children } = (await client.getChildren(path)).value;
   const below = await Promise.all(children.map((name) => treeOf(client, joinPath(path, name))));
   return Object.assign({ [path]: await text(client, path) }, ...below) as Record<string, string>;
 }
 
-/** These differ on purpose, and the rules say so. */
+/** These differences are intended, and the ignore rules cover them. */
 export const onPurpose = [
   'common/motd',
   'common/pager',
@@ -64,18 +64,18 @@ export const rules = {
   substitute: ['dev-db=prod-db'],
 };
 
-/** 20 differences of every kind; five of them on purpose. */
+/** Adds 20 differences of all kinds. Five of them are intended. */
 export async function plant(client: ZooKeeperClient): Promise<void> {
   const set = (path: string, value: string) => client.setData(`/config/${path}`, Buffer.from(value), -1);
   const make = (path: string, value: string) =>
     client.create(`/config/${path}`, Buffer.from(value), openAcl, 'persistent');
-  // Five on purpose: the address of a database in three values, a host in a value, and a znode of production alone.
+  // Five intended ones: a database address in three values, a host in one value, and a production-only znode.
   await set('common/motd', 'Welcome to prod-db');
   await set('orders/db', json({ id: 1, pool: 20, url: 'jdbc:mysql://prod-db:3306/orders' }));
   await set('payments/db', json({ url: 'jdbc:mysql://prod-db:3306/pay', pool: 5 }));
   await set('orders/limits.properties', 'burst=20\nhost=h9\nrate=100\n');
   await make('common/pager', '+49');
-  // Fifteen that are not: values of each format, missing and additional znodes, ACLs.
+  // Fifteen unintended ones: values in each format, missing and additional znodes, and ACLs.
   await set('common/log.level', 'DEBUG');
   await set('orders/cache.yaml', 'ttl: 60\nhosts:\n  - b\n  - a\n');
   await set('orders/rules.xml', '<rules><rule id="1">deny</rule></rules>');

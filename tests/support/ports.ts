@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 
 /**
- * Ports for servers under test. A port that the system itself gives out (from 32768 on) may become the near end of
- * anybody's connection before the server binds it, so they are taken from below, and each is claimed by a file with the
- * process id of the claimant: test files run side by side, and each must get others. Browsers and `fetch`
- * refuse to connect to certain ports, the highest of which is 10080.
+ * Ports for servers under test. A port in the system's ephemeral range (from 32768) may become the local end of any
+ * connection before the server binds it, so these come from below that range. Test files run in parallel and must get
+ * different ports, so each port is claimed with a file that holds the claimant's pid. Browsers and `fetch` refuse to
+ * connect to certain ports, the highest of which is 10080.
  */
 export const testPorts = { lowest: 10_081, highest: 31_000 };
-/** One folder for each user, who cannot write in another's. */
+/** One folder per user, because users cannot write to each other's. */
 const claims = path.join(tmpdir(), `zoodeck-test-ports-${process.getuid?.()}`);
 const claimed = new Set<number>();
 
@@ -31,7 +31,7 @@ function lives(pid: number): boolean {
   }
 }
 
-/** True when the port is this process's from now to its end. */
+/** Returns true if this process now owns the port until it exits. */
 function claim(port: number): boolean {
   mkdirSync(claims, { recursive: true });
   for (;;) {
@@ -47,9 +47,9 @@ function claim(port: number): boolean {
       try {
         owner = readFileSync(claimOf(port), 'utf8');
       } catch {
-        continue; // Given back in between.
+        continue; // Released in the meantime.
       }
-      // An empty one is being written at this moment.
+      // An empty claim file is still being written.
       if (owner === '' || lives(Number(owner))) return false;
       rmSync(claimOf(port), { force: true });
     }
@@ -69,7 +69,7 @@ function anyPort(room: number): number {
   return lowest + Math.floor(Math.random() * (highest - lowest - room));
 }
 
-/** `count` loopback ports that nothing listens on and no other test is given. */
+/** Returns `count` loopback ports that nothing listens on and that no other test gets. */
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   while (ports.length < count) {
@@ -84,10 +84,10 @@ export async function freePort(): Promise<number> {
   return port!;
 }
 
-/** Distances of an ensemble's ports from its first client port: four for clients, peers and elections each. */
+/** Offsets of an ensemble's ports from its first client port: four each for clients, quorum and election. */
 const ensembleOffsets = [0, 7, 1007].flatMap((first) => [0, 1, 2, 3].map((index) => first + index));
 
-/** The first client port for `npm start` with its ensemble: all twelve ports that follow from it are free, as above. */
+/** The first client port for `npm start` with its ensemble. All twelve ports derived from it are free and claimed. */
 export async function ensemblePorts(): Promise<number> {
   for (;;) {
     const base = anyPort(1_010);

@@ -1,7 +1,13 @@
 import fc from 'fast-check';
 
-/** Every run tries the same inputs, so that a failure belongs to the change that caused it. `PROPERTY_SEED` selects others. */
+/**
+ * Every run tries the same inputs, so that a failure can be attributed to the change that caused it. `PROPERTY_SEED`
+ * selects other inputs.
+ */
 const seed = Number(process.env.PROPERTY_SEED ?? 1);
 
-/** If a property names the greatest length of an array or a text, lengths up to it are tried. By default, they stay near ten. */
+/**
+ * If a property sets a maximum length for an array or string, lengths up to it are tried. By default, they stay near
+ * ten.
+ */
 fc.configureGlobal({ seed, defaultSizeToMaxWhenMaxSpecified: true });

@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import type { ProtoFile } from '@/lib/data/protobuf/read-file';
 
-/** Files as people have them, and a value that the C++ and Go libraries write the same way. */
+/** Realistic schema files, and a value that the C++ and Go libraries encode the same way. */
 
 export const moneyProto = `syntax = "proto2";
 package shop.common;

@@ -4,9 +4,9 @@ import type { Readable } from 'node:stream';
 import { caPem } from './tls-certificates';
 import { proxyLogin } from './web-proxy';
 
-/** A browser's requests without the browser, from another address than the proxy's. */
+/** Sends browser-like requests without a browser, from a different address than the proxy's. */
 
-/** Linux has all of 127.0.0.0/8. */
+/** On Linux, all of 127.0.0.0/8 is loopback. */
 export const clientAddress = '127.0.0.2';
 export const siteName = 'zk.example.com';
 
@@ -27,7 +27,7 @@ export interface ProxyClient {
 interface RequestOptions {
   /** Sent as JSON. */
   readonly body?: unknown;
-  /** Sent as a file while it comes, instead. */
+  /** Streamed as a file instead of `body`. */
   readonly file?: Readable;
   readonly headers?: Readonly<Record<string, string>>;
 }

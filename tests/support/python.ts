@@ -3,7 +3,7 @@ import { root } from './member';
 import { runToEnd } from './child';
 import { releaseFolder } from './releases.mjs';
 
-/** Runs a script under tests/interop/kazoo with the newest kazoo; its output when it succeeded. */
+/** Runs a script in tests/interop/kazoo with the newest kazoo, and returns its output on success. */
 export function runKazoo(
   script: string,
   args: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * Certificates of the quorum and election ports for tests, made once for this purpose and valid until 2126; the keys
- * protect nothing. A key store is a certificate and its key, as Apache's PEM key stores are.
+ * Test certificates for the quorum and election ports, generated once and valid until 2126. The keys protect nothing. A
+ * key store is a certificate plus its key, like Apache's PEM key stores.
  */
 /** The trust store of every member. */
 export const quorumCa = `-----BEGIN CERTIFICATE-----
@@ -16,7 +16,7 @@ NDQFQEXLMhkhdv03
 -----END CERTIFICATE-----
 `;
 
-/** Names 127.0.0.1 and localhost. */
+/** Valid for 127.0.0.1 and localhost. */
 export const memberStore = `-----BEGIN CERTIFICATE-----
 MIIBmTCCAUCgAwIBAgIUcs8hsVyaQxSyKdOYVsoAjnTDFe4wCgYIKoZIzj0EAwIw
 GTEXMBUGA1UEAwwOcXVvcnVtLXRlc3QtY2EwIBcNMjAwMTAxMDAwMDAwWhgPMjEy
@@ -95,7 +95,7 @@ CRUxFgQUIehHd1PzclK2BTC+ORigwhu9pLowQTAxMA0GCWCGSAFlAwQCAQUABCDD
 l/jg4CsW178JV3hHeng4VJBl13sRsjfdbxycQXyFuAQIP9SXrocMoMcCAggA
 `;
 
-/** Signed by the same authority, for another machine. */
+/** Signed by the same CA, for another host. */
 export const elsewhereStore = `-----BEGIN CERTIFICATE-----
 MIIBnzCCAUWgAwIBAgIUFi4PKPYKt1abslgyJnX4MfA01Y0wCgYIKoZIzj0EAwIw
 GTEXMBUGA1UEAwwOcXVvcnVtLXRlc3QtY2EwIBcNMjAwMTAxMDAwMDAwWhgPMjEy
@@ -114,7 +114,7 @@ X1AE0qd2Mc3DlO0CCWMd8abE46+rNTLcigIRMPYXJV02L1QxJNkUW17A
 -----END PRIVATE KEY-----
 `;
 
-/** Names the same machine, but signed itself. */
+/** Valid for the same host, but self-signed. */
 export const strangerStore = `-----BEGIN CERTIFICATE-----
 MIIBljCCATygAwIBAgIUaad2lO4HdXAalT3FFquOeIuN9ycwCgYIKoZIzj0EAwIw
 EzERMA8GA1UEAwwIc3RyYW5nZXIwIBcNMjAwMTAxMDAwMDAwWhgPMjEyNjAxMDEw

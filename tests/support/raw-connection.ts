@@ -2,8 +2,8 @@ import { connect, type Socket } from 'node:net';
 import tls, { type ConnectionOptions } from 'node:tls';
 
 /**
- * A client socket that knows frames and nothing else: tests and the load generator speak the protocol themselves, so
- * that what is on the wire is what they meant.
+ * A client socket that handles only framing. Tests and the load generator encode the protocol themselves, so they
+ * control exactly what is sent.
  */
 export class RawConnection {
   private readonly frames: Buffer[] = [];
@@ -18,7 +18,10 @@ export class RawConnection {
     socket.on('close', () => this.end());
   }
 
-  /** `secure`: over TLS with these keys; a handshake that fails rejects. `localAddress`: as a client of another host. */
+  /**
+   * `secure`: connects over TLS with these keys, and rejects if the handshake fails. `localAddress`: simulates a client
+   * on another host.
+   */
   static open(
     port: number,
     host = '127.0.0.1',
@@ -73,7 +76,7 @@ export class RawConnection {
     waiting?.(null);
   }
 
-  /** Bytes as they are. */
+  /** Writes raw bytes. */
   write(bytes: Uint8Array): void {
     this.socket.write(bytes);
   }

@@ -8,27 +8,27 @@ import { RawConnection } from './raw-connection';
 import { startTcpProxy } from './tcp-proxy';
 import { removeDir, tempDir } from './temp';
 
-/** A server of ours, and clients of it that can be cut off and lose their session. */
+/** One of our servers, with clients that can be disconnected and can lose their session. */
 
 export interface StagedClient {
   readonly client: ZooKeeperClient;
-  /** Breaks the connection; the session lives, and the client is back when this resolves. */
+  /** Breaks the connection. The session survives, and the client has reconnected when this resolves. */
   cut(): Promise<void>;
-  /** No way to the server until `mend`. */
+  /** Makes the server unreachable until `mend` is called. */
   isolate(): void;
   mend(): void;
-  /** No way to the server until `mend`, and no session there any more. */
+  /** Closes the session on the server, and makes the server unreachable until `mend` is called. */
   lose(): Promise<void>;
-  /** Cut off until the server has ended the session. */
+  /** Disconnects the client until the server has closed its session. */
   expire(): Promise<void>;
 }
 
 export interface RecipeStage {
-  /** The chroot must be there. */
+  /** The chroot must exist. */
   client(sessionTimeoutMs?: number, chroot?: string): Promise<StagedClient>;
 }
 
-/** `properties` are given to the server as by -D. */
+/** `properties` are passed to the server like -D flags. */
 export async function openStage(properties: Readonly<Record<string, string>> = {}): Promise<RecipeStage> {
   const dataDir = await tempDir('recipes');
   const settings = { tickTime: 100, minSessionTimeout: 200, maxSessionTimeout: 60_000 };

@@ -6,12 +6,12 @@ import type { MemberKind } from './member';
 import { startEnsemble } from './test-ensemble';
 import { until } from './wait';
 
-/** Ensembles whose members may be changed while they serve, and what is looked at around a change. */
+/** Ensembles that can be reconfigured while they serve, and helpers to inspect them before and after. */
 
 export const superAuth = 'super:secret';
 const superDigest = `super:${createHash('sha1').update(superAuth).digest('base64')}`;
 
-/** Options of an ensemble whose members the superuser may change. */
+/** Options for an ensemble that the superuser may reconfigure. */
 export function reconfigurable(
   kinds: readonly MemberKind[],
   more: Omit<EnsembleOptions, 'kinds'> = {},
@@ -25,7 +25,10 @@ export function reconfigurable(
   };
 }
 
-/** One that serves, for the present test. Its members wait for a slow one, because an election would lose the reply to a reconfig. */
+/**
+ * Starts such an ensemble for the current test. Its members wait longer for a slow one, because an election would lose
+ * the reply to a reconfig.
+ */
 export async function startReconfigurable(
   kinds: readonly MemberKind[],
   more: Omit<EnsembleOptions, 'kinds'> = {},
@@ -40,7 +43,7 @@ export function superClient(ensemble: MixedEnsemble, ids?: readonly number[]): Z
   return client;
 }
 
-/** The text of the configuration at one member, by a session of its own. */
+/** Reads the configuration text from one member, using a separate session. */
 async function configAt(ensemble: MixedEnsemble, member: EnsembleMember): Promise<string> {
   const client = ensemble.client([member.id]);
   try {
@@ -52,7 +55,7 @@ async function configAt(ensemble: MixedEnsemble, member: EnsembleMember): Promis
 
 const linesOf = (text: string): string[] => text.split('\n').filter((line) => line.startsWith('server.'));
 
-/** Waits until every running member has these lines, and all the same version; the whole text. */
+/** Waits until every running member has these lines and the same version. Returns the whole text. */
 export async function untilMembers(ensemble: MixedEnsemble, lines: readonly string[]): Promise<string> {
   const running = ensemble.members.filter((member) => member.running);
   return until(`all members have ${lines.join(' ')}`, async () => {
@@ -62,7 +65,10 @@ export async function untilMembers(ensemble: MixedEnsemble, lines: readonly stri
   });
 }
 
-/** The configuration files of a member by name, free of what differs between members and between runs of Apache's writer. */
+/**
+ * A member's configuration files by name, normalized to remove differences between members and between runs of Apache's
+ * writer.
+ */
 export function configFiles(ensemble: MixedEnsemble, { id }: EnsembleMember): Record<string, string> {
   const found: Record<string, string> = {};
   for (const name of fs.readdirSync(ensemble.home).sort()) {

@@ -9,10 +9,10 @@ import { MixedEnsemble } from './ensemble-members';
 import type { ServerKind } from './member';
 import { until } from './wait';
 
-/** Three members, the console's services, and the console's own recorder, which runs from before the first test on. */
+/** Three members, the console's services, and the console's recorder, which starts before the first test. */
 export interface RecordedConsole {
   readonly ensemble: MixedEnsemble;
-  /** Somebody else's session. */
+  /** Another client's session. */
   readonly client: ZooKeeperClient;
   /** Waits until everything up to now is recorded. */
   level(): Promise<void>;
@@ -22,7 +22,7 @@ export function recordedConsole(
   kind: ServerKind,
   options: HostOptions = {},
   access?: AccessSettings,
-  /** Of the cluster. Two consoles of one file need two. */
+  /** The cluster id. Two consoles in one file need different ids. */
   id: string = kind,
 ): RecordedConsole {
   let ensemble: MixedEnsemble;

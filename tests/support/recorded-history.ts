@@ -5,7 +5,10 @@ import { HistoryWriter } from '@/lib/data/history/writer';
 import { recorderFolder } from '@/lib/services/core/journal/recorded-history';
 import { cluster } from './console-host';
 
-/** A history as a recorder writes it, for a cluster that has none: it reaches further than anything the cluster will do. */
+/**
+ * Writes a recorder's history for a cluster that has no recorder. Its position is beyond any zxid that the cluster will
+ * reach.
+ */
 
 const noStat: Stat = {
   ...{ czxid: 1n, mzxid: 1n, pzxid: 1n, ctime: 1n, mtime: 1n, ephemeralOwner: 0n },
@@ -23,7 +26,10 @@ export function imageWith(
 
 export type Told = Pick<ChangeDraft, 'kind' | 'path' | 'atMs'> & Partial<ChangeDraft>;
 
-/** Oldest first, all of one transaction that is older than the cluster's own. The history begins at `beganMs`. */
+/**
+ * `changes` are oldest first, all in one transaction that is older than the cluster's own. The history begins at
+ * `beganMs`.
+ */
 export function writeHistory(id: string, beganMs: number, changes: readonly Told[]): void {
   let nowMs = beganMs;
   const folder = path.join(recorderFolder(cluster(id, [])), 'changes');

@@ -7,7 +7,7 @@ import type { EnsembleMember } from './ensemble-members';
 import { root } from './member';
 import { until } from './wait';
 
-/** A recorder's process as the console starts it, and what it wrote. */
+/** A recorder process, started as the console starts it, with access to what it wrote. */
 export class TestRecorder {
   private child: ChildProcess | null = null;
   status: RecorderStatus | null = null;
@@ -40,7 +40,7 @@ export class TestRecorder {
     this.child!.send(message);
   }
 
-  /** The leader, or all who may lead. */
+  /** Pass the leader, or all members that may become the leader. */
   follow(...members: readonly EnsembleMember[]): void {
     const leader = members.map(({ host, peerPorts }) => ({ host, port: peerPorts.quorum }));
     this.tell({ type: 'follow', leader });
@@ -50,7 +50,7 @@ export class TestRecorder {
     return this.child!.pid!;
   }
 
-  /** Has everything up to a transaction. */
+  /** Waits until it has recorded everything up to `zxid`. */
   async reached(zxid: bigint, timeoutMs?: number): Promise<void> {
     await until(
       `the recorder has ${zxid.toString(16)}`,
@@ -61,7 +61,7 @@ export class TestRecorder {
     });
   }
 
-  /** Newest first; without their values where nobody wants them. */
+  /** Newest first. Values are loaded only if `withImages` is set. */
   changes(query: HistoryQuery, withImages = true): ReadChange[] {
     const reader = new HistoryReader(path.join(this.folder, 'changes'));
     try {
@@ -76,7 +76,7 @@ export class TestRecorder {
     }
   }
 
-  /** As with the end of the console, or by a signal that it cannot hear. */
+  /** Stops it as the console's exit would, or with a signal that it cannot handle. */
   async stop(signal?: NodeJS.Signals): Promise<void> {
     const { child } = this;
     if (child === null || child.exitCode !== null || child.signalCode !== null) return;

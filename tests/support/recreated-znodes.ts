@@ -29,7 +29,7 @@ export const put = (resource: string, body: object) =>
 export const undo = (id: number | null) => ann(`changes/${id}/undo`, { method: 'POST' });
 export const read = (path: string, more = {}) => ann<NodeResponse>('node', { query: { path, ...more } });
 
-/** An open ACL that can be recognised by its number. */
+/** An open ACL that is identified by its number. */
 export const aclNumber = (number: number): Acl[] => [
   ...openAcl,
   { scheme: 'digest', id: `user${number}:hash`, perms: 1 },
@@ -85,7 +85,7 @@ export function recreationScene(start: () => Promise<Server>) {
   });
   return {
     client: () => client,
-    /** Creates the znode, after deleting the one that is there. Returns its czxid. */
+    /** Creates the znode, after deleting the existing one. Returns its czxid. */
     async recreate(path: string, value: string, acl: readonly Acl[] = openAcl): Promise<string> {
       await client.tryMulti([{ op: 'delete', path, version: -1 }]);
       return formatZxid((await client.create(path, Buffer.from(value), acl, 'persistent')).value.stat!.czxid);
@@ -213,7 +213,10 @@ class Model {
   }
 }
 
-/** Compares every answer and the znode with a model, over seeded saves, undos, outside writes and recreations. */
+/**
+ * Compares every response and the znode with a model, over seeded sequences of saves, undos, outside writes and
+ * recreations.
+ */
 export async function checkAgainstModel(scene: Scene): Promise<void> {
   const model = new Model(scene);
   const action = fc.constantFrom(

@@ -1,6 +1,6 @@
 /**
- * Every key that ZooKeeper 3.10 documents or reads, with a value that asks for nothing special: known here, in zoo.cfg and,
- * where it is a system property, through SERVER_JVMFLAGS too.
+ * Every key that ZooKeeper 3.10 documents or reads, with a harmless value. Our server must recognize each in zoo.cfg
+ * and, if it is a system property, in SERVER_JVMFLAGS too.
  */
 
 const fileKeys = `
@@ -79,7 +79,7 @@ netty.server.earlyDropSecureConnectionHandshakes=false kerberos.removeHostFromPr
 kerberos.removeRealmFromPrincipal=true security.auth_to_local=DEFAULT
 `;
 
-/** Read as system properties, and in no manual. */
+/** Read as system properties, but undocumented. */
 const undocumented = `
 leader.ackLoggingFrequency=1000 nio.shutdownTimeout=5000 requireKerberosConfig=false
 kerberos.minReLoginTimeMs=60000 kerberos.shutdownTimeoutMs=5000 pathStats.delay=5 pathStats.initialDelay=5
@@ -87,7 +87,7 @@ pathStats.maxDepth=6 pathStats.sampleRate=0.1 pathStats.slotCapacity=60 pathStat
 pathStats.topPathMax=20 jmx.log4j.disable=true jmx.log4j.mbean=x
 `;
 
-/** Those of clients, which a shared file may have. */
+/** Client-side keys, which a shared file may contain. */
 const clients = `
 client.secure=true clientCnxnSocket=org.apache.zookeeper.ClientCnxnSocketNetty disableAutoWatchReset=false
 hostProvider.dnsSrvRefreshIntervalSeconds=60 request.timeout=0 sasl.client=true sasl.client.username=zookeeper
@@ -95,7 +95,7 @@ sasl.client.allowReverseDnsLookup=false sasl.client.canonicalize.hostname=true s
 server.principal=zookeeper/host server.realm=REALM shuffleDnsResponse=true
 `;
 
-/** Of all these the ones that change nothing here, each of which is said at the start. */
+/** The keys that have no effect on our server. Each causes a warning at startup. */
 const withoutMeaning = `
 bitHashCacheSize flushDelay forward_learner_requests_to_commit_processor_disabled intBufferStartingSizeBytes
 jmx.log4j.disable jmx.log4j.mbean jute.maxbuffer.extrasize kinit maxBatchSize maxGetChildrenResponseCacheSize
@@ -127,7 +127,7 @@ znode.container.maxPerMinute=10000 znode.container.maxNeverUsedIntervalMs=0 fsyn
 leader.nodelay=true follower.nodelay=true
 `;
 
-/** What is no part of this server, and refused with a sentence whatever its value. */
+/** Features that this server does not support. Each is rejected with an error message. */
 const refused = `
 oraclePath=/x syncEnabled=false observer.syncEnabled=false
 electionAlg=2 ssl.crl=true ssl.ocsp=true ssl.context.supplier.class=x ssl.quorum.context.supplier.class=x
@@ -138,7 +138,7 @@ const pairs = (text: string): string[] => text.split(/\s+/).filter((pair) => pai
 export const referenceKeys = {
   fileKeys: pairs(fileKeys),
   properties: pairs(properties),
-  /** Behind `ssl.` and `ssl.quorum.`. */
+  /** Used with the prefixes `ssl.` and `ssl.quorum.`. */
   tls: pairs(tls),
   plain: pairs(plain),
   undocumented: pairs(undocumented),

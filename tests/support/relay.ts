@@ -1,16 +1,16 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 
-/** A port that stands between clients and a member, for tests that change or break what passes. */
+/** A TCP relay between clients and a member, for tests that modify or break the traffic. */
 export interface Relay {
   readonly port: number;
-  /** Ends every connection now. */
+  /** Closes every connection now. */
   cut(): void;
   stop(): Promise<void>;
 }
 
 /**
- * `accept` gets each client, and passes the data itself. `open` connects that client to the member; from then on the end of one
- * connection ends the other.
+ * `accept` receives each client and must forward the data itself. `open` connects that client to the member. From then
+ * on, closing either connection closes the other.
  */
 export async function startRelay(
   targetPort: number,

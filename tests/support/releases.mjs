@@ -6,7 +6,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** What the tests run, besides Debian's ZooKeeper 3.8.0. docs/members.md has the same list; a test compares them. */
+/**
+ * The releases that the tests run, in addition to Debian's ZooKeeper 3.8.0. docs/members.md has the same list; a test
+ * compares them.
+ */
 export const releases = {
   'ZooKeeper 3.9': '3.9.7',
   'ZooKeeper 3.8': '3.8.7',
@@ -24,7 +27,7 @@ const nettyParts = [
 const server = (version) =>
   ['zookeeper', 'zookeeper-jute'].map((name) => `org.apache.zookeeper:${name}:${version}`);
 
-/** A folder of archives -> Maven's names of what it holds. */
+/** Maps each folder of archives to the Maven coordinates of its contents. */
 const archives = {
   'zookeeper-3.9': server(releases['ZooKeeper 3.9']),
   'zookeeper-3.8': server(releases['ZooKeeper 3.8']),
@@ -36,7 +39,7 @@ const archives = {
 
 const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), '.cache');
 export const cacheFolder = path.join(cache, 'zoodeck-tests');
-/** Another version in the tables gets a folder of its own. */
+/** Changing a version in the tables selects a new folder. */
 const home = path.join(cacheFolder, [...Object.values(releases), netty].join('_'));
 
 export const hasReleases = () => existsSync(home);
@@ -85,7 +88,7 @@ function fault(command, args) {
   });
 }
 
-/** Fetches what is missing; false, with the reason printed, when it cannot. Several at a time do not disturb each other. */
+/** Fetches the missing releases. On failure, prints the reason and returns false. Concurrent calls are safe. */
 export async function releasesReady(print) {
   if (existsSync(home)) return true;
   const own = path.join(cacheFolder, `new-${process.pid}`);

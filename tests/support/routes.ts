@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import type { RouteHandler } from '@/lib/services/http';
 
-/** Every route there is, found on disk, with what it takes. */
+/** All routes, discovered on disk, with a valid body for each. */
 
 const methods = ['GET', 'POST', 'PUT', 'PATCH', 'DELETE'] as const;
 const node = { path: '/a' };
@@ -14,7 +14,7 @@ const check = { name: 'a', path: '/a', expect: { exists: true } };
 const saved = { name: 'staging', left: mainTree, right: mainTree };
 /** Its secret is missing, so it is never saved or dialled. */
 const formCluster = { connect: '127.0.0.1:1', auth: [{ scheme: 'digest' }] };
-/** A body each route takes; null for one that takes none. */
+/** A valid body for each route; null for a route without a body. */
 export const bodies: Readonly<Record<string, unknown>> = {
   'POST clusters/[cluster]/node': { ...node, data: null, mode: 'persistent', acl: null },
   'POST clusters/[cluster]/stats': { ...node, names: [] },
@@ -150,7 +150,7 @@ export interface Asked {
 export interface Answered {
   readonly status: number;
   readonly code: string | null;
-  /** All of it; nothing of a stream that does not end. */
+  /** The whole body, or nothing for an endless stream. */
   readonly text: string;
   readonly bytes: Buffer;
 }

@@ -1,4 +1,4 @@
-// Bundles a TypeScript entry of the tests and runs it with Node: for commands that are not vitest's.
+// Bundles a TypeScript entry point of the tests and runs it with Node. Used for commands that do not run in vitest.
 import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import path from 'node:path';
@@ -64,7 +64,7 @@ async function bundle(entry, outfile, plugins) {
     sourcemap: 'inline',
     plugins: [serverOnly, ...plugins],
     logLevel: 'warning',
-    // Helpers find the checkout from where they are; bundled, that is where they stood.
+    // Helpers locate the checkout relative to their own file, so the bundle must use their original location.
     define: { 'import.meta.url': JSON.stringify(new URL('./member.ts', import.meta.url).href) },
   });
 }

@@ -3,7 +3,7 @@ import { replyHeader, saslResponse } from '@/lib/protocol/proto';
 import { clientService, DigestClient } from '@/lib/sasl/digest-md5';
 import type { Stage } from './stage';
 
-/** SASL DIGEST-MD5 as a client on a stage speaks it. */
+/** The client side of SASL DIGEST-MD5 for a test stage. */
 export interface Login {
   readonly username: string;
   readonly password: string;
@@ -15,7 +15,7 @@ function tokenOf(reply: Buffer | null): Buffer {
   return saslResponse.read(reader).token ?? Buffer.alloc(0);
 }
 
-/** The whole exchange of a client; what is sent is told in words, as it differs from run to run. */
+/** Runs a client's whole exchange. The transcript describes the result in words, because the tokens differ between runs. */
 export async function saslLogin(s: Stage, name: string, login: Login): Promise<void> {
   const client = new DigestClient(login, clientService);
   const challenge = tokenOf(await s.call(name, 'sasl', { token: Buffer.alloc(0) }));

@@ -63,7 +63,7 @@ export async function startSeaweedFs(): Promise<S3Server> {
   });
   const stop = async (): Promise<void> => {
     await child.kill();
-    // It has no option for the place of these.
+    // SeaweedFS has no option for the location of these sockets.
     for (const part of ['s3', 'master', 'volume', 'filer'])
       rmSync(`/tmp/seaweedfs-${part}-grpc-${ports[portOptions.indexOf(`${part}.port.grpc`)]}.sock`, {
         force: true,

@@ -8,18 +8,18 @@ import { startInProcess, type InProcessServer } from './in-process';
 import { startTcpProxy, type TcpProxy } from './tcp-proxy';
 import { removeDir, tempDir } from './temp';
 
-/** What a test of the console's services stands on: one of our own servers in this process, and a client of its own. */
+/** The fixture for tests of the console's services: one of our servers in this process, and a separate client. */
 export interface ServiceScene {
-  /** All from `beforeAll` on. */
+  /** All properties are available after `beforeAll`. */
   readonly server: InProcessServer;
   readonly client: ZooKeeperClient;
-  /** Leads to the server too; `client` does not use it. */
+  /** A proxy to the same server. `client` does not use it. */
   readonly proxy: TcpProxy;
 }
 
 /**
- * Set up before the tests of a file, taken down after them. `clustersOf` returns the configured clusters, over the port of the
- * server or of the proxy.
+ * Sets up the fixture before a file's tests and tears it down after them. `clustersOf` returns the configured clusters,
+ * using the port of the server or of the proxy.
  */
 export function serviceScene(
   name: string,

@@ -1,4 +1,5 @@
-// Loaded into a server of ours (--import): each write to its transaction log takes so long, as on a disk that is worn out.
+// Loaded into one of our servers (--import). Delays each write to its transaction log by SLOW_DISK_MS, as a worn-out
+// disk would.
 import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 

@@ -4,7 +4,7 @@ import path from 'node:path';
 
 /** A disk of a few megabytes, in memory. */
 export interface SmallDisk {
-  /** Takes all space that is left. */
+  /** Fills all remaining space. */
   fill(): void;
   unmount(): void;
 }

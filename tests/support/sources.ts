@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { projectFiles, root } from './project-files.mjs';
 
-/** One file of the project's own code, as the rules read it. */
+/** One file of the project's own code, as the rule tests read it. */
 export interface Source {
   /** Relative to the root. */
   readonly file: string;

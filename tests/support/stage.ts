@@ -14,11 +14,11 @@ export interface HandshakeOptions {
   readonly sessionId?: bigint;
   readonly passwd?: Buffer | null;
   readonly protocolVersion?: number;
-  /** undefined leaves the byte out, as clients before 3.4 do. */
+  /** undefined omits the byte, as clients before 3.4 do. */
   readonly readOnly?: boolean | undefined;
 }
 
-/** No server of a test comes so far. */
+/** No test server reaches this zxid. */
 const farZxid = 1_000_000n;
 
 interface Actor {
@@ -26,13 +26,13 @@ interface Actor {
   sessionId: bigint;
   passwd: Buffer;
   xid: number;
-  /** Operations sent and not answered, by xid. */
+  /** Operations that were sent but not yet answered, by xid. */
   readonly pending: Map<number, string>;
 }
 
 /**
- * Several raw connections to one server, and the transcript of what they sent and got. The same scenario played on two
- * stages gives two transcripts to compare.
+ * Several raw connections to one server, with a transcript of what they sent and received. Running the same scenario on
+ * two stages gives two transcripts to compare.
  */
 export class Stage {
   readonly lines: string[] = [];
@@ -68,14 +68,14 @@ export class Stage {
     return this.actor(name);
   }
 
-  /** Connects and shakes hands; the zxid the first actor meets becomes the base of the transcript. */
+  /** Connects and performs the handshake. The zxid that the first connection sees becomes the base of the transcript. */
   async open(name: string, options: HandshakeOptions = { readOnly: false }): Promise<void> {
     await this.socket(name);
     await this.handshake(name, options);
     if (this.actors.size === 1 && this.actors.get(name)!.sessionId !== 0n) await this.setBase(name);
   }
 
-  /** A socket without handshake. */
+  /** Opens a socket without a handshake. */
   async socket(name: string): Promise<void> {
     const connection = await RawConnection.open(this.port, '127.0.0.1', 10_000, this.secure);
     this.actors.set(name, {
@@ -98,7 +98,7 @@ export class Stage {
     const request = connectRequest.encode({
       protocolVersion: options.protocolVersion ?? 0,
       lastZxidSeen: options.lastZxidSeen ?? 0n,
-      // As long as the server allows: no session of one scenario may end in another.
+      // The longest timeout that the server allows, so that no session of one scenario expires during another.
       timeOut: options.timeOut ?? 600_000,
       sessionId: options.sessionId ?? 0n,
       passwd: options.passwd === undefined ? Buffer.alloc(16) : options.passwd,
@@ -108,7 +108,7 @@ export class Stage {
     await this.hearHandshake(name);
   }
 
-  /** Reads what answers a connect request, sent by whatever means. */
+  /** Reads the response to a connect request, however that was sent. */
   async hearHandshake(name: string): Promise<void> {
     const actor = this.actor(name);
     const frame = await actor.connection.next();
@@ -147,7 +147,7 @@ export class Stage {
     actor.connection.send(writer.copy());
   }
 
-  /** Sends a request and reads up to its reply; events that come first are in the transcript before it. */
+  /** Sends a request and reads up to its reply. Events that arrive first appear before it in the transcript. */
   async call(name: string, op: OpName | number, body: Record<string, unknown> | Buffer | null, xid?: number) {
     this.send(name, op, body, xid);
     return this.receive(name);
@@ -172,7 +172,7 @@ export class Stage {
     return last;
   }
 
-  /** A ping: everything that was sent to this connection before its answer is in the transcript then. */
+  /** Sends a ping, so that everything sent to this connection before its reply is in the transcript. */
   async settle(name: string): Promise<void> {
     this.send(name, 'ping', null, xids.ping);
     await this.receive(name);

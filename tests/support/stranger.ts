@@ -1,7 +1,7 @@
 import { connect, type Socket } from 'node:net';
 import { until } from './wait';
 
-/** Someone at a peer port of a member who says what a test has it say. */
+/** An unknown peer at a member's quorum or election port that sends whatever bytes the test gives it. */
 export class Stranger {
   received: Buffer = Buffer.alloc(0);
   isClosed = false;
@@ -35,7 +35,7 @@ export class Stranger {
     await until('the stranger is shown the door', () => this.isClosed || undefined, timeoutMs);
   }
 
-  /** Waits until it was sent at least so much. */
+  /** Waits until it has received at least `bytes` bytes. */
   async heard(bytes: number): Promise<Buffer> {
     return until(`${bytes} bytes are heard`, () =>
       this.received.length >= bytes ? this.received : undefined,

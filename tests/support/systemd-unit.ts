@@ -3,7 +3,7 @@ import path from 'node:path';
 import type { ContainerOptions } from './container';
 import { root } from './member';
 
-/** Not the image's own user: the units name others. */
+/** Differs from the image's own user, because the units specify other users. */
 const user = { uid: 4321, gid: 4321 };
 
 function ownFolder(home: string, inside: string): string {

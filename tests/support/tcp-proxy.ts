@@ -1,40 +1,43 @@
 import { FrameReader } from '@/lib/client/framing';
 import { startRelay, type Relay } from './relay';
 
-/** A hop between a client and a member on which a test can make the network fail. */
+/** A proxy between a client and a member that lets a test simulate network failures. */
 export interface TcpProxy extends Relay {
   /** Connections accepted so far. */
   readonly accepted: () => number;
-  /** From now on what the member says is swallowed; what clients say still arrives. */
+  /** While on, drops the member's responses. Client requests still arrive. */
   swallowReplies(on: boolean): void;
-  /** From now on nothing passes either way, on old and new connections: a hung host. */
+  /** While on, nothing passes in either direction, on old or new connections, as with a hung host. */
   hang(on: boolean): void;
-  /** From now on connections are refused with a reset. */
+  /** While on, rejects new connections with a reset. */
   refuse(on: boolean): void;
-  /** The next connection that asks for this operation is cut in the moment the member's answer would have been passed on. */
+  /** Cuts the next connection that sends this operation, just before the member's response would be forwarded. */
   cutAtReplyTo(code: number): void;
-  /** Cuts the connections at the request of this number from now on: before the member has it, or as it answers. */
+  /**
+   * Cuts the connections at the nth request from now, either before the member receives it or before its response is
+   * forwarded.
+   */
   cutAtRequest(number: number, lost: 'request' | 'answer', onCut?: () => void): void;
-  /** Whether such a cut is still to come; forgets it. */
+  /** Returns whether such a cut is still pending, and cancels it. */
   stillToCut(): boolean;
-  /** Cuts the connection once it carried more than this many bytes of replies without a pause of 100 ms. */
+  /** Cuts the connection once it has carried more than this many bytes of replies without a pause of 100 ms. */
   cutAboveBytes(bytes: number | null): void;
-  /** How often that has cut it. */
+  /** How many cuts `cutAboveBytes` has caused. */
   readonly cutsAbove: () => number;
-  /** Answers these operations as a member that does not know them: UNIMPLEMENTED, and the connection ends. */
+  /** Answers these operations like a member that does not support them: returns UNIMPLEMENTED and closes the connection. */
   refuseOps(codes: readonly number[]): void;
-  /** Tells what clients send from now on, frame by frame; the first of a connection is its handshake. */
+  /** Calls the listener with each frame that clients send from now on. A connection's first frame is its handshake. */
   onFrame(listener: (frame: Buffer) => void): void;
 }
 
-/** Where in a chunk a request begins that has one of these operation codes; −1 where none has. */
+/** The offset of the first request in a chunk that has one of these operation codes, or −1. */
 function requestOf(chunk: Buffer, codes: readonly number[]): number {
   for (let at = 0; at + 12 <= chunk.length; at += 4 + chunk.readInt32BE(at))
     if (codes.includes(chunk.readInt32BE(at + 8))) return at;
   return -1;
 }
 
-/** The refusal of the first request in a chunk that has one of these operation codes; null where none has. */
+/** The UNIMPLEMENTED reply to the first request in a chunk that has one of these operation codes, or null. */
 function refusal(chunk: Buffer, codes: readonly number[]): Buffer | null {
   const at = requestOf(chunk, codes);
   if (at < 0) return null;

@@ -6,11 +6,11 @@ import type { Output } from '@/components/terminal/commands/context';
 import { Terminal } from '@/components/terminal/commands/terminal';
 import { askRoute, routes } from './routes';
 
-/** The terminal on the routes of this process. It has no event stream: the browser's tests have watches. */
+/** The terminal, using the routes in this process. It has no event stream, so watches are covered by the browser tests. */
 
 type Headers = Readonly<Record<string, string>>;
 
-/** A function does something else while the question waits. */
+/** A function can do something else while the question is pending. */
 export type Answer = string | (() => Promise<string>);
 
 const find = (wanted: string) => routes.find(({ id }) => id === wanted)!;

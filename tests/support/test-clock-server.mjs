@@ -1,4 +1,5 @@
-// Loaded into a console by tests/support/console.ts. `POST /30000` advances its clock by 30 s, and answers when the work that fell due is done.
+// Loaded into a console by tests/support/console.ts. `POST /30000` advances its clock by 30 s, and responds when the
+// work that became due is done.
 import { createServer } from 'node:http';
 import { installTestClock } from './test-clock.mjs';
 

@@ -1,5 +1,6 @@
-// A clock for the console's services (lib/config/clock.ts) that tests can advance. It also runs on by itself, because the
-// services talk to real members meanwhile. Plain JavaScript, so that a console's process can load it (test-clock-server.mjs).
+// A clock for the console's services (lib/config/clock.ts) that tests can advance. It also keeps running in real time,
+// because the services talk to real members meanwhile. Plain JavaScript, so that a console's process can load it
+// (test-clock-server.mjs).
 
 const key = Symbol.for('zoodeck.clock');
 
@@ -19,7 +20,7 @@ class TestClock {
     return () => this.#cancel(timer);
   }
 
-  /** Jumps from one timer to the next, and waits for the work of each before it goes on. */
+  /** Jumps from one timer to the next, and waits for each timer's work before it continues. */
   async advance(ms) {
     const end = this.now() + ms;
     for (;;) {

@@ -1,7 +1,7 @@
 import { onTestFinished } from 'vitest';
 import { MixedEnsemble, type EnsembleOptions } from './ensemble-members';
 
-/** The ensemble stops when the present test ends; of a test that failed, one reads what its members said. */
+/** Stops the ensemble when the current test ends, and prints its members' output if the test failed. */
 export function untilTestEnds(ensemble: MixedEnsemble): MixedEnsemble {
   onTestFinished(async ({ task }) => {
     if (task.result?.state === 'fail')
@@ -12,7 +12,7 @@ export function untilTestEnds(ensemble: MixedEnsemble): MixedEnsemble {
   return ensemble;
 }
 
-/** An ensemble that serves, for the present test. */
+/** Starts an ensemble for the current test and waits until it serves. */
 export async function startEnsemble(options: EnsembleOptions): Promise<MixedEnsemble> {
   return untilTestEnds(await MixedEnsemble.start(options));
 }

@@ -1,6 +1,6 @@
 /**
- * Certificates for tests, made once for this purpose and valid until 2126: an authority, a member (127.0.0.1 and
- * localhost) and a client signed by it, and an authority that signed neither. The keys protect nothing.
+ * Test certificates, generated once and valid until 2126: a CA, a member (127.0.0.1 and localhost) and a client signed
+ * by it, and a CA that signed neither. The keys protect nothing.
  */
 export const caPem = `-----BEGIN CERTIFICATE-----
 MIIBjDCCATGgAwIBAgIUfBIwNG/qpTHm22U3F9IyQ2DanNQwCgYIKoZIzj0EAwIw

@@ -2,7 +2,7 @@ import { generateKeyPairSync, randomBytes } from 'node:crypto';
 import forge from 'node-forge';
 import type { Files } from './kubernetes';
 
-/** A new authority. The result issues the content of a Secret for some host names, as cert-manager does. */
+/** Creates a new CA. The returned function issues the content of a Secret for some host names, as cert-manager does. */
 export function newIssuer(authority: string): (name: string, hosts?: readonly string[]) => Files {
   const newKey = () => {
     const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });

@@ -12,8 +12,8 @@ import { errorName } from '@/lib/protocol/errors';
 import { opName, ops } from '@/lib/protocol/ops';
 
 /**
- * Replies as text in which two servers can be compared: every field of every record is there, and only what two runs
- * cannot share (zxids, session ids, the time) is replaced by what it stands for.
+ * Formats replies as text for comparing two servers. Every field of every record is included. Only values that differ
+ * between runs (zxids, session ids, the time) are replaced by symbolic names.
  */
 export interface Names {
   /** Zxids are shown as distances from this one. */
@@ -24,7 +24,7 @@ export interface Names {
 
 const zxidFields = new Set(['czxid', 'mzxid', 'pzxid', 'zxid']);
 const timeFields = new Set(['ctime', 'mtime']);
-/** Sets on the wire: their order is not promised. */
+/** These are sets: their order on the wire is not guaranteed. */
 const unordered = new Set(['children', 'ephemerals', 'clientInfo']);
 
 export function zxidText(zxid: bigint, base: bigint): string {
@@ -101,7 +101,7 @@ export function replyText(frame: Buffer, op: string, names: Names): string {
   const reader = new JuteReader(frame);
   const header = replyHeader.read(reader);
   const zxid = zxidText(header.zxid, names.baseZxid);
-  // A client may number a request like an event; its reply is one all the same.
+  // A client may give a request the xid of an event. Its reply must still be treated as a reply.
   if (header.xid === xids.notification && op === 'none') {
     const event = watcherEvent.read(reader);
     const type = Object.entries(eventTypes).find(([, code]) => code === event.type)?.[0] ?? event.type;

@@ -1,7 +1,7 @@
 import type { QuorumSaslConfig, QuorumTlsConfig } from '@/server/config/ensemble-config';
 import { SocketTransport, type TransportSettings } from '@/server/transport/socket-transport';
 
-/** Transports as members without and with keys of their own make them. */
+/** Member transports, with and without TLS keys. */
 
 export const noTls: QuorumTlsConfig = {
   prefix: 'ssl.quorum.',
@@ -21,7 +21,7 @@ export const noTls: QuorumTlsConfig = {
   reloadCertFiles: false,
 };
 
-/** `lines` takes what it says to its operator. */
+/** `lines` collects the transport's log lines. */
 export function transportWith(
   settings: Partial<QuorumTlsConfig>,
   lines: string[] = [],

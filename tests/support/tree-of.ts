@@ -1,6 +1,6 @@
 import type { ZooKeeperClient } from '@/lib/client/client';
 
-/** All that a member shows of its tree, a line a znode: data, ACL and whole Stat, so that two members can be compared. */
+/** A member's whole tree, one line per znode with data, ACL and full Stat, so that two members can be compared. */
 export async function treeOf(client: ZooKeeperClient): Promise<string[]> {
   const lines: string[] = [];
   await walk(client, '/', lines);
@@ -12,7 +12,7 @@ async function walk(client: ZooKeeperClient, path: string, lines: string[]): Pro
   const { acl } = (await client.getACL(path)).value;
   const shown = Object.entries(stat).map(([key, value]) => `${key}=${String(value)}`);
   const rights = acl.map(({ perms, scheme, id }) => `${perms}:${scheme}:${id}`);
-  // Each member writes the config node of its own accord, at a time of its own.
+  // Each member writes the config node independently, with its own timestamp.
   if (path !== '/zookeeper/config')
     lines.push(`${path} ${data?.toString('base64') ?? 'null'} ${rights.join(',')} ${shown.join(' ')}`);
   const { children } = (await client.getChildren(path)).value;

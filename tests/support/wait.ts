@@ -1,7 +1,7 @@
-/** A long wait asks less often, so that it does not take the processors from what it waits for. */
+/** A long wait polls less often, so that it does not take CPU time from the work that it waits for. */
 const pauseAfter = (waitedMs: number): number => Math.min(400, Math.max(50, waitedMs / 10));
 
-/** Tries `attempt` until it returns something other than undefined; an attempt that throws counts as not yet. */
+/** Retries `attempt` until it returns something other than undefined. An attempt that throws is retried too. */
 export async function until<Value>(
   what: string,
   attempt: () => Promise<Value | undefined> | Value | undefined,

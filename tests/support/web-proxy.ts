@@ -21,12 +21,12 @@ export interface WebProxy {
 }
 
 /**
- * How long a connection may be silent: a third of what is usual, so that tests need not wait for a minute. The console's event
- * streams are never silent for longer than 15 s.
+ * The proxies' idle timeout: a third of the usual value, so that tests need not wait for a minute. The console's event
+ * streams are never idle for longer than 15 s.
  */
 export const idleSeconds = 20;
 
-/** Who logs in at the proxies. */
+/** The user who logs in at the proxies. */
 export const proxyUser = 'Zoë';
 export const proxyLogin = `${proxyUser}:secret`;
 const sha256Hash = '$5$zoodeck$cUUyTToeFRfqtNYWuUyo9aLh0OOjTQB6CgAVd/qfggC';
@@ -42,7 +42,7 @@ const names: Readonly<Record<WebProxyKind, string>> = {
 /** Traefik has two files. */
 const nextFile = '\n# The next file\n';
 
-/** The page's configuration; with `subPath`, its line for a sub-path in place of the other. */
+/** The configuration from the docs page. With `subPath`, uses the page's sub-path line instead of the normal one. */
 async function configurationOf(kind: WebProxyKind, subPath: boolean): Promise<string> {
   const page = await readFile(path.join(root, 'docs/proxies.md'), 'utf8');
   const section = new RegExp(`\n## ${names[kind]}\n([^]*?)\n## `).exec(page)?.[1] ?? '';
@@ -76,9 +76,9 @@ function forOlderNginx(text: string, command: string): string {
 interface Program {
   readonly command: string;
   readonly args: (file: string, dir: string) => readonly string[];
-  /** How the configuration names the port that browsers use. */
+  /** The listen directive in the configuration, and its replacement for the test's port. */
   readonly listens: readonly [string, (port: number) => string];
-  /** The whole file around what the page shows: what the package's own configuration says elsewhere. */
+  /** Wraps the page's snippet in a complete file, with the settings that the package's own configuration has elsewhere. */
   readonly around: (text: string, dir: string, port: number) => string;
 }
 
@@ -141,7 +141,7 @@ const programs: Readonly<Record<WebProxyKind, Program>> = {
 };
 
 export interface WebProxyOptions {
-  /** Where the console listens. */
+  /** The console's port. */
   readonly target: number;
   readonly subPath?: boolean;
 }
@@ -149,7 +149,7 @@ export interface WebProxyOptions {
 export async function startWebProxy(kind: WebProxyKind, options: WebProxyOptions): Promise<WebProxy> {
   const { command, args, listens, around } = programs[kind];
   const dir = await tempDir(kind);
-  // The workers are other users.
+  // The proxy's workers run as a different user.
   await chmod(dir, 0o755);
   const port = await freePort();
   const certificate = path.join(dir, 'certificate.pem');

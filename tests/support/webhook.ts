@@ -11,7 +11,7 @@ export interface ReceivedAlert {
 }
 
 export interface Webhook {
-  /** Its path is a secret, as at Slack. */
+  /** Its path is a secret, as with Slack's webhooks. */
   readonly url: string;
   /** The status that it responds with. */
   status: number;

@@ -4,11 +4,11 @@ import type { OpName } from '@/lib/protocol/ops';
 import { getAclResponse, getDataResponse, replyHeader } from '@/lib/protocol/proto';
 import { Stage } from './stage';
 
-/** Someone else at work on the same cluster: plain calls that throw when the server refuses. */
+/** Another client of the same cluster: simple calls that throw if the server returns an error. */
 export class Writer {
   constructor(private readonly port: number) {}
 
-  /** Each call has a session of its own, so that a writer that rests for minutes still writes. */
+  /** Each call uses its own session, so that a writer that is idle for minutes can still write. */
   private async call(op: OpName, body: Record<string, unknown>): Promise<JuteReader> {
     const stage = new Stage(this.port);
     try {

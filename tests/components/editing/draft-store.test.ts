@@ -42,7 +42,7 @@ test.each([
   expect(tab.read(key)).toEqual({ text });
 });
 
-test('the copy of a request is not listed, and gives way to a draft', () => {
+test('the copy of a request is not listed, and is evicted to make room for a draft', () => {
   const { tab, other } = twoTabs();
   const [copy, text] = [{ ...key, part: 'requests' } as const, 'x'.repeat(draftCharactersMax * 0.6)];
   tab.keep(copy, { text }, false);
@@ -51,7 +51,7 @@ test('the copy of a request is not listed, and gives way to a draft', () => {
   expect([tab.flush(), other.list(), other.read(copy)]).toEqual([true, [key], null]);
 });
 
-test('drafts work in a browser that allows no storage', () => {
+test('drafts work in a browser that blocks storage', () => {
   const tab = storeOn(() => {
     throw new Error('denied');
   });

@@ -13,7 +13,7 @@ function changeIn({ doc }: EditorState, [at, length, insert]: [number, number, s
   return { from, to: Math.min(doc.length, from + length), insert };
 }
 
-test('the text that follows the changes equals the document, with any line ends', () => {
+test('the incrementally updated text equals the document, with any line endings', () => {
   fc.assert(
     fc.property(fc.constantFrom('\n', '\r\n', '\r'), fc.array(edits), (separator, transactions) => {
       let text = 'one\r\ntwo\nthree\r\nfour\rfive';
@@ -27,7 +27,7 @@ test('the text that follows the changes equals the document, with any line ends'
   );
 });
 
-test('remembered folds equal those of a new editor', () => {
+test('cached folds equal those of a new editor', () => {
   const open = (doc: string) => EditorState.create({ doc, extensions: folds('json') });
   const foldsIn = (state: EditorState) =>
     [1, 2, 3].map((line) => foldable(state, state.doc.line(line).from, state.doc.line(line).to));

@@ -71,7 +71,7 @@ test.each([
   expect(merged(base, mine, theirs)).toEqual({ text, places: [place] });
 });
 
-test('a moved item does not get the change of another one', () => {
+test('a moved item does not receive another item’s change', () => {
   const list = (hosts: string, port = 1) =>
     JSON.stringify([...hosts].map((host) => ({ host, port: host === 'a' ? port : 1 })));
   expect(merged(list('abc'), list('abc', 2), list('cba'), 'theirs')).toEqual({
@@ -80,12 +80,12 @@ test('a moved item does not get the change of another one', () => {
   });
 });
 
-test('moving an item does not restore it after they removed it', () => {
+test('moving an item does not restore it after the other side removed it', () => {
   expect(merged('[1,2,3,4]', '[4,1,2,3]', '[1,2,3]', 'theirs')).toEqual({ text: '[1,2,3]', places: ['[3]'] });
   expect(merged('a\nb\nc\nd', 'd\na\nb\nc', 'a\nb\nc', 'theirs')).toEqual({ text: 'a\nb\nc', places: ['4'] });
 });
 
-test('two additions at one place can both be kept', () => {
+test('two additions at the same position can both be kept', () => {
   expect(merged('a\n', 'a\nmine', 'a\ntheirs', 'both').text).toBe('a\ntheirs\nmine');
   expect(merged('[1]', '[1, 2]', '[1, 3]', 'both').text).toBe('[1, 3, 2]');
 });

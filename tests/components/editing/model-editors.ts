@@ -10,7 +10,7 @@ import type { Current, Edit, Merger } from '@/lib/data/editing/edit';
 import { aclMerger, type Acl } from '@/lib/data/editing/merge-acl';
 import type { DraftKey, DraftStore } from '@/lib/queries/draft-store';
 
-// Each format holds the same thing, numbers by name, so that one reference model checks all editors.
+// Each format stores the same data, a map of names to numbers, so that one reference model checks all editors.
 export type Settings = Record<string, number>;
 
 export interface Editor<Content = unknown> {

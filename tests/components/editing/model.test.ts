@@ -42,7 +42,7 @@ interface Place {
   readonly cluster: string;
   readonly path: string;
   znode: Znode;
-  /** What the user has typed, and on top of what. */
+  /** The user's edit and the version it is based on. */
   typed?: { base: Settings; mine: Settings };
 }
 
@@ -120,7 +120,7 @@ class World {
     for (const fact of [plan.drift, ...plan.conflicts.map(({ choice }) => choice!)]) this.seen.add(fact);
     if (current === null) this.create(result);
     else if (random % 7 === 1) {
-      // The other client is faster, so the write is refused. The choices so far remain.
+      // The other client writes first, so this write is rejected. The user's choices so far are kept.
       this.writeOutside(this.place, random >> 3);
       return this.review(action, random >> 1, choices);
     } else if (action === 'continue' && plan.state === 'ready') {
@@ -203,22 +203,25 @@ function checkMerge(
   }
 }
 
-test.each(Object.keys(formats))('no typed text and no outside change disappears: %s', async (name) => {
-  const seen = new Set<string>();
-  await fc.assert(
-    fc.asyncProperty(steps, async (all) => {
-      const world = new World(formats[name]!);
-      await world.run(all);
-      for (const fact of world.seen) seen.add(fact);
-    }),
-    { numRuns: 50 },
-  );
-  expect([...seen]).toEqual(
-    expect.arrayContaining(['none', 'changed', 'recreated', 'deleted', 'mine', 'theirs']),
-  );
-});
+test.each(Object.keys(formats))(
+  'neither typed text nor another client’s change is lost: %s',
+  async (name) => {
+    const seen = new Set<string>();
+    await fc.assert(
+      fc.asyncProperty(steps, async (all) => {
+        const world = new World(formats[name]!);
+        await world.run(all);
+        for (const fact of world.seen) seen.add(fact);
+      }),
+      { numRuns: 50 },
+    );
+    expect([...seen]).toEqual(
+      expect.arrayContaining(['none', 'changed', 'recreated', 'deleted', 'mine', 'theirs']),
+    );
+  },
+);
 
-test.each(bugs)('the model finds an editor that %s', async (bug) => {
+test.each(bugs)('the model detects an editor that %s', async (bug) => {
   const property = fc.asyncProperty(steps, (all) => new World(formats['compact JSON']!, bug).run(all));
   expect((await fc.check(property, { endOnFailure: true })).failed).toBe(true);
 });

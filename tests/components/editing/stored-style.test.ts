@@ -62,7 +62,7 @@ test('changing some strings of irregular JSON alters only their bytes', () => {
   );
 });
 
-test('any JSON that is typed is saved with its meaning, on one line', () => {
+test('saves any typed JSON on one line without changing its meaning', () => {
   fc.assert(
     fc.property(irregular, fc.array(fc.jsonValue({ stringUnit: 'binary' })), (stored, value) => {
       const saved = inStoredStyle('json', stored, JSON.stringify(value, null, 2));

@@ -10,11 +10,14 @@ const encodings = {
   gzip: (text: string) => gzipSync(text),
 };
 
-test.each(Object.entries(encodings))('the last whole lines of a file in %s are read', async (_, encode) => {
-  const line = 'WARN 磁盘 is slow\n';
-  const tail = (count: number) => fileTail(new Blob([new Uint8Array(encode(`${line.repeat(count)}last`))]));
-  expect(await tail(2)).toBe(`${line}${line}last`);
-  expect((await tail(300_000)) === `${line.repeat(Math.floor((logTailChars - 5) / line.length))}last`).toBe(
-    true,
-  );
-});
+test.each(Object.entries(encodings))(
+  'reads the last complete lines of a file encoded as %s',
+  async (_, encode) => {
+    const line = 'WARN 磁盘 is slow\n';
+    const tail = (count: number) => fileTail(new Blob([new Uint8Array(encode(`${line.repeat(count)}last`))]));
+    expect(await tail(2)).toBe(`${line}${line}last`);
+    expect((await tail(300_000)) === `${line.repeat(Math.floor((logTailChars - 5) / line.length))}last`).toBe(
+      true,
+    );
+  },
+);

@@ -29,7 +29,7 @@ function read(file: string, properties: Record<string, string> = {}): SecuritySe
   );
 }
 
-/** The affected releases as Apache words them, first to last. The table has the fixed ones instead. */
+/** The affected release ranges (first to last) as Apache publishes them. Our table lists the fixed releases instead. */
 const published: Record<CveId, string> = {
   'CVE-2026-115448': '3.8.0-3.8.7 3.9.0-3.9.6',
   'CVE-2026-100302': '3.7.0-3.8.7 3.9.0-3.9.6',
@@ -60,7 +60,7 @@ const isPublished = (id: CveId, release: string): boolean =>
   rangesOf(id).some(([first, last]) => first! <= rank(release) && rank(release) <= last!);
 const releases = Array.from({ length: 9 * 16 }, (_, index) => `3.${3 + (index >> 4)}.${index & 15}`);
 
-test('every release gets the CVEs that Apache lists, and only older lines get more', () => {
+test('every release gets the CVEs that Apache lists, and only older release lines get more', () => {
   for (const release of releases) {
     const found = assess([release]).cves;
     for (const id of ids) {
@@ -142,7 +142,7 @@ test.each<readonly [CveId, string, string, Record<string, string>, string]>([
   expect(assess([release], read(file, properties)).cves.find((one) => one.id === id)?.verdict).toBe(verdict);
 });
 
-test('the ACL of the root decides the CVEs of the AdminServer, if that is known to be on', () => {
+test('the root ACL decides the AdminServer CVEs if the AdminServer is known to be enabled', () => {
   const verdicts = (scheme: string, settings?: SecuritySettings) => {
     const permissions: AclEntry['permissions'] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'];
     const found = assess(['3.9.2'], settings, {
@@ -186,7 +186,7 @@ test('support is reported for each version, and other products and members that 
   ]);
 });
 
-test('only the traps between the oldest member and the recommended release are listed', () => {
+test('lists only the upgrade pitfalls between the oldest member and the recommended release', () => {
   expect(assess(['3.9.7'])).toMatchObject({ recommended: null, traps: [] });
   expect(assess(['3.8.5'])).toMatchObject({ recommended: '3.8.8', traps: ['reverseDns', 'multiReadLimits'] });
   expect(assess(['3.8.8', '3.9.7'])).toMatchObject({
@@ -198,7 +198,7 @@ test('only the traps between the oldest member and the recommended release are l
   expect(assess(['3.5.10']).traps).not.toContain('noSnapshot');
 });
 
-test('the table is old after half a year, and each fix is in a release that it knows', () => {
+test('the CVE table is outdated after half a year, and each fix is in a known release line', () => {
   expect([179, 181].map((days) => isTableOld(Date.parse(tableDate) + days * dayMs))).toEqual([false, true]);
   for (const fixed of Object.values(cves).flatMap(({ fixedIn }) => fixedIn))
     expect(

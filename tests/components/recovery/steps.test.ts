@@ -170,7 +170,7 @@ test('the build starts from the newest source, with an epoch if the source may n
   );
 });
 
-test('only an observed rebuild with the data is ticked as recovered', () => {
+test('only an observed rebuild with intact data counts as recovered', () => {
   const stale = served('0x200000001', 1_000);
   const after = (end: Partial<OutageEnd>, query: Partial<Query> = {}, last: Partial<RecoveryMember> = {}) => {
     const members = [{ beforeOutage: stale }, {}, last].map((more, index) =>
@@ -224,7 +224,7 @@ test('no data is moved aside unless a quorum serves without the member', () => {
   );
 });
 
-test('members that are stopped after a loss are not just started, and are not the source', () => {
+test('after data loss, emptied members are neither simply restarted nor used as the source', () => {
   // Elections can take the empty tree's zxid above the old one.
   const emptied = { lastServed: served('0x300000001', 40_000) };
   const outage = { ...open, since: 50_000, hasLostData: true };

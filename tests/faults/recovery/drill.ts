@@ -16,7 +16,7 @@ import { RunningClient, sessionSeconds } from './clients';
 import { commandOf, page, runStep, type Step } from './page';
 import { Workload } from './workload';
 
-/** What a scenario needs from the first start of its ensemble. */
+/** The settings that a scenario needs from the first start of its ensemble. */
 export interface Setup {
   readonly config?: Readonly<Record<string, string | number | boolean>>;
   readonly hasSmallDisks?: boolean;
@@ -154,7 +154,10 @@ export class Drill {
     this.session = null;
   }
 
-  /** Starts a stopped member, and returns the page's message for its failure, or null if it loads its data. */
+  /**
+   * Starts a stopped member. Returns the error message that docs/recovery.md lists for its failure, or null if it loads
+   * its data.
+   */
   async tryStart(member: EnsembleMember, messages: readonly string[]): Promise<string | null> {
     const before = member.output().length;
     await member.start();
@@ -174,7 +177,7 @@ export class Drill {
     return message;
   }
 
-  /** Runs a command of the page on a member's host. */
+  /** Runs a command from docs/recovery.md on a member's host. */
   async run(step: Step, member = this.members[0]!, more: Record<string, string> = {}): Promise<string> {
     const output = await runStep(step, this.ensemble.home, {
       ...{ DATA: member.dataDir, LOGS: this.logDirOf(member), ID: String(member.id), IDS: '1,2,3' },

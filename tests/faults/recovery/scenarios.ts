@@ -42,7 +42,7 @@ const onOneMember = (damage: Damage): Scenario => ({
   },
 });
 
-/** Member 1 gets the first damage, and so on in turns. */
+/** Applies the damages to the members in turn, starting with member 1. */
 const onAllMembers = (...list: Damage[]): Scenario => ({
   async run(drill) {
     await drill.kill();
@@ -66,7 +66,7 @@ async function writeLargeEntry(drill: Drill): Promise<void> {
   await drill.write();
 }
 
-/** Goes back to a point before a round of writes. `name` turns that point into the value of `--at`. */
+/** Restores a point in time before a round of writes. `name` converts that point into the value of `--at`. */
 async function goBack(drill: Drill, name: (zxid: bigint, timeMs: number) => string): Promise<void> {
   for (let round = 0; round < 3; round += 1) await drill.write();
   const timeMs = await drill.workload.setData('/app/config', 'the last good value');

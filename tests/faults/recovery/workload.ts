@@ -11,7 +11,7 @@ const aclFor = (user: string): Acl[] => [
   { perms: permissions.ALL, scheme: 'digest', id: `${user}:digest` },
 ];
 
-/** Writes of every kind below `/app`, each entered in the model when it is acknowledged. */
+/** Makes writes of every kind below `/app`, and records each in the model when it is acknowledged. */
 export class Workload {
   readonly model = new Model();
   private rounds = 0;
@@ -88,7 +88,10 @@ export class Workload {
     for (const { path } of operations) this.model.create(zxid, path, '');
   }
 
-  /** Checks what no read shows: containers and TTL znodes go with their last child, the quota holds, and the sequence continues. */
+  /**
+   * Checks behaviour that reads do not show: containers and TTL znodes are removed after their last child, the quota is
+   * enforced, and the sequence continues.
+   */
   async assertBehaviour(): Promise<void> {
     const client = this.client();
     const held = this.model.childrenOf('/app/held');

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 
-/** Asks for `/api/health` every 10 ms, from a thread of its own, because the fuzzer's thread is busy with large requests. */
+/** Requests `/api/health` every 10 ms from a separate thread, because the fuzzer's thread is busy with large requests. */
 
 export interface Wait {
   readonly at: number;
@@ -27,7 +27,7 @@ const program = `
     }
   })();`;
 
-/** The returned function ends the watch. */
+/** Starts polling. The returned function stops it and returns the measured waits. */
 export async function watchHealth(url: string, pid: number): Promise<() => Promise<Wait[]>> {
   const worker = new Worker(program, {
     eval: true,

@@ -1,7 +1,10 @@
 import { exampleOf, type JsonSchema } from '@/lib/services/entry/openapi/example';
 import type { Random } from '../../sim/random';
 
-/** Makes an input that fits a JSON schema, and then replaces one of its parts by something huge, deep, wide or of another type. */
+/**
+ * Generates an input that fits a JSON schema, and then replaces one part with something huge, deep, wide or of another
+ * type.
+ */
 
 export interface Schema extends JsonSchema {
   readonly maxLength?: number;
@@ -10,7 +13,7 @@ export interface Schema extends JsonSchema {
 }
 
 export interface Known {
-  /** Values that lead further than an example, such as paths that exist and ids from earlier replies. */
+  /** Values that reach more code than an example does, such as existing paths and ids from earlier replies. */
   readonly valuesOf: (name: string) => readonly unknown[];
   readonly files: readonly (() => Buffer)[];
   /** The only text that a field gets if the console could connect to it, run it or write there. Undefined for other fields. */
@@ -57,11 +60,11 @@ const repeated = ['a', '/a', '/', ' ', '/*', '.a', '0', '中', '\n', '[0]', 'a,'
 
 export class Input {
   value: unknown;
-  /** Says what was changed, for a report. */
+  /** Describes the mutation, for the report. */
   change = 'valid';
   private readonly slots: Slot[] = [];
 
-  /** `charsMax` is the size that a changed part may have. */
+  /** `charsMax` is the maximum size of a mutated part. */
   constructor(
     schema: Schema,
     private readonly random: Random,

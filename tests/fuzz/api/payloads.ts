@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 
-/** Values and files that cost a parser much more than their size. Each is made once, when it is first needed. */
+/** Values and files that cost a parser much more than their size suggests. Each is generated once, on first use. */
 
 const MiB = 1_048_576;
 const lines = (count: number, line: (index: number) => string): string =>
@@ -15,7 +15,7 @@ function made(makers: Record<string, () => string | Buffer>): Record<string, () 
   );
 }
 
-/** Members of gzip can follow each other, so a large file takes no time to pack. */
+/** Gzip members can be concatenated, so a large file needs almost no compression time. */
 const packed = (before: string, text: string, mebibytes: number, after = ''): Buffer =>
   Buffer.concat([
     gzipSync(before),

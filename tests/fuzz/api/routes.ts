@@ -19,7 +19,7 @@ export interface Operation {
   readonly tool?: string;
 }
 
-/** Node refuses a longer request line. */
+/** Node rejects a longer request line. */
 const queryCharsMax = 5_000;
 const bodyCharsMax = 15_000_000;
 
@@ -81,7 +81,7 @@ function knownValues(root: string): Record<string, readonly string[]> {
 export interface RouteOptions {
   readonly seed: number;
   readonly cases: number;
-  /** Whether requests carry files that keep a parser busy for long. */
+  /** Whether requests include files that take a long time to parse. */
   readonly withFiles: boolean;
 }
 

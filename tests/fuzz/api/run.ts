@@ -10,7 +10,7 @@ const waitMsMax = 250;
 const casesPerSeed = 10;
 const shownWaits = 8;
 
-/** The longest wait of each request that was under way. */
+/** Prints the longest health check waits, each with the request that was running. */
 function report(scene: Scene, waits: readonly Wait[], measure: 'ms' | 'cpuMs'): void {
   const shown = new Set<string | undefined>();
   for (const wait of [...waits].sort((one, other) => other[measure] - one[measure])) {
@@ -21,7 +21,7 @@ function report(scene: Scene, waits: readonly Wait[], measure: 'ms' | 'cpuMs'): 
   }
 }
 
-/** Prints its findings, and returns whether all is well. */
+/** Prints the findings, and returns whether the run passed. */
 export async function fuzzApi(seed: number, seeds: number): Promise<boolean> {
   const scene = await Scene.start();
   let waits: Wait[];

@@ -11,11 +11,11 @@ import { hostileValues } from './payloads';
 export const heapMiB = 384;
 const refusalBytesMax = 16_384;
 const keptBytesMax = 2_000_000;
-/** Only ends a request that hangs. */
+/** Only meant to abort a request that hangs. */
 const replyMs = 300_000;
 
 export interface Reply {
-  /** 0 if the console closed the connection before the request was sent whole. */
+  /** 0 if the console closed the connection before the whole request was sent. */
   readonly status: number;
   // oxlint-disable-next-line typescript/no-explicit-any -- each caller knows the shape it asked for
   readonly json: any;
@@ -63,7 +63,7 @@ export class Scene {
     return /member|client|host|address|server|connect|command/i.test(name) ? address : undefined;
   };
 
-  /** Each hostile value, and a copy that differs in one byte. */
+  /** Creates each hostile value, and a copy that differs by one byte. */
   async plant(root: string): Promise<void> {
     const client = connectTo(this.member.port);
     try {
@@ -107,7 +107,7 @@ export class Scene {
     throw new Error(`The console is down after ${label}:\n${this.running.child.output().slice(-3_000)}`);
   }
 
-  /** Work in the background reports its failures only to the log. */
+  /** Background work reports its failures only in the log. */
   loggedErrors(): string[] {
     const lines = this.running.child.output().split('\n');
     return lines.filter((line) => line.includes('"level":"error"')).map((line) => line.slice(0, 900));

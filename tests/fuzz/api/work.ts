@@ -2,7 +2,7 @@ import { until } from '../../support/wait';
 import { hostileFiles } from './payloads';
 import type { Reply, Scene } from './scene';
 
-/** Valid requests whose work parses hostile values and files. Each is followed to its end. */
+/** Valid requests that make the console parse hostile values and files. Each is polled until it finishes. */
 
 const base = '/api/clusters/main';
 const root = '/work';

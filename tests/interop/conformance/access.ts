@@ -14,7 +14,7 @@ function login(s: Stage, name: string, text: string, scheme = 'digest') {
   return s.call(name, 'auth', { type: 0, scheme, auth: Buffer.from(text) }, -4);
 }
 
-/** Everything a client can try on a node and its children. */
+/** Tries every operation on a znode and its children. */
 async function tryAll(s: Stage, name: string, path: string): Promise<void> {
   await s.call(name, 'exists', { path, watch: false });
   await s.call(name, 'getData', { path, watch: true });
@@ -35,7 +35,7 @@ export const accessScenarios = [
       await tryAll(s, 'a', path);
     }
   }),
-  scenario('digest: whoever logged in, and nobody else', async (s) => {
+  scenario('digest: only the authenticated user has access', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'create', node('/digest', 'x', 0, [entry(ALL, 'digest', alice)]));
@@ -47,7 +47,7 @@ export const accessScenarios = [
     await login(s, 'b', 'justoneword');
     await s.settle('b');
   }),
-  scenario('scheme auth becomes the ids of the connection', async (s) => {
+  scenario('the auth scheme expands to the ids of the connection', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/auth0', 'x', 0, [entry(ALL, 'auth', '')]));
     await login(s, 'a', 'alice:secret');
@@ -73,12 +73,12 @@ export const accessScenarios = [
       await s.call('a', 'create', node(path, 'x', 0, [entry(READ, 'ip', id)]));
       await s.call('a', 'getData', { path, watch: false });
     }
-    // Which were made depends on the release; the scenarios behind this one find the same tree.
+    // Which of these were created depends on the release. Delete them all, so that later scenarios find the same tree.
     for (const id of ids)
       await s.call('a', 'delete', { path: `/ip/${id.replaceAll('/', '_')}`, version: -1 });
     await s.call('a', 'delete', { path: '/ip', version: -1 });
   }),
-  scenario('ACLs that are none', async (s) => {
+  scenario('empty, invalid and duplicate ACL entries', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/acl-empty', 'x', 0, []));
     await s.call('a', 'create', node('/acl-world', 'x', 0, [entry(ALL, 'world', 'nobody')]));
@@ -110,7 +110,7 @@ export const accessScenarios = [
     await s.call('a', 'setACL', { path: '/none', acl: openAcl, version: -1 });
     await s.call('a', 'setACL', { path: '/zookeeper/config', acl: openAcl, version: -1 });
   }),
-  scenario('who am I', async (s) => {
+  scenario('whoAmI lists the ids of the connection', async (s) => {
     await s.open('a');
     await s.call('a', 'whoAmI', null);
     await login(s, 'a', 'alice:secret');
@@ -118,7 +118,7 @@ export const accessScenarios = [
     await login(s, 'a', 'alice:secret');
     await s.call('a', 'whoAmI', null);
   }),
-  scenario('an unknown scheme is answered and the connection closed', async (s) => {
+  scenario('an unknown auth scheme gets an error and closes the connection', async (s) => {
     await s.open('a');
     await login(s, 'a', 'x', 'nosuch');
     await s.expectClosed('a');
@@ -127,7 +127,7 @@ export const accessScenarios = [
     await login(s, 'b', 'x', 'world');
     await s.settle('b');
   }),
-  scenario('permission to delete is the parent’s', async (s) => {
+  scenario('delete needs permission on the parent', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/del', 'x'));
     await s.call('a', 'create', node('/del/kid', 'x', 0, [entry(READ, 'world', 'anyone')]));
@@ -140,44 +140,47 @@ export const accessScenarios = [
     await s.call('a', 'setACL', { path: '/del', acl: openAcl, version: -1 });
     await s.call('a', 'delete', { path: '/del/kid', version: -1 });
   }),
-  scenario('an ephemeral node goes with its session, whatever its ACL', async (s) => {
+  scenario('an ephemeral is deleted with its session, regardless of its ACL', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'create', node('/locked', 'x', 1, [entry(READ, 'world', 'anyone')]));
     await s.call('a', 'closeSession', null);
     await s.call('b', 'exists', { path: '/locked', watch: false });
   }),
-  scenario('who may not read a znode is not told of it, though the watch is used up', async (s) => {
-    for (const name of ['a', 'b', 'c']) await s.open(name);
-    await login(s, 'c', 'alice:secret');
-    const hidden = [entry(ALL, 'digest', alice)];
-    await s.call('a', 'create', node('/hid'));
-    for (const name of ['b', 'c']) {
-      await s.call(name, 'addWatch', { path: '/hid', mode: 1 });
-      await s.call(name, 'exists', { path: '/hid/x', watch: true });
-      await s.call(name, 'getChildren', { path: '/hid', watch: true });
-    }
-    await s.open('d');
-    await s.call('d', 'exists', { path: '/hid/x', watch: true });
-    await s.call('d', 'getChildren', { path: '/hid', watch: true });
-    await login(s, 'a', 'alice:secret');
-    const steps = [
-      () => s.call('a', 'create', node('/hid/x', 'x', 0, hidden)),
-      () => s.call('a', 'setData', { path: '/hid/x', data: null, version: -1 }),
-      () => s.call('a', 'setACL', { path: '/hid', acl: hidden, version: -1 }),
-      () => s.call('a', 'create', node('/hid/open')),
-      () => s.call('a', 'delete', { path: '/hid/x', version: -1 }),
-      () => s.call('a', 'delete', { path: '/hid/open', version: -1 }),
-      () => s.call('a', 'setACL', { path: '/hid', acl: openAcl, version: -1 }),
-      () => s.call('a', 'create', node('/hid/x')),
-      () => s.call('a', 'delete', { path: '/hid/x', version: -1 }),
-    ];
-    for (const step of steps) {
-      await step();
-      for (const name of ['b', 'c', 'd']) await s.settle(name);
-    }
-  }),
-  scenario('a quota is text in the tree, and its count follows', async (s) => {
+  scenario(
+    'a watcher without read permission is not notified, but its one-time watch is removed',
+    async (s) => {
+      for (const name of ['a', 'b', 'c']) await s.open(name);
+      await login(s, 'c', 'alice:secret');
+      const hidden = [entry(ALL, 'digest', alice)];
+      await s.call('a', 'create', node('/hid'));
+      for (const name of ['b', 'c']) {
+        await s.call(name, 'addWatch', { path: '/hid', mode: 1 });
+        await s.call(name, 'exists', { path: '/hid/x', watch: true });
+        await s.call(name, 'getChildren', { path: '/hid', watch: true });
+      }
+      await s.open('d');
+      await s.call('d', 'exists', { path: '/hid/x', watch: true });
+      await s.call('d', 'getChildren', { path: '/hid', watch: true });
+      await login(s, 'a', 'alice:secret');
+      const steps = [
+        () => s.call('a', 'create', node('/hid/x', 'x', 0, hidden)),
+        () => s.call('a', 'setData', { path: '/hid/x', data: null, version: -1 }),
+        () => s.call('a', 'setACL', { path: '/hid', acl: hidden, version: -1 }),
+        () => s.call('a', 'create', node('/hid/open')),
+        () => s.call('a', 'delete', { path: '/hid/x', version: -1 }),
+        () => s.call('a', 'delete', { path: '/hid/open', version: -1 }),
+        () => s.call('a', 'setACL', { path: '/hid', acl: openAcl, version: -1 }),
+        () => s.call('a', 'create', node('/hid/x')),
+        () => s.call('a', 'delete', { path: '/hid/x', version: -1 }),
+      ];
+      for (const step of steps) {
+        await step();
+        for (const name of ['b', 'c', 'd']) await s.settle(name);
+      }
+    },
+  ),
+  scenario('a quota is stored as text in the tree, and its usage is updated', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/quota', 'four'));
     await s.call('a', 'create', node('/zookeeper/quota/quota'));

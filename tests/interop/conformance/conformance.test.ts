@@ -19,15 +19,20 @@ import { watchScenarios } from './watches';
 import { wordScenarios } from './words';
 
 /**
- * The same bytes to Apache's server and to ours; the answers must be the same, field by field, in the same order.
+ * Sends the same bytes to Apache's server and to ours. The replies must be the same, field by field and in the same
+ * order.
  *
- * CONFORMANCE_AGAINST=apache plays Apache against itself, which shows whether a new scenario can be compared at all.
+ * CONFORMANCE_AGAINST=apache compares Apache with itself, which shows whether a new scenario is deterministic enough to
+ * compare.
  */
 const other: MemberKind = process.env.CONFORMANCE_AGAINST === 'apache' ? 'apache' : 'zoodeck';
 
 type Groups = Readonly<Record<string, readonly Scenario[]>>;
 
-/** Many scenarios outlast a session of the usual length and a container's first minute, whose end would take a zxid. */
+/**
+ * Many scenarios run longer than a normal session timeout and the first container check. A session expiry or container
+ * deletion would consume a zxid.
+ */
 const patient: MemberOptions = {
   config: { maxSessionTimeout: 600_000 },
   flags: ['-Dznode.container.checkIntervalMs=3600000'],
@@ -46,7 +51,7 @@ const patientGroups: Groups = {
   conversations: randomScenarios,
 };
 
-/** What two servers of these options are asked, one group after another. */
+/** The server options, each with the scenario groups that run in turn on one pair of servers. */
 const pairs: readonly (readonly [MemberOptions | undefined, Groups])[] = [
   [undefined, { words: wordScenarios }],
   [undefined, { handshake: handshakeScenarios }],
@@ -62,7 +67,7 @@ async function play(member: Member, one: Scenario): Promise<string> {
   try {
     await one.play(stage);
   } catch (error) {
-    // What was said so far shows where the conversation broke off.
+    // The transcript so far shows where the conversation failed.
     stage.say(`broken off: ${String(error)}`);
   } finally {
     stage.leave();
@@ -77,8 +82,8 @@ const zxidOf = (line: string | undefined): number | null => {
 };
 
 /**
- * Ours as if no zxid were given to a write that does not decode, where Apache's gives it that of the write before
- * (docs/differences/requests.md).
+ * Rewrites our transcript as if a malformed write consumed no zxid. Apache's server gives such a write the zxid of the
+ * previous one (docs/differences/requests.md).
  */
 function withoutMalformed(text: string, expected: string): string {
   const theirs = expected.split('\n');
@@ -95,7 +100,7 @@ function withoutMalformed(text: string, expected: string): string {
 }
 
 for (const [options, groups] of pairs) {
-  describe(`Apache's answers and ours: ${Object.keys(groups).join(', ')}`, () => {
+  describe(`our replies match Apache's: ${Object.keys(groups).join(', ')}`, () => {
     let apache: Member;
     let ours: Member;
 

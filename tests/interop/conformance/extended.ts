@@ -9,7 +9,7 @@ export const extendedOptions = {
     extendedTypesEnabled: true,
     enforceQuota: true,
     tickTime: 200,
-    // Sessions of one scenario must not end in the next.
+    // One scenario's sessions must not expire during the next.
     maxSessionTimeout: 40_000,
   },
   flags: [
@@ -41,13 +41,13 @@ async function usage(s: Stage, path: string): Promise<void> {
 }
 
 export const extendedScenarios = [
-  scenario('which TTLs there are, for each kind of znode', async (s) => {
+  scenario('valid and invalid TTLs for each create mode', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/ttl'));
     for (const flags of [0, 1, 2, 3, 4, 5, 6, 7, any])
       for (const ttl of [0n, day, (1n << 40n) - 1n, 1n << 40n, (1n << 63n) - 1n]) {
         await s.call('a', 'createTTL', ttlNode(`/ttl/${flags}-${ttl}-`, ttl, flags));
-        // Inside multi a container, which would go at a moment of each server's own.
+        // Inside a multi this would create a container, which each server would delete at a different time.
         if (flags === createFlags.container) continue;
         await s.call('a', 'multi', foreign([['createTTL', ttlNode(`/ttl/m${flags}-${ttl}-`, ttl, flags)]]));
       }
@@ -58,7 +58,7 @@ export const extendedScenarios = [
       }
     await s.call('a', 'getChildren2', { path: '/ttl', watch: false });
   }),
-  scenario('a TTL znode is like any other while it lasts', async (s) => {
+  scenario('a TTL znode behaves like any other until it expires', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('b', 'exists', { path: '/tn', watch: true });
@@ -107,7 +107,7 @@ export const extendedScenarios = [
       for (const flags of [persistentWithTtl, persistentSequentialWithTtl])
         await s.call('a', op, node('/tm/op', '', flags));
   }),
-  scenario('TTL znodes go once nobody has set them for so long and they have no children', async (s) => {
+  scenario('a TTL znode expires if it is unmodified for its TTL and has no children', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'createTTL', ttlNode('/go', 100n));
@@ -122,7 +122,7 @@ export const extendedScenarios = [
     await s.hear('b');
     await s.call('b', 'exists', { path: '/go', watch: false });
   }),
-  scenario('containers go once they are empty again, and those that nobody used', async (s) => {
+  scenario('a container is deleted once it is empty again, or if it was never used', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'createContainer', node('/cg', '', createFlags.container));
@@ -138,7 +138,7 @@ export const extendedScenarios = [
     await s.hear('b');
     await s.call('b', 'exists', { path: '/unused', watch: false });
   }),
-  scenario('a session that is over takes its ephemerals along, and does not come back', async (s) => {
+  scenario('an expired session loses its ephemerals, and cannot be resumed', async (s) => {
     await s.open('a');
     await s.open('b', { timeOut: 1, readOnly: false });
     await s.call('b', 'create', node('/expiring', '', createFlags.ephemeral));
@@ -193,7 +193,7 @@ export const extendedScenarios = [
       await s.call('a', 'setData', { path: '/qb/b', data: Buffer.from(data), version: any });
     await usage(s, '/qb');
   }),
-  scenario('soft limits refuse nothing, and quotas lie above one another', async (s) => {
+  scenario('soft limits reject nothing, and quotas can be nested', async (s) => {
     await s.open('a');
     await setQuota(s, '/qs', 'count=1,bytes=1');
     await s.call('a', 'create', node('/qs/a', 'long'));

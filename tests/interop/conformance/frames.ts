@@ -8,7 +8,7 @@ import type { ClientOp } from '../../support/client-frames';
 import type { Stage } from '../../support/stage';
 import { node, scenario } from './scenario';
 
-/** Frames that no client library sends: too short, too long, of no operation, under numbers that mean something else. */
+/** Frames that no client library sends: too short, too long, with an unknown operation, or with a reserved xid. */
 
 const any = -1;
 
@@ -18,7 +18,7 @@ function frame(body: Buffer): Buffer {
   return Buffer.concat([length, body]);
 }
 
-/** Operations whose bodies have no record, or are tried in other scenarios. */
+/** Operations that have no request record, or that other scenarios cover. */
 type Elsewhere =
   | 'auth'
   | 'closeSession'
@@ -32,7 +32,7 @@ type Elsewhere =
   | 'whoAmI';
 type RecordOp = Exclude<ClientOp, Elsewhere>;
 
-/** One well-formed body of each other operation a client may send, on znodes that stand below `root`. */
+/** One valid body for each other client operation, on znodes below `root`. */
 const bodies = (root: string): Readonly<Record<RecordOp, Record<string, unknown>>> => ({
   create: node(`${root}/new`),
   create2: node(`${root}/new2`),
@@ -60,17 +60,20 @@ function encoded(op: OpName, body: Record<string, unknown>): Buffer {
   return writer.copy();
 }
 
-/** All zeros but for the longest timeout there is. */
+/** A connect request that is all zeros except for the maximum timeout. */
 const greeting = Buffer.concat([Buffer.alloc(12), Buffer.from('7fffffff', 'hex'), Buffer.alloc(48)]);
 
-/** Where a client is that may lose its connection any moment. */
+/** Opens a new connection for an action that may close it. */
 async function anew(s: Stage, name: string, say: string, act: () => Promise<void>): Promise<void> {
   s.say(say);
   await s.open(name);
   await act();
 }
 
-/** Not tried: what is refused here on purpose (docs/differences.md), and the ping, whose answer has a number of its own. */
+/**
+ * Not tested: createSession, which our server rejects on purpose (docs/differences.md), and ping, whose reply has its
+ * own xid.
+ */
 const unasked: ReadonlySet<number> = new Set([ops.createSession.code, ops.ping.code]);
 const codes = [
   ...Array.from({ length: 36 }, (_, index) => index - 11),
@@ -94,7 +97,7 @@ export const frameScenarios = [
       await s.hearHandshake(`c${length}`);
     }
   }),
-  scenario('a first frame whose password has a length of its own', async (s) => {
+  scenario('a connect request with an unusual password length', async (s) => {
     await s.open('z');
     for (const passwordLength of [-2, any, 0, 1, 15, 17, 1000, 0x7fff_ffff])
       for (const readOnly of [[], [0], [1], [2], [255], [0, 0], [1, 7, 7]]) {
@@ -108,7 +111,7 @@ export const frameScenarios = [
       }
   }),
   ...codes.map((code) =>
-    scenario(`operation ${code}, without a body and with bytes of none`, async (s) => {
+    scenario(`operation ${code} with an empty or garbage body`, async (s) => {
       const random = new Random(code);
       for (const length of [0, 1, 4, 8, 13, 40, 200])
         for (const fill of [0, 255, null]) {
@@ -119,32 +122,28 @@ export const frameScenarios = [
           const reply = await s.call(name, opName(code) ?? code, body);
           if (reply === null) continue;
           const isRefused = reply.readInt32BE(12) === errorCodes.UNIMPLEMENTED;
-          // Whether Apache's server reads on before it closes is a matter of luck.
+          // Whether Apache's server reads more before it closes depends on timing.
           await (isRefused ? s.expectClosed(name) : s.settle(name));
         }
     }),
   ),
   ...(Object.keys(bodies('')) as RecordOp[]).map((op) =>
-    scenario(
-      `${op} under numbers that stand for other things, cut off and with more behind it`,
-      async (s) => {
-        const root = `/fr-${op}`;
-        await s.open('z');
-        await s.call('z', 'create', node(root));
-        await s.call('z', 'create', node(`${root}/gone`));
-        const body = encoded(op, bodies(root)[op]);
-        await s.open('a');
-        for (const xid of [0, -1, -2, -3, -4, -8, -9, 0x7fff_ffff, -0x8000_0000, 5, 5])
-          await s.call('a', op, body, xid);
-        for (let length = 0; length < body.length; length += 3)
-          await s.call('a', op, body.subarray(0, length));
-        await s.call('a', op, Buffer.concat([body, Buffer.from('rest')]));
-        await s.settle('a');
-        await s.call('z', 'getChildren2', { path: root, watch: false });
-      },
-    ),
+    scenario(`${op} with reserved xids, a truncated body and trailing bytes`, async (s) => {
+      const root = `/fr-${op}`;
+      await s.open('z');
+      await s.call('z', 'create', node(root));
+      await s.call('z', 'create', node(`${root}/gone`));
+      const body = encoded(op, bodies(root)[op]);
+      await s.open('a');
+      for (const xid of [0, -1, -2, -3, -4, -8, -9, 0x7fff_ffff, -0x8000_0000, 5, 5])
+        await s.call('a', op, body, xid);
+      for (let length = 0; length < body.length; length += 3) await s.call('a', op, body.subarray(0, length));
+      await s.call('a', op, Buffer.concat([body, Buffer.from('rest')]));
+      await s.settle('a');
+      await s.call('z', 'getChildren2', { path: root, watch: false });
+    }),
   ),
-  scenario('pings and ends of sessions under other numbers, with bodies', async (s) => {
+  scenario('ping and closeSession with unusual xids and with bodies', async (s) => {
     for (const [index, xid] of [1, 0, -1, -4, -8, 0x7fff_ffff].entries()) {
       await s.open(`a${index}`);
       s.write(
@@ -156,7 +155,7 @@ export const frameScenarios = [
       await s.expectClosed(`a${index}`);
     }
   }),
-  scenario('many frames in one segment, the last of them cut short', async (s) => {
+  scenario('many frames in one segment, with the last one incomplete', async (s) => {
     await s.open('a');
     const requests = Array.from({ length: 30 }, (_, index) =>
       frame(

@@ -27,7 +27,7 @@ export const handshakeScenarios = [
   scenario('any protocol version is accepted', async (s) => {
     await s.open('a', { protocolVersion: 77, readOnly: false });
   }),
-  scenario('an unknown session is refused with an answer', async (s) => {
+  scenario('an unknown session is rejected with a response', async (s) => {
     await s.open('a', { sessionId: unknownSession, readOnly: false });
     await s.expectClosed('a');
   }),
@@ -38,7 +38,7 @@ export const handshakeScenarios = [
     await s.expectClosed('b');
     await s.expectClosed('a');
   }),
-  scenario('a session is resumed with its own password only, whatever stands in the id', async (s) => {
+  scenario('a session is resumed only with its own id and password', async (s) => {
     await s.open('a');
     await s.open('b');
     const { sessionId } = s.session('a');
@@ -57,25 +57,28 @@ export const handshakeScenarios = [
       await s.expectClosed(`n${index}`);
     }
   }),
-  scenario('who moves again and again keeps the session, its ephemerals and no watch', async (s) => {
-    await s.open('a');
-    await s.call('a', 'create', node('/mv', 'x', 1));
-    await s.call('a', 'getData', { path: '/mv', watch: true });
-    const { sessionId, passwd } = s.session('a');
-    for (const [from, to] of [
-      ['a', 'b'],
-      ['b', 'c'],
-      ['c', 'd'],
-    ] as const) {
-      await s.open(to, { sessionId, passwd, readOnly: false });
-      await s.expectClosed(from);
-      await s.call(to, 'setData', { path: '/mv', data: null, version: -1 });
-    }
-    await s.settle('d');
-    s.drop('d');
-    await s.open('e', { sessionId, passwd, readOnly: true });
-    await s.call('e', 'exists', { path: '/mv', watch: false });
-  }),
+  scenario(
+    'a client that reconnects repeatedly keeps its session and ephemerals, but not its watches',
+    async (s) => {
+      await s.open('a');
+      await s.call('a', 'create', node('/mv', 'x', 1));
+      await s.call('a', 'getData', { path: '/mv', watch: true });
+      const { sessionId, passwd } = s.session('a');
+      for (const [from, to] of [
+        ['a', 'b'],
+        ['b', 'c'],
+        ['c', 'd'],
+      ] as const) {
+        await s.open(to, { sessionId, passwd, readOnly: false });
+        await s.expectClosed(from);
+        await s.call(to, 'setData', { path: '/mv', data: null, version: -1 });
+      }
+      await s.settle('d');
+      s.drop('d');
+      await s.open('e', { sessionId, passwd, readOnly: true });
+      await s.call('e', 'exists', { path: '/mv', watch: false });
+    },
+  ),
   scenario('a session moves to a second connection and the first is closed', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/moved', 'x', 1));
@@ -86,12 +89,12 @@ export const handshakeScenarios = [
     await s.call('b', 'closeSession', null);
     await s.expectClosed('b');
   }),
-  scenario('a moved session negotiates its timeout anew', async (s) => {
+  scenario('a moved session negotiates its timeout again', async (s) => {
     await s.open('a', { timeOut: 10_000, readOnly: false });
     const { sessionId, passwd } = s.session('a');
     await s.open('b', { sessionId, passwd, timeOut: 7_777, readOnly: undefined });
   }),
-  scenario('a client that has seen more than the server is turned away', async (s) => {
+  scenario('a client with a newer zxid than the server is rejected', async (s) => {
     await s.open('a', { lastZxidSeen: 0x7fff_0000_0000n, readOnly: false });
   }),
   scenario('a closed session cannot be resumed', async (s) => {
@@ -110,7 +113,7 @@ export const handshakeScenarios = [
     s.write('b', Buffer.from('00100000', 'hex'));
     await s.expectClosed('b');
   }),
-  scenario('a first frame that is no connect request closes the connection', async (s) => {
+  scenario('a first frame that is not a connect request closes the connection', async (s) => {
     await s.socket('a');
     s.write('a', Buffer.from('00000003010203', 'hex'));
     await s.expectClosed('a');
@@ -119,7 +122,7 @@ export const handshakeScenarios = [
     await s.open('a');
     await s.open('b');
     s.write('a', Buffer.from('00000008', 'hex'));
-    // By the time another connection is answered, these bytes were read by themselves.
+    // By the time another connection gets a reply, the server has read these bytes separately.
     await s.settle('b');
     s.write('a', Buffer.from('fffffffe0000', 'hex'));
     await s.settle('b');

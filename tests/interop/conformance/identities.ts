@@ -2,11 +2,11 @@ import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { JuteWriter } from '@/lib/jute/writer';
 import { scenario, node } from './scenario';
 
-/** Who one may say to be, and which ids an ACL may hold: text by text. */
+/** Tests which credentials a client may send, and which ids an ACL may contain, case by case. */
 
 const { ALL, READ } = permissions;
 
-/** Data of an auth packet, by scheme. */
+/** Auth packet data by scheme. */
 const claims: Readonly<Record<string, readonly (string | Buffer | null)[]>> = {
   digest: ['a:b', 'a:b:c', ':', 'a:', ':b', '', ' ', 'a', 'a\0:b', 'ü:中', Buffer.from([0xff, 0xfe, 0x3a, 0xc0]), null, 'x'.repeat(5000)], // prettier-ignore
   ip: ['', '1.2.3.4', 'x', null],
@@ -22,7 +22,7 @@ const claims: Readonly<Record<string, readonly (string | Buffer | null)[]>> = {
   '': ['', 'a:b'],
 };
 
-/** Ids of an ACL, by scheme. */
+/** ACL ids by scheme. */
 const ids: Readonly<Record<string, readonly (string | null)[]>> = {
   world: ['anyone', 'Anyone', '', 'anyone ', null],
   auth: ['', 'anything', null],
@@ -35,7 +35,7 @@ const ids: Readonly<Record<string, readonly (string | null)[]>> = {
   '': ['', 'x'],
 }; // prettier-ignore
 
-/** Ids of the scheme ip: of them, some match whoever comes from 127.0.0.1. */
+/** Ids for the ip scheme. Some of them match a client at 127.0.0.1. */
 const addresses: readonly (string | null)[] = [
   '127.0.0.1',
   '127.0.0.2',
@@ -95,7 +95,7 @@ function aclOf(scheme: string | null, id: string | null, perms: number = ALL): A
   return { perms, scheme: scheme as string, id: id as string };
 }
 
-/** An ACL as bytes, so that what the record forbids can be sent too. */
+/** Encodes a create request by hand, so that it can contain values that the record type forbids. */
 function createWith(path: string, perms: number, scheme: string | null, id: string | null): Buffer {
   const writer = new JuteWriter();
   writer.ustring(path);
@@ -110,7 +110,7 @@ function createWith(path: string, perms: number, scheme: string | null, id: stri
 
 export const identityScenarios = [
   ...Object.entries(claims).map(([scheme, texts]) =>
-    scenario(`what is claimed by the scheme "${scheme}"`, async (s) => {
+    scenario(`auth packets of the scheme "${scheme}"`, async (s) => {
       for (const [index, text] of texts.entries()) {
         const name = `a${index}`;
         await s.open(name);
@@ -153,7 +153,7 @@ export const identityScenarios = [
     }
     await s.call('a', 'delete', { path: '/ipx', version: -1 });
   }),
-  scenario('permissions of every bit, and of none', async (s) => {
+  scenario('each permission bit, and no permissions', async (s) => {
     await s.open('a');
     for (const perms of [0, 1, 2, 4, 8, 16, 31, 32, 64, 0x7fff_ffff, -1, -0x8000_0000, 0x40 | 1]) {
       const path = `/bits${perms}`;
@@ -165,7 +165,7 @@ export const identityScenarios = [
       await s.call('a', 'setACL', { path, acl: openAcl, version: 0 });
     }
   }),
-  scenario('a scheme that is null, and a list that is', async (s) => {
+  scenario('a null scheme and a null ACL', async (s) => {
     await s.open('a');
     await s.call('a', 'create', createWith('/null-scheme', ALL, null, 'x'));
     await s.call('a', 'create', createWith('/null-both', ALL, null, null));
@@ -175,10 +175,10 @@ export const identityScenarios = [
       await s.call('a', 'setACL', Buffer.from(`000000012f${length}ffffffff`, 'hex'));
     await s.settle('a');
   }),
-  scenario('several ids in one list: which count, and in which order they are kept', async (s) => {
+  scenario('several ids in one ACL: which apply, and their stored order', async (s) => {
     await s.open('a');
     await s.open('b');
-    // Once only: several ids come out of Apache's hash set in an order of their own.
+    // Log in only once, because Apache returns several ids in the order of its hash set.
     await s.call('a', 'auth', { type: 0, scheme: 'digest', auth: Buffer.from('ann:one') }, -4);
     const lists: readonly (readonly Acl[])[] = [
       [aclOf('auth', ''), aclOf('auth', 'again', READ)],

@@ -4,13 +4,13 @@ import { createFlags, watchModes } from '@/lib/protocol/proto';
 import type { Stage } from '../../support/stage';
 import { foreign, node, scenario } from './scenario';
 
-/** Every operation on every kind of znode, and those that came with 3.5 and later in all their ways. */
+/** Tests every operation on every kind of znode, and all variants of the operations added in 3.5 and later. */
 
 const any = -1;
 const set = (path: string, text = 'x') => ({ path, data: Buffer.from(text), version: any });
 const look = (path: string) => ({ path, watch: false });
 
-/** What each kind of znode answers to; none of it changes one. */
+/** Sends every read operation for the znode. None of them changes it. */
 async function readAll(s: Stage, name: string, path: string): Promise<void> {
   for (const op of ['exists', 'getData', 'getChildren', 'getChildren2'] as const)
     await s.call(name, op, look(path));
@@ -21,7 +21,7 @@ async function readAll(s: Stage, name: string, path: string): Promise<void> {
   await s.call(name, 'multiRead', foreign([['getChildren', look(path)]]));
 }
 
-/** Writes that fail, alone and in a transaction, each for a reason of its own. */
+/** Sends writes that each fail for a different reason, alone and in a transaction. */
 async function failAll(s: Stage, name: string, path: string): Promise<void> {
   await s.call(name, 'create', node(path, 'x', 99));
   const bodies: readonly (readonly [OpName, Record<string, unknown>])[] = [
@@ -48,7 +48,7 @@ const kinds = {
 
 const watchTypes = [0, 1, 2, 3, 4, 5, 6, any];
 
-/** One way to come to have a watch on `/w/…`. */
+/** The ways to set a watch on a path. */
 const registrations = {
   data: (s: Stage, path: string) => s.call('a', 'getData', { path, watch: true }),
   exists: (s: Stage, path: string) => s.call('a', 'exists', { path, watch: true }),
@@ -108,7 +108,7 @@ export const operationScenarios = [
     await s.call('a', 'getEphemerals', { prefixPath: '/fl' });
     await s.call('a', 'getChildren2', look('/fl'));
   }),
-  scenario('what an operation of TTL znodes gets where they are off', async (s) => {
+  scenario('createTTL while TTL znodes are disabled', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/off'));
     for (const flags of [0, 1, 2, 3, 4, 5, 6, 7, any])
@@ -120,7 +120,7 @@ export const operationScenarios = [
     for (const ttl of [any, -(2 ** 40)])
       await s.call('a', 'createTTL', { ...node('/off/x', 'x', 5), ttl: BigInt(ttl) });
   }),
-  scenario('what a container is told apart by', async (s) => {
+  scenario('operations on a container and its children', async (s) => {
     await s.open('a');
     await s.call('a', 'createContainer', node('/box', 'x', createFlags.container));
     await s.call('a', 'createContainer', node('/box', 'x', createFlags.container));
@@ -170,7 +170,7 @@ export const operationScenarios = [
         await disturb(s, path);
       }
   }),
-  scenario('what fires where watches of a branch lie above one another', async (s) => {
+  scenario('watches on a parent and on its child, in every combination', async (s) => {
     const ways = Object.keys(registrations) as (keyof typeof registrations)[];
     await s.open('a');
     await s.open('b');
@@ -211,7 +211,7 @@ export const operationScenarios = [
         await s.settle('a');
       }
   }),
-  scenario('setWatches2, with each list null, or a null in it, and what stands before that', async (s) => {
+  scenario('setWatches2 with a null list or a null entry, and the paths before it', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('b', 'create', node('/sn'));
@@ -228,7 +228,7 @@ export const operationScenarios = [
     await s.call('b', 'create', node('/sn/behind'));
     await s.settle('a');
   }),
-  scenario('several reads in one request, of what may be read and what may not', async (s) => {
+  scenario('multiRead of readable and unreadable znodes', async (s) => {
     await s.open('a');
     const locked = [{ perms: 30, scheme: 'world', id: 'anyone' }];
     await s.call('a', 'create', node('/many'));
@@ -250,7 +250,7 @@ export const operationScenarios = [
     await s.call('a', 'multiRead', Buffer.from('00000004', 'hex'));
     await s.settle('a');
   }),
-  scenario('counting what lies below, with and without the right to', async (s) => {
+  scenario('getAllChildrenNumber with and without read permission', async (s) => {
     await s.open('a');
     await s.open('b');
     const locked = [{ perms: 30, scheme: 'world', id: 'anyone' }];
@@ -268,7 +268,7 @@ export const operationScenarios = [
     await s.call('b', 'getAllChildrenNumber', { path: '/cnt' });
     await s.call('b', 'getAllChildrenNumber', Buffer.alloc(0));
   }),
-  scenario('ephemerals by the beginning of their paths', async (s) => {
+  scenario('getEphemerals by path prefix', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'create', node('/ge'));
@@ -281,7 +281,7 @@ export const operationScenarios = [
     await s.call('a', 'getEphemerals', { prefixPath: '/ge/a' });
     await s.call('a', 'getEphemerals', Buffer.alloc(0));
   }),
-  scenario('a reconfig has nothing to change where a server stands alone', async (s) => {
+  scenario('reconfig changes nothing on a standalone server', async (s) => {
     await s.open('a');
     const empty = { joiningServers: null, leavingServers: null, newMembers: null };
     const added = { ...empty, joiningServers: 'server.2=127.0.0.1:1:2:participant;3' };
@@ -293,7 +293,7 @@ export const operationScenarios = [
     await s.call('a', 'getData', look('/zookeeper/config'));
     await s.settle('a');
   }),
-  scenario('sync stands in the row of requests, and answers with what it was asked', async (s) => {
+  scenario('sync keeps its position among pipelined requests, and returns its path', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/sy'));
     for (const path of ['/sy', '', null, '/'.repeat(3), 'x'.repeat(70_000)]) {

@@ -5,7 +5,7 @@ import { createFlags, watchModes, xids } from '@/lib/protocol/proto';
 import type { Stage } from '../../support/stage';
 import { node, scenario } from './scenario';
 
-/** Requests sent without waiting: each is judged by what those before it will have changed. */
+/** Pipelined requests. Each is validated against the state that the earlier ones will produce. */
 
 const everywhere = -1;
 const remove = (path: string) => ({ path, version: everywhere });
@@ -26,13 +26,13 @@ const make = (path: string, flags: number = createFlags.persistent): MultiOp => 
   flags,
 });
 
-/** What is left of each path, as another connection sees it. */
+/** Checks from another connection which of the paths still exist. */
 async function lookAll(s: Stage, name: string, paths: readonly string[]): Promise<void> {
   for (const path of paths) await s.call(name, 'exists', look(path));
 }
 
 export const pipelineScenarios = [
-  scenario('a session that closes leaves what was made again as no ephemeral of its own', async (s) => {
+  scenario('closing a session keeps a former ephemeral that was recreated as persistent', async (s) => {
     await s.open('a');
     await s.open('b');
     const paths = ['/pl', '/pl/kept', '/pl/own', '/pl/fresh', '/pl/gone'];
@@ -48,7 +48,7 @@ export const pipelineScenarios = [
     await s.expectClosed('a');
     await lookAll(s, 'b', paths);
   }),
-  scenario('credentials count for what follows them, in one row of requests', async (s) => {
+  scenario('credentials apply to the pipelined requests after them', async (s) => {
     await s.open('a');
     const mine = [{ perms: 31, scheme: 'auth', id: '' }];
     const theirs = [{ perms: 31, scheme: 'digest', id: 'nobody:0000000000000000000000000000' }];
@@ -56,7 +56,8 @@ export const pipelineScenarios = [
     s.send('a', 'create', node('/pu', '', 0, mine));
     s.send('a', 'create', node('/pu/kid', '', 0, mine));
     s.send('a', 'setACL', { path: '/pu', acl: theirs, version: 0 });
-    // Apache judges what is sent behind a setACL by the old list until that is applied: a race, which ours has not.
+    // Apache checks requests sent after a setACL against the old ACL until the setACL is applied. Our server does not
+    // have this race.
     await s.receive('a');
     s.send('a', 'create', node('/pu/late'));
     s.send('a', 'delete', remove('/pu/kid'));
@@ -68,7 +69,7 @@ export const pipelineScenarios = [
     await s.call('b', 'getACL', { path: '/pu/kid' });
     await s.call('b', 'getData', look('/pu/kid'));
   }),
-  scenario('what follows a close on the wire is not done', async (s) => {
+  scenario('a create pipelined just before closeSession', async (s) => {
     await s.open('a');
     await s.open('b');
     s.send('a', 'create', node('/pc'));
@@ -77,7 +78,7 @@ export const pipelineScenarios = [
     await s.expectClosed('a');
     await lookAll(s, 'b', ['/pc']);
   }),
-  scenario('sequence numbers and versions count on before anything is on disk', async (s) => {
+  scenario('sequence numbers and versions advance before earlier writes reach the disk', async (s) => {
     await s.open('a');
     s.send('a', 'create', node('/ps'));
     for (let count = 0; count < 3; count += 1)
@@ -91,7 +92,7 @@ export const pipelineScenarios = [
     s.send('a', 'getData', look('/ps'));
     await s.receive('a');
   }),
-  scenario('a transaction that fails between writes that do not', async (s) => {
+  scenario('a failing transaction between other pipelined writes', async (s) => {
     await s.open('a');
     s.send('a', 'create', node('/pm'));
     s.send('a', 'multi', multiOf([make('/pm/x'), make('/pm/x/y'), make('/pm/none/z')]));
@@ -106,7 +107,7 @@ export const pipelineScenarios = [
     s.send('a', 'getData', look('/pm/x'));
     await s.receive('a');
   }),
-  scenario('watches set between writes see those behind them', async (s) => {
+  scenario('watches set between pipelined writes fire for the later writes', async (s) => {
     await s.open('a');
     s.send('a', 'exists', look('/pw', true));
     s.send('a', 'create', node('/pw'));
@@ -120,7 +121,7 @@ export const pipelineScenarios = [
     await s.receive('a');
     await s.settle('a');
   }),
-  scenario('a connection that watches a node in several ways is told once', async (s) => {
+  scenario('a connection with several watches on a znode is notified once', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('b', 'addWatch', { path: '/', mode: watchModes.persistentRecursive });
@@ -146,7 +147,7 @@ export const pipelineScenarios = [
     for (const prefix of ['/pe', '/pe/o', '/pe/one', '/pe/plain', '/none', '/', '', ' ', 'pe'])
       await s.call('a', 'getEphemerals', { prefixPath: prefix });
   }),
-  scenario('the reserved nodes, and the root by its other name', async (s) => {
+  scenario('the reserved znodes, and the root as an empty path', async (s) => {
     await s.open('a');
     for (const path of ['', '/zookeeper', '/zookeeper/quota', '/zookeeper/config']) {
       await s.call('a', 'delete', remove(path));

@@ -6,8 +6,8 @@ import type { Stage } from '../../support/stage';
 import { foreign, node, scenario } from './scenario';
 
 /**
- * Conversations that nobody thought of: three sessions of which one may log in, a tree of a few names, every operation with
- * arguments right and wrong, watches of all kinds, sessions that close and come back. One seed, one conversation.
+ * Random conversations: three sessions that may log in, a tree with a few names, every operation with valid and invalid
+ * arguments, watches of all kinds, and sessions that close and reconnect. Each seed gives one conversation.
  */
 
 type Body = Record<string, unknown>;
@@ -91,7 +91,7 @@ class Talk {
     await this.s.call(name, 'multi', foreign(parts));
   }
 
-  /** Several at once: replies come in order, events among them where they belong. */
+  /** Pipelines several requests. Replies must arrive in order, with events at the correct positions. */
   private async burst(name: string): Promise<void> {
     for (let count = this.random.int(2, 5); count > 0; count -= 1) {
       const [op, body] = this.random.chance(0.7) ? this.write() : this.read();
@@ -151,8 +151,8 @@ export function randomScenario(seed: number) {
 }
 
 /**
- * CONFORMANCE_SEEDS=FROM..TO plays others. About one in four hundred differs, where a session that ends had several
- * ephemerals: they go in the order of a hash set at Apache's.
+ * CONFORMANCE_SEEDS=FROM..TO runs other seeds. About one in four hundred differs when a closing session had several
+ * ephemerals, because Apache deletes them in the order of a hash set.
  */
 const [, from, to] = /^(\d+)\.\.(\d+)$/.exec(process.env.CONFORMANCE_SEEDS ?? '') ?? ['', '1', '40'];
 

@@ -5,8 +5,8 @@ import type { Stage } from '../../support/stage';
 import { foreign, node, scenario, type Scenario } from './scenario';
 
 /**
- * Every operation that changes a znode, on every place where one may be or not be, with arguments of which several are
- * wrong at once: which fault is told first, alone and inside a transaction, and what is left afterwards.
+ * Runs every write operation on every kind of existing and missing path, with several invalid arguments at once.
+ * Compares which error is returned first, alone and inside a transaction, and the state afterwards.
  */
 
 type Body = Record<string, unknown>;
@@ -20,16 +20,16 @@ const acls: readonly (readonly Acl[])[] = [
   [{ perms: permissions.ALL, scheme: 'nosuch', id: 'x' }],
   [{ perms: permissions.ALL, scheme: 'auth', id: '' }],
 ];
-/** Of a znode that was never set, one is right. */
+/** For a znode that was never set, only one exact version matches. */
 const versions = [7, -2, 0x7fff_ffff, -0x8000_0000, 0, any];
 
 const creations = (path: string, flagsOf: readonly number[]): Body[] =>
   flagsOf.flatMap((flags) => acls.map((acl) => node(path, 'x', flags, [...acl])));
 
-/** A transaction with these is a scenario of its own, in ./transactions. */
+/** Transactions with these flags have their own scenario in ./transactions. */
 const oddFlags: ReadonlySet<unknown> = new Set([-1, 5, 9]);
 
-/** By operation, the bodies tried on a path, in this order: those that may succeed come last. */
+/** The request bodies to try on a path, by operation. Those that may succeed come last. */
 const bodies: Readonly<Record<ChangeOp, (path: string) => Body[]>> = {
   create: (path) => creations(path, [9, 5, 2, 1, 0]),
   create2: (path) => creations(path, [-1, 3, 4, 0]),
@@ -41,10 +41,10 @@ const bodies: Readonly<Record<ChangeOp, (path: string) => Body[]>> = {
   check: (path) => versions.map((version) => ({ path, version })),
 };
 
-/** Below a root of the scenario's own: what stands where. */
+/** The paths to test, below the scenario's own root. */
 const places: Readonly<Record<string, (root: string) => string>> = {
-  'what is absent': (root) => `${root}/none`,
-  'what has no parent': (root) => `${root}/none/x`,
+  'a missing znode': (root) => `${root}/none`,
+  'a znode with a missing parent': (root) => `${root}/none/x`,
   'an empty name': (root) => `${root}//x`,
   'a name of dots': (root) => `${root}/../x`,
   'a path that ends in a slash': (root) => `${root}/leaf/`,
@@ -55,9 +55,9 @@ const places: Readonly<Record<string, (root: string) => string>> = {
   'a child of an ephemeral': (root) => `${root}/eph/kid`,
   'a container': (root) => `${root}/box`,
   'a child of a container': (root) => `${root}/box/kid`,
-  'what may only be read': (root) => `${root}/locked`,
-  'a child of what may only be read': (root) => `${root}/locked/kid`,
-  'what is absent below what may only be read': (root) => `${root}/locked/none`,
+  'a read-only znode': (root) => `${root}/locked`,
+  'a child of a read-only znode': (root) => `${root}/locked/kid`,
+  'a missing child of a read-only znode': (root) => `${root}/locked/none`,
   'a reserved znode': () => '/zookeeper/quota',
 };
 
@@ -86,7 +86,7 @@ function refusal(op: ChangeOp, place: string, number: number): Scenario {
         await s.call('a', 'multi', foreign([[op, body], ['create', node(`${root}/after`)], ['check', { path: '/none', version: 0 }]])); // prettier-ignore
         await s.call('a', 'multi', foreign([['create', node(`${root}/before`)], [op, body], ['check', { path: '/none', version: 0 }]])); // prettier-ignore
       }
-      // Alone a check is refused.
+      // A check outside a multi is rejected.
       if (op === 'check') await s.call('a', 'multi', foreign([[op, body]]));
       else await s.call('a', op, body);
     }

@@ -3,7 +3,7 @@ import type { OpName } from '@/lib/protocol/ops';
 
 export { createFlags };
 
-/** Bodies that no record reads, by operation; the connection must survive them. */
+/** Malformed request bodies by operation. The connection must survive them. */
 const bad: readonly (readonly [OpName, Buffer])[] = [
   ['create', Buffer.alloc(0)],
   ['create', Buffer.from('00000001', 'hex')],

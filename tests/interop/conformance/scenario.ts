@@ -20,7 +20,7 @@ export function node(path: string, data: string | null = '', flags = 0, acl = op
   return { path, data: data === null ? null : Buffer.from(data), acl, flags };
 }
 
-/** The body of a multi, also of operations that multi may not hold. */
+/** Encodes the body of a multi, even with operations that a multi may not contain. */
 export function foreign(items: readonly (readonly [OpName, Record<string, unknown>])[]): Buffer {
   const writer = new JuteWriter();
   for (const [op, body] of items) {

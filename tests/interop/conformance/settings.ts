@@ -5,7 +5,7 @@ import type { MemberOptions } from '../../support/member';
 import type { Stage } from '../../support/stage';
 import { foreign, node, scenario, type Scenario } from './scenario';
 
-/** Servers that are set up otherwise: each group has two of its own. */
+/** Servers with non-default settings. Each group gets its own pair. */
 
 export interface SettingsGroup {
   readonly options: MemberOptions;
@@ -19,7 +19,7 @@ const login = (s: Stage, who: string, text: string) =>
   s.call(who, 'auth', { type: 0, scheme: 'digest', auth: Buffer.from(text) }, -4);
 const hash = (text: string, algorithm = 'sha1') => createHash(algorithm).update(text).digest('base64');
 
-/** Everything there is to do with what nobody may touch. */
+/** Tries every operation on a protected znode. */
 async function meddle(s: Stage, who: string, path: string): Promise<void> {
   for (const op of ['getData', 'getChildren2'] as const) await s.call(who, op, look(path));
   await s.call(who, 'getACL', { path });
@@ -37,7 +37,7 @@ async function meddle(s: Stage, who: string, path: string): Promise<void> {
   await s.call(who, 'setACL', { path, acl: [...openAcl], version: 77 });
 }
 
-const superScenario = scenario('super may do everything, and whoever only says so nothing', async (s) => {
+const superScenario = scenario('the super user bypasses ACLs, but not with a wrong password', async (s) => {
   for (const name of ['a', 'b']) await s.open(name);
   await login(s, 'a', 'super:right');
   await login(s, 'b', 'super:wrong');
@@ -57,7 +57,7 @@ const superScenario = scenario('super may do everything, and whoever only says s
   }
 });
 
-const skipScenario = scenario('where ACLs are skipped they are still kept and judged', async (s) => {
+const skipScenario = scenario('with skipACL, ACLs are still stored and validated', async (s) => {
   await s.open('a');
   const none = [{ perms: 0, scheme: 'world', id: 'anyone' }];
   await s.call('a', 'create', node('/skip', 'x', 0, none));
@@ -81,7 +81,7 @@ const enforced = [
 ] as const;
 
 const enforceScenario = scenario(
-  'who has not authenticated is answered and closed, whatever is asked',
+  'any request from an unauthenticated client fails and closes the connection',
   async (s) => {
     for (const op of enforced) {
       await s.open(op);
@@ -110,7 +110,7 @@ const algorithmScenario = scenario('digests by another algorithm', async (s) => 
 });
 
 const smallScenarios = [900, 999, 1000, 1001, 1100].map((bytes) =>
-  scenario(`a value with which the frame has ${bytes} bytes, where 1000 are the most`, async (s) => {
+  scenario(`a frame of ${bytes} bytes with a limit of 1000`, async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('b', 'exists', { path: `/m${bytes}`, watch: true });
@@ -131,7 +131,7 @@ const oldTtlScenario = scenario('TTL znodes in the form of 3.5.3', async (s) => 
 
 const wordList = ['conf', 'cons', 'crst', 'dirs', 'dump', 'envi', 'gtmk', 'ruok', 'stmk', 'srst', 'srvr', 'stat', 'wchc', 'wchs', 'wchp', 'mntr', 'isro', 'hash', 'lead', 'RUOK', 'ruok\n', 'xxxx', 'ruo']; // prettier-ignore
 
-/** What differs between two runs is left out: here it is which words are answered at all. */
+/** Omits output that differs between runs. These scenarios check only which words are answered. */
 const wordScenarios = wordList.map((word) =>
   scenario(`the word ${JSON.stringify(word)} where only ruok and isro are allowed`, async (s) => {
     const text = word === 'ruo' ? '' : await s.word(word);

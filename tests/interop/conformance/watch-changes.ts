@@ -2,7 +2,10 @@ import { createFlags, watchModes } from '@/lib/protocol/proto';
 import type { Stage } from '../../support/stage';
 import { foreign, node, scenario } from './scenario';
 
-/** Every change under the eyes of every kind of watch, on the znode itself, above it and below it; and watches taken off. */
+/**
+ * Tests every change against every kind of watch, on the znode itself, above it and below it. Also tests removing
+ * watches.
+ */
 
 const any = -1;
 const set = (path: string, text = 'x') => ({ path, data: Buffer.from(text), version: any });
@@ -20,29 +23,29 @@ const ways = {
 type Way = keyof typeof ways;
 const allWays = Object.keys(ways) as Way[];
 
-/** What happens to `/…/mid`, which has a child `low`, an ephemeral `eph` of session "owner" and nothing at `new`. */
+/** The changes to `/…/mid`, which has a child `low` and an ephemeral `eph` of session "owner", but no child `new`. */
 const changes: Readonly<Record<string, (s: Stage, mid: string) => Promise<unknown>>> = {
   'a child is made': (s, mid) => s.call('w', 'create', node(`${mid}/new`)),
   'an ephemeral child is made': (s, mid) => s.call('w', 'create2', node(`${mid}/new`, '', createFlags.ephemeral)), // prettier-ignore
   'a container is made': (s, mid) => s.call('w', 'createContainer', node(`${mid}/new`, '', createFlags.container)), // prettier-ignore
   'a child is made in sequence': (s, mid) => s.call('w', 'create', node(`${mid}/new`, '', createFlags.persistentSequential)), // prettier-ignore
   'a grandchild is made': (s, mid) => s.call('w', 'create', node(`${mid}/low/new`)),
-  'a child goes': (s, mid) => s.call('w', 'delete', remove(`${mid}/low`)),
-  'an ephemeral goes with its session': async (s) => {
+  'a child is deleted': (s, mid) => s.call('w', 'delete', remove(`${mid}/low`)),
+  'an ephemeral is deleted with its session': async (s) => {
     await s.call('owner', 'closeSession', null);
     await s.expectClosed('owner');
   },
   'it is set': (s, mid) => s.call('w', 'setData', set(mid)),
   'a child is set': (s, mid) => s.call('w', 'setData', set(`${mid}/low`)),
   'its ACL is set': (s, mid) => s.call('w', 'setACL', { path: mid, acl: node('').acl, version: any }),
-  'it goes with all that is below': async (s, mid) => {
+  'the znode is deleted with its subtree': async (s, mid) => {
     for (const path of [`${mid}/low`, `${mid}/eph`, mid]) await s.call('w', 'delete', remove(path));
   },
-  'all goes in one transaction': (s, mid) =>
+  'the subtree is deleted in one transaction': (s, mid) =>
     s.call('w', 'multi', foreign([`${mid}/low`, `${mid}/eph`, mid].map((path) => ['delete', remove(path)]))),
-  'it is made and set and goes in one transaction': (s, mid) =>
+  'a child is created, set and deleted in one transaction': (s, mid) =>
     s.call('w', 'multi', foreign([['create', node(`${mid}/new`)], ['setData', set(`${mid}/new`)], ['setData', set(mid)], ['delete', remove(`${mid}/new`)]])), // prettier-ignore
-  'it goes and comes back in one transaction': (s, mid) =>
+  'a child is deleted and recreated in one transaction': (s, mid) =>
     s.call('w', 'multi', foreign([['delete', remove(`${mid}/low`)], ['create', node(`${mid}/low`)], ['setData', set(`${mid}/low`)]])), // prettier-ignore
   'a transaction fails': (s, mid) =>
     s.call('w', 'multi', foreign([['setData', set(mid)], ['delete', remove(`${mid}/low`)], ['check', { path: mid, version: 9 }]])), // prettier-ignore
@@ -58,7 +61,7 @@ async function furnish(s: Stage, top: string): Promise<void> {
 
 export const watchChangeScenarios = [
   ...Object.entries(changes).map(([what, change], number) =>
-    scenario(`${what}, and every kind of watch there may be`, async (s) => {
+    scenario(`${what}, with every kind of watch`, async (s) => {
       const top = `/wx${number}`;
       await furnish(s, top);
       const places = ['', '/mid', '/mid/low', '/mid/eph', '/mid/new'].map((below) => `${top}${below}`);
@@ -72,7 +75,7 @@ export const watchChangeScenarios = [
         }
       await change(s, `${top}/mid`);
       for (const who of watchers) await s.settle(who);
-      // A second time, for what fires once and what stays.
+      // Change it again, to distinguish one-time watches from persistent ones.
       await s.call('w', 'create', node(`${top}/mid`));
       await s.call('w', 'setData', set(`${top}/mid`));
       await s.call('w', 'create', node(`${top}/mid/new`));
@@ -80,7 +83,7 @@ export const watchChangeScenarios = [
     }),
   ),
   ...allWays.map((first) =>
-    scenario(`of two watches, ${first} and another, one kind is taken off`, async (s) => {
+    scenario(`removing one type from two watches, ${first} and another`, async (s) => {
       const top = `/wt-${first}`;
       await furnish(s, top);
       for (const second of allWays)
@@ -112,7 +115,7 @@ export const watchChangeScenarios = [
     ] as const
   ).map((list) =>
     // prettier-ignore
-    scenario(`setWatches2 with ${list}, seen until nothing, too little, just enough and more than there is`, async (s) => {
+    scenario(`setWatches2 with ${list} and a missing, old, current or future zxid`, async (s) => {
       const top = `/ws-${list}`;
       await furnish(s, top);
       const zxidOf = async (path: string) => (await s.call('w', 'exists', { path, watch: false }))!.readBigInt64BE(4); // prettier-ignore

@@ -2,7 +2,7 @@ import type { Stage } from '../../support/stage';
 import { createFlags, watchModes } from '@/lib/protocol/proto';
 import { node, scenario } from './scenario';
 
-/** Every change a node can go through; each watcher's events land in the transcript after each. */
+/** Applies every kind of change to a znode, and records each watcher's events in the transcript after each one. */
 async function changes(s: Stage, writer: string, watchers: readonly string[], path: string): Promise<void> {
   const steps: readonly (() => Promise<unknown>)[] = [
     () => s.call(writer, 'create', node(path, 'x')),
@@ -98,7 +98,7 @@ export const watchScenarios = [
     await changes(s, 'a', ['b'], '/wp');
     await changes(s, 'a', ['b'], '/wp');
   }),
-  scenario('recursive watches see every descendant and no list of children', async (s) => {
+  scenario('recursive watches fire for every descendant, but not for child list changes', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('b', 'addWatch', { path: '/wr', mode: watchModes.persistentRecursive });
@@ -148,7 +148,7 @@ export const watchScenarios = [
     await s.call('a', 'create', node('/rm/kid'));
     await s.settle('a');
   }),
-  scenario('whether a path is watched is answered for the connection that asks', async (s) => {
+  scenario('checkWatches considers only the watches of the calling connection', async (s) => {
     await s.open('a');
     await s.open('b');
     await s.call('a', 'create', node('/wo'));
@@ -157,7 +157,7 @@ export const watchScenarios = [
   }),
   scenario('setWatches catches up and registers', (s) => catchUp(s, 'setWatches')),
   scenario('setWatches2 catches up and registers', (s) => catchUp(s, 'setWatches2')),
-  scenario('setWatches tells, list by list, what became of a node since', async (s) => {
+  scenario('setWatches fires the missed events for each watch list', async (s) => {
     await s.open('a');
     const states = ['same', 'set', 'acl', 'kid', 'kidset', 'lostkid', 'gone', 'again', 'new', 'never'];
     await s.call('a', 'create', node('/st'));

@@ -3,18 +3,18 @@ import { until } from '../../support/wait';
 import { createFlags, xids } from '@/lib/protocol/proto';
 import { node, scenario } from './scenario';
 
-/** Replaces what two servers cannot share; the shape of each line stays. */
+/** Patterns for the values that differ between two servers. The structure of each line is kept. */
 const volatile: readonly (readonly [RegExp, string])[] = [
   [/Zookeeper version: 3\.\d+\.\d+\S*, built on .*/, 'Zookeeper version: 3.x.y, built on DATE'],
   [/Latency min\/avg\/max: \d+\/\d+\.\d+\/\d+/, 'Latency min/avg/max: I/D/I'],
   [/\/127\.0\.0\.1:\d+/g, '/127.0.0.1:PORT'],
   [/\b(est|lresp|llat|minlat|avglat|maxlat)=\d+/g, '$1=N'],
-  // Apache takes a request off the count of its connection a moment after the answer was sent.
+  // Apache decrements a connection's request count shortly after it sends the reply.
   [/\bqueued=\d+(?=,recved=\d+,sent=\d+,sid=)/g, 'queued=N'],
   [/\blzxid=0x(?!f{16})[0-9a-f]+/g, 'lzxid=ZXID'],
   [/^(Received|Sent): \d+$/gm, '$1: N'],
   [/0x1[0-9a-f]{14}/g, 'SESSION'],
-  // Buckets that emptied since the last tick may still be listed, and are counted.
+  // Buckets that became empty since the last tick may still be listed and counted.
   [/^0 expire at .*:\n/gm, ''],
   [/^((?:Session|Connections) Sets) \(\d+\)/gm, '$1 (B)'],
   [/expire at .*:$/gm, 'expire at DATE:'],
@@ -23,7 +23,7 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/^(clientPort|dataDir|dataDirSize|dataLogDir|dataLogSize)=.+$/gm, '$1=VALUE'],
 ];
 
-/** Runs of lines about connections or paths come out of hash sets: their order is not promised. */
+/** Sorts runs of lines about connections or paths. They come from hash sets, so their order is not defined. */
 function sortRuns(text: string): string {
   return text.replace(
     /(?:^(?: \/|\t).*\n)+/gm,
@@ -41,7 +41,7 @@ async function show(s: Stage, word: string): Promise<void> {
   s.say(`${word}:\n${shape(await s.word(word))}<end>`);
 }
 
-/** The names before the first tab or equals sign, sorted: values differ, what is there must not. */
+/** Returns the sorted names before the first tab or equals sign. Values may differ, but the set of keys must not. */
 function keys(text: string, separator: string): string {
   return text
     .split('\n')
@@ -51,7 +51,7 @@ function keys(text: string, separator: string): string {
     .join('\n');
 }
 
-/** The scenario before this one left its sockets; servers take a moment to notice. */
+/** Waits until the server has noticed that the previous scenario closed its sockets. */
 async function untilAlone(s: Stage): Promise<void> {
   const alone = async () => ((await s.word('srvr')).includes('Connections: 1\n') ? true : undefined);
   await until('the server is alone', alone);
@@ -68,7 +68,7 @@ async function busyServer(s: Stage): Promise<void> {
   await s.call('b', 'exists', { path: '/w/none', watch: true });
   await s.call('b', 'getChildren', { path: '/w', watch: true });
   await s.call('a', 'exists', { path: '/w', watch: true });
-  // Apache counts a packet a moment after it has sent it.
+  // Apache counts a packet shortly after sending it.
   await until('the server has counted its answers', async () => {
     const counts = [...(await s.word('cons')).matchAll(/,sent=(\d+),sid=/g)];
     return counts.reduce((sum, [, sent]) => sum + Number(sent), 0) >= s.framesReceived ? true : undefined;
@@ -97,7 +97,7 @@ export const wordScenarios = [
     for (const word of ['ruok', 'srvr', 'wchs', 'wchc', 'wchp', 'dump', 'isro', 'dirs']) await show(s, word);
   }),
   ...whole.map((word) =>
-    scenario(`${word} beside two clients`, async (s) => {
+    scenario(`${word} with two connected clients`, async (s) => {
       await busyServer(s);
       await show(s, word);
       for (const name of ['a', 'b']) await s.call(name, 'closeSession', null);
@@ -112,7 +112,7 @@ export const wordScenarios = [
     await s.call('a', 'closeSession', null);
   }),
   scenario('mntr has every key', async (s) => {
-    // Those of 3.10 are in no other release yet.
+    // Omit the keys of 3.10, which no other release has yet.
     const text = (await s.word('mntr')).replaceAll(/^zk_(op_count|ttl_node)_.*\n/gm, '');
     s.say(keys(text, '\t'));
     s.say(text.endsWith('\n') ? 'ends with a newline' : 'ends without a newline');
@@ -122,7 +122,7 @@ export const wordScenarios = [
     s.say(keys(await s.word('envi'), '='));
   }),
   scenario('packets are counted', countPackets),
-  scenario('srst forgets the packet that asked for it too', async (s) => {
+  scenario('srst also resets the count of its own packet', async (s) => {
     await untilAlone(s);
     await s.word('srst');
     s.say(/^Received: .*$/m.exec(await s.word('srvr'))?.[0] ?? 'no count');
@@ -133,7 +133,7 @@ export const wordScenarios = [
   }),
 ];
 
-/** Packets received and sent since the server was alone, as `srvr` tells them. */
+/** Records the packets received and sent since the server had no clients, as `srvr` reports them. */
 async function countPackets(s: Stage): Promise<void> {
   await untilAlone(s);
   const count = async (): Promise<[number, number]> => {
@@ -143,7 +143,7 @@ async function countPackets(s: Stage): Promise<void> {
   const [received, sent] = await count();
   let words = 0;
   const say = async (after: string): Promise<void> => {
-    // Each `srvr` adds one to both counts. Apache counts a packet a moment after it has sent it.
+    // Each `srvr` adds one to both counts. Apache counts a packet shortly after sending it.
     const line = await until('the server has counted its answers', async () => {
       const [receivedNow, sentNow] = await count();
       words += 1;

@@ -8,7 +8,10 @@ import { HostClient, loop } from '../../support/host-client';
 import { installTestClock } from '../../support/test-clock.mjs';
 import { until } from '../../support/wait';
 
-/** Clients of other hosts cost the members much, or cannot keep their connection: the console names them, and what they read. */
+/**
+ * Clients on other hosts overload the members, or keep losing their connection. The console must name them and the
+ * znodes they read.
+ */
 
 const hosts = {
   importer: '127.0.0.60',
@@ -23,7 +26,7 @@ let host: ServicesHost;
 const clock = installTestClock();
 const loops: ReturnType<typeof loop>[] = [];
 
-/** Clients of other hosts do what they should not, all at the same time. */
+/** Starts several misbehaving clients on other hosts at the same time. */
 function stage(port: number): void {
   const as = (from: string) => () => HostClient.open(port, from);
   // The console can only name a host whose session is open while it reads the connections. Each batch therefore stays
@@ -67,7 +70,7 @@ afterAll(async () => {
   await apache?.stop();
 });
 
-/** Waits until there is a line of this kind with this text. */
+/** Waits for a problem of this kind that contains this text. */
 const lineWith = (name: string, kind: Problem['kind'], text: string): Promise<Line> =>
   until(`${name} has a line of ${kind} with ${text}`, async () => {
     const lines = await linesOf(name);
@@ -82,11 +85,11 @@ const untilGone = (name: string, kind: Problem['kind']): Promise<true> =>
   });
 
 const servers = ['shop', 'own'];
-/** The same line of Apache's members and of the bundled server. */
+/** Waits for the same problem on Apache's members and on the bundled server. */
 const linesWith = (kind: Problem['kind'], text: string): Promise<Line[]> =>
   Promise.all(servers.map((name) => lineWith(name, kind, text)));
 
-test('a large value that is read all the time is named with its reader', async () => {
+test('reports a large value that is read constantly, and its reader', async () => {
   for (const { english, chinese } of await linesWith('heavyReads', hosts.reader)) {
     expect(english).toMatch(
       /^\/reports\/all is 977 KiB, and 127\.0\.0\.61 reads it \d+ times a second \(\d[\d.]* MiB\/s\)\. /,
@@ -97,7 +100,7 @@ test('a large value that is read all the time is named with its reader', async (
     expect(english).toContain('The znode is /reports/all. 127.0.0.61 reads it');
 });
 
-test('a client that opens and closes sessions is named', async () => {
+test('reports a client that keeps opening and closing sessions', async () => {
   for (const { english, chinese } of await linesWith('passingSessions', hosts.passer)) {
     expect(english).toMatch(
       /^127\.0\.0\.62 opens and closes \d+ sessions a second at 127\.0\.0\.1:\d+\. Each session costs two writes\./,
@@ -106,7 +109,7 @@ test('a client that opens and closes sessions is named', async () => {
   }
 });
 
-test('a client whose connection breaks again and again is named', async () => {
+test('reports a client whose connection keeps breaking', async () => {
   for (const { english, chinese } of await linesWith('breakingConnections', hosts.breaker)) {
     expect(english).toMatch(/^127\.0\.0\.63 keeps losing its connection: \d+ times in the last minute\. /);
     expect(english).toContain('A request larger than the members’ jute.maxbuffer is a common cause');
@@ -114,13 +117,13 @@ test('a client whose connection breaks again and again is named', async () => {
   }
 });
 
-test('nothing is said of clients that stopped', async () => {
+test('the problems clear after the clients stop', async () => {
   await Promise.all(loops.splice(0).map(({ stop }) => stop()));
   const kinds = ['heavyReads', 'passingSessions', 'breakingConnections'] as const;
   await Promise.all(servers.flatMap((name) => kinds.map((kind) => untilGone(name, kind))));
 });
 
-test('a large value that is read once is named', async () => {
+test('reports a value near the size limit that is read only once', async () => {
   const writer = apache.client();
   await writer.create('/archive', null, openAcl, 'persistent');
   await writer.create('/archive/2025', null, openAcl, 'persistent');
@@ -134,7 +137,7 @@ test('a large value that is read once is named', async () => {
   await client.close();
 });
 
-test('a session whose ephemeral paths approach jute.maxbuffer is named while it lives', async () => {
+test('reports a session whose ephemeral paths approach jute.maxbuffer, until it closes', async () => {
   const owner = apache.client();
   await owner.create('/segments', null, openAcl, 'persistent');
   const paths = Array.from({ length: 400 }, (_, index) => `/segments/${String(index).padStart(2_000, '0')}`);
@@ -149,7 +152,7 @@ test('a session whose ephemeral paths approach jute.maxbuffer is named while it 
   await untilGone('shop', 'largeSession');
 });
 
-test('a subtree that grows by thousands of znodes is named with its writer', async () => {
+test('reports a subtree that grows by thousands of znodes, and its writer', async () => {
   const { port } = apache.member(2);
   const importing = loop(
     250,

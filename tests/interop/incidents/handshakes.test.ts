@@ -10,7 +10,7 @@ import { removeDir, tempDir } from '../../support/temp';
 import * as certificates from '../../support/tls-certificates';
 import { until } from '../../support/wait';
 
-/** A client speaks without TLS to the port for TLS, or logs in wrongly, again and again. */
+/** A client repeatedly connects to the TLS port without TLS, or logs in with wrong credentials. */
 
 let home: string;
 let members: readonly Member[];
@@ -61,7 +61,7 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-test('the member is named, with what else it may be', async () => {
+test('reports failed TLS handshakes with the member and a likely cause', async () => {
   await Promise.all(
     memberKinds.map(async (name, index) => {
       const line = await until(`${name} refuses TLS`, async () =>
@@ -81,7 +81,7 @@ test('the member is named, with what else it may be', async () => {
   );
 });
 
-test('refused logins are told of the bundled server, which counts them', async () => {
+test('reports rejected logins on the bundled server, which counts them', async () => {
   const { english, chinese } = await until('logins are refused', async () =>
     (await linesOf('zoodeck')).find(({ problem }) => problem.kind === 'refusedLogins'),
   );

@@ -4,7 +4,10 @@ import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, untilFirst } from '../../support/first-lines';
 import { until } from '../../support/wait';
 
-/** Members end, one after the other: the first line says which, how that is known, and what it means for writes. */
+/**
+ * Members are killed one after the other. The first problem must say which member, how the console knows, and what it
+ * means for writes.
+ */
 
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
@@ -22,7 +25,7 @@ afterAll(async () => {
   await ensemble?.stop();
 });
 
-test('each member that ended is named, and then the lost majority', async () => {
+test('reports each member that is killed, and then the lost quorum', async () => {
   expect(await linesOf('shop')).toEqual([]);
   const leader = await ensemble.leader();
   const [one, other] = ensemble.members.filter((member) => member !== leader);

@@ -8,7 +8,7 @@ import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf, untilFirst } from '../../support/first-lines';
 import { until } from '../../support/wait';
 
-/** The host name of a member leads to another address, where nothing listens, while all members run on. */
+/** A member's host name starts to resolve to an address where nothing listens, while all members keep running. */
 
 const leadsTo = new Map<string, string>();
 const systemLookup = dns.lookup as LookupFunction;
@@ -16,7 +16,7 @@ const systemLookup = dns.lookup as LookupFunction;
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
 beforeAll(async () => {
-  // A name server that knows the members.
+  // A fake resolver for the members' names.
   vi.spyOn(dns, 'lookup').mockImplementation(((hostname, options, callback) => {
     const address = leadsTo.get(hostname);
     if (address === undefined) systemLookup(hostname, options, callback);
@@ -37,12 +37,12 @@ test.each([
   ['members', 'The other members report that it is part of the quorum.'],
   ['session', 'The console’s existing session still works, but new connections fail.'],
 ])(
-  'the line names both addresses and DNS, and says that the member works (known from the %s)',
+  'reports both addresses, blames DNS, and says that the member works (known from the %s)',
   async (known, proof) => {
     expect(await linesOf('shop')).toEqual([]);
     const client = clusterSession({ ...cluster('shop', []) }).use();
     await client.exists('/');
-    // The session chooses its member at random, and is the better witness of that one.
+    // The session picks its member at random. For that member, the session is the better evidence that it works.
     const moved = [await ensemble.leader(), ...ensemble.members].find(
       ({ port }) => client.status.member!.endsWith(`:${port}`) === (known === 'session'),
     )!;

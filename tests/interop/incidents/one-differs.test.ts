@@ -5,7 +5,7 @@ import { MixedEnsemble } from '../../support/ensemble-members';
 import { linesOf } from '../../support/first-lines';
 import { until } from '../../support/wait';
 
-/** One member has other settings, and the network to another one is slow. */
+/** One member has different settings, and the network to another is slow. */
 
 const eachWayMs = 100;
 let ensemble: MixedEnsemble;
@@ -13,7 +13,7 @@ let host: ServicesHost;
 let link: Server;
 let far: string;
 
-/** Passes on all that comes, and the end, so much later. */
+/** Forwards all data, and the end of the stream, with a delay. */
 function late(from: Socket, to: Socket): void {
   from.on('data', (bytes) => setTimeout(() => to.write(bytes), eachWayMs));
   from.on('end', () => setTimeout(() => to.end(), eachWayMs));
@@ -42,7 +42,7 @@ afterAll(async () => {
   await ensemble?.stop();
 });
 
-test('a setting that must be the same, and a slow network are named with their member', async () => {
+test('reports a mismatched setting and a slow network, each with its member', async () => {
   const found = await until('both are told', async () => {
     const lines = await linesOf('shop');
     const line = (kind: string) => lines.find(({ problem }) => problem.kind === kind);

@@ -6,7 +6,7 @@ import { MixedEnsemble, type EnsembleMember } from '../../support/ensemble-membe
 import { linesOf, untilFirst } from '../../support/first-lines';
 import { until } from '../../support/wait';
 
-/** A member restarts: into the data of another ensemble, and again and again. */
+/** A member restarts with another ensemble's data, and then in a crash loop. */
 
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
@@ -30,7 +30,7 @@ afterAll(async () => {
 const untilCalm = () =>
   until('nothing is wrong', async () => ((await linesOf('shop')).length === 0 ? true : undefined));
 
-test('a member that cannot join with its data is told as that, and what to do helps', async () => {
+test('reports a member that cannot join with its data, and clears after the data is removed', async () => {
   expect(await linesOf('shop')).toEqual([]);
   await follower.halt();
   await untilFirst('shop', 'memberDown');
@@ -49,7 +49,7 @@ test('a member that cannot join with its data is told as that, and what to do he
   await untilCalm();
 });
 
-test('a member that ends again and again is one problem, whether it runs or not', async () => {
+test('a crash-looping member is one problem, whether it is running or not', async () => {
   const kinds = async () => (await linesOf('shop')).map(({ problem }) => problem.kind);
   for (let times = 0; times < 3; times += 1) {
     await follower.kill();

@@ -14,7 +14,10 @@ import { linesOf, type Line } from '../../support/first-lines';
 import { installTestClock } from '../../support/test-clock.mjs';
 import { until } from '../../support/wait';
 
-/** All members work, and applications stand still: the first lines say what they wait for, and who must act. */
+/**
+ * All members work, but applications are stuck. The problems must say what they are waiting for, and which client must
+ * act.
+ */
 
 let ensemble: MixedEnsemble;
 let host: ServicesHost;
@@ -36,7 +39,7 @@ afterAll(async () => {
 const lineOf = async (kind: Problem['kind']): Promise<Line | undefined> =>
   (await linesOf('shop')).find(({ problem }) => problem.kind === kind);
 
-/** The console's clock runs fast meanwhile, so that what began just now lasts for minutes. */
+/** Advances the console's clock while waiting, so that a new condition seems to have lasted for minutes. */
 const untilTold = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
   until(
     `${kind} is told`,
@@ -52,7 +55,7 @@ const untilTold = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
 const untilOver = (kind: Problem['kind']): Promise<true> =>
   until(`${kind} is over`, async () => ((await lineOf(kind)) === undefined ? true : undefined));
 
-/** The first client gets it, and all others wait in line. */
+/** The first client acquires the lock, and all others wait in line. */
 async function queueUp(path: string, names: LockNames): Promise<Held> {
   const acquire = (client: ZooKeeperClient, index: number) =>
     new Lock(client, path, { names }).acquire({ data: Buffer.from(`ledger-${index}`) });
@@ -66,12 +69,12 @@ async function queueUp(path: string, names: LockNames): Promise<Held> {
   return held;
 }
 
-test('locks that nobody gets are told with those who hold them, and an election is not', async () => {
+test('reports stuck and ownerless locks with their holders, but not an election', async () => {
   await linesOf('shop');
   await queueUp('/billing/leader', 'zoodeck');
   const held = await queueUp('/ledger/close-of-day', 'kazoo');
   const [client] = clients;
-  // A znode that a backup or a script brought back, in the names of kazoo.
+  // A persistent znode with kazoo's lock name, as a backup or a script would restore it.
   const left = '/stock/reorder/25f02f19a4e24c2e84218c532014ad12__lock__';
   await client!.create('/stock', null, openAcl, 'persistent');
   await client!.create('/stock/reorder', null, openAcl, 'persistent');
@@ -85,7 +88,7 @@ test('locks that nobody gets are told with those who hold them, and an election 
   expect(stuck.chinese).toContain('127.0.0.1 上的 ledger-0 持有 /ledger/close-of-day，5 个客户端在等待');
   expect(stuck.problem).toMatchObject({ tone: 'warn', origin: { place: { path: '/ledger/close-of-day' } } });
 
-  // The page Locks marks the very lock, since the same time.
+  // The Locks page marks the same lock, with the same start time.
   const { locks } = (await callRoute(lockList.GET, 'GET', 'shop')).body as LockListResponse;
   const marks = locks.flatMap(({ path, longWait }) => (longWait === null ? [] : [[path, longWait]]));
   expect(marks).toContainEqual(['/ledger/close-of-day', stuck.problem.since]);
@@ -107,8 +110,8 @@ test('locks that nobody gets are told with those who hold them, and an election 
   await untilOver('ownerlessLock');
 });
 
-test('two clients that wait for each other are told until one lets go', async () => {
-  // The others still stand in the lines of before.
+test('reports a deadlock between two clients until one releases its lock', async () => {
+  // Use new clients, because the others are still queued from the previous test.
   const [one, other] = ensemble.members.slice(0, 2).map(({ port }) => connectTo(port));
   clients.push(one!, other!);
   const [left, right] = [new Lock(one!, '/accounts/a'), new Lock(other!, '/accounts/b')];
@@ -125,7 +128,7 @@ test('two clients that wait for each other are told until one lets go', async ()
   await untilOver('deadlock');
 });
 
-test('a queue that grows and that nobody empties is told with who adds to it', async () => {
+test('reports a growing queue that has no consumer, and its producer', async () => {
   const [worker, , producer] = clients;
   await worker!.create('/jobs', null, openAcl, 'persistent');
   await worker!.create('/jobs/render', null, openAcl, 'persistent');

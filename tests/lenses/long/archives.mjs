@@ -6,8 +6,8 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 
-// The releases that `npm run lenses` runs. Maven fetches each with its libraries, once.
-// A library behind a release is one that Maven would leave out or take too old.
+// The releases that `npm run lenses` runs. Maven downloads each one with its libraries, once. A library is listed after
+// a release if Maven would omit it or choose too old a version.
 
 const logger = 'org.slf4j:slf4j-simple:1.7.36';
 export const releases = {
@@ -30,11 +30,11 @@ export const releases = {
   nifi: ['org.apache.nifi:nifi-framework-core:1.28.1', 'org.apache.nifi:nifi-nar-utils:1.28.1', logger],
 };
 
-/** Some libraries name other repositories than Maven Central. An empty folder takes their place. */
+/** Some libraries refer to repositories other than Maven Central. An empty folder replaces those repositories. */
 const onlyCentral = (folder) =>
   `<settings><mirrors><mirror><id>none</id><mirrorOf>*,!central</mirrorOf><url>file://${folder}</url></mirror></mirrors></settings>`;
 
-/** Pulsar runs on ZooKeeper without gRPC, whose ranges of versions Maven cannot resolve. */
+/** Excludes gRPC: Maven cannot resolve its version ranges, and Pulsar does not need it on ZooKeeper. */
 const withoutGrpc =
   '<exclusions><exclusion><groupId>io.grpc</groupId><artifactId>*</artifactId></exclusion></exclusions>';
 

@@ -8,7 +8,8 @@ import { startMember } from '../../support/member';
 import { plant } from '../../support/plant';
 import { largeTrees } from './large-trees';
 
-// What each lens asks of a large tree: in its first round, and in the minutes after it. Each system is a cluster of its own, by its chroot.
+// Measures how many requests each lens sends to a large tree, in its first round and in the following minutes. Each
+// system is a separate cluster with its own chroot.
 
 const minutes = 5;
 const perMinuteMax = 6_000;
@@ -46,6 +47,6 @@ test('every lens stays within 100 reads a second', { timeout: 900_000 }, async (
   }
   const rows = await Promise.all(measured);
   process.stdout.write(`${rows.map((row) => JSON.stringify(row)).join('\n')}\n`);
-  // The pause that pays for the last round may end after the measurement.
+  // The rate-limit pause after the last round may end after the measurement.
   expect(rows.filter(({ first, perMinute }) => perMinute > perMinuteMax + first / minutes)).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { test } from 'vitest';
 import { printed, Stage, properties } from './stage';
 
-test('Curator: a program is killed, and a queue grows beyond what is listed', async () => {
+test('Curator: detects a killed application and counts a queue that is too long to list', async () => {
   const stage = await Stage.set('curator');
   const app = await stage.compile('CuratorApp');
   const billing = stage.start(app, stage.connect, 'billing', '2');
@@ -18,20 +18,23 @@ test('Curator: a program is killed, and a queue grows beyond what is listed', as
   await stage.shows('/mails', [], { items: '1,002' });
 });
 
-test.each(['instance', 'all'])('Dubbo with register-mode %s: the only provider is killed', async (mode) => {
-  const stage = await Stage.set('dubbo');
-  const app = await stage.compile('DubboApp');
-  const provider = stage.start(app, stage.connect, mode);
-  await stage.shows('/services', [], { instances: '1' });
-  await printed(stage.start(app, stage.connect, 'consumer'), '7 in stock');
-  await stage.shows('/dubbo', [], { providers: '1', unserved: '0' });
-  if (mode === 'instance') stage.record('healthy');
-  await provider.kill();
-  await stage.shows('/dubbo', ['shop.DubboApp$Stock has no provider, and 1 consumer needs one']);
-  if (mode === 'instance') stage.record('broken');
-});
+test.each(['instance', 'all'])(
+  'Dubbo with register-mode %s: reports that the only provider was killed',
+  async (mode) => {
+    const stage = await Stage.set('dubbo');
+    const app = await stage.compile('DubboApp');
+    const provider = stage.start(app, stage.connect, mode);
+    await stage.shows('/services', [], { instances: '1' });
+    await printed(stage.start(app, stage.connect, 'consumer'), '7 in stock');
+    await stage.shows('/dubbo', [], { providers: '1', unserved: '0' });
+    if (mode === 'instance') stage.record('healthy');
+    await provider.kill();
+    await stage.shows('/dubbo', ['shop.DubboApp$Stock has no provider, and 1 consumer needs one']);
+    if (mode === 'instance') stage.record('broken');
+  },
+);
 
-test('Spring Cloud: the only instance of a service is out of service', async () => {
+test('Spring Cloud: reports that the only instance of a service is out of service', async () => {
   const stage = await Stage.set('springcloud', 'spring');
   const app = await stage.compile('SpringApp');
   const named = (name: string): string[] =>

@@ -6,7 +6,7 @@ const hdfs = 'org.apache.hadoop.hdfs';
 const nameNode = `${hdfs}.server.namenode.NameNode`;
 const controller = `${hdfs}.tools.DFSZKFailoverController`;
 
-test('HDFS: a failover waits for fencing, and then the last controller is killed', async () => {
+test('HDFS: reports a failover that waits for fencing, and then no active NameNode', async () => {
   const stage = await Stage.set('hadoop');
   const root = '/hadoop-ha/prod';
   await stage.settings('core-site.xml', {
@@ -52,7 +52,7 @@ test('HDFS: a failover waits for fencing, and then the last controller is killed
   );
 });
 
-test('YARN: the only ResourceManager is stopped', async () => {
+test('YARN: reports that the only ResourceManager has stopped', async () => {
   const stage = await Stage.set('hadoop');
   const yarn = 'org.apache.hadoop.yarn.server.resourcemanager';
   await stage.settings('yarn-site.xml', {
@@ -71,7 +71,7 @@ test('YARN: the only ResourceManager is stopped', async () => {
   const manager = stage.start(`${yarn}.ResourceManager`);
   await stage.shows('/yarn-leader-election/batch', [], { service: 'YARN', active: 'rm1' });
   await stage.shows('/rmstore/ZKRMStateRoot', [], { applications: '0' });
-  // An orderly stop removes the breadcrumb too.
+  // A graceful shutdown also removes the breadcrumb znode.
   await manager.stop(60_000);
   await stage.shows('/yarn-leader-election/batch', ['batch has no active ResourceManager']);
 });

@@ -3,11 +3,11 @@ import { Stage } from './stage';
 
 const root = '/hbase';
 
-// 2.6 keeps its switches in the master's own region.
+// HBase 2.6 stores its switches in the master's own region.
 test.each([
   ['hbase-2.5', ['The balancer is disabled', 'Region splitting is disabled']],
   ['hbase', []],
-])('%s: maintenance is forgotten, and then the servers are killed', async (release, switches) => {
+])('%s: reports features left disabled after maintenance, and killed servers', async (release, switches) => {
   const stage = await Stage.set('hbase', release);
   await stage.settings('hbase-site.xml', {
     'hbase.cluster.distributed': true,

@@ -28,7 +28,7 @@ async function broker(stage: Stage, id: number, more: Settings = {}): Promise<Ch
 
 const topics = 'kafka-topics.sh --bootstrap-server 127.0.0.1:9092';
 
-test('the last broker in sync is killed, and the command of the finding elects another', async () => {
+test('reports a leaderless partition, and the suggested command elects a new leader', async () => {
   const stage = await Stage.set('kafka');
   const [first, second] = [await broker(stage, 1), await broker(stage, 2)];
   await stage.shows(root, [], { brokers: '2 of 2' });
@@ -62,7 +62,7 @@ test('the last broker in sync is killed, and the command of the finding elects a
   await stage.shows(root, ['Topics are pending deletion: orders']);
 });
 
-test('a KRaft controller takes over, and the last broker leaves ZooKeeper', async () => {
+test('reports the progress of a KRaft migration until the last broker leaves ZooKeeper', async () => {
   const stage = await Stage.set('kafka');
   const moving = {
     'zookeeper.metadata.migration.enable': true,

@@ -8,7 +8,7 @@ import { kafkaOf, topicOf } from '../../support/lens-trees/kafka';
 const times = <T>(count: number, make: (index: number) => T): T[] =>
   Array.from({ length: count }, (_, index) => make(index));
 
-/** The healthy tree of a system, with so many copies of all znodes that have a name in their path. */
+/** The healthy tree of a system, with `count` copies of every znode whose path contains `name`. */
 function copies(system: System, name: string, count: number): Tree {
   const tree = exampleTree(system, 'healthy');
   const named = Object.entries(tree).filter(([path]) => path.includes(name));

@@ -19,7 +19,7 @@ const bookieFile = (stage: Stage, port: number, more: Settings = {}): Promise<st
 const bookie = async (stage: Stage, port: number, more?: Settings): Promise<Child> =>
   stage.start('org.apache.bookkeeper.server.Main', '-c', await bookieFile(stage, port, more));
 
-test('BookKeeper: a bookie is killed, and the command of a finding switches autorecovery on', async () => {
+test('BookKeeper: reports a killed bookie, and the suggested command enables autorecovery', async () => {
   const stage = await Stage.set('bookkeeper');
   const file = await bookieFile(stage, 3180);
   const shell = (line: string): Promise<string> =>
@@ -45,7 +45,7 @@ test('BookKeeper: a bookie is killed, and the command of a finding switches auto
   stage.record('broken');
 });
 
-test('Pulsar: a topic stores messages, and the only broker is killed', async () => {
+test('Pulsar: shows the size of stored messages, and reports that the only broker was killed', async () => {
   const stage = await Stage.set('pulsar');
   const [store, web] = [`zk:${stage.connect}`, 'http://127.0.0.1:8080'];
   await stage.run(
@@ -79,7 +79,7 @@ test('Pulsar: a topic stores messages, and the only broker is killed', async () 
     async () => (await fetch(`${web}/admin/v2/brokers/ready`)).ok || undefined,
   );
   await stage.run(await stage.compile('PulsarProducer'));
-  // ZooKeeper gets the size of a ledger when it is closed.
+  // The size of a ledger is written to ZooKeeper only when the ledger is closed.
   await fetch(`${web}/admin/v2/persistent/public/default/orders/unload`, { method: 'PUT' });
   await fetch(`${web}/admin/v2/persistent/public/default/orders/stats`);
   const { tables } = await stage.shows('/', [], { topics: '1' });

@@ -18,7 +18,7 @@ async function ask(address: string, init?: RequestInit): Promise<void> {
 }
 
 test.each([false, true])(
-  'only a replica with old data is left (per-replica states: %s)',
+  'reports a shard whose only running replica has stale data (per-replica states: %s)',
   async (isPerReplica) => {
     const stage = await Stage.set('solr');
     const app = await stage.compile('SolrNode');
@@ -55,7 +55,7 @@ test.each([false, true])(
     if (!isPerReplica) stage.record('broken');
     // Per-replica states still mark the dead replica as an active leader, so Solr would refuse the command.
     if (isPerReplica) return void expect(findings[0]!.command).toBeNull();
-    // The command lets the replica lead. Solr still waits for leaderVoteWait before it elects.
+    // The command makes the replica eligible to lead. Solr still waits for leaderVoteWait before the election.
     const force = startChild('sh', ['-c', `exec ${findings[0]!.command!.line}`], { env: { no_proxy: '*' } });
     await stage.shows(root, ['The shard orders/shard1 has no leader', away(8983)]);
     await force.kill();

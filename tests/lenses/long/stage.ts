@@ -39,7 +39,7 @@ export async function printed(child: Child, text: string): Promise<void> {
   expect(child.output().includes(text), text).toBe(true);
 }
 
-/** A real system on an ensemble of three of our members, for the present test. */
+/** Runs a real system on an ensemble of three Zoodeck members for the current test. */
 export class Stage {
   private readonly children: Child[] = [];
   private hasCrashed = false;
@@ -107,7 +107,7 @@ export class Stage {
     return { cwd: this.dir, env: { CLASSPATH: `${this.dir}:${this.classPath}` } };
   }
 
-  /** Compiles a program of the folder `java`, and returns the name of its class. */
+  /** Compiles a program from the `java` folder and returns its class name. */
   async compile(name: string): Promise<string> {
     await this.run(
       'com.sun.tools.javac.Main',
@@ -122,7 +122,7 @@ export class Stage {
   start(...args: string[]): Child {
     const child = startChild('java', this.java(args), this.options);
     this.children.push(child);
-    // Java ends with 143 after SIGTERM.
+    // Java exits with code 143 after SIGTERM.
     void child.exited.then((code) => (this.hasCrashed ||= typeof code === 'number' && code !== 143));
     return child;
   }
@@ -131,7 +131,7 @@ export class Stage {
     return runToEnd('java', this.java(args), this.options);
   }
 
-  /** Waits until a console that starts now would show exactly these findings, and these facts among others. */
+  /** Waits until a newly started console would show exactly these findings and at least these facts. */
   async shows(
     root: string,
     findings: readonly unknown[],
@@ -151,7 +151,7 @@ export class Stage {
     return seen;
   }
 
-  /** Keeps the tree that `shows` saw last. */
+  /** Saves the tree that `shows` read last. */
   record(health: Health): void {
     recordTree(this.system, health, this.tree);
   }

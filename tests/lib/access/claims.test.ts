@@ -14,14 +14,14 @@ const claims = {
   count: 3,
 };
 
-test('dots lead into objects, and may be part of a name', () => {
+test('a dot selects a nested claim or is part of a claim name', () => {
   expect(namesAt(claims, 'realm_access.roles')).toEqual(['sre', 'dev']);
   expect(namesAt(claims, 'resource_access.zk.console.roles')).toEqual(['admin']);
   expect(namesAt(claims, 'https://example.org/groups')).toEqual(['ops']);
   expect([claimAt(claims, 'a.b.c'), claimAt(claims, 'a.b.d')]).toEqual(['x', 'y']);
 });
 
-test('groups may be a text or a list, and anything else is missing', () => {
+test('reads groups from a string or a list, and treats other values as missing', () => {
   expect(namesAt(claims, 'role')).toEqual(['one']);
   expect(namesAt(claims, 'mixed')).toEqual(['a', 'b']);
   expect(namesAt(claims, 'none')).toEqual([]);
@@ -34,7 +34,7 @@ test('groups may be a text or a list, and anything else is missing', () => {
   ]);
 });
 
-test('a link in place of groups is recognised', () => {
+test('recognises a claim that links to the groups instead of listing them', () => {
   const linked = {
     _claim_names: { groups: 'src1' },
     _claim_sources: { src1: { endpoint: 'https://x.test' } },
@@ -47,7 +47,7 @@ test('a link in place of groups is recognised', () => {
   expect(isLinked({ hasgroups: true }, 'groups')).toBe(true);
 });
 
-test('the names of claims can be used as they are listed', () => {
+test('lists at most 200 claim names, each usable as a claim path', () => {
   const names = claimNames(claims);
   expect(names).toContain('realm_access.roles');
   expect(names).toContain('resource_access.zk.console.roles');
@@ -64,6 +64,6 @@ test.each([
   ['Keycloak’s clients', { zoodeck: { roles: ['sre'] } }, null],
   ['flags', { sre: false }, null],
   ['a list of unknown objects', [{ name: 'sre' }], null],
-])('%s in a claim', (_, roles, expected) => {
+])('parses the group names of a claim: %s', (_, roles, expected) => {
   expect(namesAt({ roles }, 'roles')).toEqual(expected);
 });

@@ -16,7 +16,7 @@ test.each([
   expect(dnKey(other)).not.toBeNull();
 });
 
-test('separators count, and the order within one relative name does not', () => {
+test('DN comparison respects separators and ignores the order within one RDN', () => {
   expect(dnKey('cn=a+uid=b,dc=x')).toBe(dnKey('UID=b+CN=a,dc=x'));
   const distinct = [
     'cn=a,ou=b,dc=x',
@@ -29,7 +29,7 @@ test('separators count, and the order within one relative name does not', () => 
   for (const text of ['sre', 'a=b', 'cn=a,b', 'cn=\\ff,dc=x', 'cn=a,']) expect(dnKey(text), text).toBeNull();
 });
 
-test('roles match the groups of a directory in any spelling, and other names exactly', () => {
+test('roles match directory groups by any equivalent DN, and other names exactly', () => {
   const who = ['group:cn=équipe\\2c west, ou=groups, dc=corp', 'group:équipe, west', 'user:Ann', 'group:SRE'];
   const [role] = roles.parse([{ name: 'r', who, can: ['read'] }]);
   const matches = (groups: readonly string[]) => matchedBy(role!, { user: 'ann', groups, token: null });

@@ -8,7 +8,7 @@ import {
   pathPatternError,
 } from '@/lib/access/path-pattern';
 
-describe('what a pattern has', () => {
+describe('path pattern matching', () => {
   test.each<[string, readonly string[], readonly string[]]>([
     ['/app', ['/app'], ['/', '/app/x', '/apple', '/App']],
     ['/app/**', ['/app', '/app/x', '/app/x/y'], ['/', '/apple', '/apple/x', '/application/app']],
@@ -26,13 +26,13 @@ describe('what a pattern has', () => {
     expect(lacks.filter((path) => patternMatchesPath(pattern, path))).toEqual([]);
   });
 
-  test('a subtree is had only by a pattern that ends with /**', () => {
+  test('a pattern covers a subtree only if it ends with /**', () => {
     expect(patternCoversSubtree(pathPattern('/app/**'), '/app/x')).toBe(true);
     expect(patternCoversSubtree(pathPattern('/app/x'), '/app/x')).toBe(false);
     expect(patternCoversSubtree(pathPattern('/app/**'), '/')).toBe(false);
   });
 
-  test('the way down leads from the root to what a pattern has, and to nothing beside it', () => {
+  test('mayMatchDescendant is true only for the ancestors of a match', () => {
     const pattern = pathPattern('/app/orders/live');
     expect(['/', '/app', '/app/orders'].every((path) => mayMatchDescendant(pattern, path))).toBe(true);
     expect(
@@ -40,7 +40,7 @@ describe('what a pattern has', () => {
     ).toBe(false);
   });
 
-  test('wherever a pattern has a znode, each znode above it leads there', () => {
+  test('mayMatchDescendant is true for every ancestor of any matching path', () => {
     const name = fc.constantFrom('a', 'b', 'ab');
     const names = fc.array(name, { maxLength: 4 });
     const patterns = fc.tuple(fc.array(fc.oneof(name, fc.constant('*')), { maxLength: 4 }), fc.boolean());
@@ -63,6 +63,6 @@ test.each([
   ['/app/../x', 'relative name'],
   ['/app-*', '* matches one whole name and cannot be part of "app-*"'],
   ['/**/secrets', '** is allowed only at the end'],
-])('%s is refused: it %s', (text, why) => {
+])('rejects %s with the error: %s', (text, why) => {
   expect(pathPatternError(text)).toContain(why);
 });

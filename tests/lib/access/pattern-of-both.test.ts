@@ -14,7 +14,7 @@ const pattern = fc.tuple(names(['a', 'b', '*']), fc.boolean()).map(([parts, isDe
   return pathPattern(isDeep ? `${text}/**` : text || '/');
 });
 
-test('what two patterns have in common is what both have', () => {
+test('the intersection of two patterns matches exactly the paths that both match', () => {
   fc.assert(
     fc.property(pattern, pattern, path, (left, right, at) => {
       const both = intersectPatterns(left, right);

@@ -17,7 +17,7 @@ const role = (can: readonly GrantedPermission[], paths: readonly string[] | null
   can: grantedPermissions(can),
 });
 
-test('a role only grants, and only where it is', () => {
+test('a role grants only its own permissions, and only on its own paths', () => {
   const reach = permissionsOfRoles([role(['read'], ['/shared/**']), role(['edit'], ['/app/orders/**'])]);
   expect(reach.at('edit', '/app/orders/x')).toBe(true);
   expect(reach.at('edit', '/shared/x')).toBe(false);
@@ -28,13 +28,13 @@ test('a role only grants, and only where it is', () => {
   expect([reach.has('read'), reach.hasAll('read')]).toEqual([true, false]);
 });
 
-test('who may change a znode may read it, and all is every right', () => {
+test('delete implies read, audit does not, and all grants every permission', () => {
   expect([...grantedPermissions(['delete'])].sort()).toEqual(['delete', 'read']);
   expect([...grantedPermissions(['audit'])]).toEqual(['audit']);
   expect(permissionsOfRoles([role(['all'], null)]).hasAll('approve')).toBe(true);
 });
 
-test('names must be equal: another case, a look-alike letter and a group of that name are somebody else', () => {
+test('user names match exactly: not in another case, with a look-alike letter or as a group', () => {
   const one = role(['read'], null, ['user:ann']);
   const fits = (user: string, groups: readonly string[] = []) =>
     isAssignedTo(one, roleSubjectsOf({ user, groups, token: null }));
@@ -47,7 +47,7 @@ test('names must be equal: another case, a look-alike letter and a group of that
   ]);
 });
 
-test('a token may do no more than its owner, and no more than it was made for', () => {
+test('a token has only the permissions that both its owner and its scope have', () => {
   const both = intersectPermissions(
     permissionsOfRoles([role(['edit'], ['/app/**'])]),
     permissionsOfRoles([role(['read'], ['/app/x/**'])]),

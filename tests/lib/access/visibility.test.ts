@@ -18,7 +18,7 @@ const reach = (...paths: readonly string[]) =>
   ]);
 const sight = (...paths: readonly string[]) => visibilityOf(reach(...paths));
 
-test('the way down is shown, and the siblings are not', () => {
+test('shows the ancestors of a readable subtree and hides their siblings', () => {
   const orders = sight('/app/orders/**');
   expect(['/', '/app', '/app/orders', '/app/orders/x'].map(orders.showsName)).toEqual([
     true,
@@ -41,14 +41,14 @@ test('a role for one znode shows none of its children', () => {
   expect(one.visibleChildren('/app', ['x'])).toEqual([]);
 });
 
-test('a star shows the names that it stands for', () => {
+test('shows every name that a wildcard matches', () => {
   const configs = sight('/app/*/config/**');
   expect(configs.children('/app')).toBe(null);
   expect(configs.sees('/app/billing')).toBe(false);
   expect(configs.visibleChildren('/app/billing', ['config', 'keys'])).toEqual(['config']);
 });
 
-test('who sees one place begins there', () => {
+test('the home path is the common ancestor of the visible subtrees', () => {
   expect(homePathOf(sight('/app/orders/**'))).toBe('/app/orders');
   expect(homePathOf(sight('/app/orders/**', '/app/billing/**'))).toBe('/app');
   expect(homePathOf(sight('/app/*/config'))).toBe('/app');
@@ -65,7 +65,7 @@ const pattern = fc
   );
 const patterns = fc.array(pattern, { minLength: 1, maxLength: 4 });
 
-test('whoever sees a znode finds it from the root, and a name is shown only if it is seen or leads on', () => {
+test('visible znodes are reachable from the root, and only they and their ancestors are listed', () => {
   fc.assert(
     fc.property(patterns, path, (granted, at) => {
       const seen = sight(...granted);

@@ -18,7 +18,7 @@ test.each<[ProblemKind, string | null, string]>([
   ['kafka', null, pagePaths.systems(cluster, { system: 'kafka', root: path })],
   ['check', null, pagePaths.checks(cluster)],
   ['drift', null, pagePaths.compare(cluster)],
-])('%s links to the address that the pages use', (kind, of, expected) => {
+])('a %s problem links to the matching console page', (kind, of, expected) => {
   const origin = { place: { path, count: 0, watches: null }, client: null };
   const figures = { tone: 'warn', since: 0, value: 1, against: null, isCertain: true } as const;
   expect(problemPage(cluster, { kind, member: of, origin, ...figures })).toBe(expected);

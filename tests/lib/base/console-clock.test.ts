@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { consoleTime, noteConsoleTime } from '@/lib/base/console-clock';
 
-test('a browser whose clock is wrong counts by the console’s; a second or two is no difference', () => {
+test('corrects the browser’s clock to the console’s, and ignores a skew of two seconds', () => {
   const now = Date.parse('2026-11-29T12:00:00.400Z');
   const told = (at: number) => noteConsoleTime(new Date(at).toUTCString(), now);
   told(now);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { csvLine, csvRecords } from '@/lib/base/csv';
 
-test('cells that a spreadsheet would run as a formula become text', () => {
+test('escapes cells that a spreadsheet would run as a formula', () => {
   for (const start of ['=', '+', '-', '@', '\t=', '  =', '\uff1d', '\r']) {
     expect(csvLine([`${start}HYPERLINK("http://x")`])).toMatch(/^"'/);
   }
@@ -9,13 +9,13 @@ test('cells that a spreadsheet would run as a formula become text', () => {
   expect(csvLine([-1, 'a-b', 'plain'])).toBe('-1,a-b,plain\r\n');
 });
 
-test('separators, quotes and line ends stay within their cell', () => {
+test('quotes cells that contain separators, quotes or line breaks', () => {
   expect(csvLine(['a,b', 'say "hi"', 'two\nlines', ' led'])).toBe(
     '"a,b","say ""hi""","two\nlines"," led"\r\n',
   );
 });
 
-test('records are read with their lines, whatever their ends and quotes', () => {
+test('parses records with their line numbers, for any line ending and quoting', () => {
   const text = 'a;"b\r\nc"\r\n\r\nsay "hi";"x""y"\rlast;';
   expect([...csvRecords(text, ';')]).toEqual([
     { cells: ['a', 'b\r\nc'], line: 1 },

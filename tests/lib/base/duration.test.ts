@@ -16,15 +16,12 @@ test('a duration is the sum of its terms, in any case and spacing', () => {
   );
 });
 
-test('signs and fractions are read, and the result is whole milliseconds', () => {
+test('parses signs and fractions, and returns whole milliseconds', () => {
   expect(['-1s', '+2s', '-0s', '1.1s'].map((text) => parseDuration(text, units))).toEqual([
     -1e3, 2e3, 0, 1_100,
   ]);
 });
 
-test.each(['', '5', 's', '5x', '5ms', '1h 30', '1h-30m', '--1s', '1,5h', '5 min'])(
-  '%j is refused',
-  (text) => {
-    expect(parseDuration(text, ['s', 'm', 'h'])).toBe(null);
-  },
-);
+test.each(['', '5', 's', '5x', '5ms', '1h 30', '1h-30m', '--1s', '1,5h', '5 min'])('rejects %j', (text) => {
+  expect(parseDuration(text, ['s', 'm', 'h'])).toBe(null);
+});

@@ -30,7 +30,7 @@ const range = address.chain((one) =>
   fc.nat(one.family === 'ipv4' ? 32 : 128).map((bits) => ({ ...one, bits })),
 );
 
-test('an address matches the range with the longest prefix, however both are written', () => {
+test('an address matches the range with the longest prefix, in any notation', () => {
   const matches = fc.property(
     fc.array(range, { maxLength: 12 }),
     fc.array(address, { maxLength: 8 }),

@@ -13,17 +13,17 @@ test.each([
   ['%ff', '%ff'],
   ['lock-0000000012', 'lock-0000000012'],
   ['1766489040000123', '1766489040000123'],
-])('%s reads as %s', (name, wanted) => {
+])('displays %s as %s', (name, wanted) => {
   expect(readableName(name)).toBe(wanted);
 });
 
-test('a filter finds a name as it is stored and as it reads', () => {
+test('a filter matches both the stored and the decoded name', () => {
   expect(nameHas(provider(21), '10.0.0.21:20880')).toBe(true);
   expect(nameHas(provider(21), '%3a20880')).toBe(true);
   expect(nameHas(provider(21), '10.0.0.22')).toBe(false);
 });
 
-test('what differs is a word of its own, at its first and its last place', () => {
+test('finds the first and last word in which a name differs from its siblings', () => {
   const names = [21, 22].map((host) => readableName(provider(host)));
   expect(names[0]!.slice(differenceOf(names[0]!, names)!.first)).toMatch(/^10\.0\.0\.21:20880/);
   const many = ['east-service-a-node-1', 'east-service-a-node-2', 'east-service-b-node-1'];
@@ -31,7 +31,7 @@ test('what differs is a word of its own, at its first and its last place', () =>
   expect(differenceOf('config', ['config', 'locks', 'con'])).toBeNull();
 });
 
-test('an encoded name that would look like a path, or hides characters, stays as it is', () => {
+test('does not decode a name that would look like a path or hide characters', () => {
   for (const name of ['%2e%2e%2f%00', 'a%2Fb', 'a%E2%80%AEb', '%zz']) expect(readableName(name)).toBe(name);
   expect(readableName('a%20b')).toBe('a b');
 });

@@ -4,7 +4,7 @@ import { shapeOf } from '@/components/node/value/open-value';
 import { isReadable } from '@/lib/base/readable';
 
 const controls = [...Array.from({ length: 32 }, (_, code) => code), 127];
-/** HT, LF, VT, FF, CR and ESC. */
+/** The control characters that count as text: HT, LF, VT, FF, CR and ESC. */
 const ofText = [9, 10, 11, 12, 13, 27];
 
 test('white space and ESC are text; every other control character means binary', () => {
@@ -18,7 +18,7 @@ test('white space and ESC are text; every other control character means binary',
     expect(isReadable(text)).toBe(true);
 });
 
-test('the value and its history judge alike', () => {
+test('the value view and the history preview classify control characters the same way', () => {
   for (const code of controls) {
     const text = `a${String.fromCharCode(code)}b`;
     const kind = ofText.includes(code) ? 'text' : 'hex';

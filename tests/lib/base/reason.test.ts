@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reasonText } from '@/lib/base/reason';
 
-test('the reason of a failure includes what its causes say, each once', () => {
+test('an error’s reason includes the message of each cause once', () => {
   const refused = Object.assign(new Error('connect ECONNREFUSED 127.0.0.1:9'), { code: 'ECONNREFUSED' });
   expect(reasonText(new TypeError('fetch failed', { cause: refused }))).toBe(
     'fetch failed: connect ECONNREFUSED 127.0.0.1:9',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { safeRedirectPath } from '@/lib/base/redirect-path';
 
 test.each(['/', '/c/orders/tree?path=%2Fapp&x=//y', '/c/a/overview#b', '/account/rights', '/logged-in'])(
-  'after a login the console may lead to %s',
+  'allows a redirect to %s after login',
   (path) => expect(safeRedirectPath(path)).toBe(path),
 );
 
@@ -19,4 +19,4 @@ test.each([
     null,
     undefined,
   ],
-])('instead of %j it leads home', (path) => expect(safeRedirectPath(path)).toBe('/'));
+])('redirects to the home page instead of %j', (path) => expect(safeRedirectPath(path)).toBe('/'));

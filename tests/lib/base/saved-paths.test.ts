@@ -10,8 +10,8 @@ import {
   withRecentPath,
 } from '@/lib/base/saved-paths';
 
-describe('places', () => {
-  test('recent paths stand newest first, each once, a bounded number of them', () => {
+describe('saved paths', () => {
+  test('keeps a limited number of recent paths, newest first and without duplicates', () => {
     let places = noSavedPaths;
     for (let index = 0; index < recentMax + 5; index += 1) places = withRecentPath(places, `/n${index}`);
     expect(places.recent).toHaveLength(recentMax);
@@ -22,7 +22,7 @@ describe('places', () => {
     expect(withRecentPath(again, '/n10')).toBe(again);
   });
 
-  test('a bookmark is made once, named, and taken off; one too many is refused', () => {
+  test('adds a bookmark once, renames and removes it, and rejects one over the limit', () => {
     const one = withBookmark(noSavedPaths, '/a')!;
     expect(withBookmark(one, '/a')).toBe(one);
     expect(withBookmarkName(one, '/a', '  mine ').bookmarks).toEqual([{ path: '/a', name: 'mine' }]);
@@ -33,7 +33,7 @@ describe('places', () => {
     expect(withBookmark(many, '/n3')).toBe(many);
   });
 
-  test('what was kept comes back, and anything else counts as nothing', () => {
+  test('parses stored paths and treats invalid data as empty', () => {
     const places = { recent: ['/b'], bookmarks: [{ path: '/a', name: 'mine' }] };
     expect(parseSavedPaths(JSON.stringify(places))).toEqual(places);
     for (const text of [null, '', 'null', '[]', '{"recent":"/x"}', '{"bookmarks":[null,1,{"path":"x"}]}']) {

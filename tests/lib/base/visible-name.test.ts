@@ -18,7 +18,7 @@ test.each([
 });
 
 test.each(['café', 'price list', 'host / port', 'заказы-eu', '订单', '5μs', '👨‍👩‍👧', '❤️', 'می‌خواهم', '한글'])(
-  '%j needs no mark',
+  '%j is shown unchanged',
   (name) => {
     expect(visibleName(name)).toBe(name);
   },
@@ -26,7 +26,7 @@ test.each(['café', 'price list', 'host / port', 'заказы-eu', '订单', '5
 
 const pieces = ['a', 'o', 'e', '\u00e9', '\u0301', ' ', '%20', '%6f', '%6F', '\u00a0', '\u200b', '\u200d'];
 const names = fc.array(fc.constantFrom(...pieces), { maxLength: 3 }).map((parts) => `n${parts.join('')}`);
-/** What is left of a text on a screen. */
+/** Approximates how a text looks on screen. */
 const seen = (text: string) =>
   text
     .replace(/\u00a0/g, ' ')
@@ -44,7 +44,7 @@ test('no two siblings look the same', () => {
   );
 });
 
-test('times in one second stay as they are stored', () => {
+test('shows raw timestamps for siblings that fall in the same second', () => {
   const siblings = ['job-1766489040001', 'job-1766489040002', 'job-1766489041000'];
   expect(siblings.map((name) => distinctName(name, siblings))).toEqual([
     ...siblings.slice(0, 2),
@@ -59,7 +59,7 @@ test.each([
   ['new\u00a0 orders', 'new orders'],
   ['or\u200bders\u202e', 'orders'],
   ['cafe\u0301', 'caf\u00e9'],
-])('the deletion of %j is confirmed by %j, or by pasting the name', (name, typed) => {
+])('deleting %j is confirmed by typing %j or pasting the name', (name, typed) => {
   expect(nameToType(name)).toBe(typed);
   expect([typed, name, `${typed}s`, ''].map((text) => confirms(text, typed))).toEqual([
     true,

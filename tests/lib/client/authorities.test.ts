@@ -10,7 +10,7 @@ afterEach(() => {
   vi.resetModules();
 });
 
-test('authorities of NODE_EXTRA_CA_CERTS are trusted beside those of Node', async () => {
+test('trusts the CAs in NODE_EXTRA_CA_CERTS in addition to Node’s own', async () => {
   const dir = await tempDir('authorities');
   try {
     const file = path.join(dir, 'extra.pem');

@@ -37,7 +37,7 @@ test.each([
   expect(lackingIn(version).toSorted()).toEqual([...lacking].toSorted());
 });
 
-test('feature flags of ClickHouse Keeper say what it has', () => {
+test('derives the operations that ClickHouse Keeper supports from its feature flags', () => {
   const withFlags = (...bytes: number[]) =>
     ({ product: 'keeper', release: null, flags: Buffer.from(bytes) }) as const;
   expect(knowledgeOf(withFlags(0b1111_1111, 0b1000_0000), ops.create2.code)).toBe('has');
@@ -47,13 +47,13 @@ test('feature flags of ClickHouse Keeper say what it has', () => {
   expect(knowledgeOf(withFlags(), ops.addWatch.code)).toBe('unknown');
 });
 
-test('a version that says nothing leaves everything open', () => {
+test('makes no assumptions about an unknown version', () => {
   expect(kindOfVersion(null)).toBeNull();
   expect(kindOfVersion('unknown')).toBeNull();
   expect(hasOperation('unknown', ops.create2)).toBe(false);
 });
 
-test('what a member did counts until its version changes', () => {
+test('remembers an observed capability until the member’s version changes', () => {
   let version: string | null = '3.9.3';
   const capabilities = new Capabilities(() => version);
   const { code } = ops.createTTL;

@@ -3,7 +3,7 @@ import { openAcl } from '@/lib/protocol/data';
 import type { WatchEvent } from '@/lib/client/session-client';
 import { openStage } from '../../support/recipe-stage';
 
-test('below a chroot, paths outside of it keep their names', async () => {
+test('with a chroot, paths outside the chroot are reported unchanged', async () => {
   const stage = await openStage({ 'zookeeper.skipACL': 'yes' });
   const { client: admin } = await stage.client();
   for (const path of ['/app', '/app/zookeeper']) await admin.create(path, null, openAcl, 'persistent');
@@ -13,7 +13,7 @@ test('below a chroot, paths outside of it keep their names', async () => {
   await admin.setData('/zookeeper/config', Buffer.from('x'), -1);
   expect((await event).path).toBe('/zookeeper/config');
 
-  // The members take a prefix for text.
+  // The server matches the prefix as a plain string.
   await client.create('/own', null, openAcl, 'ephemeral');
   expect((await client.getEphemerals('/')).value).toEqual(['/own']);
   expect([client.isSystem('/zookeeper'), admin.isSystem('/zookeeper')]).toEqual([false, true]);

@@ -8,7 +8,7 @@ import { dialerOf, directly } from '@/lib/client/ways';
 import { freePort } from '../../support/ports';
 import { caPem, memberKey, memberPem, otherCaPem } from '../../support/tls-certificates';
 
-/** Connections as a client and the console open them. */
+/** Tests how the client and the console open connections. */
 
 const servers: net.Server[] = [];
 async function listening(server: net.Server): Promise<number> {
@@ -32,7 +32,7 @@ afterAll(async () => {
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
 });
 
-/** A name server that knows one name. */
+/** A fake DNS lookup that always returns 127.0.0.1. */
 const resolve: net.LookupFunction = (_name, _options, callback) =>
   callback(null, [{ address: '127.0.0.1', family: 4 }]);
 const trusting = { ca: caPem, cert: null, key: null, servername: null };
@@ -51,17 +51,17 @@ async function greetingOf(
 test.each([
   ['all addresses of its name', {}],
   ['one address of its name', { onAddresses: () => undefined }],
-])('a member is reached by %s', async (_, how) => {
+])('connects to a member using %s', async (_, how) => {
   expect(await greetingOf(dialerOver(directly(resolve), { tls: null }), plainPort, how)).toBe('here I am');
 });
 
-test('TLS works on whatever carries it, and checks the member’s own name', async () => {
+test('runs TLS over a custom socket and verifies the member’s host name', async () => {
   const dial = () => net.connect(securePort, '127.0.0.1');
   const named = { ...trusting, servername: 'localhost' };
   expect(await greetingOf(dialerOf({ dial, tls: named }), 1)).toBe('here I am');
   const fault = await greetingOf(dialerOf({ dial, tls: trusting }), 1).catch((error: DialFault) => error);
   expect(fault).toMatchObject({ step: 'certificate', code: 'ERR_TLS_CERT_ALTNAME_INVALID' });
-  // A program that speaks TLS by itself, as it had to before.
+  // A caller that sets up TLS itself, as earlier versions required.
   const secure = () => tls.connect({ port: securePort, host: '127.0.0.1', ca: caPem });
   expect(await greetingOf(dialerOf({ dial: secure, tls: trusting }), 1)).toBe('here I am');
 });
@@ -71,14 +71,14 @@ test.each([
   ['a member that does not answer TLS', () => silentPort, { tls: true }, ['tls', 'ETIMEDOUT']],
   ['a member without TLS', () => plainPort, { tls: true }, ['tls', 'ERR_SSL_WRONG_VERSION_NUMBER']],
   ['an authority that is not trusted', () => securePort, { tls: true }, ['certificate', expect.any(String)]],
-])('the error of %s says what failed, at which address, and why', async (_, portOf, how, [step, code]) => {
+])('reports the failed step, the address and the error code for %s', async (_, portOf, how, [step, code]) => {
   const dialer = dialerOver(directly(resolve), { tls: { ...trusting, ca: otherCaPem } });
   const target = { host: 'zk1.shop', port: await portOf() };
   const fault = await dialer.connect(target, { tls: false, withinMs: 300, ...how }).catch((error) => error);
   expect(fault).toMatchObject({ name: 'DialFault', step, code, address: '127.0.0.1' });
 });
 
-test('a name without an address is told as that', async () => {
+test('reports a name that does not resolve as a DNS error', async () => {
   const unknown: net.LookupFunction = (name, _options, callback) =>
     callback(Object.assign(new Error(`getaddrinfo ENOTFOUND ${name}`), unknownName), '', 0);
   const unknownName = { code: 'ENOTFOUND', syscall: 'getaddrinfo' };
@@ -86,7 +86,7 @@ test('a name without an address is told as that', async () => {
   expect(fault).toMatchObject({ step: 'name', code: 'ENOTFOUND', address: null });
 });
 
-test('a connection that is called off while it opens ends once, and is closed if it still opens', async () => {
+test('a cancelled connection emits close once, and closes a socket that opens late', async () => {
   let open = (_stream: net.Socket): void => undefined;
   const opening = new Promise<net.Socket>((done) => (open = done));
   const told: string[] = [];

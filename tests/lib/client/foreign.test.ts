@@ -3,7 +3,7 @@ import { foreignAnswer, foreignProtocol, refusedSession } from '@/lib/client/for
 
 const bytes = (text: string) => Buffer.from(text, 'latin1');
 
-test('what answers in a member’s place is known by its first bytes', () => {
+test('detects HTTP, TLS and SSH from the first bytes of a response', () => {
   expect(foreignProtocol(bytes('HTTP/1.1 400 Bad Request'))).toContain('speaks HTTP');
   expect(foreignProtocol(bytes('\x15\x03\x01\x00\x02\x02\x46'))).toContain('speaks TLS');
   expect(foreignProtocol(bytes('SSH-2.0-OpenSSH_9.2'))).toContain('speaks SSH');
@@ -11,7 +11,7 @@ test('what answers in a member’s place is known by its first bytes', () => {
   expect(foreignProtocol(bytes(''))).toBe(null);
 });
 
-test('a refusal in place of a session is told from a session, and from other errors', () => {
+test('distinguishes a rejected session from a valid response and from other errors', () => {
   const header = (err: number, length = 16) => {
     const frame = Buffer.alloc(20);
     frame.writeInt32BE(length, 0);
@@ -24,7 +24,7 @@ test('a refusal in place of a session is told from a session, and from other err
   expect(refusedSession(Buffer.alloc(3))).toBe(null);
 });
 
-test('an answer in words is text, also where its beginning ends within a character', () => {
+test('accepts a text response even if the checked prefix ends inside a character', () => {
   expect(foreignAnswer(bytes('imok'))).toBe(null);
   for (const before of ['', 'a', 'ab', 'abc'])
     expect(foreignAnswer(Buffer.from(before + '€'.repeat(900)))).toBe(null);

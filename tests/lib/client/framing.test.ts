@@ -18,13 +18,13 @@ function read(chunks: readonly Buffer[], frameBytesMax: number): Frame[] {
   return frames;
 }
 
-/** The bytes cut at the given places, which may repeat. */
+/** Splits the bytes at the given offsets, which may repeat. */
 function cut(bytes: Buffer, places: readonly number[]): Buffer[] {
   const at = [0, ...places.map((place) => place % (bytes.length + 1)).sort((a, b) => a - b), bytes.length];
   return at.slice(1).map((end, index) => bytes.subarray(at[index], end));
 }
 
-test('frames come out whole and in order, however the stream was cut, and too large ones as their head', () => {
+test('reassembles frames in order from any chunks, and truncates oversized ones to their header', () => {
   const bodies = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 12 });
   fc.assert(
     fc.property(bodies, fc.array(fc.nat(), { maxLength: 30 }), (all, places) => {
@@ -39,7 +39,7 @@ test('frames come out whole and in order, however the stream was cut, and too la
   );
 });
 
-test('a frame of megabytes in small chunks is joined once, not once a chunk', () => {
+test('concatenates the chunks of a large frame only once', () => {
   const body = Buffer.alloc(16_000_000, 7);
   const bytes = framed(body);
   const chunks = Array.from({ length: Math.ceil(bytes.length / 1_000) }, (_, index) =>
@@ -52,6 +52,6 @@ test('a frame of megabytes in small chunks is joined once, not once a chunk', ()
   expect(frame?.bytes.equals(body)).toBe(true);
 });
 
-test('a negative length is refused', () => {
+test('rejects a negative frame length', () => {
   expect(() => read([Buffer.from('ffffffff', 'hex')], 10)).toThrow('a frame of -1 bytes');
 });

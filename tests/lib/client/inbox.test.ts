@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import type { Frame } from '@/lib/client/framing';
 import { Inbox } from '@/lib/client/inbox';
 
-/** Frames are single letters here: capitals are answers, the others events. */
+/** Each frame is one letter here. Upper-case letters are responses, and lower-case letters are events. */
 function inboxOf(told: string[]) {
   const letterOf = ({ bytes }: Frame): string => bytes.toString();
   const isEvent = (frame: Frame): boolean => /[a-z]/.test(letterOf(frame));
   const inbox = new Inbox(isEvent, (frame) => {
     told.push(letterOf(frame));
-    // What an answer settles runs later than the next frame.
+    // The promise that a response resolves runs its callbacks later than the next frame.
     if (!isEvent(frame)) void Promise.resolve().then(() => told.push(`(${letterOf(frame)})`));
     return !isEvent(frame);
   });
@@ -21,7 +21,7 @@ function inboxOf(told: string[]) {
 
 const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
-test('an event is told after those who asked know the answers that came before it', async () => {
+test('delivers an event only after callers have received all earlier responses', async () => {
   const told: string[] = [];
   const { arrive } = inboxOf(told);
   arrive('aBCdE');
@@ -32,7 +32,7 @@ test('an event is told after those who asked know the answers that came before i
   expect(told.join('')).toBe('aBC(B)(C)dE(E)f');
 });
 
-test('the end of a connection waits for what came before it, and nothing of one given up is told', async () => {
+test('delivers queued frames before the close, and discards them when the inbox is cleared', async () => {
   const told: string[] = [];
   const { inbox, arrive } = inboxOf(told);
   inbox.afterAll(() => told.push('!'));

@@ -4,7 +4,7 @@ import { Lease, presentMoment } from '@/lib/client/lease';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('a session is certain for its timeout from the sending of the last message that was answered', () => {
+test('the lease lasts one session timeout from when the last answered request was sent', () => {
   const lease = new Lease();
   expect(lease.leftMs).toBe(0);
   lease.begin(presentMoment(), 10_000);
@@ -23,7 +23,7 @@ test('a session is certain for its timeout from the sending of the last message 
   expect(lease.leftMs).toBe(0);
 });
 
-test('an answer to an older message does not shorten what a newer one proved', () => {
+test('a response to an older request does not shorten the lease', () => {
   const lease = new Lease();
   const older = presentMoment();
   vi.advanceTimersByTime(3_000);
@@ -32,7 +32,7 @@ test('an answer to an older message does not shorten what a newer one proved', (
   expect(lease.leftMs).toBe(10_000);
 });
 
-test('time in which the machine slept counts, and a clock that was set back gives no time', () => {
+test('system sleep shortens the lease, and setting the clock back does not extend it', () => {
   const lease = new Lease();
   lease.begin(presentMoment(), 10_000);
   vi.setSystemTime(Date.now() + 7_000);

@@ -2,7 +2,7 @@ import type { LookupFunction } from 'node:net';
 import { expect, test } from 'vitest';
 import { AddressTurns, ReachedAddresses, sharedLookup } from '@/lib/client/lookup';
 
-test('a name that is slow to resolve is asked for once, however many dial it meanwhile', () => {
+test('concurrent lookups of the same name share one DNS query', () => {
   const asked: string[] = [];
   const answers: (() => void)[] = [];
   const resolve: LookupFunction = (hostname, _options, callback) => {
@@ -23,7 +23,7 @@ test('a name that is slow to resolve is asked for once, however many dial it mea
   expect(asked).toHaveLength(4);
 });
 
-test('a name with several addresses is given one of them after the other', () => {
+test('returns the addresses of a name in round-robin order', () => {
   const addresses = [
     { address: '10.0.0.1', family: 4 },
     { address: 'fd00::2', family: 6 },

@@ -39,36 +39,39 @@ async function connectToOld(
 const codeOf = (error: unknown): string => (isKeeperError(error) ? error.code : String(error));
 const refusedAs = (call: Promise<unknown>): Promise<string> => call.then(() => 'done', codeOf);
 
-test.each([null, '3.4.14'])('3.4 is asked for nothing that it lacks (version told: %s)', async (version) => {
-  await connectToOld('3.4.14', version);
-  const created = await client.create('/a-', Buffer.from('four'), openAcl, 'ephemeralSequential');
-  const { value: stat } = await client.exists(created.value.path);
-  expect(created.value.stat).toEqual(stat);
-  expect(stat).toMatchObject({ dataLength: 4, ephemeralOwner: client.status.sessionId });
-  const together = await client.multi([
-    { op: 'create2', path: '/t', data: Buffer.from('x'), acl: [...openAcl], flags: createFlags.persistent },
-    { op: 'delete', path: '/t', version: 0 },
-  ]);
-  expect(together.value).toMatchObject([
-    { op: 'create2', path: '/t', stat: { dataLength: 1 } },
-    { op: 'delete' },
-  ]);
-  const owner = {};
-  await client.exists('/b', owner);
-  await client.releaseWatches(owner, ['/b']);
-  await client.removeWatches('/b');
-  if (version === null) return;
-  expect(await refusedAs(client.whoAmI())).toBe('UNIMPLEMENTED');
-  expect(await refusedAs(client.addWatch('/', 'persistent'))).toBe('UNIMPLEMENTED');
-  expect(await refusedAs(client.create('/c', null, openAcl, 'container'))).toBe('UNIMPLEMENTED');
-  expect(member.refused).toEqual([]);
-  expect(member.sessions()).toBe(1);
-});
+test.each([null, '3.4.14'])(
+  'sends no unsupported operation to ZooKeeper 3.4 (known version: %s)',
+  async (version) => {
+    await connectToOld('3.4.14', version);
+    const created = await client.create('/a-', Buffer.from('four'), openAcl, 'ephemeralSequential');
+    const { value: stat } = await client.exists(created.value.path);
+    expect(created.value.stat).toEqual(stat);
+    expect(stat).toMatchObject({ dataLength: 4, ephemeralOwner: client.status.sessionId });
+    const together = await client.multi([
+      { op: 'create2', path: '/t', data: Buffer.from('x'), acl: [...openAcl], flags: createFlags.persistent },
+      { op: 'delete', path: '/t', version: 0 },
+    ]);
+    expect(together.value).toMatchObject([
+      { op: 'create2', path: '/t', stat: { dataLength: 1 } },
+      { op: 'delete' },
+    ]);
+    const owner = {};
+    await client.exists('/b', owner);
+    await client.releaseWatches(owner, ['/b']);
+    await client.removeWatches('/b');
+    if (version === null) return;
+    expect(await refusedAs(client.whoAmI())).toBe('UNIMPLEMENTED');
+    expect(await refusedAs(client.addWatch('/', 'persistent'))).toBe('UNIMPLEMENTED');
+    expect(await refusedAs(client.create('/c', null, openAcl, 'container'))).toBe('UNIMPLEMENTED');
+    expect(member.refused).toEqual([]);
+    expect(member.sessions()).toBe(1);
+  },
+);
 
 test.each([
   ['with', false],
   ['without', true],
-])('an operation that a member refuses %s an answer costs no other request', async (_, isSilent) => {
+])('an operation that a member rejects %s a response does not fail other requests', async (_, isSilent) => {
   await connectToOld('3.5.10', null, isSilent);
   await client.create('/busy', null, openAcl, 'persistent');
   const { sessionId } = client.status;
@@ -84,7 +87,7 @@ test.each([
   await client.delete('/busy', -1);
 });
 
-test('what a member has is learned again after it restarted as another release', async () => {
+test('detects a member’s capabilities again after it restarts with another release', async () => {
   await connectToOld('3.5.10');
   expect(await refusedAs(client.addWatch('/', 'persistent'))).toBe('UNIMPLEMENTED');
   await client.exists('/');

@@ -14,7 +14,7 @@ const failing = (kind: ConnectionFaultKind, times: number, options: RetryOptions
   return done.catch((error: Error) => `${attempts}: ${error.message}`);
 };
 
-test('repeats what was not done, and a write that may have happened only where that does no harm', async () => {
+test('retries unsent requests, and retries an unknown outcome only if that is safe', async () => {
   expect(await failing('disconnected', 2, {})).toBe(3);
   expect(await failing('disconnected', 3, {})).toBe('3: disconnected');
   expect(await failing('outcomeUnknown', 1, {})).toBe('1: outcomeUnknown');
@@ -22,7 +22,7 @@ test('repeats what was not done, and a write that may have happened only where t
   expect(await failing('closed', 1, { isRepeatable: true })).toBe('1: closed');
 });
 
-test('a signal ends the pause', async () => {
+test('an abort signal cancels the retry delay', async () => {
   const giving = new AbortController();
   const waiting = retry(() => Promise.reject(new ConnectionFault('lost', 'lost')), {
     policy: retryTimes(1, 1_000_000),
@@ -32,7 +32,7 @@ test('a signal ends the pause', async () => {
   await expect(waiting).rejects.toThrow('no longer');
 });
 
-test('policies: so many times, for so long, with pauses that double', () => {
+test('policies limit attempts, limit time or back off exponentially', () => {
   expect([1, 2, 3].map((attempts) => retryTimes(2, 7)({ attempts, elapsedMs: 0 }))).toEqual([7, 7, null]);
   expect([0, 90, 91].map((elapsedMs) => retryFor(100, 10)({ attempts: 1, elapsedMs }))).toEqual([
     10,

@@ -6,7 +6,7 @@ const members = [
   { host: 'b', port: 2181 },
 ];
 
-/** The hosts dialled, with the pauses before them where there are any. */
+/** Returns the dialled hosts, each preceded by its delay if there is one. */
 function dialled(rounds: Rounds, count: number, sessionTimeoutMs: number | null): string {
   const parts = Array.from({ length: count }, () => {
     const pauseMs = rounds.pauseMs(sessionTimeoutMs);
@@ -15,7 +15,7 @@ function dialled(rounds: Rounds, count: number, sessionTimeoutMs: number | null)
   return parts.join(' ');
 }
 
-test('each member is dialled once a round, with growing pauses between rounds', () => {
+test('dials each member once per round, with growing delays between rounds', () => {
   const rounds = new Rounds(members, () => 0.9999);
   const [first, second] = dialled(rounds, 2, null).split(' ') as [string, string];
   expect([first, second].sort()).toEqual(['a', 'b']);
@@ -27,7 +27,7 @@ test('each member is dialled once a round, with growing pauses between rounds', 
   expect(rounds.pauseMs(null)).toBe(0);
 });
 
-test('while the members may keep a session, no pause is longer than a quarter of its timeout', () => {
+test('caps the delay at a quarter of the timeout while the session may still be alive', () => {
   const rounds = new Rounds(members, () => 0.9999);
   for (let count = 0; count < 40; count += 1) {
     expect(rounds.pauseMs(4_000)).toBeLessThanOrEqual(1_000);
@@ -36,7 +36,7 @@ test('while the members may keep a session, no pause is longer than a quarter of
   expect(rounds.pauseMs(null)).toBeGreaterThan(14_000);
 });
 
-test('a name with several addresses is dialled as often as it has addresses', () => {
+test('dials a name once for each of its addresses before backing off', () => {
   const rounds = new Rounds([members[0]!], () => 0);
   rounds.countAddresses(rounds.nextMember(), 3);
   expect(rounds.isFailing).toBe(false);
@@ -53,7 +53,7 @@ test('a name with several addresses is dialled as often as it has addresses', ()
   expect(rounds.pauseMs(null)).toBeGreaterThan(0);
 });
 
-test('all are silent only when every member closed without a word, one after the other', () => {
+test('allAreSilent is true only after every member in a row closed without responding', () => {
   const rounds = new Rounds(members, () => 0);
   rounds.markSilent();
   expect(rounds.allAreSilent).toBe(false);

@@ -6,11 +6,11 @@ import { startInProcess } from '../../support/in-process';
 import { startTcpProxy } from '../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../support/temp';
 
-test('a new session is reported though its first connection ends while watches are set again', async () => {
+test('reports a new session even if its first connection drops while watches are restored', async () => {
   const dir = await tempDir('session-renewed');
   const server = await startInProcess(dir, { tickTime: 500 });
   const proxy = await startTcpProxy(server.port);
-  // This release has no setWatches: watches are set again by reading.
+  // This release has no setWatches, so the client restores watches with reads.
   const client = connectTo(proxy.port, { versionOf: () => 'v25.8.3.66-lts', sessionTimeoutMs: 1_000 });
   const other = connectTo(server.port);
   try {

@@ -4,7 +4,7 @@ import { Trials } from '@/lib/client/trials';
 import { errorCodes } from '@/lib/protocol/errors';
 import { ops } from '@/lib/protocol/ops';
 
-/** An operation that the member was believed to have, so that several were sent at once. */
+/** A request for an operation that the member was assumed to support, so several were sent at once. */
 const sent = (): Packet =>
   ({
     request: { header: { xid: 1, type: ops.whoAmI.code } },
@@ -12,9 +12,9 @@ const sent = (): Packet =>
   }) as unknown as Packet;
 
 test.each([
-  ['goes on', (trials: Trials) => trials.deliverRefusals()],
+  ['stays open', (trials: Trials) => trials.deliverRefusals()],
   ['ends', (trials: Trials) => trials.ended(true, 'zk1:2181')?.deliver()],
-])('requests that a member refuses together are all answered when the connection %s', (_, follow) => {
+])('answers all pipelined requests that a member rejects when the connection %s', (_, follow) => {
   const learned: unknown[] = [];
   const trials = new Trials({
     knows: () => 'has',

@@ -14,11 +14,11 @@ test.each([
   ['child', null, 6n, 'NodeDeleted'],
   ['exist', stat, 9n, 'NodeCreated'],
   ['exist', null, 9n, null],
-] as const)('a %s watch finds what it missed (%#)', (kind, now, since, event) => {
+] as const)('a %s watch detects whether it missed an event (%#)', (kind, now, since, event) => {
   expect(missedEvent(kind, now, since)).toBe(event);
 });
 
-test('what may no longer be read is passed over, and a lost connection ends it', async () => {
+test('restoring watches skips unreadable znodes and fails on a lost connection', async () => {
   const watches = ['/gone', '/hidden', '/there'].map((path) => ({ kind: 'data', path }) as const);
   const missed: string[] = [];
   const note = (event: string, path: string) => void missed.push(`${event} ${path}`);

@@ -15,7 +15,7 @@ function decoded(frame: Buffer) {
   return { type: header.type, body };
 }
 
-test('one-time watches alone use the old request, which every member knows', () => {
+test('uses the older setWatches request if there are only one-time watches', () => {
   const registry = new WatchRegistry();
   registry.add('data', '/a');
   registry.add('exist', '/b');
@@ -28,7 +28,7 @@ test('one-time watches alone use the old request, which every member knows', () 
   });
 });
 
-test('persistent ones need the newer request, survive their events, and leave when removed', () => {
+test('persistent watches use setWatches2 and stay registered until they are removed', () => {
   const registry = new WatchRegistry();
   registry.add('persistentRecursive', '/a');
   registry.add('persistent', '/b');
@@ -45,7 +45,7 @@ test('persistent ones need the newer request, survive their events, and leave wh
   expect(registry.frames(0n)).toEqual([]);
 });
 
-test('a deletion consumes what watched the node and its children; a change of children only those', () => {
+test('a deletion consumes data and child watches, and a child change only child watches', () => {
   const registry = new WatchRegistry();
   for (const kind of ['data', 'child'] as const) registry.add(kind, '/a');
   registry.fired(proto.eventTypes.NodeChildrenChanged, '/a');
@@ -65,7 +65,7 @@ test('many watches are sent in frames far below jute.maxbuffer, none twice and n
   expect(sent).toEqual(paths);
 });
 
-test('a watch is taken off when the last who waited for it has gone', async () => {
+test('removes a watch when its last owner releases it', async () => {
   const registry = new WatchRegistry();
   const [one, other, late] = [{}, {}, {}];
   registry.add('data', '/a', one);
@@ -77,14 +77,14 @@ test('a watch is taken off when the last who waited for it has gone', async () =
   expect(registry.release(other, '/a')).toEqual(['data']);
   expect(registry.release(one, '/b')).toEqual([]);
   expect(registry.size).toBe(1);
-  // The member handles requests in their order: it would take the watch off that was asked for before.
+  // The member handles requests in order, so a removal now would also remove the watch that the pending request sets.
   registry.add('child', '/c', late);
   let answer = (): void => undefined;
   const asked = registry.track('/c', new Promise<void>((resolve) => (answer = resolve)));
   expect(registry.release(late, '/c')).toEqual([]);
   answer();
   await asked;
-  // An answer that comes after its time limit.
+  // A response that arrives after its timeout.
   registry.add('child', '/c', late);
   expect(registry.size).toBe(1);
 });

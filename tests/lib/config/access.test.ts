@@ -4,7 +4,7 @@ import { parseConfigFile } from '@/lib/config/file';
 import { resolveConfig } from '@/lib/config/resolve';
 import { caPem } from '../../support/tls-certificates';
 
-/** What people write about login, and what they learn at the start where it cannot work. */
+/** Login settings, and the errors that invalid ones cause at startup. */
 
 const files: Record<string, string> = { 'ca.pem': caPem, 'damaged.pem': 'no certificate' };
 
@@ -34,9 +34,9 @@ const withOidc = (fields: string) =>
 const withLdap = (fields: string) =>
   `${rest}login: { ldap: { url: 'ldap://127.0.0.1', base: 'dc=example,dc=org', ${fields} } }\n`;
 
-test('the usual settings need few lines', () => {
+test('resolves minimal OIDC and LDAP settings with defaults', () => {
   const { access, basePath, allowedHosts } = resolved(withOidc('secretEnv: OIDC_SECRET'));
-  // The provider's name has its slash, the console's address none.
+  // The issuer keeps its trailing slash, and the console's URL loses it.
   expect(access).toMatchObject({
     publicUrl: 'https://zk.example.org/console',
     login: { oidc: { issuer: 'https://id.example.org/o/zk/', groupsClaim: 'groups' }, ldap: null },
@@ -53,7 +53,7 @@ test.each([
     'login.oidc.issuer: must begin with https',
   ],
   ['a scope missing', withOidc('scopes: [profile]'), 'login.oidc.scopes: must have openid in it'],
-  ['a secret that is not there', withOidc('secretEnv: OTHER'), 'OTHER'],
+  ['a missing secret', withOidc('secretEnv: OTHER'), 'OTHER'],
   ['no publicUrl', withOidc('').replace(/publicUrl.*\n/, ''), 'publicUrl: is missing'],
   [
     'two sub-paths',
@@ -72,17 +72,17 @@ test.each([
     'must compare an attribute with {user}',
   ],
   [
-    'a base that is none',
+    'a base that is not a DN',
     withLdap('').replace('dc=example,dc=org', 'example.org'),
     'login.ldap.base: must be a DN',
   ],
-  ['a searcher without a password', withLdap("bindDn: 'cn=x'"), 'must have both bindDn and secretEnv'],
-  ['a damaged authority', withLdap('ca: damaged.pem'), 'login.ldap.ca: cannot be read'],
+  ['a bind DN without a password', withLdap("bindDn: 'cn=x'"), 'must have both bindDn and secretEnv'],
+  ['a damaged CA certificate', withLdap('ca: damaged.pem'), 'login.ldap.ca: cannot be read'],
   [
     'TLS twice',
     withLdap('startTls: true').replace('ldap://', 'ldaps://'),
     'login.ldap.startTls: works only with ldap://',
   ],
-])('%s is told at the start', (_name, text, fault) => {
+])('reports a startup error for %s', (_name, text, fault) => {
   expect(faultsOf(text)).toContain(fault);
 });

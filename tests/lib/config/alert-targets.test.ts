@@ -6,7 +6,7 @@ const entry = (smtp: string, more = {}) => ({
   ...more,
 });
 
-test('a mail server is named by a URL', () => {
+test('accepts only a valid smtp:// or smtps:// URL for the mail server', () => {
   const faultOf = (smtp: string) => alertEntry.safeParse(entry(smtp)).error?.issues[0]?.message;
   for (const right of ['smtp://mail', 'SMTP://mail:587/', 'smtps://[::1]:465', ' smtp://10.0.0.1:25'])
     expect(faultOf(right)).toBeUndefined();
@@ -16,7 +16,7 @@ test('a mail server is named by a URL', () => {
     expect(faultOf(wrong)).toBe('must be smtp://host:port or smtps://host:port');
 });
 
-test('a password makes TLS necessary, unless the configuration says otherwise', () => {
+test('requires TLS when a login is set, unless requireTls is false', () => {
   const target = (more = {}) => alertTargetOf(alertEntry.parse(entry('smtp://mail', more)), () => null);
   expect(target()).toMatchObject({ requireTls: false });
   expect(target({ username: 'zoodeck' })).toMatchObject({ requireTls: true });

@@ -6,7 +6,7 @@ import { Random } from '../../sim/random';
 const hourMs = 3_600_000;
 const dayMs = 24 * hourMs;
 
-test('people write times in their own words, and each form has one usual text', () => {
+test('parses natural-language schedules and formats each one canonically', () => {
   const forms: Readonly<Record<string, string>> = {
     hourly: 'every hour',
     'Every 6 hours': 'every 6 hours',
@@ -27,7 +27,7 @@ test('people write times in their own words, and each form has one usual text', 
   expect(cronLineOf(parseBackupTimes('fridays at 23:59') as BackupTimes)).toBe('59 23 * * 5');
 });
 
-test('what is no time is refused with what would be one', () => {
+test('rejects an invalid schedule with a message that explains the error', () => {
   const faultOf = (when: string, zone = 'UTC') => BackupCalendar.of(when, zone);
   expect(faultOf('every 5 hours')).toBe(
     'every 5 hours does not divide a day; use 1, 2, 3, 4, 6, 8, 12 or 24 hours',
@@ -42,7 +42,7 @@ test('what is no time is refused with what would be one', () => {
   );
 });
 
-test('a daily backup comes once on each day of the zone, whatever its clocks do and however late each began', () => {
+test('a daily backup runs once per local day, despite DST changes and late starts', () => {
   const random = new Random(16);
   const zones = ['Europe/Berlin', 'America/New_York', 'Australia/Lord_Howe', 'America/Santiago'];
   for (const timeZone of zones) {
@@ -64,7 +64,7 @@ test('a daily backup comes once on each day of the zone, whatever its clocks do 
   }
 });
 
-test('each clock time of a cron line comes once when the clocks change', () => {
+test('each local time of a cron line occurs once across a DST change', () => {
   const timesFrom = (line: string, timeZone: string, from: string, count: number): string[] => {
     const calendar = BackupCalendar.of(line, timeZone) as BackupCalendar;
     const times: string[] = [];
@@ -95,7 +95,7 @@ test('each clock time of a cron line comes once when the clocks change', () => {
     '10-25T01:00',
     '10-25T02:00',
   ]);
-  // Half an hour each way.
+  // DST shifts the clock by 30 minutes in this zone.
   expect(timesFrom('15 2 * * *', 'Australia/Lord_Howe', '2026-10-03T10:00Z', 2)).toEqual([
     '10-03T15:30',
     '10-04T15:15',

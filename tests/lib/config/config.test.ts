@@ -43,8 +43,8 @@ function inputs(part: Partial<ConfigInputs> & { text?: string }): ConfigInputs {
   };
 }
 
-describe('which clusters there are', () => {
-  test.each([undefined, 'clusters: []\n'])('with nothing said (%j), the bundled ensemble alone', (text) => {
+describe('cluster configuration', () => {
+  test.each([undefined, 'clusters: []\n'])('defaults to the bundled ensemble (%j)', (text) => {
     const { settings, bundled } = resolveConfig(inputs(text === undefined ? {} : { text }));
     expect(bundled).toEqual({ kind: 'ensemble', serverPort: 2181, peerPort: 2188 });
     expect(settings).toMatchObject({
@@ -70,7 +70,7 @@ describe('which clusters there are', () => {
   test.each([
     [{ single: true }, {}],
     [{}, { ZOODECK_SINGLE: '1' }],
-  ])('one standalone server where that is asked for (%j, %j)', (options, env) => {
+  ])('uses one standalone server on request (%j, %j)', (options, env) => {
     const { settings, bundled } = resolveConfig(inputs({ options, env }));
     expect(bundled?.kind).toBe('single');
     expect(settings.clusters).toMatchObject([
@@ -78,7 +78,7 @@ describe('which clusters there are', () => {
     ]);
   });
 
-  test('the ensemble’s ports follow from its first client port, or from both', () => {
+  test('derives the ensemble’s ports from --server-port and --peer-port', () => {
     const planOf = (options: object) => resolveConfig(inputs({ options })).bundled!;
     expect(ensembleMembers(planOf({ serverPort: '2281' }))).toEqual([
       {
@@ -113,7 +113,7 @@ describe('which clusters there are', () => {
     });
   });
 
-  test('--connect names one, and no server is started unless asked for', () => {
+  test('--connect adds a cluster and disables the bundled server unless it is requested', () => {
     const connected = resolveConfig(inputs({ options: { connect: 'zk1,zk2:2182/app' } }));
     expect(connected.bundled).toBeNull();
     expect(connected.settings.clusters).toMatchObject([{ id: 'main', bundled: false, chroot: '/app' }]);
@@ -122,7 +122,7 @@ describe('which clusters there are', () => {
     expect(both.settings.clusters.map((cluster) => cluster.id)).toEqual(['local', 'main']);
   });
 
-  test('the command line beats the environment, which beats the file', () => {
+  test('the command line overrides the environment, which overrides the file', () => {
     const text = 'port: 8000\nhost: 10.0.0.1\ndata: kept\nclusters: []\n';
     const env = { ZOODECK_PORT: '8001', ZOODECK_CONNECT: 'zk9', ZOODECK_ALLOWED_HOSTS: 'zk.example, other' };
     const { settings } = resolveConfig(inputs({ text, env, options: { port: '8002' } }));
@@ -133,7 +133,7 @@ describe('which clusters there are', () => {
     expect(resolveConfig(inputs({ text })).settings.port).toBe(8000);
   });
 
-  test('a sub-path and the proxies that may choose one are checked, wherever they are given', () => {
+  test('reads and validates the base path and trusted proxies from every source', () => {
     const text = 'basePath: /file/\ntrustedProxies: [10.0.0.0/8]\n';
     const env = { ZOODECK_BASE_PATH: '/env', ZOODECK_TRUSTED_PROXIES: '::1, 127.0.0.1' };
     expect(resolveConfig(inputs({ text })).settings).toMatchObject({
@@ -157,7 +157,7 @@ describe('which clusters there are', () => {
     }
   });
 
-  test('a file names several, with everything that can be said about them', () => {
+  test('reads several clusters with their TLS, credentials and other options from a file', () => {
     const text = `
 sampleEverySeconds: 5
 clusters:
@@ -200,7 +200,7 @@ clusters:
     expect(other?.tls).toEqual({ ca: null, cert: null, key: null, servername: null });
   });
 
-  test('a Prometheus server is named with its secret elsewhere, and what its series are called', () => {
+  test('reads Prometheus settings with a secret reference, labels and instance names', () => {
     const text = `
 clusters:
   - id: a
@@ -227,14 +227,14 @@ clusters:
     ]);
   });
 
-  test('JSON is read as well', () => {
+  test('accepts a configuration file in JSON', () => {
     const text = JSON.stringify({ clusters: [{ id: 'a', connect: 'zk1' }] });
     expect(resolveConfig(inputs({ text })).settings.clusters[0]?.id).toBe('a');
   });
 });
 
-describe('faults', () => {
-  test('ports that cannot be used together are told before anything starts, and only when servers are wanted', () => {
+describe('configuration errors', () => {
+  test('reports invalid or overlapping ports only if the bundled ensemble would start', () => {
     const told = (options: object) => faultsOf(() => resolveConfig(inputs({ options })));
     expect(told({ serverPort: '65000' })).toEqual([
       "--server-port: the ensemble's ports end at 66010, but the highest port is 65535; choose lower ones",
@@ -249,7 +249,7 @@ describe('faults', () => {
     ]);
   });
 
-  test('all of a file are told at once, each with field, limit and value', () => {
+  test('reports all errors in a file at once, each with its field, limit and value', () => {
     const text = `
 port: 70000
 sampleEverySeconds: soon
@@ -280,7 +280,7 @@ clusters:
     );
   });
 
-  test('two clusters of one id, and ids that this start takes itself', () => {
+  test('rejects duplicate cluster IDs and an ID that --connect already uses', () => {
     const twice = 'clusters: [{ id: a, connect: zk1 }, { id: a, connect: zk2 }]';
     expect(faultsOf(() => parseConfigFile('z.yaml', twice))).toEqual([
       'z.yaml: clusters[1].id: is the id of clusters[0] too; ids appear in URLs and must be unique (it is "a")',
@@ -291,7 +291,7 @@ clusters:
     ]);
   });
 
-  test('what is not YAML is told with its place', () => {
+  test('reports invalid YAML with its position', () => {
     expect(faultsOf(() => parseConfigFile('z.yaml', 'clusters: [\n  {'))[0]).toMatch(
       /^z\.yaml: .* at line 2/,
     );
@@ -303,7 +303,7 @@ clusters:
     ]);
   });
 
-  test('an alert of an unknown type gets the known ones as an answer, and no fault shows an address', () => {
+  test('lists the valid alert types for an unknown one, and never shows a URL in an error', () => {
     const text = `
 clusters: [{ id: a, connect: zk1, prometheus: { url: 'prom.example/hunter2' } }]
 alerts:
@@ -317,7 +317,7 @@ alerts:
     expect(faults.join()).not.toContain('hunter2');
   });
 
-  test('options and environment are told by their names, together with the file', () => {
+  test('names the option or variable in an error, and reports it with the file’s errors', () => {
     const text =
       'clusters: [{ id: a, connect: zk1, auth: [{ scheme: digest, secretEnv: NOT_SET }], tls: { ca: gone.pem } }]';
     const faulty = inputs({
@@ -338,7 +338,7 @@ alerts:
 });
 
 describe('secrets', () => {
-  test('one put where its reference belongs is refused and not shown', () => {
+  test('rejects an inline secret without showing it', () => {
     const text = 'clusters: [{ id: a, connect: zk1, auth: [{ scheme: digest, secretEnv: "app:hunter2" }] }]';
     const [fault] = faultsOf(() => parseConfigFile('z.yaml', text));
     expect(fault).toContain('clusters[0].auth[0].secretEnv: must be the name of an environment variable');
@@ -347,7 +347,7 @@ describe('secrets', () => {
     expect(faultsOf(() => parseConfigFile('z.yaml', inline)).join()).not.toContain('hunter2');
   });
 
-  test('a faulty one is told without its text', () => {
+  test('reports an invalid secret without showing its value', () => {
     const entry = (auth: string, S = 'hunter2') =>
       inputs({ text: `clusters: [{ id: a, connect: zk1, auth: [${auth}] }]`, env: { S } });
     expect(faultsOf(() => resolveConfig(entry('{ scheme: digest, secretEnv: S }')))).toEqual([
@@ -361,7 +361,7 @@ describe('secrets', () => {
     ]);
   });
 
-  test('an alert URL that cannot be used is a fault at start, and is not shown', () => {
+  test('rejects an invalid alert URL at startup without showing it', () => {
     const text = `
 alerts:
   - { type: slack, secretEnv: HOOK }
@@ -381,7 +381,7 @@ alerts:
     expect(resolveConfig(inputs({ text: right, env })).settings.alerts).toMatchObject([{ type: 'slack' }]);
   });
 
-  test('a SASL login without its password, or with it written out, is told without it', () => {
+  test('rejects a missing or inline SASL password without showing it', () => {
     const entry = (sasl: string) =>
       inputs({ text: `clusters: [{ id: a, connect: zk1, sasl: ${sasl} }]`, env: {} });
     expect(faultsOf(() => resolveConfig(entry('{ username: bob, secretEnv: GONE }')))).toEqual([
@@ -395,7 +395,7 @@ alerts:
     expect(inline).not.toContain('hunter2');
   });
 
-  test('certificates and keys that TLS cannot use are faults at start, not at every attempt to dial', () => {
+  test('rejects unusable TLS certificates and keys at startup', () => {
     const entry = (tls: string) => inputs({ text: `clusters: [{ id: a, connect: zk1, tls: ${tls} }]` });
     expect(faultsOf(() => resolveConfig(entry('{ ca: damaged.pem }'))).join()).toMatch(
       /^zoodeck.yaml: clusters\[0\].tls: cannot be used \(/,
@@ -408,7 +408,7 @@ alerts:
     ]);
   });
 
-  test('settings that are printed or serialised show none', () => {
+  test('printed or serialised settings do not contain secrets', () => {
     const text =
       'clusters: [{ id: a, connect: zk1, auth: [{ scheme: digest, secretEnv: S }], sasl: { username: bob, secretEnv: S }, tls: { cert: client.pem, key: client.key } }]';
     const { settings } = resolveConfig(inputs({ text, env: { S: 'app:hunter2' } }));
@@ -422,7 +422,7 @@ alerts:
   });
 });
 
-test('protobuf of all clusters and of one are joined, and a file that is not there is told at start', () => {
+test('merges global and per-cluster protobuf settings, and reports a missing file at startup', () => {
   const text = `protobuf: { files: [ca.pem], messages: { /a: shop.A, '/*/b': shop.B } }
 clusters:
   - id: one

@@ -16,7 +16,7 @@ describe('connection strings', () => {
     ],
     ['[2001:db8::1]:2181/a/b', [{ host: '2001:db8::1', port: 2181 }], '/a/b'],
     ['127.0.0.1:2181/', [{ host: '127.0.0.1', port: 2181 }], ''],
-  ])('%j is read', (text, members, chroot) => {
+  ])('parses %j', (text, members, chroot) => {
     expect(parseConnectionString(text)).toEqual({ members, chroot });
   });
 
@@ -41,11 +41,11 @@ describe('connection strings', () => {
       Array.from({ length: 101 }, (_, index) => `zk${index}`).join(),
       '101 members are named, at most 100 are allowed',
     ],
-  ])('%j is refused with its reason', (text, reason) => {
+  ])('rejects %j with a reason', (text, reason) => {
     expect(parseConnectionString(text)).toBe(reason);
   });
 
-  test('what is written reads back the same', () => {
+  test('formatting and parsing round-trip', () => {
     const host = fc.oneof(fc.domain(), fc.ipV4(), fc.ipV6());
     const member = fc.record({
       host: host.map((name) => name.toLowerCase()),
@@ -64,7 +64,7 @@ describe('connection strings', () => {
   });
 });
 
-test('a chroot behind every member is understood, and different ones are refused with the right form', () => {
+test('accepts the same chroot after every member, and suggests a fix if they differ', () => {
   expect(parseConnectionString('a:1/kafka,b:2/kafka')).toEqual({
     members: [
       { host: 'a', port: 1 },
@@ -125,7 +125,7 @@ test.each([
   'zk://ops:s3@/,cret@a:1,b:2/x',
   'ops:s3cret@a:1,b:2/x',
   'zookeeper://a:1/x?backup=b:2&username=ops&password=s3cret',
-])('a password is never repeated: %j', (text) => {
+])('never echoes the password in %j', (text) => {
   expect(withoutPassword(text)).not.toMatch(/s3|cret/);
   expect(written(text)).toMatch(/^set the user and password as credentials, not here; write a:1,b:2\/?x?/);
   expect(written(text)).not.toMatch(/s3|cret/);

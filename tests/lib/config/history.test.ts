@@ -5,7 +5,7 @@ import type { HistorySettings } from '@/lib/config/history-schema';
 import { resolveConfig } from '@/lib/config/resolve';
 import * as certificates from '../../support/tls-certificates';
 
-/** `history` of a cluster: how its recorder reaches the leader, and how long it keeps changes. */
+/** The `history` settings of a cluster: how its recorder connects to the leader and how long it keeps changes. */
 
 const files: Readonly<Record<string, string>> = {
   'ca.pem': certificates.caPem,
@@ -26,11 +26,11 @@ function historyIn(history: string): HistorySettings {
   return settings.clusters[0]!.history;
 }
 
-test('nothing said leaves it to the page, with usual bounds', () => {
+test('leaves the recorder setting to the UI and uses the default limits if history is unset', () => {
   expect(historyIn('')).toMatchObject({ recorder: null, days: 30, bytes: 2 ** 31, tls: null });
 });
 
-test('addresses, credentials and audit logs are read, and secrets are not printed', () => {
+test('reads addresses, credentials and audit logs, and does not print secrets', () => {
   const history = historyIn(
     `{ recorder: true, days: 7, quorum: ['zk1:2888', '[::1]:2888'], tls: { ca: ca.pem, cert: client.pem, key: client.key },
          sasl: { username: learner, secretEnv: PEER }, subtrees: [/app], auditLogs: [logs/audit*.log] }`,
@@ -61,6 +61,6 @@ test.each([
   ['{ tls: { ca: damaged.pem } }', 'clusters[0].history.tls: cannot be used'],
   ['{ sasl: { username: a, secretEnv: GONE } }', 'history.sasl.secretEnv: the variable GONE is not set'],
   ['{ recorder: maybe }', 'clusters[0].history.recorder: must be true or false'],
-])('%s is a fault at start', (history, fault) => {
+])('rejects %s at startup', (history, fault) => {
   expect(() => historyIn(history)).toThrow(fault);
 });

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { entryOf } from '../../support/kerberos-tickets';
 import { removeDir, tempDir } from '../../support/temp';
 
-/** `kerberos:` of a cluster: what it takes, and what it says of files that cannot be used. */
+/** The `kerberos:` settings of a cluster: the accepted values and the errors for unusable files. */
 
 let home: string;
 const at = (name: string): string => path.join(home, name);
@@ -32,7 +32,7 @@ function settingsOf(entry: object): ReturnType<typeof kerberosSettingsOf> {
   return kerberosSettingsOf(parsed, { absolutePath: at, readText: (name) => readFileSync(at(name), 'utf8') });
 }
 
-test('a keytab, or a JAAS file as Java clients have it, says who the console is', () => {
+test('reads the console’s principal from a keytab or a Java JAAS file', () => {
   expect(settingsOf({ keytab: 'one.keytab' })).toMatchObject({
     principal: 'console@EXAMPLE.COM',
     naming: { service: 'zookeeper', principal: null, realm: null, canonicalize: null },
@@ -56,11 +56,11 @@ test.each([
   [{ jaas: 'jaas.conf', section: 'Prompting' }, /needs useKeyTab=true/],
   [{ jaas: 'jaas.conf', section: 'Digest' }, /for a password, set sasl instead/],
   [{ jaas: 'gone.conf' }, /gone\.conf cannot be read \(ENOENT\)/],
-])('%j is refused with a sentence', (entry, sentence) => {
+])('rejects %j with an explanation', (entry, sentence) => {
   expect(settingsOf(entry)).toMatch(sentence);
 });
 
-test('one way to log in is named, not two', () => {
+test('requires exactly one login method', () => {
   expect(kerberosEntry.safeParse({}).success).toBe(false);
   expect(kerberosEntry.safeParse({ keytab: 'a', ticketCache: true }).success).toBe(false);
 });

@@ -9,7 +9,7 @@ test.each([
   ['group', '(|(uniqueMember=%s)(memberUid={0}))', '(|(uniqueMember={dn})(memberUid={user}))'],
   ['group', '(member:1.2.840.113556.1.4.1941:={0})', '(member:1.2.840.113556.1.4.1941:={dn})'],
   ['group', '(member=uid=%s,ou=people,dc=x)', '(member=uid={user},ou=people,dc=x)'],
-] as const)('the %s filter %s means %s', (kind, text, meaning) => {
+] as const)('normalizes the %s filter %s to %s', (kind, text, meaning) => {
   expect([filterError(text, kind), normalizedFilter(text, kind)]).toEqual([null, meaning]);
 });
 
@@ -26,6 +26,6 @@ test.each([
   ['group', '(memberUid={dn})', 'must find the groups of one user'],
   ['group', '(&(objectClass=group)(cn={0}))', 'must find the groups of one user'],
   ['group', '(objectClass=groupOfNames)', 'must find the groups of one user'],
-] as const)('the %s filter %s is refused', (kind, text, message) => {
+] as const)('rejects the %s filter %s', (kind, text, message) => {
   expect(filterError(text, kind)).toContain(message);
 });

@@ -25,7 +25,7 @@ const entryOf = ({ id, members, chroot, credentials }: ClusterSettings) => ({
   digest: credentials[0]!.secret.reveal(),
 });
 
-test('the file wins an id, and a cluster keeps its objects exactly as long as its address', async () => {
+test('the file wins an ID conflict, and a cluster keeps its state until its address changes', async () => {
   const workOf = perCluster(
     'test work',
     (owner: ClusterSettings) => ({ owner, ends: 0 }),

@@ -29,7 +29,7 @@ test('jump hosts and proxies are read with their defaults', () => {
   });
 });
 
-test('restart names its means, and a person restarts without any', () => {
+test('reads the restart method, and defaults to a manual restart', () => {
   expect(clusterWith('').restart).toEqual({ way: 'person', returnSeconds: 120, calmSeconds: 60 });
   expect(clusterWith('restart: { run: [pkill, -9, java], over: ssh, user: ops }').restart).toMatchObject({
     way: 'ssh',
@@ -64,4 +64,4 @@ test.each([
   [check(`sameAs: 'staging:/a'`), 'names the cluster "staging"; the clusters are prod'],
   [`checks: [{ name: a, path: '/a/**', expect: { exists } }]`, 'a check cannot have **'],
   ['checks: [&a { name: a, path: /a, expect: { exists } }, *a]', '"a" is the name of checks[0] too'],
-])('%s is refused', (fields, message) => expect(() => clusterWith(fields)).toThrow(message));
+])('rejects %s', (fields, message) => expect(() => clusterWith(fields)).toThrow(message));

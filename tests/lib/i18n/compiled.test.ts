@@ -10,7 +10,7 @@ type Format = (...args: unknown[]) => unknown;
 describe.each([...locales])('compiled messages in %s', (locale) => {
   const compiled = JSON.parse(compiledMessagesFor(locale));
 
-  test('say what the sources say, also where they count', () => {
+  test('format a plural message the same way as the source messages', () => {
     const t = createTranslator({ locale, messages: messagesFor(locale) });
     const formatters = {
       getNumberFormat: (...args: ConstructorParameters<typeof Intl.NumberFormat>) =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { pickLocale, pickTheme, pickZone } from '@/lib/i18n/locale';
 import { messagesFor } from '@/lib/i18n/messages';
 
-describe('the language of an answer', () => {
+describe('locale selection', () => {
   test.each([
     ['zh-CN', 'en', 'zh-CN'],
     ['xx', 'zh-TW,zh;q=0.9,en;q=0.8', 'zh-CN'],
@@ -13,7 +13,7 @@ describe('the language of an answer', () => {
   ] as const)('cookie %s and browser %s give %s', (cookie, header, locale) => {
     expect(pickLocale(cookie, header)).toBe(locale);
   });
-  test('cookies of another making fall back', () => {
+  test('invalid or missing theme and time zone cookies fall back to the defaults', () => {
     expect(pickTheme('purple')).toBe('system');
     expect(pickZone(undefined)).toBe('local');
   });
@@ -32,7 +32,7 @@ function flat(words: Words, prefix = ''): Map<string, string> {
 describe('the catalogues', () => {
   const english = flat(messagesFor('en') as unknown as Words);
   const chinese = flat(messagesFor('zh-CN') as unknown as Words);
-  test('put a blank between a Chinese character and a number or a time', () => {
+  test('put a space between a Chinese character and a number or a time', () => {
     const words = ['day', 'what'];
     for (const [key, message] of chinese)
       for (const [, name] of message.matchAll(
@@ -40,7 +40,7 @@ describe('the catalogues', () => {
       ))
         expect(words, key).toContain(name);
   });
-  test('say something under every key, without exclamation marks', () => {
+  test('have no empty message and none that ends with an exclamation mark', () => {
     const mayBeEmpty = /^metrics\.units\./;
     for (const [key, message] of [...english, ...chinese]) {
       if (!mayBeEmpty.test(key)) expect(message, key).not.toBe('');

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { JuteWriter } from '@/lib/jute/writer';
 
-test('every kind of value may be the one that makes the buffer grow', () => {
+test('every write method grows the buffer when needed', () => {
   const writes: readonly ((writer: JuteWriter) => void)[] = [
     (writer) => writer.byte(1),
     (writer) => writer.int(1),

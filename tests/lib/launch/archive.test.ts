@@ -57,7 +57,7 @@ beforeEach(async () => {
 });
 afterEach(() => removeDir(home));
 
-test('an archive has the lasting files, and the commits that are only in the write-ahead log', async () => {
+test('an archive contains the persistent files, including commits that are only in the WAL', async () => {
   const db = openDatabase(path.join(source, 'console/access.db'), ['CREATE TABLE users (name TEXT)']);
   db.exec("INSERT INTO users VALUES ('ann'); BEGIN; INSERT INTO users VALUES ('uncommitted')");
   const temporary = [
@@ -89,7 +89,7 @@ test('an archive has the lasting files, and the commits that are only in the wri
   restored.close();
 });
 
-test("a member's configuration names the folder that it was restored to", async () => {
+test('a restore rewrites the paths in a member’s configuration to the new folder', async () => {
   const config = (folder: string) =>
     `dataDir=${folder}/zk1\ndynamicConfigFile=${folder}/zk1/zoo.cfg.dynamic.1\nother=/data2/zk1\n`;
   writeFileSync(file, archiveOf({ 'zk1/zoo.cfg': config('/data') }));
@@ -102,7 +102,7 @@ test('servers whose logs are elsewhere are reported as left out', async () => {
   expect((await backUp()).leftOut).toEqual(['zk1', 'zk2']);
 });
 
-test('a backup that cannot be made leaves no file, and keeps the earlier one', async () => {
+test('a failed backup leaves no partial file and keeps the earlier archive', async () => {
   await expect(backUp({ dataDir: target })).rejects.toThrow('has no data of a console');
   await expect(backUp({ file: path.join(target, 'a.zip') })).rejects.toThrow(`${target} does not exist`);
   await expect(backUp({ file: path.join(source, 'backups/a.zip') })).rejects.toThrow('is inside the data');
@@ -118,7 +118,7 @@ test('a backup that cannot be made leaves no file, and keeps the earlier one', a
   expect(textOf(home, 'a.zip')).toBe('earlier');
 });
 
-test('present data is replaced only with force, and is then kept', async () => {
+test('a restore replaces existing data only with force, and keeps a copy of it', async () => {
   await backUp();
   const present = {
     'console/guide-value.json': 'present',
@@ -153,8 +153,12 @@ const listed = (more: object) => ({ files: [{ name: 'console/a', bytes: 1, sha25
 test.each<[string, Uint8Array, string]>([
   ['an empty file', new Uint8Array(0), 'is truncated, or is not an archive'],
   ['a truncated archive', archiveOf(good).slice(0, -30), 'is truncated, or is not an archive'],
-  ['another zip', zipSync({ a: strToU8('a') }), 'is not an archive of "zoodeck backup"'],
-  ['another manifest', archiveOf(good, { format: 'other' }), 'is not an archive of "zoodeck backup"'],
+  ['an unrelated zip', zipSync({ a: strToU8('a') }), 'is not an archive of "zoodeck backup"'],
+  [
+    'a manifest of another format',
+    archiveOf(good, { format: 'other' }),
+    'is not an archive of "zoodeck backup"',
+  ],
   ['a newer format', archiveOf(good, { version: 2 }), 'format version 2, and this Zoodeck reads up to 1'],
   ['a wrong checksum', archiveOf({ 'console/a': 'a' }, listed({})), 'the checksum of console/a is wrong'],
   ['a wrong size', archiveOf({ 'console/a': 'a' }, listed({ bytes: 2 })), 'has 1 bytes instead of 2'],
@@ -165,14 +169,14 @@ test.each<[string, Uint8Array, string]>([
     archiveOf({ ...good, 'console/../../out': 'x' }),
     'unsafe entry name "console/../../out"',
   ],
-  ['a database that is none', archiveOf({ 'console/changes.db': 'x' }), 'is not a SQLite database'],
-])('%s is refused, and nothing is left', async (_, bytes, message) => {
+  ['an invalid database', archiveOf({ 'console/changes.db': 'x' }), 'is not a SQLite database'],
+])('rejects %s and leaves no files behind', async (_, bytes, message) => {
   writeFileSync(file, bytes);
   await expect(restore()).rejects.toThrow(message);
   expect(readdirSync(home).sort()).toEqual(['a.zip', path.basename(source)]);
 });
 
-test('no changed byte of an archive restores other content', async () => {
+test('an archive with a corrupted byte is either rejected or restored correctly', async () => {
   await backUp();
   const whole = readFileSync(file);
   let refused = 0;
@@ -197,7 +201,7 @@ test('no changed byte of an archive restores other content', async () => {
 });
 
 test.each(['changes.db', 'metrics.db', 'access.db', 'recorder/c/changes/changes-0000000000000000.db'])(
-  'an archive with a newer schema of %s is refused',
+  'rejects an archive with a newer schema of %s',
   async (name) => {
     openDatabase(path.join(source, 'console', name), Array<string>(500).fill('SELECT 1')).close();
     await backUp();

@@ -25,7 +25,7 @@ test('two builds of one folder happen one after the other', async () => {
   expect(existsSync(lock)).toBe(false);
 });
 
-test('a build that was cut off holds up nobody, also when another process has its id now', async () => {
+test('ignores the lock of an interrupted build, even if its PID was reused', async () => {
   const mine = await alone(folder, () => Promise.resolve(readFileSync(lock, 'utf8')));
   expect(mine).toMatch(new RegExp(`^${process.pid} ${process.platform === 'linux' ? '\\d+' : ''}$`));
   for (const left of [`${process.pid} 1`, `${process.ppid} 1`, String(process.pid), '4194305 1']) {

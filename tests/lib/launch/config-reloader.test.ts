@@ -7,7 +7,7 @@ import { readConfig } from '@/lib/launch/read-config';
 import { startServices } from '../../support/console-host';
 import { removeDir, tempDir } from '../../support/temp';
 
-/** A clock that only moves when the test says so: each `second` is one look at the files. */
+/** A manual clock. Each second polls the files once. */
 let due: (() => Promise<void> | void) | null = null;
 const clockKey = Symbol.for('zoodeck.clock');
 beforeAll(() => {
@@ -81,11 +81,11 @@ test.each([
   ['a key with dots', `${clusters('b')}    labels:\n      a: x\n      a.b: []\n`, { line: 6 }],
   ['broken YAML', `${clusters('b')}   label: [x\n`, { line: 4, field: '' }],
   ['a tab', 'clusters:\r\n\t- id: b\r\n', { line: 2, message: expect.stringMatching(/^a tab is used/) }],
-  ['an error in a key that waits', `${clusters('b')}login:\n  users: true\n`, { field: 'roles' }],
+  ['an error in a key that needs a restart', `${clusters('b')}login:\n  users: true\n`, { field: 'roles' }],
   ['nothing', '', { line: null, message: 'The file is empty.' }],
   ['only comments', '# clusters:\n', { message: 'The file is empty.' }],
   ['zero bytes from a crash', Buffer.alloc(100), {}],
-])('a file with %s changes nothing, and its error has a line', async (_, text, issue) => {
+])('a file with %s changes nothing and reports the error', async (_, text, issue) => {
   const { reload } = await start(clusters('a'));
   const before = consoleHost().settings;
   expect((await reload(text)).invalid!.issues[0]).toMatchObject(issue);
@@ -94,7 +94,7 @@ test.each([
   expect(ids()).toEqual(['b']);
 });
 
-test('a missing file or secret is a problem until it appears', async () => {
+test('reports a missing file or secret until it appears', async () => {
   const { dir, file, reloader } = await start(clusters('a'));
   rmSync(file);
   await seconds(4);
@@ -113,7 +113,7 @@ test('a missing file or secret is a problem until it appears', async () => {
   expect([reloader.status.invalid, ids()]).toEqual([null, ['b']]);
 });
 
-test('a reload never removes the login, its rules or the guard of the form', async () => {
+test('a reload never removes the login, its rules or the block on managing clusters', async () => {
   const masked = 'masked:\n  - paths: [/secret]\n';
   const { reload } = await start(`host: 0.0.0.0\n${login}${masked}${clusters('a')}`);
   const { access } = consoleHost().settings;
@@ -131,7 +131,7 @@ test('a reload never removes the login, its rules or the guard of the form', asy
   expect(consoleHost().settings.access.masked).toEqual([]);
 });
 
-test('the bundled servers neither come nor go', async () => {
+test('a reload keeps the bundled cluster', async () => {
   const { reload } = await start('mcp: true\n');
   await reload(clusters('a'));
   expect(ids()).toEqual(['local', 'a']);

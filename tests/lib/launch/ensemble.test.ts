@@ -11,7 +11,7 @@ const members = ensembleMembers({ kind: 'ensemble', serverPort: 2181, peerPort: 
 const [zk1, , , zk4] = members;
 
 describe("a member's zoo.cfg", () => {
-  test('names all members with their roles and client addresses, and what a quorum needs', () => {
+  test('lists all members with their roles and client addresses, and the quorum settings', () => {
     const lines = memberZooCfg(null, '/d/zk4', zk4!, members).trimEnd().split('\n');
     expect(lines.slice(1)).toEqual([
       'tickTime=2000',
@@ -33,7 +33,7 @@ describe("a member's zoo.cfg", () => {
     expect(memberZooCfg(null, '/d/zk1', zk1!, members)).not.toContain('peerType');
   });
 
-  test("keeps an operator's lines and values over starts on other ports", () => {
+  test('keeps an operator’s lines and values when the ports change', () => {
     const edited = memberZooCfg(null, '/d/zk1', zk1!, members).replace(
       'initLimit=10',
       'initLimit=30\nsnapCount=500',
@@ -47,14 +47,14 @@ describe("a member's zoo.cfg", () => {
     expect(memberZooCfg(again, '/d/zk1', moved[0]!, moved)).toBe(again);
   });
 
-  test('is left alone where somebody else wrote it, and where a reconfiguration moved the server list', () => {
+  test('is not changed if someone else wrote it or it refers to a dynamic config file', () => {
     const foreign = 'dataDir=/x\nclientPort=2181\n';
     expect(memberZooCfg(foreign, '/d/zk1', zk1!, members)).toBe(foreign);
     const moved = '# Written by `npm start`.\ndataDir=/x\ndynamicConfigFile=/x/zoo.cfg.dynamic.100000000\n';
     expect(memberZooCfg(moved, '/d/zk1', zk1!, members)).toBe(moved);
   });
 
-  test('takes over the lines an operator gave the standalone server', () => {
+  test('inherits the lines that an operator added for the standalone server', () => {
     const single = `${zooCfg(null, { host: '127.0.0.1', port: 2181, dataDir: '/d/server/data' })}snapCount=500\n`;
     const lines = memberZooCfg(single, '/d/zk1', zk1!, members).split('\n');
     expect(lines).toContain('snapCount=500');
@@ -95,7 +95,7 @@ describe("a standalone server's data", () => {
     );
   }
 
-  test('goes to every member whole, is kept as it was, and is told of', async () => {
+  test('is copied to every member, and the original is kept and reported once', async () => {
     giveSingleData();
     await carry();
     expectCarried();
@@ -104,25 +104,25 @@ describe("a standalone server's data", () => {
     expect(told).toHaveLength(1);
   });
 
-  test('survives a stop at any step: half a copy is made anew, whole ones are finished', async () => {
+  test('is migrated after an interruption: partial copies are redone, complete ones finished', async () => {
     giveSingleData();
     write(inside('zk1', 'version-2.copying', 'log.1'), 'trans');
     await carry();
     expectCarried();
-    // As after a stop between setting the original aside and naming the last copies.
+    // Simulates a stop after the original was moved aside but before the last copies were renamed.
     renameSync(inside('zk3', 'version-2'), inside('zk3', 'version-2.copying'));
     renameSync(inside('zk4', 'version-2'), inside('zk4', 'version-2.copying'));
     await carry();
     expectCarried();
   });
 
-  test('a new folder has nothing to carry', async () => {
+  test('needs no migration in a new folder', async () => {
     await carry();
     expect(told).toEqual([]);
     expect(existsSync(inside('zk1'))).toBe(false);
   });
 
-  test('is refused beside an ensemble’s, and where its log lies elsewhere', async () => {
+  test('is not migrated if ensemble data exists or its log is in another folder', async () => {
     giveSingleData();
     write(inside('server', 'zoo.cfg'), 'dataLogDir=/elsewhere\n');
     await expect(carry()).rejects.toThrow('keeps the log elsewhere (dataLogDir=/elsewhere)');
@@ -134,7 +134,7 @@ describe("a standalone server's data", () => {
     expect(readFileSync(path.join(single(), 'log.1'), 'utf8')).toBe('transactions');
   });
 
-  test('a single server does not begin anew beside an ensemble’s data', async () => {
+  test('is not created again in a folder that has an ensemble’s data', async () => {
     expect(() => refuseEnsembleData(data, members)).not.toThrow();
     giveSingleData();
     await carry();

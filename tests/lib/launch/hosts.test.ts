@@ -9,7 +9,7 @@ import {
   isProbe,
 } from '@/lib/launch/hosts';
 
-describe('which hosts are answered', () => {
+describe('Host header check', () => {
   const allowed = allowedHostNames('10.1.2.3', ['zk.example.com']);
 
   test.each([
@@ -19,7 +19,7 @@ describe('which hosts are answered', () => {
     '10.1.2.3:3000',
     'ZK.example.com',
     'zk.example.com:443',
-  ])('%s is', (header) => {
+  ])('allows %s', (header) => {
     expect(isAllowedHost(header, allowed)).toBe(true);
   });
 
@@ -32,11 +32,11 @@ describe('which hosts are answered', () => {
     'a@localhost',
     'localhost/x',
     '10.1.2.4',
-  ])('%s is not', (header) => {
+  ])('rejects %s', (header) => {
     expect(isAllowedHost(header, allowed)).toBe(false);
   });
 
-  test('listening on every address does not make every name welcome', () => {
+  test('listening on all addresses does not allow every host name', () => {
     expect(isAllowedHost('0.0.0.0:3000', allowedHostNames('0.0.0.0', []))).toBe(false);
     expect(isLoopback('0.0.0.0')).toBe(false);
     expect(['127.0.0.1', '127.8.8.8', '::1', 'localhost'].every(isLoopback)).toBe(true);
@@ -53,26 +53,26 @@ describe('behind a proxy', () => {
     'console.tools.svc',
     'node-1.internal',
     'console.dc.example.com:3000',
-  ])('%s may be the proxy’s own name for the console', (header) => {
+  ])('accepts %s as the proxy’s internal name for the console', (header) => {
     expect(isInnerHost(header, names.allowed)).toBe(true);
   });
 
   test.each(['evil.example', 'evil.com:3000', 'evil.co.uk', 'zk.example.com.evil.net', 'a@localhost'])(
-    '%s may not',
+    'rejects %s as an internal name',
     (header) => {
       expect(isInnerHost(header, names.allowed)).toBe(false);
     },
   );
 
   test.each([
-    // The port was left out, written out, or is the proxy's inner one.
+    // The port is omitted, is the default, or is the proxy's internal port.
     ['zk.example.com', 'https://zk.example.com:8443', undefined, 'zk.example.com:8443'],
     ['zk.example.com:443', 'https://zk.example.com', undefined, 'zk.example.com'],
     ['zk.example.com:8080', 'https://zk.example.com', 'same-origin', 'zk.example.com'],
-    // The proxy's own name for the console.
+    // The proxy's internal name for the console.
     ['127.0.0.1:3000', 'http://zk.example.com', undefined, 'zk.example.com'],
     ['zoodeck:3000', 'http://localhost:8080', 'same-origin', 'localhost:8080'],
-  ])('%s for %s (%s) is %s', (host, origin, site, sent) => {
+  ])('Host %s with origin %s (%s) resolves to %s', (host, origin, site, sent) => {
     expect(hostAsSent(host, { origin, site }, names)).toBe(sent);
   });
 
@@ -84,7 +84,7 @@ describe('behind a proxy', () => {
     ['zk.example.com', 'http://zk.example.co.uk', undefined],
     ['zk.example.com', 'null', undefined],
     ['zk.example.com', undefined, 'same-origin'],
-  ])('%s stays for %s (%s), which may be another program', (host, origin, site) => {
+  ])('keeps Host %s for origin %s (%s), which may be another application', (host, origin, site) => {
     expect(hostAsSent(host, { origin, site }, names)).toBe(host);
   });
 });
@@ -100,7 +100,7 @@ describe('a probe', () => {
   ];
   const browsers = [
     { 'user-agent': 'Mozilla/5.0 (X11; Linux x86_64) AppleWebKit/537.36' },
-    // A script can name itself otherwise, and send a language of none, but no request without one.
+    // A script can fake its user agent and send an empty Accept-Language, but it cannot omit that header.
     { 'user-agent': 'Prometheus/2.42.0', 'accept-language': '' },
     { 'user-agent': '', 'sec-fetch-mode': 'cors' },
     { origin: 'null' },
@@ -112,14 +112,14 @@ describe('a probe', () => {
     'zoodeck.monitoring:3000',
     'zoodeck.tools.svc.cluster.local',
     'metrics.example.org',
-  ])('by the name %s is answered to programs, and not to browsers', (name) => {
+  ])('to the host name %s is allowed from programs but not from browsers', (name) => {
     for (const headers of programs) expect(asks(name, headers)).toEqual([true, true, true]);
     for (const headers of browsers)
       expect(asks(name, headers), JSON.stringify(headers)).toEqual([false, false, false]);
   });
 
   test.each(['', '10.244.1.7:3000', '[fd00::7]:3000', '192.0.2.1'])(
-    'by "%s", which is no name, is answered to all',
+    'with the empty or IP address Host "%s" is allowed from any client',
     (name) => {
       for (const headers of [...programs, ...browsers]) {
         expect([...asks(name, headers), ...asks(name, headers, 'HEAD')]).not.toContain(false);
@@ -127,11 +127,14 @@ describe('a probe', () => {
     },
   );
 
-  test.each(['10.244.1.7.nip.io:3000', 'a@10.244.1.7', '10.244.1.7/x', ' '])('"%s" is no address', (name) => {
-    expect(asks(name, browsers[0])).toEqual([false, false, false]);
-  });
+  test.each(['10.244.1.7.nip.io:3000', 'a@10.244.1.7', '10.244.1.7/x', ' '])(
+    'with the Host "%s" is not treated as addressed by IP',
+    (name) => {
+      expect(asks(name, browsers[0])).toEqual([false, false, false]);
+    },
+  );
 
-  test('only reads, and reads only the state of the console', () => {
+  test('must be a read request for a health or metrics endpoint', () => {
     expect(asks('', {}, 'POST')).toEqual([false, false, false]);
     for (const url of ['/', '/api/clusters', '/api/health/../clusters', '/api/metricsx', '/api/%68ealth']) {
       expect(isProbe({ method: 'GET', headers: {} }, url, '10.244.1.7'), url).toBe(false);

@@ -42,7 +42,7 @@ function answerOn(socket: Socket): Promise<string> {
 
 const ended = (socket: Socket) => new Promise((resolve) => socket.once('close', resolve));
 
-test('an idle connection is kept longer than the proxies in front keep theirs', async () => {
+test('keeps idle connections open longer than common proxies do', async () => {
   const { server, open } = await listening((_, response) => void response.end('done'));
   const socket = await open();
   socket.write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
@@ -52,7 +52,7 @@ test('an idle connection is kept longer than the proxies in front keep theirs', 
   expect(Math.min(keepAliveTimeout, headersTimeout)).toBeGreaterThan(3_600_000);
 });
 
-test('an upload takes as long as it moves, and ends when it no longer does', async () => {
+test('a slow upload has no time limit, and a stalled upload gets 408', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   let received = () => {};
   const { server, open } = await listening((request, response) => {
@@ -82,7 +82,7 @@ test('an upload takes as long as it moves, and ends when it no longer does', asy
   expect(text).toMatch(/^HTTP\/1\.1 408 /);
 });
 
-test('an upload that waits for the console is not ended', async () => {
+test('an upload does not time out while it waits for the console to read it', async () => {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   let read = () => {};
   let asked = () => {};
@@ -101,7 +101,7 @@ test('an upload that waits for the console is not ended', async () => {
   expect(await answer).toMatch(/^HTTP\/1\.1 200 /);
 });
 
-test('a stop ends idle and unused connections at once, and others after their answer', async () => {
+test('shutdown closes idle and unused connections at once, and others after their response', async () => {
   let finish = () => {};
   let asked = () => {};
   const isAsked = new Promise<void>((resolve) => (asked = resolve));

@@ -7,7 +7,7 @@ test('a value that is never assigned again becomes a constant, at the same colum
   expect(await keepConstants(`var size = 1;\n${shadow}`)).toBe(`const size=1;\n${shadow}`);
 });
 
-test('each kind of assignment keeps its variable, however many there are', async () => {
+test('keeps var for every kind of reassignment, however many variables there are', async () => {
   const kinds = ['X = 1', 'X += 1', 'X++', 'X ||= 1', '[X] = [1]', '({ X } = { X: 1 })', 'for (X of [1]);'];
   const lines = Array.from({ length: 70 }, (_, index) =>
     `var X = 0;\n(() => { ${kinds[index % kinds.length]} })();\nsum += X;`.replaceAll('X', `v$${index}`),

@@ -18,18 +18,18 @@ afterEach(async () => {
 });
 
 describe('the version of Node', () => {
-  test.each(['20.19.0', '20.20.2', '22.0.0', '24.1.0'])('%s will do', (version) => {
+  test.each(['20.19.0', '20.20.2', '22.0.0', '24.1.0'])('%s is accepted', (version) => {
     expect(nodeFault(version)).toBeNull();
   });
 
-  test.each(['8.17.0', '18.20.4', '20.18.3'])('%s is too old, in one line', (version) => {
+  test.each(['8.17.0', '18.20.4', '20.18.3'])('%s is rejected with a one-line message', (version) => {
     const fault = nodeFault(version)!;
     expect(fault).toContain(`needs Node 20.19 or newer; this is Node ${version}`);
     expect(fault).not.toContain('\n');
   });
 
   test.each(['lib/launch/start.mjs', 'lib/launch/build.mjs', 'tests/run.mjs', 'tests/run-system.mjs'])(
-    '%s says so',
+    '%s exits with the message on an old version',
     (file) => {
       const older = { ...process.versions, node: '18.20.4' };
       const asOlder = `Object.defineProperty(process, 'versions', { value: ${JSON.stringify(older)} })`;
@@ -40,13 +40,13 @@ describe('the version of Node', () => {
     },
   );
 
-  test('the oldest one is what package.json says', () => {
+  test('the minimum matches engines in package.json', () => {
     const { engines } = JSON.parse(readFileSync('package.json', 'utf8')) as { engines: { node: string } };
     expect(engines.node).toBe(`>=${oldestNode.join('.')}.0`);
   });
 });
 
-test('a port that Windows reserves is not a question of rights', () => {
+test('EACCES is reported as missing privileges on Linux and as a reserved port on Windows', () => {
   expect(describeListenError('127.0.0.1', 80, 'EACCES', 'linux')).toContain('needs privileges');
   expect(describeListenError('127.0.0.1', 3000, 'EACCES', 'win32')).toContain('is reserved. `netsh ');
 });
@@ -79,7 +79,7 @@ describe("the bundled server's zoo.cfg", () => {
     ]);
   });
 
-  test("keeps an operator's lines, and sets its own anew", () => {
+  test('keeps an operator’s lines and updates the managed ones', () => {
     const edited = `${zooCfg(null, address)}snapCount=500\n# mine\n`;
     const again = zooCfg(edited, { ...address, port: 2200 });
     expect(again).toContain('snapCount=500\n# mine\n');
@@ -92,13 +92,13 @@ describe("the bundled server's zoo.cfg", () => {
     expect(zooCfg(null, { ...address, dataDir: 'C:\\data' })).toContain('dataDir=C:\\\\data\n');
   });
 
-  test('names a folder beyond ASCII so that Apache’s server finds it too', () => {
+  test('escapes non-ASCII characters in the path so that Apache’s server can read it', () => {
     expect(zooCfg(null, { ...address, dataDir: '/home/jürgen' })).toContain('dataDir=/home/j\\u00fcrgen\n');
   });
 });
 
-describe('before anything starts', () => {
-  test('a data folder has one holder at a time; the next is told who', async () => {
+describe('startup checks', () => {
+  test('only one process can lock a data folder, and the error names the holder', async () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
     const release = lockDataFolder(folder);
@@ -108,7 +108,7 @@ describe('before anything starts', () => {
     lockDataFolder(folder)();
   });
 
-  test('a data folder that cannot be made is one line', async () => {
+  test('reports a data folder that cannot be created in one line', async () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
     writeFileSync(`${folder}/file`, '');
@@ -117,7 +117,7 @@ describe('before anything starts', () => {
     );
   });
 
-  test('a database file that cannot be opened is one line with its reason', async () => {
+  test('reports a database file that cannot be opened in one line with the reason', async () => {
     const folder = await tempDir('hold');
     cleanups.push(() => removeDir(folder));
     mkdirSync(`${folder}/console/hold.db`, { recursive: true });
@@ -126,14 +126,14 @@ describe('before anything starts', () => {
     );
   });
 
-  test('an address that is not of this machine is not told to take another port', async () => {
+  test('reports a non-local address without suggesting another port', async () => {
     const elsewhere = { host: '192.0.2.1', port: await freePort() };
     await expect(requireFreePorts(elsewhere, null)).rejects.toThrow(
       /^192\.0\.2\.1 is not an address of this machine\.$/,
     );
   });
 
-  test('a taken port is told with the option that helps', async () => {
+  test('reports a port in use and suggests the option to change it', async () => {
     const holder = createServer();
     await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
     cleanups.push(() => new Promise((resolve) => holder.close(resolve)));
@@ -152,7 +152,7 @@ describe('before anything starts', () => {
     await expect(requireFreePorts(free, null)).resolves.toBeUndefined();
   });
 
-  test('each taken port of the ensemble is a line that says whose it would be', async () => {
+  test('reports an ensemble port in use and names the member that needs it', async () => {
     const holder = createServer();
     await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
     cleanups.push(() => new Promise((resolve) => holder.close(resolve)));
@@ -169,7 +169,7 @@ describe('before anything starts', () => {
   });
 });
 
-test('a line of the log reads well on a terminal', () => {
+test('formats a JSON log line for a terminal', () => {
   const line = JSON.stringify({
     level: 'warn',
     time: '2026-11-22T12:00:01.000Z',
@@ -180,7 +180,7 @@ test('a line of the log reads well on a terminal', () => {
   expect(readable(line)).toBe('12:00:01 warn  a member is down member=zk1:2181');
 });
 
-test('what a member says can neither break a line of the log nor steer the terminal', () => {
+test('escapes line breaks and terminal control codes in log fields', () => {
   const fields = { level: 'warn', time: '2026-11-22T12:00:01.000Z', msg: 'm', fault: 'a\n\u001b[2Jb' };
   const shown = readable(JSON.stringify(fields));
   expect(shown.endsWith('m fault="a\\n\\u001b[2Jb"')).toBe(true);

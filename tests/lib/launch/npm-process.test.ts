@@ -15,7 +15,7 @@ const row = (parent: number, session: number, variables: Row['variables'] = {}):
   variables,
 });
 
-/** A terminal (100), npm (200), its shell (201) and the launcher (202), on a system whose process 1 takes orphans. */
+/** A terminal (100), npm (200), its shell (201) and the launcher (202), on a system where process 1 adopts orphans. */
 function usual(): Record<number, Row> {
   return {
     1: row(0, 1),
@@ -47,7 +47,7 @@ describe('on Linux', () => {
   test.each([
     ['npm', 200],
     ['its shell', 201],
-  ])('the end of %s is seen, while it runs and before the first look', (_, pid) => {
+  ])('detects that %s exited, both while watching and before the first check', (_, pid) => {
     const rows = usual();
     const hasEnded = watch(rows)!;
     expect(hasEnded()).toBe(false);
@@ -56,14 +56,14 @@ describe('on Linux', () => {
     expect(watch(rows)!()).toBe(true);
   });
 
-  test('the terminal above npm may end', () => {
+  test('keeps running when the terminal that started npm exits', () => {
     const rows = usual();
     const hasEnded = watch(rows)!;
     end(rows, 100);
     expect(hasEnded()).toBe(false);
   });
 
-  test('npm may be the first process of a container', () => {
+  test('works when npm is the first process of a container', () => {
     const rows = { 1: row(0, 1), 20: row(1, 1, env), 21: row(20, 1, env) };
     const hasEnded = watch(rows, 21)!;
     expect(hasEnded()).toBe(false);
@@ -71,7 +71,7 @@ describe('on Linux', () => {
     expect(hasEnded()).toBe(true);
   });
 
-  test('npm may be the first process of a session, as under systemd', () => {
+  test('works when npm is a session leader, as under systemd', () => {
     const rows = { 1: row(0, 1), 50: row(1, 50), 51: row(50, 50, env), 52: row(51, 50, env) };
     const hasEnded = watch(rows, 52)!;
     expect(hasEnded()).toBe(false);
@@ -79,24 +79,24 @@ describe('on Linux', () => {
     expect(hasEnded()).toBe(true);
   });
 
-  test('a console that the script set apart, or that runs in a terminal npm once opened, follows nobody', () => {
+  test('does not watch npm if the console is detached or runs in a terminal that npm opened', () => {
     const setsid = { ...usual(), 202: row(201, 202, env) };
     expect(watch(setsid)).toBeNull();
-    // A daemon tool makes a session, ends its first process (300), and leaves the console to the system.
+    // A daemon tool creates a session, its first process (300) exits, and process 1 adopts the console.
     const daemon = { ...usual(), 202: row(1, 300, env) };
     expect(watch(daemon)).toBeNull();
     const terminal = { ...usual(), 300: row(200, 300, env), 301: row(300, 300, env) };
     expect(watch(terminal, 301)).toBeNull();
   });
 
-  test('a system that hides processes of other users, or has no /proc, is no reason to stop', () => {
+  test('does not watch npm if the system hides other users’ processes or has no /proc', () => {
     const { 202: launcher, 201: shell } = usual();
     expect(watch({ 201: shell!, 202: launcher! })).toBeNull();
     expect(npmWatch(env, { ...tableOf(usual()), facts: () => null }, 'linux')).toBeNull();
   });
 });
 
-test('macOS gives an orphan another parent, and Windows says that the parent has ended', () => {
+test('detects npm’s exit by reparenting on macOS and by the parent’s exit on Windows', () => {
   for (const platform of ['darwin', 'win32']) {
     const rows = usual();
     const table = { ...tableOf(rows), parent: () => (platform === 'win32' ? 201 : rows[202]!.parent) };
@@ -113,16 +113,16 @@ test.each([
   ['zoodeck >log 2>&1', false],
   ['zoodeck &>log', false],
   ['npm run build && zoodeck', false],
-])('%s: in the background is %s', (line, isApart) => {
+])('the script %s runs in the background: %s', (line, isApart) => {
   const found = npmWatch({ ...env, npm_lifecycle_script: line }, tableOf(usual()), 'linux');
   expect(found === null).toBe(isApart);
 });
 
-test('a process that npm did not start follows nobody', () => {
+test('does not watch npm if npm did not start the process', () => {
   expect(npmWatch({}, tableOf(usual()), 'linux')).toBeNull();
 });
 
-test('nohup is known by the command that a shell names, for this process or for npm', () => {
+test('detects nohup from the _ variable of this process or of npm', () => {
   const rows = usual();
   expect(isUnderNohup(env, tableOf(rows), 'linux')).toBe(false);
   expect(isUnderNohup({ _: '/usr/bin/nohup' }, tableOf(rows), 'darwin')).toBe(true);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parsePoint } from '@/lib/launch/open/point';
 
-test('--at takes a zxid or a time, and nothing that is neither', () => {
+test('--at accepts a zxid or a time and rejects anything else', () => {
   const timeMs = Date.UTC(2026, 0, 31, 14, 2);
   for (const text of ['0x100000007', '0X100000007', '4294967303'])
     expect(parsePoint(text)).toEqual({ zxid: '0x100000007' });

@@ -15,7 +15,7 @@ const wide = (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le');
 const read = (file: string) =>
   readConfig({ config: file, dev: false }, { NODE_ENV: 'test' }, dir, () => path.join(dir, 'data'));
 
-test('a configuration and a secret that Windows saved are read', () => {
+test('reads a configuration and a secret with Windows encodings and line endings', () => {
   const text = `port: 3001
 clusters:
   - id: prod
@@ -38,14 +38,14 @@ clusters:
   }
 });
 
-test('what looks like a blank in a configuration is named with its line', () => {
+test('reports a tab or a no-break space in a configuration with its line number', () => {
   writeFileSync(path.join(dir, 'tab.yaml'), 'clusters:\n\t- id: a\n');
   expect(() => read('tab.yaml')).toThrow('line 2: a tab is used for indentation');
   writeFileSync(path.join(dir, 'space.yaml'), 'port: 1\nclusters:\u00a0\n  - id: a\n');
   expect(() => read('space.yaml')).toThrow('line 2: a no-break space');
 });
 
-test('2,000 clusters are read, and more are refused with the limit and their number', () => {
+test('accepts 2,000 clusters, and rejects more with the limit and the actual count', () => {
   const withClusters = (count: number) => {
     const entries = Array.from({ length: count }, (_, n) => `  - { id: c${n}, connect: 'zk${n}:2181' }`);
     writeFileSync(path.join(dir, 'many.yaml'), ['clusters:', ...entries].join('\n'));

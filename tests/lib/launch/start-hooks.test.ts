@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { StartHooks } from '@/lib/launch/start-hooks';
 
-test('work starts once, whether it is registered before or after the console serves', () => {
+test('each hook runs once, whether it is registered before or after startup', () => {
   const hooks = new StartHooks();
   const started: string[] = [];
   hooks.add(() => started.push('early'));

@@ -9,7 +9,7 @@ import { applyForwardedHeaders, trustedAddresses, withoutPrefix } from '@/lib/la
 import { encodingOf, rewriteResponse, withPrefix } from '@/lib/launch/rewrite';
 
 describe('a sub-path', () => {
-  test('is segments after slashes; a slash at the end does not matter', () => {
+  test('is parsed with or without a trailing slash', () => {
     expect(parseBasePath('/zk/')).toEqual({ path: '/zk', fault: null });
     expect(parseBasePath('/tools/zoo-keeper_1.x~')).toMatchObject({ path: '/tools/zoo-keeper_1.x~' });
     expect(parseBasePath('/')).toEqual({ path: '', fault: null });
@@ -29,11 +29,11 @@ describe('a sub-path', () => {
     '/api/x',
     '/c',
     `/${'a'.repeat(200)}`,
-  ])('%s is refused', (text) => {
+  ])('is rejected if it is %s', (text) => {
     expect(parseBasePath(text).fault).not.toBeNull();
   });
 
-  test('is taken off a request where a proxy left it, and nowhere else', () => {
+  test('is stripped from a request URL only if the URL starts with it', () => {
     expect(withoutPrefix('/zk/c/x?y=/zk', '/zk')).toBe('/c/x?y=/zk');
     expect(withoutPrefix('/zk', '/zk')).toBe('/');
     expect(withoutPrefix('/zk?a=1', '/zk')).toBe('/?a=1');
@@ -43,7 +43,7 @@ describe('a sub-path', () => {
   });
 });
 
-describe('what a proxy says', () => {
+describe('forwarded headers', () => {
   const trusts = trustedAddresses(['10.0.0.0/8', '::1', '192.168.1.1']);
   const asked = (remoteAddress: string, headers: Record<string, string>) =>
     ({ headers: { host: 'inner', ...headers }, socket: { remoteAddress } }) as unknown as IncomingMessage;
@@ -53,7 +53,7 @@ describe('what a proxy says', () => {
     'x-forwarded-for': '1.2.3.4, 9.9.9.9, 10.1.1.1',
   };
 
-  test('is believed from a trusted address: the first prefix and host, the last address that is no proxy', () => {
+  test('from a trusted proxy give the first prefix and host, and the last non-proxy address', () => {
     for (const address of ['10.2.3.4', '::ffff:10.2.3.4', '::1', '192.168.1.1']) {
       const request = asked(address, said);
       expect(applyForwardedHeaders(request, trusts, '/configured')).toEqual({
@@ -68,7 +68,7 @@ describe('what a proxy says', () => {
     }
   });
 
-  test('is ignored from any other', () => {
+  test('from an untrusted address are ignored', () => {
     const request = asked('192.168.1.2', {
       ...said,
       [remoteAddressHeader]: '6.6.6.6',
@@ -81,7 +81,7 @@ describe('what a proxy says', () => {
     expect(request.headers).toEqual({ host: 'inner', [remoteAddressHeader]: '192.168.1.2' });
   });
 
-  test('a prefix that is none is refused', () => {
+  test('with an invalid prefix are rejected', () => {
     expect(() => applyForwardedHeaders(asked('::1', { 'x-forwarded-prefix': '//evil' }), trusts, '')).toThrow(
       RangeError,
     );
@@ -118,7 +118,7 @@ describe('what a proxy says', () => {
     expect(request.headers.forwarded).toBeUndefined();
   });
 
-  test('X-Forwarded headers come before Forwarded, which the client may have sent', () => {
+  test('X-Forwarded headers take precedence over Forwarded, which the client may have sent', () => {
     const request = asked('::1', { forwarded: 'for=6.6.6.6;host=evil', 'x-forwarded-for': '9.9.9.9' });
     applyForwardedHeaders(request, trusts, '');
     expect(request.headers).toEqual({
@@ -129,8 +129,8 @@ describe('what a proxy says', () => {
   });
 });
 
-describe('an answer', () => {
-  /** What a client gets of an answer made by `answer`. */
+describe('response rewriting', () => {
+  /** Returns the response that a client receives when `answer` handles its request. */
   async function served(
     answer: (response: ServerResponse) => void,
     options: { prefix?: string; accept?: string; method?: string } = {},
@@ -154,7 +154,7 @@ describe('an answer', () => {
     return { status: response.statusCode ?? 0, headers: response.headers, body: Buffer.concat(chunks) };
   }
 
-  test('has the sub-path wherever the built one stood, also where two writes share it', async () => {
+  test('replaces the build-time base path with the sub-path, even across two writes', async () => {
     const { headers, body } = await served((response) => {
       response.writeHead(203, { 'content-type': 'text/html; charset=utf-8', 'content-length': 5 });
       response.write(`<a href="${builtBasePath}/é">${builtBasePath.slice(0, 9)}`);
@@ -164,7 +164,7 @@ describe('an answer', () => {
     expect(headers['content-length']).toBe(String(body.length));
   });
 
-  test('of another type passes byte for byte, and a redirect leads below the sub-path', async () => {
+  test('leaves binary content unchanged, and adds the sub-path to redirects', async () => {
     const bytes = Buffer.from(`\xff\x00${builtBasePath}`, 'latin1');
     const image = await served((response) => {
       response.setHeader('content-type', 'image/png');
@@ -178,7 +178,7 @@ describe('an answer', () => {
     expect((await to('', builtBasePath)).headers.location).toBe('/');
   });
 
-  test('is compressed as the browser takes it, and without a body where there is none', async () => {
+  test('compresses according to Accept-Encoding, and sends no body for HEAD', async () => {
     const text = `${builtBasePath} `.repeat(500);
     const html = (response: ServerResponse) => {
       response.setHeader('content-type', 'text/html');
@@ -198,7 +198,7 @@ describe('an answer', () => {
     expect((await served(html, { method: 'HEAD', accept: 'gzip' })).body).toHaveLength(0);
   });
 
-  test('without a sub-path a link to the start is not empty', () => {
+  test('turns a link to the home page into / when there is no sub-path', () => {
     const link = `<a href="${builtBasePath}">`;
     expect(withPrefix(link, '')).toBe('<a href="/">');
     expect(withPrefix(link, '/zk')).toBe('<a href="/zk">');

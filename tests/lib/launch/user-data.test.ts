@@ -6,7 +6,7 @@ const homeless = () => {
   throw new Error('uv_os_homedir returned ENOENT');
 };
 
-test('an installed Zoodeck keeps its data where each system keeps that of users', () => {
+test('an installed Zoodeck uses each platform’s user data folder', () => {
   expect(userDataDir('linux', {}, home)).toBe('/home/ada/.local/share/zoodeck');
   expect(userDataDir('linux', { XDG_DATA_HOME: '/srv/ada' }, home)).toBe('/srv/ada/zoodeck');
   expect(userDataDir('linux', { XDG_DATA_HOME: 'relative' }, home)).toBe('/home/ada/.local/share/zoodeck');

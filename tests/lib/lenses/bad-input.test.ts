@@ -28,7 +28,10 @@ const atShared = ({ system, root }: Example): Tree =>
       .map(([path, one]) => [`/shared${path.slice(root.length)}`, one]),
   );
 
-/** Among other names, NiFi needs both of its folders, and an empty service the count of its past changes. */
+/**
+ * To be recognised in a shared root, NiFi needs both of its folders, and an empty service needs a cversion that shows
+ * past changes.
+ */
 const signs: Readonly<Record<string, Tree>> = {
   nifi: { '/shared/leaders': null },
   curator: { '/shared/billing': { cversion: 2 } },
@@ -46,7 +49,7 @@ describe.each(examples)('$system', (example) => {
     expect(seen.flatMap(sentences)).toEqual([]);
   });
 
-  test('any one value may be damaged: the report is made, and stays small', async () => {
+  test('produces a small, well-formed report when any one value is damaged', async () => {
     for (const health of ['healthy', 'broken'] as const) {
       const tree = exampleTree(system, health);
       const look = new TreeLook(tree);
@@ -64,13 +67,13 @@ describe.each(examples)('$system', (example) => {
     }
   });
 
-  test('a root that has only the names of its children is no system', async () => {
+  test('is not detected from the names of the root’s children alone', async () => {
     const paths = Object.keys(atShared(example)).map((path) => path.split('/').slice(0, 3).join('/'));
     const seen = await seenIn(Object.fromEntries(paths.map((path) => [path, 'mine'])));
     expect(seen.map((one) => one.system)).toEqual([]);
   });
 
-  test('it shares its root with another system', async () => {
+  test('is detected when it shares its root with another system', async () => {
     const other = examples.find((one) => one.system === (system === 'solr' ? 'kafka' : 'solr'))!;
     const more = signs[system];
     const seen = await seenIn({ ...atShared(other), ...atShared(example), ...more });
@@ -81,7 +84,7 @@ describe.each(examples)('$system', (example) => {
   });
 });
 
-test('releases are mixed during an upgrade of Kafka', async () => {
+test('handles mixed releases during a Kafka upgrade', async () => {
   const seen = await onlySeen(
     kafkaOf([2], [topicOf('orders', { partitions: [[1, 2]] })], {
       '/brokers/ids/1': { owner: 1n, data: { version: 1, host: 'old', port: 9092 } },
@@ -92,12 +95,12 @@ test('releases are mixed during an upgrade of Kafka', async () => {
   expect([...seen.names!.values()]).toEqual(['old:9092', 'kafka2:9093']);
 });
 
-test('releases are mixed during an upgrade of Flink', async () => {
+test('handles mixed releases during a Flink upgrade', async () => {
   const seen = await onlySeen({ ...exampleTree('flink', 'broken'), '/flink/default/jobgraphs': null });
   expect(sentences(seen)).toEqual(['No JobManager is running, and 1 job is waiting']);
 });
 
-test('a name from a value stays one word in a shell', async () => {
+test('quotes a name from a value as a single shell argument', async () => {
   const texts = fc.sample(fc.string(), { numRuns: 200, seed: 1 });
   const script = texts.map((text) => shell`printf '%s\\n' ${text}`).join('\n');
   expect(execFileSync('sh', ['-c', script], { encoding: 'utf8' })).toBe(`${texts.join('\n')}\n`);
@@ -105,7 +108,7 @@ test('a name from a value stays one word in a shell', async () => {
   expect((await onlySeen(kafkaOf([1], [topic]))).findings[0]!.command?.line).toContain("--topic 'a;b' ");
 });
 
-describe('a list that is too long to read is not empty', () => {
+describe('a list that is too long to read is not treated as empty', () => {
   test.each([
     ['hbase', '/hbase/rs'],
     ['dubbo', '/services/stock'],

@@ -12,14 +12,14 @@ import {
 
 const root = '/clickhouse/tables/01/hits';
 
-test('names a healthy table and finds nothing wrong', async () => {
+test('shows the name of a healthy table and reports no findings', async () => {
   const seen = await onlySeen(tableOf(root, [replicaOf(root, 'r1'), replicaOf(root, 'r2')]));
   expect(seen).toMatchObject({ system: 'clickhouse', root, title: 'default.hits', findings: [] });
   expect(factsOf(seen)).toMatchObject({ table: 'default.hits', replicas: '2 of 2', log: '3' });
   expect(seen.names?.get(root)).toBe('default.hits');
 });
 
-test('says which replica is away, what it lacks and how to drop it', async () => {
+test('reports an inactive replica, its missing log entries and the command to drop it', async () => {
   const away = replicaOf(root, 'r2', { isAway: true, pointer: 1 });
   const seen = await onlySeen(tableOf(root, [replicaOf(root, 'r1'), away]));
   expect(sentences(seen)).toEqual([
@@ -33,12 +33,12 @@ test('says which replica is away, what it lacks and how to drop it', async () =>
   expect(warning?.command?.line).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${root}'`);
 });
 
-test('a table without any active replica is a danger', async () => {
+test('reports a table without an active replica at danger level', async () => {
   const seen = await onlySeen(tableOf(root, [replicaOf(root, 'r1', { isAway: true })]));
   expect(seen.findings[0]).toMatchObject({ tone: 'danger' });
 });
 
-test('finds lag, long queues and parts that do not come', async () => {
+test('reports lag, long queues and parts that cannot be fetched', async () => {
   const log = { [`${root}/log`]: { cversion: 400, more: 200 } };
   const full = Object.fromEntries(
     Array.from({ length: 25 }, (_, index) => [`queue-00000000${index + 10}`, logEntry('merge\na\ninto\nb')]),
@@ -64,7 +64,7 @@ test('finds lag, long queues and parts that do not come', async () => {
   expect(findingOf(seen, 'fetch r3')?.since).toBe(minutesAgo(30));
 });
 
-test('a mutation that waits for more than ten minutes names its replicas', async () => {
+test('reports a mutation pending for over ten minutes and the replicas that it waits for', async () => {
   const mutations = {
     [`${root}/mutations/0000000001`]: { data: mutation('DELETE WHERE n = 1'), at: minutesAgo(50) },
     [`${root}/mutations/0000000002`]: { data: mutation('DELETE WHERE n = 2'), at: minutesAgo(20) },
@@ -91,14 +91,14 @@ test('a mutation that waits for more than ten minutes names its replicas', async
   });
 });
 
-test('a mutation of a copied tree began when its value says', async () => {
+test('takes the start time of a mutation in a copied tree from its value', async () => {
   const old = mutation('DELETE WHERE n = 1').replace('2026-01-15 11', '2025-12-01 11');
   const copied = { [`${root}/mutations/0000000001`]: { data: old, at: minutesAgo(1) } };
   const seen = await onlySeen(tableOf(root, [replicaOf(root, 'r1')], copied));
   expect(seen.findings[0]?.since).toBe(Date.UTC(2025, 11, 1, 11));
 });
 
-test('finds lost replicas and what dropped tables left', async () => {
+test('reports lost replicas and znodes left by dropped tables', async () => {
   const lost = await onlySeen(
     tableOf(root, [replicaOf(root, 'r1', { isLost: true }), replicaOf(root, 'r2')]),
   );
@@ -111,7 +111,7 @@ test('finds lost replicas and what dropped tables left', async () => {
   expect(sentences(dropped)[0]).toMatch(/^An interrupted DROP TABLE left at least/);
 });
 
-test('finds what dropped partitions left', async () => {
+test('reports znodes left by dropped partitions', async () => {
   const days = Array.from({ length: 150 }, (_, index) => [`${root}/block_numbers/${20250101 + index}`, null]);
   const kept = { [`${root}/replicas/r1/parts/20250101_0_3_1`]: null, [`${root}/block_numbers/all`]: null };
   const seen = await onlySeen(
@@ -120,7 +120,7 @@ test('finds what dropped partitions left', async () => {
   expect(sentences(seen)).toEqual(['default.hits: 149 dropped partitions left znodes in block_numbers']);
 });
 
-test('names hosts that did not answer an ON CLUSTER query, and hides what follows its first words', async () => {
+test('names hosts that did not answer an ON CLUSTER query, and shows only the query’s start', async () => {
   const queue = '/clickhouse/task_queue/ddl';
   const seen = await onlySeen({
     ...ddlOf(queue, 0, 'CREATE TABLE a ON CLUSTER c', { '10.0.0.1:9000': 'done' }, minutesAgo(60)),
@@ -157,7 +157,7 @@ test('never lists the znodes of parts and blocks', async () => {
   expect(look.asked.size).toBeLessThan(60);
 });
 
-test('values that are cut off or no text harm nothing', async () => {
+test('tolerates truncated, oversized and binary values', async () => {
   const bad = {
     [`${root}/replicas/r1/host`]: new Uint8Array([0xff, 0, 0x80]),
     [`${root}/replicas/r1/log_pointer`]: 'x'.repeat(900_000),
@@ -167,11 +167,11 @@ test('values that are cut off or no text harm nothing', async () => {
   expect(seen.title).toBe(root);
 });
 
-test('a root that only has the names is no table', async () => {
+test('does not detect a table from child names alone', async () => {
   expect(await seenIn({ '/app/metadata': '{}', '/app/log/a': null, '/app/replicas/b': null })).toEqual([]);
 });
 
-test('names with quotes stay names in commands', async () => {
+test('escapes quotes in names within commands', async () => {
   const odd = `${root}/replicas/it's/host`;
   const seen = await onlySeen(
     tableOf(root, [replicaOf(root, 'r1'), { [odd]: 'host: h\ndatabase: d\ntable: `t`\n' }]),

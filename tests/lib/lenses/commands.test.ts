@@ -29,7 +29,7 @@ test('no command starts Solr, which could give it the wrong ZooKeeper', () => {
   expect(commands.filter(({ line }) => line.includes('solr start'))).toEqual([]);
 });
 
-test('the advice of a problem has the warning before the command', () => {
+test('a problem’s advice puts the data loss warning before the command', () => {
   const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
   const systems = [{ ...finding, system: 'kafka', label: 'Kafka', root: '/', since: 0 }];
   const [{ words }] = systemProblems({ systems } as never) as never as [{ words: Record<string, string> }];
@@ -39,7 +39,7 @@ test('the advice of a problem has the warning before the command', () => {
   expect(words.nextZh).toMatch(/可能丢失数据。.*）kafka-leader-election\.sh/);
 });
 
-test('pages get the command apart from the advice, and no problem names its application twice', () => {
+test('pages get the command and advice separately, and the application name appears once', () => {
   const finding = reports.flatMap(({ findings }) => findings).find(({ kind }) => kind === 'offline')!;
   const problemOf = (label: string, is = finding.is) =>
     systemProblems({
@@ -64,7 +64,7 @@ test.each([
   ['config', 'brokers/2', '--entity-type brokers --entity-name 2 '],
   ['managed-ledgers', 'shop/eu/persistent/orders', 'topics delete persistent://shop/eu/orders'],
   ['collections', 'books/state.json', 'action=DELETE&name=books'],
-])('the command for a znode below %s names what its path %s names', (parent, below, expected) => {
+])('the command for a znode below %s targets the resource in its path %s', (parent, below, expected) => {
   const { at, commandAt } = reports
     .flatMap(({ warnings }) => warnings)
     .find((one) => one.commandAt && one.at.endsWith(`/${parent}/**`))!;

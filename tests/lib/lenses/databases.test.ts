@@ -40,7 +40,7 @@ describe('Patroni', () => {
     ...more,
   });
 
-  test('a healthy cluster', async () => {
+  test('a healthy cluster has no findings', async () => {
     const seen = await onlySeen(cluster());
     expect(seen).toMatchObject({ system: 'patroni', root, findings: [] });
     expect(factsOf(seen)).toEqual({
@@ -53,7 +53,7 @@ describe('Patroni', () => {
     expect(warningAt(seen, `${root}/initialize`)?.tone).toBe('warn');
   });
 
-  test('without a leader, the deletion of initialize can cost the database', async () => {
+  test('reports a missing leader, and warns that deleting initialize can lose the database', async () => {
     const { [`${root}/leader`]: _, ...tree } = cluster({
       [`${root}/members/pg1`]: member('replica', 90_000_000),
     });
@@ -64,7 +64,7 @@ describe('Patroni', () => {
     expect(warningAt(seen, `${root}/initialize`)?.text.en).toContain('creates a new, empty database');
   });
 
-  test('lag, timeline, restart, pause and a missing standby', async () => {
+  test('reports lag, an old timeline, a pending restart, a pause and a missing standby', async () => {
     const settings = { ...config, pause: true, synchronous_mode: true };
     const seen = await onlySeen(
       cluster({
@@ -85,12 +85,12 @@ describe('Patroni', () => {
     expect(findingOf(seen, 'timeline pg3')?.command?.line).toBe('patronictl reinit batman pg3');
   });
 
-  test('all members away', async () => {
+  test('reports that no member is running', async () => {
     const seen = await onlySeen({ [`${root}/config`]: JSON.stringify(config), [`${root}/members`]: null });
     expect(sentences(seen)).toEqual(['No member of batman is running']);
   });
 
-  test('another config with members is none', async () => {
+  test('ignores an unrelated application that has config and members znodes', async () => {
     expect(await seenIn({ '/app/x/config': '{"a":1}', '/app/x/members/1': 'a' })).toEqual([]);
   });
 });
@@ -100,7 +100,7 @@ describe('Hadoop', () => {
   const node = (id: string) => proto({ 1: 'prod', 2: id, 3: `${id}.example`, 4: 8020, 5: 8019 });
   const at = '/hadoop-ha/prod';
 
-  test('a healthy nameservice', async () => {
+  test('a healthy nameservice has no findings', async () => {
     const seen = await onlySeen({
       [`${at}/ActiveStandbyElectorLock`]: { data: node('nn1'), owner: 3n },
       [`${at}/ActiveBreadCrumb`]: node('nn1'),
@@ -109,7 +109,7 @@ describe('Hadoop', () => {
     expect(factsOf(seen)).toMatchObject({ service: 'HDFS', active: 'nn1 (nn1.example:8020)' });
   });
 
-  test('no active NameNode, and one that is not fenced', async () => {
+  test('reports a missing active NameNode and one that is not fenced', async () => {
     const none = await onlySeen({ [`${at}/ActiveBreadCrumb`]: node('nn1') });
     expect(sentences(none)).toEqual(['prod has no active NameNode. The last one was nn1']);
     const both = await onlySeen({
@@ -122,7 +122,7 @@ describe('Hadoop', () => {
     });
   });
 
-  test('a ResourceManager is not fenced by the breadcrumb', async () => {
+  test('does not report fencing for a ResourceManager with an old breadcrumb', async () => {
     const manager = (id: string) => proto({ 1: 'yarn', 2: id });
     const seen = await onlySeen({
       '/yarn-leader-election/yarn/ActiveStandbyElectorLock': { data: manager('rm2'), owner: 3n },
@@ -132,7 +132,7 @@ describe('Hadoop', () => {
     expect(factsOf(seen)).toMatchObject({ service: 'YARN', active: 'rm2' });
   });
 
-  test('counts the applications that YARN keeps, also where they are split', async () => {
+  test('counts the applications that YARN stores, including those in split hierarchies', async () => {
     const store = '/rmstore/ZKRMStateRoot';
     const seen = await onlySeen({
       [`${store}/RMVersionNode`]: proto({ 1: 1, 2: 5 }),
@@ -158,7 +158,7 @@ describe('HBase', () => {
     ...more,
   });
 
-  test('a healthy cluster', async () => {
+  test('a healthy HBase cluster has no findings', async () => {
     const seen = await onlySeen(tree());
     expect(seen).toMatchObject({ system: 'hbase', root: '/hbase', findings: [] });
     expect(factsOf(seen)).toMatchObject({
@@ -169,7 +169,7 @@ describe('HBase', () => {
     });
   });
 
-  test('no master, meta not open, a balancer that was forgotten', async () => {
+  test('reports a missing master, a meta region that is not open and a disabled balancer', async () => {
     const { '/hbase/master': _, ...rest } = tree({
       '/hbase/meta-region-server': hbaseValue({ 1: server('rs1.example'), 2: 0, 3: 2 }),
       '/hbase/balancer': { data: hbaseValue({ 1: false }), at: minutesAgo(300) },
@@ -189,7 +189,7 @@ describe('HBase', () => {
     expect(findingOf(withMaster, 'balancer')?.command?.line).toBe('balance_switch true');
   });
 
-  test('replication: a disabled peer, and a queue that nobody took over', async () => {
+  test('reports a disabled replication peer and a queue that no server took over', async () => {
     const queue = '/hbase/replication/rs';
     const seen = await onlySeen(
       tree({
@@ -205,7 +205,7 @@ describe('HBase', () => {
     ]);
   });
 
-  test('the logs that many servers write at present are no lag', async () => {
+  test('does not count each server’s current log as replication lag', async () => {
     const names = Array.from({ length: 80 }, (_, index) => `n${index},16020,1`);
     const withLogs = (more: number): Tree =>
       tree({
@@ -219,7 +219,7 @@ describe('HBase', () => {
     ]);
   });
 
-  test('a secured HBase shows little, and nothing false', async () => {
+  test('reports no false findings when ACLs hide znodes', async () => {
     const hidden = { '/hbase/replication': { isHidden: true }, '/hbase/balancer': { isHidden: true } };
     expect((await onlySeen(tree(hidden))).findings).toEqual([]);
   });
@@ -248,7 +248,7 @@ describe('Solr', () => {
     ...more,
   });
 
-  test('a healthy collection', async () => {
+  test('a healthy collection has no findings', async () => {
     const seen = await onlySeen(
       tree(['s1', 's2'], { r1: replica('s1', { leader: 'true' }), r2: replica('s2') }),
     );
@@ -256,7 +256,7 @@ describe('Solr', () => {
     expect(factsOf(seen)).toEqual({ nodes: '2', overseer: 's1:8983', collections: '1', leaderless: '0' });
   });
 
-  test('a killed node leaves “active”, and nobody else may lead', async () => {
+  test('reports a leaderless shard when a killed node’s replica is still marked active', async () => {
     const seen = await onlySeen(
       tree(
         ['s2'],
@@ -287,7 +287,7 @@ describe('Solr', () => {
     );
   });
 
-  test('per-replica states: the highest version counts', async () => {
+  test('uses the highest version of a per-replica state', async () => {
     const path = '/solr/collections/orders/state.json';
     const own = state({ r1: replica('s1'), r2: replica('s2') }).replace(
       '"configName"',
@@ -298,7 +298,7 @@ describe('Solr', () => {
     expect(sentences(seen)).toEqual(['The replica orders_s2 on s2:8983 is in the state “recovery_failed”']);
   });
 
-  test('a stuck overseer and a missing config set', async () => {
+  test('reports a stuck overseer and a missing config set', async () => {
     const { '/solr/configs/conf/solrconfig.xml': _, ...rest } = tree(['s1'], {
       r1: replica('s1', { leader: 'true' }),
     });

@@ -39,7 +39,7 @@ test('describes a healthy cluster below any chroot', async () => {
   expect(seen.names?.get('/prod/kafka/brokers/ids/2')).toBe('kafka2:9093');
 });
 
-test('a dead broker: what is offline, under-replicated and missing', async () => {
+test('reports a dead broker with its offline and under-replicated partitions', async () => {
   const isr = [1, 2];
   const states = {
     0: { leader: 1, isr, at: minutesAgo(10) },
@@ -63,7 +63,7 @@ test('a dead broker: what is offline, under-replicated and missing', async () =>
   expect(seen.findings[0]!.next.en).toContain('Start broker 3, which has the newest data.');
 });
 
-test('too few replicas for producers are a danger', async () => {
+test('reports fewer replicas than min.insync.replicas at danger level', async () => {
   const states = { 0: { leader: 1, isr: [1] } };
   const seen = await onlySeen(
     kafkaOf([1, 2, 3], [orders(states, { config: { 'min.insync.replicas': '2' } })]),
@@ -71,7 +71,7 @@ test('too few replicas for producers are a danger', async () => {
   expect(findingOf(seen, 'belowMinimum')?.tone).toBe('danger');
 });
 
-test('a reassignment is no fault, and neither is a topic that waits for its deletion', async () => {
+test('reports a reassignment and a pending deletion without flagging their partitions', async () => {
   const adding = topicOf('moving', {
     partitions: [[1, 2, 3]],
     adding: { 0: [3] },
@@ -94,7 +94,7 @@ test('names a broker whose registration belongs to a session without a connectio
   ]);
 });
 
-test('no controller, and a failed disk', async () => {
+test('reports a missing controller and a failed disk', async () => {
   const { '/controller': _, ...tree } = kafkaOf([1, 2, 3], [orders()]);
   const event = {
     '/log_dir_event_notification/log_dir_event_0000000000': '{"version":1,"broker":2,"event":1}',
@@ -103,7 +103,7 @@ test('no controller, and a failed disk', async () => {
   expect(sentences(seen)).toEqual(['Kafka has no controller', 'Broker 2 reports a failed disk']);
 });
 
-test('after the move to KRaft, nothing here is a fault any more', async () => {
+test('reports only the migration after the move to KRaft', async () => {
   const { '/controller': _, ...tree } = kafkaOf([], [orders()]);
   const migration = {
     '/migration':
@@ -114,7 +114,7 @@ test('after the move to KRaft, nothing here is a fault any more', async () => {
   expect(seen.warnings[0]!.text.en).toContain('KRaft controller 3000 is in charge');
 });
 
-test('says what the deletion of a broker or a topic does', async () => {
+test('warns about the effect of deleting a broker’s or a topic’s znode', async () => {
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()]));
   const at = (path: string) =>
     seen.warnings.find((warning) => patternMatchesPath(pathPattern(warning.at), path));
@@ -125,7 +125,7 @@ test('says what the deletion of a broker or a topic does', async () => {
   expect(at('/app')).toBeUndefined();
 });
 
-test('reads 50,000 partitions once each and has them watched', async () => {
+test('reads each of 50,000 partitions once and watches the topics', async () => {
   const partitions = Array.from({ length: 500 }, (_, id) => [(id % 3) + 1, ((id + 1) % 3) + 1]);
   const topics = Array.from({ length: 100 }, (_, index) =>
     topicOf(`t${index}`, { partitions, states: index === 7 ? { 3: { leader: 1, isr: [1] } } : {} }),
@@ -137,14 +137,14 @@ test('reads 50,000 partitions once each and has them watched', async () => {
   expect(look.asked.size).toBeLessThan(50_400);
 });
 
-test('more topics than are listed are said to be unchecked', async () => {
+test('reports that partitions were not checked if there are too many topics to list', async () => {
   const seen = await onlySeen(kafkaOf([1, 2, 3], [orders()], { '/brokers/topics': { more: 4_999 } }));
   expect(sentences(seen)).toEqual([
     'Kafka has 5,000 topics. That is too many to list, so their partitions were not checked',
   ]);
 });
 
-test('damaged values are left out and named', async () => {
+test('skips damaged values and reports them in a note', async () => {
   const bad = {
     '/brokers/topics/cut': '{"version":3,"partitions":{"0":[1',
     '/brokers/topics/odd': { data: { partitions: [1, { a: null }], adding_replicas: 'x' } },
@@ -157,12 +157,12 @@ test('damaged values are left out and named', async () => {
   expect(seen.findings).toMatchObject([{ kind: 'damaged', tone: 'note', path: '/brokers/ids/9' }]);
 });
 
-test('the sensitive settings of brokers may be hidden', async () => {
+test('tolerates unreadable broker settings', async () => {
   const hidden = { '/config/brokers/<default>': { isHidden: true } };
   expect((await onlySeen(kafkaOf([1, 2, 3], [orders()], hidden))).findings).toEqual([]);
 });
 
-test('two systems share a root', async () => {
+test('detects Kafka and ClickHouse in the same tree', async () => {
   const table = '/clickhouse/tables/01/hits';
   const both = { ...kafkaOf([1, 2, 3], [orders()]), ...tableOf(table, [replicaOf(table, 'r1')]) };
   expect((await seenIn(both)).map(({ system, root }) => `${system} ${root}`)).toEqual([
@@ -171,6 +171,6 @@ test('two systems share a root', async () => {
   ]);
 });
 
-test('an application with its own brokers is no Kafka', async () => {
+test('does not mistake an application with its own brokers znode for Kafka', async () => {
   expect(await seenIn({ '/app/brokers/a': null, '/app/admin/b': null })).toEqual([]);
 });

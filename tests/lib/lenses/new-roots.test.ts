@@ -21,7 +21,7 @@ const large: Tree = {
 };
 const scan = await findRoots(new GrowingLook(large), lenses);
 
-/** Checks until none is owed. Returns the roots, and the most reads that one check needed. */
+/** Runs checks until none is pending. Returns the roots and the highest number of reads in one check. */
 async function settle(finder: NewRootFinder, tree: Tree) {
   const look = new GrowingLook(tree);
   const found = { roots: [] as string[], reads: 0 };
@@ -49,7 +49,7 @@ test.each(examples)('a new $system is found without a scan', async ({ system, ro
   }
 });
 
-test('a system that is still creating its znodes is found when it has them', async () => {
+test('detects a system that is still being created once its znodes exist', async () => {
   const finder = afterScan();
   const begun = { ...large, '/a/b/kafka/brokers': null };
   expect((await settle(finder, begun)).roots).toEqual([]);

@@ -28,7 +28,7 @@ function pickerOf(numbers: readonly number[]): Picker {
   return (count) => numbers[next++ % numbers.length]! % count;
 }
 
-/** No text may lead to a command that was withheld, or be left empty without it. */
+/** No text may introduce a command that is omitted, or be empty without it. */
 function expectWholeTexts({ findings, warnings }: Seen): void {
   const all = [...findings.map(({ next, command }) => ({ text: next, command })), ...warnings];
   for (const { text, command } of all) {
@@ -38,7 +38,7 @@ function expectWholeTexts({ findings, warnings }: Seen): void {
 }
 
 describe.each(Object.entries(generators))('%s', (system, generate) => {
-  test('is silent if all references resolve', async () => {
+  test('has no findings if all references resolve', async () => {
     for (const numbers of draws) {
       const seen = await onlySeen(generate(pickerOf(numbers)).tree);
       expect(seen).toMatchObject({ system, findings: [] });
@@ -46,7 +46,7 @@ describe.each(Object.entries(generators))('%s', (system, generate) => {
     }
   });
 
-  test.each(Object.keys(generate(() => 0).breaks))('names a broken reference: %s', async (kind) => {
+  test.each(Object.keys(generate(() => 0).breaks))('reports a broken reference: %s', async (kind) => {
     for (const numbers of draws) {
       const { tree, breaks } = generate(pickerOf(numbers));
       const { change, names, facts = {} } = breaks[kind]!;

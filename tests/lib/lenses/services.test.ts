@@ -41,7 +41,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     },
   });
 
-  test('services of three kinds at one root', async () => {
+  test('detects three kinds of services at one root', async () => {
     const spring = {
       '@class': 'org.springframework.cloud.zookeeper.discovery.ZookeeperInstance',
       id: 'a',
@@ -64,7 +64,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     expect(seen.every(({ findings }) => findings.length === 0)).toBe(true);
   });
 
-  test('a service without an instance', async () => {
+  test('reports a service without an instance', async () => {
     const seen = await onlySeen({
       [`/app/services/a/${id(1)}`]: instance('a', id(1), '10.0.0.1'),
       '/app/services/b': null,
@@ -73,13 +73,13 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     expect(seen.names?.get(`/app/services/a/${id(1)}`)).toBe('10.0.0.1:8080');
   });
 
-  test('names that look like instances are not enough', async () => {
+  test('does not detect a service from instance-like names alone', async () => {
     expect(await seenIn({ [`/users/ann/${id(1)}`]: '{"name":"x"}', [`/users/bob/${id(2)}`]: 'y' })).toEqual(
       [],
     );
   });
 
-  test('a latch names its leader, and one without a session', async () => {
+  test('shows the leader of a latch, and reports a first participant without a session', async () => {
     const latch = (number: number) => `/app/leader/_c_${id(1)}-latch-000000000${number}`;
     const seen = await onlySeen({
       [latch(2)]: { data: 'b', owner: 2n },
@@ -98,7 +98,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     url(`dubbo://${ip}:20880/com.shop.Stock?version=1.0&timestamp=17${more}`);
   const consumer = url('consumer://10.0.0.9/com.shop.Stock?category=consumers&version=1.0');
 
-  test('Dubbo: consumers without a provider, and a rule that was forgotten', async () => {
+  test('Dubbo: reports consumers without a provider, and an old rule that disables providers', async () => {
     const stock = '/dubbo/com.shop.Stock';
     const pay = '/dubbo/com.shop.Pay';
     const rule = url('override://10.0.0.1:20880/com.shop.Pay?category=configurators&disabled=true');
@@ -117,7 +117,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     expect(findingOf(seen, 'override')?.since).toBe(minutesAgo(600));
   });
 
-  test('Dubbo: a rule of the configuration centre, unless it is switched off', async () => {
+  test('Dubbo: reports a configuration centre rule unless it is disabled', async () => {
     const rule = (enabled: boolean) =>
       `configVersion: v3.0\nscope: application\nkey: shop\nenabled: ${enabled}\nconfigs:\n- side: provider\n  parameters:\n    weight: 0\n`;
     const at = '/dubbo/com.shop.Stock/providers';
@@ -129,7 +129,7 @@ describe('Curator, Dubbo and Spring Cloud', () => {
     expect(sentences(await onlySeen(tree(false)))).toEqual([]);
   });
 
-  test('Dubbo: a provider that restarted before its old session ended', async () => {
+  test('Dubbo: reports a provider that restarted before its old session expired', async () => {
     const at = '/dubbo/com.shop.Stock/providers';
     const seen = await onlySeen({
       [`${at}/${provider('10.0.0.1')}`]: { owner: 1n },
@@ -152,7 +152,7 @@ describe('Pulsar and BookKeeper', () => {
     ...more,
   });
 
-  test('a lost bookie, a full disk and autorecovery that is off', async () => {
+  test('reports a lost bookie, a read-only bookie and disabled autorecovery', async () => {
     const missing = '/ledgers/underreplication/ledgers/0000/0000/0000/0007/urL0000000007';
     const seen = await onlySeen(
       ledgers({
@@ -172,7 +172,7 @@ describe('Pulsar and BookKeeper', () => {
     expect(findingOf(seen, 'autorecovery')?.command?.line).toBe('bin/bookkeeper shell autorecovery -enable');
   });
 
-  test('Pulsar: brokers, and what each namespace stores', async () => {
+  test('Pulsar: shows storage per namespace, and reports when no broker is running', async () => {
     const tree: Tree = {
       '/managed-ledgers/shop/eu/persistent/orders': sample('/persistent/orders'),
       '/loadbalance/brokers/b1:8080': { owner: 1n, data: { pulsarServiceUrl: 'pulsar://b1:6650' } },
@@ -191,7 +191,10 @@ describe('Pulsar and BookKeeper', () => {
 });
 
 describe('NiFi, Druid and Flink', () => {
-  /** ZooKeeperStateProvider.java (serialize): version, count, then marks and texts by writeUTF. */
+  /**
+   * ZooKeeperStateProvider.java (serialize): version, count, then a presence flag and a writeUTF string for each key
+   * and value.
+   */
   const state = (entries: Readonly<Record<string, string>>): Uint8Array => {
     const text = (value: string) => [1, value.length >> 8, value.length & 0xff, ...Buffer.from(value)];
     const pairs = Object.entries(entries);
@@ -205,7 +208,7 @@ describe('NiFi, Druid and Flink', () => {
     ]);
   };
 
-  test('NiFi: where its processors stand, and no coordinator', async () => {
+  test('NiFi: shows processor state and reports a missing coordinator', async () => {
     const component = '/nifi/components/0189-aa';
     const seen = await onlySeen({
       [component]: state({ 'listing.timestamp': '1768470000000', 'id.0': 'a.csv' }),
@@ -219,7 +222,7 @@ describe('NiFi, Druid and Flink', () => {
     });
   });
 
-  test('Druid: a role without servers, and no overlord', async () => {
+  test('Druid: reports a role without servers and a missing overlord', async () => {
     const node = new Uint8Array(gzipSync('{"druidNode":{}}'));
     const latch = (number: number) => `_c_x-latch-000000000${number}`;
     const seen = await onlySeen({
@@ -234,7 +237,7 @@ describe('NiFi, Druid and Flink', () => {
     ]);
   });
 
-  test('Flink: jobs that wait for a JobManager', async () => {
+  test('Flink: reports jobs that wait for a JobManager', async () => {
     const job = '/flink/default/jobgraphs/1';
     const running = { '/flink/default/leader/latch/a-latch-0000000001': { owner: 1n } };
     const tree = {
@@ -257,7 +260,7 @@ describe('NiFi, Druid and Flink', () => {
   });
 });
 
-test('an ordinary tree has no system in it', async () => {
+test('detects no system in an ordinary tree', async () => {
   expect(
     await seenIn({
       '/app/config/db': '{"url":"x"}',
@@ -269,7 +272,7 @@ test('an ordinary tree has no system in it', async () => {
   ).toEqual([]);
 });
 
-test('the console’s own sample is no system', async () => {
+test('detects no system in the console’s own sample data', async () => {
   const tree = sampleNodes().map(({ path: at, data, flags }, index) => {
     const number = flags === createFlags.persistent ? '' : String(index).padStart(10, '0');
     return [`${at}${number}`, data] as const;

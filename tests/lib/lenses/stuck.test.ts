@@ -18,7 +18,7 @@ import { changed } from '../../support/lens-trees/generated/parts';
 import { dubboPath, instanceOf } from '../../support/lens-trees/generated/services';
 import { kafkaOf, topicOf } from '../../support/lens-trees/kafka';
 
-/** States in which a usual command cannot work, each beside a twin in which it can. */
+/** States in which a command cannot work, each paired with a similar state in which it can. */
 
 const commandsIn = async (tree: Tree): Promise<string> =>
   (await onlySeen(tree)).findings.map(({ command }) => command?.line ?? '').join('\n');
@@ -101,13 +101,13 @@ test.each<[string, string, Tree, Tree]>([
   expect(await commandsIn(fails)).not.toContain(command);
 });
 
-test('the sentence that introduces a command is dropped with it', async () => {
+test('omits the sentence that introduces a command when the command is omitted', async () => {
   const { next } = findingOf(await onlySeen(offline([2], [1], -1, [1])), 'offline')!;
   expect(next.en).toMatch(/newest data\. No registered broker has a replica\.$/);
   expect(next.zh).toMatch(/已注册的 broker 都没有其副本。$/);
 });
 
-test('ClickHouse: replicas that are all lost are one problem', async () => {
+test('ClickHouse: reports one problem when all replicas are lost', async () => {
   const seen = await onlySeen(tableOf(table, [replicaOf(table, 'a', lost), replicaOf(table, 'b', lost)]));
   expect(sentences(seen)).toEqual(['default.hits: all replicas are marked as lost (a and b)']);
 });
@@ -119,7 +119,7 @@ test('Patroni: without a leader, the lagging replicas are named as the reason', 
   expect(findingOf(await onlySeen(patroni({}, behind)), 'leader')?.next.en).not.toContain('behind');
 });
 
-test('Dubbo: only an ephemeral entry is said to expire', async () => {
+test('Dubbo: the advice mentions expiry only for an ephemeral entry', async () => {
   const at = (timestamp: number) =>
     dubboPath('provider', 'shop.Stock', '10.0.0.1:20880', `timestamp=${timestamp}`);
   const adviceFor = async (old: Tree[string]) =>
@@ -131,7 +131,7 @@ test('Dubbo: only an ephemeral entry is said to expire', async () => {
   expect(await adviceFor(null)).toEqual([[expect.stringContaining('Delete its older znode'), at(1)]]);
 });
 
-test('Dubbo: an instance that is registered only by application may have the wanted version', async () => {
+test('Dubbo: assumes that an application-level instance may serve the requested version', async () => {
   const tree = {
     [dubboPath('provider', 'shop.Stock', '10.0.0.1:20880', 'version=1')]: { owner: 1n },
     [dubboPath('consumer', 'shop.Stock', '10.0.0.9', 'version=2')]: { owner: 1n },

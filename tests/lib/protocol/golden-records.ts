@@ -1,7 +1,8 @@
 /**
- * Every record as Apache 3.8.0's own classes wrote it (zookeeper-jute.jar), with fields filled in order by counting k up
- * from 1: an int is k × 0x01010101, a long k × 0x0101010101010101, a boolean whether k is odd, a string `s<k>é`, a
- * buffer the two bytes k and k + 1; a vector has two elements. `fillRecord` in records.test.ts fills ours alike.
+ * Every record as serialized by Apache 3.8.0's own classes (zookeeper-jute.jar). The fields are filled in order, with k
+ * counting up from 1: an int is k × 0x01010101, a long is k × 0x0101010101010101, a boolean is true if k is odd, a
+ * string is `s<k>é`, a buffer is the two bytes k and k + 1, and a vector has two elements. `fillRecord` in
+ * records.test.ts fills our records the same way.
  */
 export const goldenRecords: Readonly<Record<string, string>> = {
   Id: '000000047331c3a9000000047332c3a9',

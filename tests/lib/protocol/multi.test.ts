@@ -47,7 +47,7 @@ function written(write: (writer: JuteWriter) => void): Buffer {
 
 const end = 'ffffffff01ffffffff';
 
-/** A reply as a server writes it; the server itself writes results without going through values. */
+/** Writes a reply as a server does. Our server writes results directly, without building these objects. */
 function writeReply(writer: JuteWriter): void {
   const header = (type: number, err = 0) => proto.multiHeader.write(writer, { type, done: false, err });
   header(1);
@@ -63,7 +63,7 @@ function writeReply(writer: JuteWriter): void {
   proto.multiHeader.write(writer, { type: -1, done: true, err: -1 });
 }
 
-test('a request is headers and records in turn, and an end', () => {
+test('a request is a header and a record for each operation, followed by an end marker', () => {
   const bytes = written((writer) => multi.writeMultiRequest(writer, operations.slice(4)));
   expect(bytes.toString('hex')).toBe(
     `0000000500ffffffff000000022f61000000017900000000` +
@@ -72,7 +72,7 @@ test('a request is headers and records in turn, and an end', () => {
   );
 });
 
-test('a reply of Apache 3.8.0 to a multi that failed in its second operation is read', () => {
+test('parses Apache 3.8.0’s reply to a multi whose second operation failed', () => {
   const bytes = Buffer.from(
     `ffffffff000000000000000000ffffffff00ffffff99ffffff99ffffffff00fffffffefffffffe${end}`,
     'hex',
@@ -84,14 +84,14 @@ test('a reply of Apache 3.8.0 to a multi that failed in its second operation is 
   ]);
 });
 
-test('every operation and every result comes back as it was written', () => {
+test('every operation and result round-trips', () => {
   const request = written((writer) => multi.writeMultiRequest(writer, operations));
   expect(multi.readMultiRequest(new JuteReader(request))).toEqual(operations);
   const reply = written(writeReply);
   expect(multi.readMultiReply(new JuteReader(reply))).toEqual(results);
 });
 
-test('every truncation of a request and of a reply is refused', () => {
+test('rejects every truncated request and reply', () => {
   const request = written((writer) => multi.writeMultiRequest(writer, operations));
   for (let length = 0; length < request.length; length += 1) {
     const cut = new JuteReader(request.subarray(0, length));
@@ -104,7 +104,7 @@ test('every truncation of a request and of a reply is refused', () => {
   }
 });
 
-test('operations that multi does not allow are refused with their number', () => {
+test('rejects operations that multi does not allow and names their opcode', () => {
   const bytes = Buffer.from(`0000000400ffffffff000000012f00${end}`, 'hex');
   expect(() => multi.readMultiRequest(new JuteReader(bytes))).toThrow('operation 4 is not allowed in multi');
   const reply = Buffer.from(`0000000700000000002f${end}`, 'hex');

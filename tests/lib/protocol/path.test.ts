@@ -17,7 +17,7 @@ import {
 } from '@/lib/protocol/path';
 
 test.each(['/', '/a', '/a/b.c', '/a/.hidden', '/a/...', '/a b/c~', '/日本', '/\u00a0', '/a/b..'])(
-  '%s is a path',
+  '%s is a valid path',
   (path) => {
     expect(pathError(path)).toBeNull();
   },
@@ -39,11 +39,11 @@ test.each([
   ['/a\ud800', 'U+D800'],
   ['/a\uf8ff', 'U+F8FF'],
   ['/a\ufff0', 'U+FFF0'],
-])('%j is none, and the sentence says why', (path, word) => {
+])('rejects %j and gives the reason', (path, word) => {
   expect(pathError(path)).toContain(word);
 });
 
-test('whatever the characters, a path is what joining its parent and its name gives', () => {
+test('joining the parent and the name of any valid path gives that path', () => {
   fc.assert(
     fc.property(fc.string({ maxLength: 20 }), (text) => {
       const path = `/${text}`;

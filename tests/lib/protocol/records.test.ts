@@ -17,7 +17,7 @@ const records = exported
   .filter(isRecord)
   .filter((codec, index, all) => all.findIndex((other) => other.name === codec.name) === index);
 
-/** The same filling as the golden bytes have. */
+/** Fills a record with the values that the golden bytes encode. */
 function fillRecord(codec: AnyRecord): Record<string, unknown> {
   let count = 0;
   const fill = (field: Codec<unknown>): unknown => {
@@ -69,13 +69,13 @@ test('every record has golden bytes, and every golden row a record', () => {
 });
 
 describe.each(records.map((codec) => [codec.name, codec] as const))('%s', (name, codec) => {
-  test('is written as Apache writes it, and read back', () => {
+  test('encodes to the same bytes as Apache and decodes them', () => {
     const value = fillRecord(codec);
     expect(codec.encode(value).toString('hex')).toBe(goldenRecords[name]);
     expect(codec.decode(Buffer.from(goldenRecords[name]!, 'hex'))).toEqual(value);
   });
 
-  test('comes back as it was written, whatever it holds', () => {
+  test('round-trips any values', () => {
     fc.assert(
       fc.property(arbitraryOf(codec), (value) => {
         expect(codec.decode(codec.encode(value as Record<string, unknown>))).toEqual(value);
@@ -84,7 +84,7 @@ describe.each(records.map((codec) => [codec.name, codec] as const))('%s', (name,
     );
   });
 
-  test('every truncation is refused by name, never read as something else', () => {
+  test('throws JuteError for every truncation', () => {
     const bytes = codec.encode(fillRecord(codec));
     for (let length = 0; length < bytes.length; length += 1) {
       const read = () => codec.decode(bytes.subarray(0, length));
@@ -106,10 +106,10 @@ describe.each(records.map((codec) => [codec.name, codec] as const))('%s', (name,
   });
 });
 
-describe('lengths that lie', () => {
+describe('invalid lengths', () => {
   const huge = Buffer.from('7fffffff', 'hex');
 
-  test('a string, a buffer and a vector longer than their frame are refused before anything is allocated', () => {
+  test('rejects a string, buffer or vector that is longer than its frame before allocating it', () => {
     expect(() => proto.createResponse.decode(huge)).toThrow('CreateResponse.path: length 2147483647 exceeds');
     expect(() => proto.saslRequest.decode(huge)).toThrow('GetSASLRequest.token: length 2147483647 exceeds');
     expect(() => proto.getChildrenResponse.decode(huge)).toThrow(
@@ -117,13 +117,13 @@ describe('lengths that lie', () => {
     );
   });
 
-  test('a length below -1 is refused', () => {
+  test('rejects a length below -1', () => {
     expect(() => proto.createResponse.decode(Buffer.from('fffffffe', 'hex'))).toThrow(
       'length -2 is below -1',
     );
   });
 
-  test('a vector whose elements cannot fit is refused by its count', () => {
+  test('rejects a vector whose element count cannot fit in the frame', () => {
     const bytes = Buffer.concat([Buffer.from('00000003', 'hex'), Buffer.alloc(11)]);
     expect(() => proto.getChildrenResponse.decode(bytes)).toThrow(JuteError);
   });
@@ -132,20 +132,20 @@ describe('lengths that lie', () => {
 describe('null', () => {
   const nothing = Buffer.from('ffffffff', 'hex');
 
-  test('is kept apart from empty where it has a meaning', () => {
+  test('is distinct from empty where the difference matters', () => {
     expect(proto.saslRequest.decode(nothing).token).toBeNull();
     expect(proto.saslRequest.decode(Buffer.alloc(4)).token).toEqual(Buffer.alloc(0));
     expect(proto.syncRequest.decode(nothing).path).toBeNull();
     expect(proto.syncRequest.decode(Buffer.alloc(4)).path).toBe('');
   });
 
-  test('is no path', () => {
+  test('is rejected as a path', () => {
     expect(() => proto.createResponse.decode(nothing)).toThrow(
       'CreateResponse.path: null where text is required',
     );
   });
 
-  test('is an empty list', () => {
+  test('is read as an empty list', () => {
     expect(proto.getChildrenResponse.decode(nothing).children).toEqual([]);
   });
 });

@@ -3,7 +3,7 @@ import { browserStore } from '@/lib/queries/browser-store';
 
 afterEach(() => vi.unstubAllGlobals());
 
-/** Node has no storage: this one keeps as many characters as it has room for. */
+/** Node has no localStorage. This fake stores values of up to `room` characters. */
 function storageOf(room: number) {
   const texts = new Map<string, string>();
   const storage = {
@@ -18,7 +18,7 @@ function storageOf(room: number) {
   return storage;
 }
 
-test('a change that does not fit into the storage lives on in the page, until one is stored', () => {
+test('keeps a value in memory if it exceeds the storage quota, until a later write succeeds', () => {
   const storage = storageOf(3);
   const open = () => browserStore('test', (text) => ({ text }));
   const page = open();
@@ -32,7 +32,7 @@ test('a change that does not fit into the storage lives on in the page, until on
   expect([page.read('c'), open().read('c')]).toEqual([{ text: 'a new text' }, { text: 'a new text' }]);
 });
 
-test('without a storage, changes live as long as the page', () => {
+test('keeps values in memory if storage is unavailable', () => {
   const page = browserStore('test', (text) => ({ text }));
   expect(page.read('c')).toEqual({ text: null });
   page.write('c', 'text');

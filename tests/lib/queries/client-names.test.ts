@@ -20,7 +20,7 @@ function page() {
   return { server, store, show };
 }
 
-test('hundreds of names share one request, and none is sent once they are gone', async () => {
+test('hundreds of names share one request, and polling stops when none is subscribed', async () => {
   const { server, store, show } = page();
   const listener = vi.fn();
   const ends = [...show(600, listener), ...show(600)];
@@ -42,7 +42,7 @@ test('splits a list that the route would reject', async () => {
   expect(server.sizes).toEqual([1_000, 200]);
 });
 
-test('asks again soon while DNS lookups run, and keeps the names if a request fails', async () => {
+test('polls again soon while DNS lookups are pending, and keeps the names if a request fails', async () => {
   const { server, store, show } = page();
   server.pending = true;
   show(1);

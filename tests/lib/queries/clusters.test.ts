@@ -16,7 +16,7 @@ function holding(...zxids: string[]): QueryClient {
 const shown = (client: QueryClient) =>
   ['c0', 'c1'].map((id) => client.getQueryData(clusterQuery(id).queryKey)?.clusters[0]?.session.zxid);
 
-test('the zxid of an event is the newest seen of its cluster at once, and an older one moves nothing back', () => {
+test('an event’s zxid updates its cluster’s latest zxid, and an older one is ignored', () => {
   const client = holding('0x10000000f', '0x5');
   writeZxid(client, 'c0', '0x200000001');
   expect(shown(client)).toEqual(['0x200000001', '0x5']);

@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { afterEach, describe, expect, test } from 'vitest';
 import { ConsoleUnreachableError, errorOf, request } from '@/lib/queries/fetcher';
 
-// Against a real HTTP server on a free port: what the browser's fetch does when things go wrong.
+// Uses a real HTTP server on a free port to test how fetch failures are handled.
 
 let server: Server | undefined;
 afterEach(async () => {
@@ -19,7 +19,7 @@ async function serve(listener: RequestListener): Promise<string> {
 }
 
 describe('request', () => {
-  test('an error body comes out with its code, message and details', async () => {
+  test('rejects with the code, message and details of an error response', async () => {
     const url = await serve((_, response) => {
       response.writeHead(409);
       response.end(JSON.stringify({ error: { code: 'LOCKOUT', message: 'No.', details: { path: '/a' } } }));
@@ -31,7 +31,7 @@ describe('request', () => {
     });
   });
 
-  test('a lost answer to a read is the console away; to a change it is an unknown outcome', async () => {
+  test('a lost response means console unreachable for a read and unknown outcome for a write', async () => {
     const url = await serve((incoming) => incoming.socket.destroy());
     await expect(request(url)).rejects.toBeInstanceOf(ConsoleUnreachableError);
     await expect(request(url, { method: 'PUT', body: {} })).rejects.toMatchObject({
@@ -39,14 +39,14 @@ describe('request', () => {
     });
   });
 
-  test('no answer in time is TIMEOUT for a read and unknown for a change', async () => {
+  test('a timeout gives TIMEOUT for a read and OUTCOME_UNKNOWN for a write', async () => {
     const url = await serve(() => undefined);
     await expect(request(url, { timeoutMs: 50 })).rejects.toMatchObject({ code: 'TIMEOUT' });
     const change = request(url, { method: 'DELETE', timeoutMs: 50 });
     await expect(change).rejects.toMatchObject({ code: 'OUTCOME_UNKNOWN' });
   });
 
-  test('a caller that stops waiting is told so, not that something failed', async () => {
+  test('an aborted request rejects with AbortError', async () => {
     const url = await serve(() => undefined);
     const controller = new AbortController();
     const pending = request(url, { signal: controller.signal });
@@ -55,7 +55,7 @@ describe('request', () => {
   });
 });
 
-test('a body that is not the console’s own becomes a code by its status', () => {
+test('derives the error code from the HTTP status if the body is not a console error', () => {
   expect(errorOf(502, '<html>Bad gateway</html>')).toMatchObject({
     code: 'INTERNAL',
     details: { status: 502 },

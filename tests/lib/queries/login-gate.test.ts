@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { LoginGate } from '@/lib/queries/login-gate';
 
-test('requests wait for the next login, and all go on together', async () => {
+test('requests wait for the next login and then resume together', async () => {
   const gate = new LoginGate();
   const waiting = [gate.wait(false), gate.wait(true)];
   expect(gate.get()).toBe('asking');

@@ -11,7 +11,7 @@ function page() {
   const client = newQueryClient();
   const readAgain = new ReconnectRefetcher(client, 'one');
   const end = readAgain.start();
-  /** A query on screen, which fails with the code while there is one. */
+  /** Creates an active query that fails with `code` until that is set to null. */
   const shown = (cluster: string, code: ApiErrorCode) => {
     const query = { code: code as ApiErrorCode | null, reads: 0 };
     const observer = new QueryObserver(client, {
@@ -29,7 +29,7 @@ function page() {
   return { client, readAgain, end, shown };
 }
 
-test('what failed for lack of a session is read again when it is back, and nothing else', async () => {
+test('refetches only the queries that failed without a session when the session reconnects', async () => {
   const { readAgain, shown, end } = page();
   const failed = shown('one', 'DISCONNECTED');
   const others = [shown('one', 'TOO_LARGE'), shown('two', 'DISCONNECTED')];
@@ -46,7 +46,7 @@ test('what failed for lack of a session is read again when it is back, and nothi
   end();
 });
 
-test('an answer that comes after the session is read again too, and less and less often while it fails', async () => {
+test('retries a query that fails after the reconnect, with growing delays', async () => {
   const { readAgain, shown, end } = page();
   readAgain.session({ state: 'connected' });
   const { query, data } = shown('one', 'DISCONNECTED');
@@ -64,7 +64,7 @@ test('an answer that comes after the session is read again too, and less and les
   end();
 });
 
-test('what no page shows is forgotten, so that the next page reads it', async () => {
+test('removes failed queries that no page shows, so that the next page fetches them', async () => {
   const { client, readAgain, end } = page();
   const queryKey = ['children', 'one', '/a'];
   await client.prefetchQuery({

@@ -5,12 +5,12 @@ import { Cache } from '@/lib/recipes/cache';
 import { openStage } from '../../support/recipe-stage';
 import { until } from '../../support/wait';
 
-/** Copies of trees, on a real server. */
+/** The tree cache recipe, on a real server. */
 
 const make = (client: ZooKeeperClient, path: string, data = path) =>
   client.create(path, Buffer.from(data), openAcl, 'persistent');
 
-test('a cache has the tree as it is, and tells each change once', async () => {
+test('a cache mirrors the tree and reports each change once', async () => {
   const stage = await openStage();
   const [reader, { client }] = await Promise.all([stage.client(), stage.client()]);
   const cache = new Cache(reader.client, '/t');
@@ -28,14 +28,14 @@ test('a cache has the tree as it is, and tells each change once', async () => {
   expect(cache.childrenOf('/t').map(({ path }) => path)).toEqual(['/t/a', '/t/c']);
   await client.setData('/t/a/b', Buffer.from('y'), -1);
   await told('changed /t/a/b y');
-  // What happens while nobody is connected is seen afterwards.
+  // Changes made during a disconnection are reported after the reconnect.
   reader.isolate();
   await client.delete('/t/c', -1);
   await make(client, '/t/d', 'x');
   reader.mend();
   await told('removed /t/c x');
   await told('added /t/d x');
-  // The same for a session that is gone.
+  // The same applies after the session expires.
   await reader.lose();
   await client.setData('/t/d', Buffer.from('y'), -1);
   reader.mend();
@@ -54,7 +54,7 @@ test('a cache has the tree as it is, and tells each change once', async () => {
   cache.end();
 });
 
-test('a cache keeps as many levels as it is asked for, and reports what it may not read', async () => {
+test('a cache respects its depth limit and reports znodes that it may not read', async () => {
   const stage = await openStage();
   const { client } = await stage.client();
   await make(client, '/t');

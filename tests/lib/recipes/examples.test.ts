@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { examples } from '@/lib/recipes/examples/examples';
 import { openStage } from '../../support/recipe-stage';
 
-/** What `npm run example -- NAME` tells, on a real server. */
+/** The expected output of `npm run example -- NAME` on a real server. */
 
 const stories: Record<string, RegExp> = {
   configuration: /(^|\n)the service receives: limit=20$/,

@@ -9,11 +9,11 @@ import { Group, IdTaken } from '@/lib/recipes/membership';
 import { openStage } from '../../support/recipe-stage';
 import { until } from '../../support/wait';
 
-/** Groups and barriers where things are not as usual, on a real server. */
+/** Edge cases of groups and barriers, on a real server. */
 
 const text = (value: string): Buffer => Buffer.from(value);
 
-test('two members with one id: the second is refused, and told so where it was there first', async () => {
+test('rejects a duplicate member ID, and notifies a member whose ID is taken over', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client(400)]);
   const first = await new Group(a.client, '/g').join('one', text('a'));
@@ -21,7 +21,7 @@ test('two members with one id: the second is refused, and told so where it was t
   await first.leave();
   const faults: unknown[] = [];
   await new Group(b.client, '/g').join('one', text('b'), (error) => faults.push(error));
-  // Its znode is removed, and a stranger makes one of that name at once.
+  // Deletes the member's znode and atomically creates one with the same name from another session.
   const taken = { path: '/g/one', data: text('a'), acl: [...openAcl], flags: 1 };
   await a.client.multi([
     { op: 'delete', path: '/g/one', version: -1 },
@@ -34,7 +34,7 @@ test('two members with one id: the second is refused, and told so where it was t
   );
 });
 
-test('a removed member comes back with its present value', async () => {
+test('a removed member rejoins with its current value', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const joined = await new Group(a.client, '/g').join('one', text('old'));
@@ -48,7 +48,7 @@ test('a removed member comes back with its present value', async () => {
   expect((await b.client.getData('/g/one')).value.data?.toString()).toBe('new');
 });
 
-test('a group of 6,000 members', async () => {
+test('follows a group of 6,000 members', async () => {
   const stage = await openStage();
   const [many, one, watcher] = await Promise.all([stage.client(), stage.client(), stage.client()]);
   const group = new Group(watcher.client, '/g');
@@ -65,7 +65,7 @@ test('a group of 6,000 members', async () => {
   subscription.end();
 });
 
-test('a partner that comes late takes part in the round that has begun', async () => {
+test('a late participant joins the barrier round in progress', async () => {
   const stage = await openStage();
   const clients = await Promise.all([1, 2, 3].map(() => stage.client()));
   const [first, second, late] = clients.map(
@@ -83,7 +83,7 @@ test('a partner that comes late takes part in the round that has begun', async (
   await leaving;
 });
 
-test('an id that cannot be a name is refused with one that can', async () => {
+test('rejects an ID that is not a valid znode name, and suggests an encoded one', async () => {
   const stage = await openStage();
   const { client } = await stage.client();
   const address = 'http://shop-1:8080/api';
@@ -99,7 +99,7 @@ test('an id that cannot be a name is refused with one that can', async () => {
   expect((await client.getChildren('/')).value.children).toEqual(['zookeeper']);
 });
 
-test('znodes of no session are no participants, and nobody replaces them', async () => {
+test('persistent znodes do not count as participants and are not replaced', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   for (const path of ['/both', '/both/settings', '/both/a'])
@@ -115,7 +115,7 @@ test('znodes of no session are no participants, and nobody replaces them', async
   await Promise.all([one.leave(), two.leave()]);
 });
 
-test('of two participants with one id the first is refused, and does not wait for ever', async () => {
+test('rejects the first of two participants with the same ID instead of leaving it waiting', async () => {
   const stage = await openStage();
   const [a, b, c] = await Promise.all([stage.client(), stage.client(), stage.client()]);
   const first = new DoubleBarrier(a.client, '/both', 'same', 2).enter();
@@ -153,7 +153,7 @@ test('following a group creates it, and reports it again only after a change', a
   expect(seen).toEqual(['', 'a']);
 });
 
-test('a group that is deleted is empty, also after one of its members could not be read', async () => {
+test('reports a deleted group as empty, even if one of its members was unreadable', async () => {
   const stage = await openStage();
   const [watcher, a] = await Promise.all([stage.client(), stage.client()]);
   const [seen, faults]: [string[], unknown[]] = [[], []];
@@ -173,7 +173,7 @@ test('a group that is deleted is empty, also after one of its members could not 
   await until('it is reported empty', () => seen.includes('') || undefined);
 });
 
-test('a configuration is reported once, and one that was created anew is not replaced unseen', async () => {
+test('reports a configuration once, and rejects a stale publish after it was recreated', async () => {
   const stage = await openStage();
   const [reader, operator] = await Promise.all([stage.client(), stage.client()]);
   await operator.client.create('/limits', text('100'), openAcl, 'persistent');
@@ -194,7 +194,7 @@ test('a configuration is reported once, and one that was created anew is not rep
   await until('the next one is heard', () => heard.length === 3 || undefined);
 });
 
-test('a chroot that is missing is an error', async () => {
+test('reports a missing chroot with advice to create it', async () => {
   const stage = await openStage();
   const { client } = await stage.client();
   const inside = createClient(`${client.status.member}/missing/root`);

@@ -11,14 +11,14 @@ import { inOrder } from '@/lib/recipes/sequence';
 import { openStage } from '../../support/recipe-stage';
 import { until } from '../../support/wait';
 
-/** Forms of the lock, on a real server. */
+/** The lock variants, on a real server. */
 
-test('whoever got a number behind 2147483647 is behind the others', () => {
+test('sequence numbers that wrapped past 2147483647 sort last', () => {
   const names = ['a--2147483648', 'b-2147483646', 'c-2147483647', 'd--2147483647', 'no counter'];
   expect(inOrder(names)).toEqual(['b-2147483646', 'c-2147483647', 'a--2147483648', 'd--2147483647']);
 });
 
-test('work takes a reentrant lock again, and it is released when the last part has ended', async () => {
+test('a reentrant lock can be nested and is released when the last nested call ends', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const lock = new ReentrantLock(client, '/l');
@@ -49,7 +49,7 @@ test('work takes a reentrant lock again, and it is released when the last part h
   );
 });
 
-test('a second reentrant lock for a held path runs with the same client, and is rejected with another', async () => {
+test('a second reentrant lock on a held path works with the same client but not with another', async () => {
   const [stage, elsewhere] = await Promise.all([openStage(), openStage()]);
   const [own, other, foreign] = await Promise.all([stage.client(), stage.client(), elsewhere.client()]);
   const take = ({ client }: typeof own, path: string) =>
@@ -79,7 +79,7 @@ test('a lock that is released while members reject the login goes to the next cl
   await Promise.all([held.release(), new Lock(client, '/l').acquire()]);
 });
 
-test('a semaphore lets as many in as it has leases, and the next when one is back', async () => {
+test('a semaphore admits as many holders as it has leases, and the next after a release', async () => {
   const stage = await openStage();
   const clients = await Promise.all([1, 2, 3, 4].map(() => stage.client()));
   const semaphores = clients.map(({ client }) => new Semaphore(client, '/s', 2));
@@ -102,7 +102,7 @@ test('a semaphore lets as many in as it has leases, and the next when one is bac
   expect(() => new Semaphore(clients[1]!.client, '/s', 0)).toThrow('at least 1 lease, not 0');
 });
 
-test('several locks are taken together or not at all, whatever the order they are named in', async () => {
+test('acquires several locks all or nothing, in any given order', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const locks = (owner: typeof client, ...paths: string[]) =>
@@ -128,7 +128,7 @@ test('several locks are taken together or not at all, whatever the order they ar
   expect(() => locks(client, '/a', '/a')).toThrow('/a is named twice');
 });
 
-test('a holder is asked to release, and told when its znode is removed', async () => {
+test('notifies a holder of a revocation request and of the removal of its znode', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const held = await new Lock(client, '/l').acquire();
@@ -142,7 +142,7 @@ test('a holder is asked to release, and told when its znode is removed', async (
   expect(held.certainForMs).toBe(0);
 });
 
-test('a lock that is not free is left at once, or after a time', async () => {
+test('tryAcquire on a held lock gives up at once or after its timeout', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const held = (await new Lock(client, '/l').tryAcquire())!;
@@ -167,7 +167,7 @@ test('300 contended locks leave neither watches nor znodes behind', async () => 
   }
 });
 
-test('znodes get the ACL that is asked for, and containers above them', async () => {
+test('creates lock znodes with the requested ACL and their parents as containers', async () => {
   const stage = await openStage({ 'znode.container.checkIntervalMs': '50' });
   const { client } = await stage.client();
   const acl = [...openAcl, { perms: 1, scheme: 'ip', id: '10.0.0.1' }];
@@ -179,7 +179,7 @@ test('znodes get the ACL that is asked for, and containers above them', async ()
   );
 });
 
-test('a lock takes only those for its line that have the name of a lock', async () => {
+test('a lock queues only behind children that have a lock’s name', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   await client.create('/l', null, openAcl, 'persistent');
@@ -196,7 +196,7 @@ test('a lock takes only those for its line that have the name of a lock', async 
   }
 });
 
-test('a time limit may be longer than a timer of Node', async () => {
+test('a timeout may exceed the maximum of a Node timer', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const held = await new Lock(client, '/l').acquire();
@@ -212,7 +212,7 @@ test('a time limit may be longer than a timer of Node', async () => {
   await Promise.all(waiting);
 });
 
-test('a client that is closed holds nothing from that moment, and every wait on it ends', async () => {
+test('closing a client loses its locks at once and rejects all waiting calls', async () => {
   const stage = await openStage();
   const [{ client }, other] = await Promise.all([stage.client(), stage.client()]);
   const held = await new Lock(client, '/held').acquire();

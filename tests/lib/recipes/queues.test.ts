@@ -4,11 +4,11 @@ import { Queue } from '@/lib/recipes/queue';
 import { openStage } from '../../support/recipe-stage';
 import { until } from '../../support/wait';
 
-/** Who has an item of a queue, on a real server. */
+/** Ownership of queue items, on a real server. */
 
 const text = (value: string): Buffer => Buffer.from(value);
 
-test('who gave an item back cannot finish it, and who finished it cannot give it back', async () => {
+test('a returned item cannot be finished, and a finished item cannot be returned', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];
@@ -24,7 +24,7 @@ test('who gave an item back cannot finish it, and who finished it cannot give it
   expect(await ours.size()).toBe(0);
 });
 
-test('a worker is told when its claim is removed, and leaves the item to the next one', async () => {
+test('a worker is notified when its claim is removed, and the next worker gets the item', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];
@@ -37,7 +37,7 @@ test('a worker is told when its claim is removed, and leaves the item to the nex
   expect([await first.done(), await ours.size(), await second.done()]).toEqual([false, 1, true]);
 });
 
-test('a worker gets the next item after the members removed the containers of the queue', async () => {
+test('a worker gets the next item after the server deleted the queue’s container znodes', async () => {
   const stage = await openStage({ 'znode.container.checkIntervalMs': '50' });
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const options = { parents: 'container' } as const;
@@ -50,13 +50,13 @@ test('a worker gets the next item after the members removed the containers of th
   expect((await next).data.toString()).toBe('2');
 });
 
-test('the order of items stays where their numbers end', async () => {
+test('items keep their order when sequence numbers overflow', async () => {
   const stage = await openStage();
   const { client } = await stage.client();
   const queue = new Queue(client, '/queue');
   await queue.put(text('0'));
   expect(await (await queue.take()).done()).toBe(true);
-  // As the members name them there.
+  // The sequence numbers that the server assigns around the overflow.
   const numbers = ['2147483646', '2147483647', '-2147483648', '2147483647', '-2147483647', '2147483647'];
   for (const [index, number] of numbers.entries())
     await client.create(

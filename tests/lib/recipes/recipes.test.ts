@@ -29,7 +29,7 @@ describe('lock', () => {
     'c-shared-0000000004',
   ] as const;
 
-  test('whom a waiter waits for', () => {
+  test('blockerOf returns the nearest conflicting predecessor', () => {
     const names = [read4, read3, write2, read1, 'no number'];
     expect(blockerOf(read1, names)).toBeUndefined();
     expect(blockerOf(write2, names)).toBe(read1);
@@ -38,7 +38,7 @@ describe('lock', () => {
     expect(blockerOf(read4, [read1, read3, read4])).toBeUndefined();
   });
 
-  test('goes from one to the next in order, with growing fences', async () => {
+  test('is granted in order, with increasing fencing tokens', async () => {
     const stage = await openStage();
     const clients = await Promise.all([stage.client(), stage.client(), stage.client()]);
     const holders: number[] = [];
@@ -67,7 +67,7 @@ describe('lock', () => {
     expect((await clients[0].client.getChildren('/locks/a')).value.children).toEqual([]);
   });
 
-  test('is shared by readers, and kept from a writer', async () => {
+  test('is shared by readers, and a writer acquires it after them', async () => {
     const stage = await openStage();
     const [a, b, c] = await Promise.all([stage.client(), stage.client(), stage.client()]);
     const one = await new Lock(a.client, '/l').acquire({ mode: 'shared' });
@@ -79,7 +79,7 @@ describe('lock', () => {
     expect(held.fence > two.fence).toBe(true);
   });
 
-  test('outlives a lost connection', async () => {
+  test('survives a lost connection', async () => {
     const stage = await openStage();
     const a = await stage.client(60_000);
     const held = await new Lock(a.client, '/l').acquire();
@@ -89,7 +89,7 @@ describe('lock', () => {
     expect((await a.client.getChildren('/l')).value.children).toEqual([]);
   });
 
-  test('is told lost before another has it', async () => {
+  test('is reported as lost before another client acquires it', async () => {
     const stage = await openStage();
     const [a, b] = await Promise.all([stage.client(3_000), stage.client()]);
     const held = await new Lock(a.client, '/l').acquire();
@@ -103,13 +103,13 @@ describe('lock', () => {
     expect(wasLost).toBe(true);
     expect(held.lost.reason).toBeInstanceOf(SessionLost);
     expect(other.fence > held.fence).toBe(true);
-    // Released late, it takes nothing from the new holder.
+    // A late release does not affect the new holder.
     a.mend();
     await held.release();
     expect((await b.client.getChildren('/l')).value.children).toHaveLength(1);
   });
 
-  test('whoever gives up waiting leaves the queue', async () => {
+  test('is not blocked by a waiter that aborts', async () => {
     const stage = await openStage();
     const [a, b, c] = await Promise.all([stage.client(), stage.client(), stage.client()]);
     const held = await new Lock(a.client, '/l').acquire();
@@ -127,7 +127,7 @@ describe('lock', () => {
   });
 });
 
-test('an election: one leads, its successor takes over when its session is gone, and it stands again', async () => {
+test('election: a successor takes over when the leader’s session expires, and it rejoins', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const story: string[] = [];
@@ -154,7 +154,7 @@ test('an election: one leads, its successor takes over when its session is gone,
   expect(await electionA.leader()).toBeNull();
 });
 
-test('a group: who is there, who left, and who is back with a new session', async () => {
+test('group: tracks members that join, leave and return with a new session', async () => {
   const stage = await openStage();
   const [a, b, watcher] = await Promise.all([stage.client(), stage.client(), stage.client()]);
   let seen: string[] = [];
@@ -178,7 +178,7 @@ test('a group: who is there, who left, and who is back with a new session', asyn
   subscription.end();
 });
 
-test('discovery: instances share the work by weight, and one that is gone gets none', async () => {
+test('discovery: balances by weight and skips an instance that is gone', async () => {
   const stage = await openStage();
   const [a, b, caller] = await Promise.all([stage.client(), stage.client(), stage.client()]);
   const balancer = new Balancer(caller.client, '/services/web');
@@ -197,7 +197,7 @@ test('discovery: instances share the work by weight, and one that is gone gets n
   await expect(third).rejects.toThrow('the balancer was ended');
 });
 
-test('ids never repeat however many take them, and names are numbers in order', async () => {
+test('concurrent clients get unique IDs, and claimed names are numbered in order', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const takers = [a, b, a, b].map(({ client }) => new OrderedIds(client, '/ids/orders'));
@@ -223,7 +223,7 @@ test('ids never repeat however many take them, and names are numbers in order', 
   expect((await b.client.getChildren('/workers')).value.children).toEqual([]);
 });
 
-test('configuration: published with a check, told to all, also after a lost session', async () => {
+test('configuration: checks versions and notifies subscribers, also after session expiry', async () => {
   const stage = await openStage();
   const [writer, reader] = await Promise.all([stage.client(), stage.client()]);
   const own = new Configuration(writer.client, '/config/app');
@@ -248,7 +248,7 @@ test('configuration: published with a check, told to all, also after a lost sess
   subscription.end();
 });
 
-test('a gate keeps all until it opens; of a double barrier one that dies keeps nobody', async () => {
+test('a barrier blocks until it opens, and a dead participant does not block a double barrier', async () => {
   const stage = await openStage();
   const [a, b, c] = await Promise.all([stage.client(), stage.client(), stage.client()]);
   const gate = new Barrier(a.client, '/gate');
@@ -275,7 +275,7 @@ test('a gate keeps all until it opens; of a double barrier one that dies keeps n
   expect((await a.client.getChildren('/both')).value.children).toEqual([]);
 });
 
-test('a queue: in order, each item once, and again where its worker died', async () => {
+test('queue: delivers items in order and once, and redelivers if a worker dies', async () => {
   const stage = await openStage();
   const [a, b] = await Promise.all([stage.client(), stage.client()]);
   const [ours, theirs] = [new Queue(a.client, '/queue'), new Queue(b.client, '/queue')];

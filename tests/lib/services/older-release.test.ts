@@ -14,7 +14,7 @@ import { type OlderMember, startOlderMember } from '../../support/older-member';
 import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 
-/** The console with a member of 3.4, which ends the connection on each operation that came later. */
+/** The console with a 3.4 member, which closes the connection on any operation added in a later release. */
 
 let dir: string;
 let server: InProcessServer;
@@ -60,7 +60,7 @@ test('znodes are created, watched and deleted without an operation that 3.4 lack
     await session.use().setData('/a', null, version);
     await until('the change', () => events.length > version || undefined);
   }
-  // What happens once nobody looks any more.
+  // The console does this when the last viewer leaves.
   await session.use().removeWatches('/a');
 
   const planned = await plan({ kind: 'deleteTree', paths: ['/b'] });

@@ -4,7 +4,7 @@ import { cluster, startServices } from '../../support/console-host';
 
 const [a, b] = [cluster('a', []), cluster('b', [])];
 
-test('each cluster has one object, made when it is first asked for and ended with the console', async () => {
+test('creates one object per cluster on first use, and disposes of it when the console stops', async () => {
   const host = startServices([a, b]);
   const ended: string[] = [];
   const declare = () =>
@@ -17,7 +17,7 @@ test('each cluster has one object, made when it is first asked for and ended wit
   expect(kept.made('a')).toBeUndefined();
   const first = kept(a);
   expect(kept(b)).not.toBe(first);
-  // Next loads the module again.
+  // Simulates Next.js loading the module again.
   expect([declare()(a), kept.made('a')]).toEqual([first, first]);
   expect(declare()(a)).toBe(first);
   kept.forget('a');
@@ -26,7 +26,7 @@ test('each cluster has one object, made when it is first asked for and ended wit
   expect(ended.sort()).toEqual(['a', 'b']);
 });
 
-test('what cannot be used after the console stopped is made anew', async () => {
+test("creates a 'forget’ object again after the console stopped", async () => {
   const host = startServices([a]);
   const ofDatabase = perCluster('test.forgotten', (id: string) => ({ id }), 'forget');
   const first = ofDatabase('a');

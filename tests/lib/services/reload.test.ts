@@ -28,7 +28,7 @@ import { removeDir, tempDir } from '../../support/temp';
 import * as pem from '../../support/tls-certificates';
 import { until } from '../../support/wait';
 
-/** What a changed cluster entry does to the services, over two of our own servers. */
+/** How the services react to a changed cluster entry. Uses two of our own servers. */
 
 let dir: string;
 let host: ServicesHost;
@@ -55,7 +55,7 @@ async function configure(entry: ClusterSettings): Promise<ClusterSettings> {
   return consoleHost().settings.clusters[0]!;
 }
 
-test('history and plans stay with their ensemble when an id gets another address', async () => {
+test('the change history stays with its ensemble when a cluster id gets another address', async () => {
   const [one, two] = servers.map(({ port }) => cluster('moving', [port]));
   const changed = async () =>
     (await callRoute(changes.GET, 'GET', 'moving')).body.changes.map(
@@ -75,7 +75,7 @@ test('history and plans stay with their ensemble when an id gets another address
   await expect(clusterSession(old).use().exists('/')).rejects.toMatchObject({ kind: 'closed' });
 });
 
-test('a running job never continues on the ensemble that gets its id', async () => {
+test('a running job never continues on another ensemble that takes over its cluster id', async () => {
   const paths = ['/bulk', ...Array.from({ length: 500 }, (_, index) => `/bulk/n${index}`)];
   for (const client of clients)
     await client.multi(
@@ -102,7 +102,7 @@ test('a running job never continues on the ensemble that gets its id', async () 
   expect((await clients[1]!.exists('/bulk')).value!.numChildren).toBe(500);
 });
 
-test('other credentials replace the old ones, also for cached lists', async () => {
+test('new credentials replace the old ones, also for cached lists', async () => {
   const acl = [{ perms: 31, scheme: 'digest', id: digestId('ann', 'two') }];
   await clients[0]!.create('/private', null, acl, 'persistent');
   const statusWith = async (digest: string) => {

@@ -15,13 +15,13 @@ const read = (body: string): Promise<unknown> =>
     }),
   );
 
-test('a body with too many values or levels is refused before it is parsed', async () => {
+test('rejects a body with too many values or nesting levels before parsing it', async () => {
   await expect(read(`[${'0,'.repeat(20_000)}`)).rejects.toThrow('The body has more than 20000 values.');
   await expect(read('['.repeat(65))).rejects.toThrow('The body is nested more than 64 levels deep.');
   expect(await read(JSON.stringify(Array(9_000).fill([])))).toHaveLength(9_000);
 });
 
-test('large bodies share a budget until they are answered, and small ones need none', async () => {
+test('large bodies share a budget until their response is sent, and small ones are exempt', async () => {
   const waiting: (() => void)[] = [];
   const post = route({ auth: 'everybody', body: z.string(), reply: z.null() }, async ({ body }) => {
     if (body.length > 100) await new Promise<void>((resolve) => waiting.push(resolve));
@@ -43,7 +43,7 @@ test('large bodies share a budget until they are answered, and small ones need n
   expect((await Promise.all(sent)).map(({ status }) => status)).toEqual(Array(7).fill(200));
 });
 
-test('the content of texts does not count, wherever a chunk ends', () => {
+test('ignores brackets inside JSON strings, wherever a chunk ends', () => {
   const body = Buffer.from(JSON.stringify([`"${'['.repeat(100)}`, '\\', '['.repeat(100)]));
   const size = new JsonSize();
   for (const byte of body) size.add(Uint8Array.of(byte));
@@ -52,13 +52,13 @@ test('the content of texts does not count, wherever a chunk ends', () => {
   expect(size.refusal?.message).toContain('nested');
 });
 
-test('a refusal lists ten errors and counts the rest', () => {
+test('a validation error lists ten problems and counts the rest', () => {
   expect(() => parsed(z.array(z.string()), Array(5_000).fill(0), 'body')).toThrow(
     /; 9: [^;]*; and 4990 more\.$/,
   );
 });
 
-test('no refinement sees a text that is too long', () => {
+test('does not run refinements on a string that is too long', () => {
   const seen: string[] = [];
   const text = z
     .string()
@@ -71,7 +71,7 @@ test('no refinement sees a text that is too long', () => {
   expect(seen).toEqual(['abc']);
 });
 
-test('an error shortens the input that it quotes, and keeps a stored value', () => {
+test('an error truncates the input that it quotes, but not a stored value', () => {
   const long = 'x'.repeat(100_000);
   const { message, details } = new ApiError('NO_NODE', `No ${long}. Try again.`, { path: long, data: long });
   expect(message).toMatch(/^No x{997}…x{988}\. Try again\.$/);

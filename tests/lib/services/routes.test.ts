@@ -5,9 +5,9 @@ import { requestBytesMax } from '@/lib/services/core/http/request-body';
 import { cluster, startServices, type ServicesHost } from '../../support/console-host';
 import { api, bodies, routeFiles, routes } from '../../support/routes';
 
-/** What holds for every route there is, found on disk: one that is new is covered, or fails here until it is declared. */
+/** Rules for all routes, which are discovered on disk. A new route is either covered or fails here until it is declared. */
 
-/** Not GET, and still nothing changes at the cluster. */
+/** Routes that are not GET but change nothing in the cluster. */
 const harmless = [
   'POST settings/reload',
   'PUT me/password',
@@ -105,19 +105,19 @@ async function call(
   return [response.status, reply.error?.code];
 }
 
-test('the routes are found, and each that takes a body is declared', () => {
+test('finds the routes, and every non-GET route has a declared body', () => {
   expect(routes.length).toBeGreaterThan(15);
   expect(writing.map(({ id }) => id).sort()).toEqual(Object.keys(bodies).sort());
 });
 
-test('every method but GET says what it does with the cluster', () => {
+test('no writing method is declared with clusterGet', () => {
   const silent = routeFiles.filter((file) =>
     /(POST|PUT|PATCH|DELETE) = clusterGet/.test(readFileSync(path.join(api, file), 'utf8')),
   );
   expect(silent).toEqual([]);
 });
 
-test.each(routes)('$id refuses other origins', async (route) => {
+test.each(routes)('$id rejects cross-origin requests', async (route) => {
   for (const headers of [
     { origin: 'http://evil.example' },
     { origin: 'null' },
@@ -128,7 +128,7 @@ test.each(routes)('$id refuses other origins', async (route) => {
   }
 });
 
-test.each(writing)('$id takes JSON only, of bounded size', async (route) => {
+test.each(writing)('$id accepts only JSON of limited size', async (route) => {
   if (bodies[route.id] === null) return;
   expect(await call(route, { 'content-type': 'text/plain' })).toEqual([400, 'BAD_REQUEST']);
   expect(await call(route, {}, '{"path":')).toEqual([400, 'BAD_REQUEST']);
@@ -138,7 +138,7 @@ test.each(writing)('$id takes JSON only, of bounded size', async (route) => {
 });
 
 test.each(writing.filter(({ id }) => !harmless.includes(id)))(
-  '$id is refused on a read-only cluster',
+  '$id is rejected on a read-only cluster',
   async (route) => {
     expect(await call(route)).toEqual([403, 'READ_ONLY_CLUSTER']);
   },

@@ -9,7 +9,7 @@ beforeAll(() => {
 });
 afterAll(() => host.stop());
 
-test('a reply that many are given is checked and written out once, any other each time', async () => {
+test('validates and serializes a shared reply once, and any other reply every time', async () => {
   let checks = 0;
   const reply = z.object({ text: z.string() }).refine(() => (checks += 1) > 0);
   const same = { text: 'é' };

@@ -111,7 +111,7 @@ test.each([
   expect(await ann(line)).toBe(printed);
 });
 
-test('the terminal runs its own copied lines, and asks once about the prompt of another cluster', async () => {
+test('runs its own copied commands, and asks once about a prompt from another cluster', async () => {
   const { clusters } = JSON.parse(
     (
       await askRoute(
@@ -130,7 +130,7 @@ test('the terminal runs its own copied lines, and asks once about the prompt of 
   expect(await ann(line + line, 'yes')).toBe('(askOtherCluster)\nyes\nold\nold');
 });
 
-test('zkCli has the newer options too', async () => {
+test('zkCli also supports the newer options', async () => {
   const run = (line: string) => runCommand(scene.client, splitWords(line));
   await run('set -b /wide/n3 /wAB');
   expect((await scene.client.getData('/wide/n3')).value.data).toEqual(Buffer.of(0xff, 0, 1));
@@ -139,12 +139,12 @@ test('zkCli has the newer options too', async () => {
   expect((await run('removewatches -p /wide/n3')).text).toContain('PersistentWatchRemoved');
 });
 
-test('long lists are cut and say so', async () => {
+test('truncates long lists and shows a notice', async () => {
   expect(await ann('ls /wide')).toMatch(/^\[(n\d+, ){999}n\d+\]\n\(some\)$/);
   expect(await ann('ls -R /wide')).toMatch(/^(.+\n){1000}\(first\)$/);
 });
 
-test('a deletion waits for a typed yes, which no pasted line gives', async () => {
+test('a deletion requires a typed yes and ignores a pasted one', async () => {
   await ann('create /gone\ncreate /gone/too');
   expect(await ann('deleteall /gone\nyes', 'no')).toBe('(planned 2)\n(askPlan)\nno\n(declined)\n(skipped)');
   expect((await send<JobsResponse>('jobs')).jobs).toEqual([]);
@@ -152,7 +152,7 @@ test('a deletion waits for a typed yes, which no pasted line gives', async () =>
   expect(await newest('main')).toMatchObject({ kind: 'deleteTree', name: 'ann', path: '/gone' });
 });
 
-test('the terminal says what happened to a plan while its question waited', async () => {
+test('reports what happened to a plan while its confirmation was pending', async () => {
   await ann('create /busy');
   const changed = () => ann('set /busy newer').then(() => 'yes');
   expect(await ann('delete /busy', changed)).toContain('(unfinished)');
@@ -165,7 +165,7 @@ test('the terminal says what happened to a plan while its question waited', asyn
   expect(await ann('delete /busy', runElsewhere)).toContain('(begun)');
 });
 
-test('the terminal follows roles, parts of the tree and read-only clusters', async () => {
+test('enforces roles, path restrictions and read-only clusters', async () => {
   expect(await ann('create -e /mine\ngetEphemerals')).toBe('Created /mine\n(ephemeral)\n[/mine]');
   expect(await pat('ls /\nls -R /\ngetEphemerals\nget /')).toBe('[app]\n/app\n/app/key\n[]\n(onlyBelow)');
   for (const line of ['get /live', 'get /none', 'cons', 'whoami'])
@@ -184,7 +184,7 @@ test('the terminal follows roles, parts of the tree and read-only clusters', asy
   expect(await complete(apiOf('main', asUser('pat')), [], 'ls /')).toEqual({ text: 'ls /app', choices: [] });
 });
 
-test('production asks before each change, and the history has the reason', async () => {
+test('a production cluster asks to confirm each change, and the history records the reason', async () => {
   expect(await prod('create /p', 'yes', ' ')).toContain('(declined)');
   expect(await prod('create /p\nset /p x', 'yes', 'ticket 7', 'yes')).toContain('(changed)');
   expect(await newest('prod')).toMatchObject({ kind: 'set', name: 'ann', reason: 'ticket 7' });
@@ -214,7 +214,7 @@ test.each([
   ["ls '/two words/onl", "ls '/two words/only'", []],
   ['ls /none/', 'ls /none/', []],
   ['mntr ', 'mntr zk:1 ', []],
-])('Tab makes %j into %j', async (typed, text, choices) => {
+])('Tab completes %j to %j', async (typed, text, choices) => {
   expect(await complete(apiOf('main', asUser('ann')), ['zk:1'], typed)).toEqual({ text, choices });
 });
 

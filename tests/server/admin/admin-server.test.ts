@@ -60,7 +60,7 @@ function ask(port: number, path: string, method = 'GET', body?: string): Promise
   });
 }
 
-/** A bare connection, and all that comes on it until it is closed. */
+/** Opens a raw connection, and collects everything that it receives until it closes. */
 function open(port: number): Promise<{ readonly socket: Socket; readonly heard: Promise<string> }> {
   return new Promise((resolve, reject) => {
     const socket = connect(port, '127.0.0.1', () => resolve({ socket, heard }));
@@ -73,12 +73,12 @@ function open(port: number): Promise<{ readonly socket: Socket; readonly heard: 
   });
 }
 
-test('is off unless asked for', async () => {
+test('is disabled by default', async () => {
   server = await startInProcess(dataDir, { forceSync: 'no' });
   expect(server.adminPort).toBeNull();
 });
 
-test('answers a command with its length, HEAD without its body, and lists all at the root', async () => {
+test('answers a command with Content-Length, HEAD without a body, and the root with a command list', async () => {
   const port = await start();
   const ruok = await ask(port, '/commands/ruok');
   expect(ruok).toMatchObject({
@@ -101,7 +101,7 @@ test('answers a command with its length, HEAD without its body, and lists all at
   );
 });
 
-test('admin.commandURL is where it answers, and nothing else is', async () => {
+test('serves commands only below admin.commandURL', async () => {
   const port = await start({ 'admin.commandURL': '/zk/ops/' });
   expect((await ask(port, '/zk/ops/ruok')).status).toBe(200);
   expect((await ask(port, '/zk/ops')).body).toContain('<a href="/zk/ops/ruok">');
@@ -118,19 +118,19 @@ test.each([
   ['GET', '/commands/../../ruok', 400],
   ['GET', '/commands/%zz', 400],
   ['GET', `/commands/${'x'.repeat(9_000)}`, 431],
-])('%s %.20s is refused with %i', async (method, path, status) => {
+])('%s %.20s is rejected with %i', async (method, path, status) => {
   const port = await start();
   expect((await ask(port, path, method)).status).toBe(status);
   expect((await ask(port, '/commands/ruok')).status).toBe(200);
 });
 
-test('a request with a long body is refused unread', async () => {
+test('rejects a request with an oversized body without reading it', async () => {
   const { socket, heard } = await open(await start());
   socket.write('GET /commands/ruok HTTP/1.1\r\nHost: x\r\nContent-Length: 1000000000000\r\n\r\n');
   expect(await heard).toMatch(/^HTTP\/1\.1 413 /);
 });
 
-test('a connection that says nothing, or speaks too slowly, is closed after admin.idleTimeout', async () => {
+test('closes an idle or very slow connection after admin.idleTimeout', async () => {
   const port = await start({ 'admin.idleTimeout': 200 });
   const silent = await open(port);
   const slow = await open(port);
@@ -140,7 +140,7 @@ test('a connection that says nothing, or speaks too slowly, is closed after admi
   clearInterval(drip);
 });
 
-test('connections beyond the limit are closed unheard, and those there go on', async () => {
+test('closes connections over the limit, and keeps serving existing ones', async () => {
   const port = await start();
   const held = await Promise.all(Array.from({ length: 64 }, () => open(port)));
   const further = await open(port);
@@ -150,7 +150,7 @@ test('connections beyond the limit are closed unheard, and those there go on', a
   for (const { socket } of held) socket.destroy();
 });
 
-test('an answer of many megabytes comes whole, and is made as it is read', async () => {
+test('streams a response of many megabytes completely', async () => {
   const paths = Array.from({ length: 100_000 }, (_, index) => `/some/watched/znode-${index}`);
   const view = sampleView({
     dataWatches: () => ({
@@ -184,7 +184,7 @@ test('an answer of many megabytes comes whole, and is made as it is read', async
   }
 });
 
-/** `ruok` over TLS, with a certificate or without: status and HSTS, or how it failed. */
+/** Sends `ruok` over TLS, with or without a client certificate. Returns the status and HSTS header, or 'closed'. */
 function askSecurely(port: number, store: string | null): Promise<string> {
   const own = store === null ? {} : { cert: store, key: store };
   const options = { host: '127.0.0.1', port, path: '/commands/ruok', ca: certificates.quorumCa, ...own };
@@ -210,7 +210,7 @@ async function startWithStores(settings: Readonly<Record<string, string | number
 
 const secured = '200 max-age=86400; includeSubDomains';
 
-test('the AdminServer speaks TLS beside plain HTTP, or TLS only', async () => {
+test('the AdminServer serves both TLS and plain HTTP, or only TLS', async () => {
   const both = await startWithStores({ 'admin.portUnification': 'true' });
   expect(await askSecurely(both, null)).toBe(secured);
   const { status, headers } = await ask(both, '/commands/ruok');
@@ -223,14 +223,14 @@ test('the AdminServer speaks TLS beside plain HTTP, or TLS only', async () => {
   expect(server!.logged.join('')).toContain('it does not speak TLS, which admin.forceHttps asks for');
 });
 
-test('the AdminServer may ask for a certificate', async () => {
+test('the AdminServer can require a client certificate', async () => {
   const port = await startWithStores({ 'admin.forceHttps': 'true', 'admin.needClientAuth': 'true' });
   expect(await askSecurely(port, certificates.elsewhereStore)).toBe(secured);
   expect(await askSecurely(port, null)).toBe('closed');
   expect(await askSecurely(port, certificates.strangerStore)).toBe('closed');
 });
 
-test('connections that say nothing to a secured AdminServer are bounded too', async () => {
+test('the connection limit also applies to idle connections with TLS enabled', async () => {
   const port = await startWithStores({ 'admin.portUnification': 'true' });
   const held = await Promise.all(Array.from({ length: 64 }, () => open(port)));
   const further = await open(port);
@@ -239,7 +239,7 @@ test('connections that say nothing to a secured AdminServer are bounded too', as
   await until('there is room', async () => ((await askSecurely(port, null)) === secured ? true : undefined));
 });
 
-test('a taken port ends a server that stands alone, with Apache’s exit code', async () => {
+test('a standalone server fails with Apache’s exit code if the admin port is in use', async () => {
   const holder = createServer();
   await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
   const { port } = holder.address() as AddressInfo;
@@ -253,7 +253,7 @@ test('a taken port ends a server that stands alone, with Apache’s exit code', 
   }
 });
 
-test('a taken port costs a member of an ensemble its AdminServer only', async () => {
+test('an ensemble member starts without its AdminServer if the admin port is in use', async () => {
   const holder = createServer();
   await new Promise<void>((resolve) => holder.listen(0, '127.0.0.1', resolve));
   const { port } = holder.address() as AddressInfo;
@@ -266,7 +266,7 @@ test('a taken port costs a member of an ensemble its AdminServer only', async ()
   }
 });
 
-test('a member that has found no quorum says so, and who it is all the same', async () => {
+test('a member without a quorum reports that it is not serving, but still returns its properties', async () => {
   const port = await start(await alone());
   expect((await ask(port, '/commands/ruok')).body).toContain('is not currently serving requests');
   expect(JSON.parse((await ask(port, '/commands/system_properties')).body)).toHaveProperty([
@@ -274,7 +274,7 @@ test('a member that has found no quorum says so, and who it is all the same', as
   ]);
 });
 
-/** Lines of a member of three whose others are not there. */
+/** The zoo.cfg settings for one member of three whose peers are not running. */
 async function alone(): Promise<Readonly<Record<string, string | number>>> {
   await writeFile(path.join(dataDir, 'myid'), '1');
   const ports = await freePorts(6);
@@ -282,7 +282,7 @@ async function alone(): Promise<Readonly<Record<string, string | number>>> {
   return { initLimit: 5, syncLimit: 2, 'server.1': line(1), 'server.2': line(2), 'server.3': line(3) };
 }
 
-test('the console reads a member through it where four-letter words are refused', async () => {
+test('the console reads a member through the AdminServer if four-letter words are disabled', async () => {
   const adminPort = await start({ '4lw.commands.whitelist': 'ruok' });
   const member = { host: '127.0.0.1', port: server!.port };
   const target = { member, dialer: dialerOf({}), metricsProvider: null, holdsSession: false };

@@ -7,7 +7,7 @@ import { parseConfig } from '@/server/config/parse';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { sampleView } from './view';
 
-/** In Apache's words, as the commands answered when asked of 3.8.0; tests/interop/admin-server asks both side by side. */
+/** Expected responses use the wording of Apache 3.8.0. tests/interop/admin-server compares both servers directly. */
 
 async function ask(name: string, view: ServerView = sampleView(), query = ''): Promise<string> {
   return [...jsonText(await runCommand(name, view, new URLSearchParams(query)))].join('');
@@ -99,18 +99,18 @@ const golden: readonly (readonly [name: string, primary: string, body: string])[
   ['dirs', 'dirs', '  "datadir_size" : 0,\n  "logdir_size" : 0,\n'],
 ];
 
-test.each(golden)('%s answers in Apache’s form', async (name, primary, body) => {
+test.each(golden)('%s responds in Apache’s format', async (name, primary, body) => {
   const answer = `{\n${body}  "command" : "${primary}",\n  "error" : null\n}`;
   expect(await ask(name)).toBe(answer);
   expect(await ask(primary)).toBe(answer);
 });
 
-test('what cannot be answered begins with its error, and an unknown name is given back', async () => {
+test('a failed command puts its error first, and an unknown command name is echoed', async () => {
   expect(await ask('lead')).toBe('{\n  "error" : "server is not initialized",\n  "command" : "leader"\n}');
   expect(await ask('RUOK')).toBe('{\n  "command" : "RUOK",\n  "error" : "Unknown command: RUOK"\n}');
 });
 
-test('without a quorum only what needs none is answered', async () => {
+test('without a quorum, answers only the commands that do not need one', async () => {
   const view = sampleView({ isServing: () => false });
   for (const name of ['ruok', 'monitor', 'configuration', 'leader', 'voting_view', 'watches'])
     expect(JSON.parse(await ask(name, view))).toEqual({
@@ -121,7 +121,7 @@ test('without a quorum only what needs none is answered', async () => {
     expect(JSON.parse(await ask(name, view))).toMatchObject({ command: name, error: null });
 });
 
-test('the trace mask is set to any 64-bit number, and to nothing else', async () => {
+test('set_trace_mask accepts any 64-bit integer and rejects other values', async () => {
   const view = sampleView();
   expect(await ask('stmk', view, 'traceMask=9223372036854775807')).toContain(': 9223372036854775807,');
   expect(view.traceMask).toBe(2n ** 63n - 1n);
@@ -134,7 +134,7 @@ test('the trace mask is set to any 64-bit number, and to nothing else', async ()
   expect(view.traceMask).toBe(2n ** 63n - 1n);
 });
 
-test('members know their leader, the voters in ascending order, and where they stand', async () => {
+test('a member reports its leader, the voters in ascending order, and its ZAB state', async () => {
   expect(JSON.parse(await ask('leader', member({})))).toMatchObject({
     is_leader: false,
     leader_id: 1,
@@ -144,7 +144,8 @@ test('members know their leader, the voters in ascending order, and where they s
     current_config: Record<string, { client_address: string; learner_type: string }>;
   };
   expect(Object.keys(voters)).toEqual(['1', '2', '10']);
-  // Its own from zoo.cfg, another's from its line, and nothing of one whose line does not say it.
+  // Its own client address comes from zoo.cfg, another member's from its server line. It is empty if that line has
+  // none.
   expect(Object.values(voters).map((voter) => voter.client_address)).toEqual([
     '0.0.0.0:2181',
     '0.0.0.0:2181',
@@ -161,7 +162,7 @@ test('members know their leader, the voters in ascending order, and where they s
   });
 });
 
-test('a leader tells of its observers and proposals, and lets their counters start again', async () => {
+test('a leader reports observer and proposal statistics, and resets the observer counters', async () => {
   let resets = 0;
   const view = leading(() => (resets += 1));
   expect(await ask('observers', view)).toContain(
@@ -175,11 +176,11 @@ test('a leader tells of its observers and proposals, and lets their counters sta
   expect(resets).toBe(1);
 });
 
-test('a learner has no expiries to show', async () => {
+test('dump shows no session expiry times on a learner', async () => {
   expect(await ask('dump', member({}))).toContain('"expiry_time_to_session_ids" : { },');
 });
 
-test('settings are shown as they were read, passwords as stars', async () => {
+test('shows the settings as they were read, with passwords masked', async () => {
   const text = 'dataDir=/no/such/data\nclientPort=2181\nssl.quorum.keyStore.password=hunter2\nfoo = bar\n';
   const settings = new Map([
     ['dataDir', '/no/such/data'],

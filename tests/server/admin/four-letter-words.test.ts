@@ -11,14 +11,14 @@ import { sampleView } from './view';
 const ask = (word: FourLetterWord, view: ServerView = sampleView(), rest?: Buffer): string =>
   [...handleFourLetterWord(word, view, rest)].join('');
 
-test('the first four bytes tell a word from a frame', () => {
+test('distinguishes a four-letter word from a frame by the first four bytes', () => {
   for (const word of fourLetterWords) expect(fourLetterWordOf(Buffer.from(word).readInt32BE(0))).toBe(word);
   expect(fourLetterWordOf(45)).toBeNull();
   expect(fourLetterWordOf(Buffer.from('kill').readInt32BE(0))).toBeNull();
   expect(isTelnetInterrupt(Buffer.from('fff4fffd', 'hex').readInt32BE(0))).toBe(true);
 });
 
-// Wording, order and line ends as Apache 3.8.0 answered when asked (see reference 4.2).
+// Wording, order and line endings match the responses of Apache 3.8.0 (see reference 4.2).
 const golden: readonly (readonly [FourLetterWord, string])[] = [
   ['ruok', 'imok'],
   ['isro', 'rw'],
@@ -63,11 +63,11 @@ const golden: readonly (readonly [FourLetterWord, string])[] = [
   ],
 ];
 
-test.each(golden)('%s answers in Apache’s form', (word, answer) => {
+test.each(golden)('%s responds in Apache’s format', (word, answer) => {
   expect(ask(word)).toBe(answer);
 });
 
-test('a read-only member says so, and names no membership', () => {
+test('a read-only member reports read-only mode and omits the membership', () => {
   const config = { servers: new Map(), voters: new Map(), toText: () => 'version=0' } as never;
   const base = sampleView().config;
   const view = sampleView({
@@ -102,7 +102,7 @@ test('a read-only member says so, and names no membership', () => {
   );
 });
 
-test('a connection before its first request has no lcxid, and the zxid of none', () => {
+test('cons omits lcxid and shows lzxid -1 for a connection without requests', () => {
   const view = sampleView();
   const [first] = view.connections('plain');
   const fresh = { ...first!, lastCxid: -1, lastZxid: -1n };
@@ -111,7 +111,7 @@ test('a connection before its first request has no lcxid, and the zxid of none',
   );
 });
 
-test('envi gives Apache’s keys in their order', () => {
+test('envi returns Apache’s keys in the same order', () => {
   const lines = ask('envi').split('\n');
   expect(lines[0]).toBe('Environment:');
   expect(lines.slice(1).map((line) => line.split('=')[0])).toEqual(
@@ -121,7 +121,7 @@ test('envi gives Apache’s keys in their order', () => {
   );
 });
 
-test('mntr gives every metric of Apache’s standalone server 3.10, tabs, Java doubles and all', () => {
+test('mntr returns every metric of Apache’s standalone server 3.10, with tabs and Java doubles', () => {
   const view = sampleView();
   view.stats.requestLatency.add(1);
   view.stats.requestLatency.add(2);
@@ -144,7 +144,7 @@ test('mntr gives every metric of Apache’s standalone server 3.10, tabs, Java d
   expect([...values.keys()].filter((key) => !apache.includes(key) && !key.includes('_app_'))).toEqual([]);
 });
 
-test('stmk sets the mask from the eight bytes behind it, and does nothing without them', () => {
+test('stmk sets the mask from the next eight bytes, and does nothing if they are missing', () => {
   const view = sampleView();
   const mask = Buffer.alloc(8);
   mask.writeBigInt64BE(258n);
@@ -154,14 +154,14 @@ test('stmk sets the mask from the eight bytes behind it, and does nothing withou
   expect(ask('gtmk', view)).toBe('258');
 });
 
-test('only whitelisted words run, and srvr always', () => {
+test('runs only whitelisted words, and always srvr', () => {
   const view = sampleView({}, 'ruok');
   expect(ask('ruok', view)).toBe('imok');
   expect(ask('srvr', view)).toContain('Mode: standalone');
   expect(ask('mntr', view)).toBe('mntr is not executed because it is not in the whitelist.\n');
 });
 
-test('a server that does not serve answers what Apache answers then', () => {
+test('a server that is not serving gives the same responses as Apache’s', () => {
   const view = sampleView({ isServing: () => false });
   expect(ask('ruok', view)).toBe('imok');
   expect(ask('isro', view)).toBe('null');
@@ -170,7 +170,7 @@ test('a server that does not serve answers what Apache answers then', () => {
   expect(ask('hash', view)).toBe('This ZooKeeper instance is not currently serving requests');
 });
 
-test('srst and crst reach what they reset', () => {
+test('srst resets the server statistics, and crst the connection statistics', () => {
   const view = sampleView();
   view.stats.packetsReceived.add(5);
   view.metrics.counters.response_bytes.add(5);
@@ -181,7 +181,7 @@ test('srst and crst reach what they reset', () => {
   expect(resets).toBe(1);
 });
 
-test('a large answer is made piece by piece, only as far as it is read', () => {
+test('generates a large response lazily, as it is read', () => {
   let made = 0;
   function* paths(): Iterable<string> {
     for (let index = 0; index < 1_000_000; index += 1) {
@@ -214,7 +214,7 @@ test('numbers and dates are printed as Java prints them', () => {
   expect(javaDate(Date.UTC(2026, 10, 2, 3, 4, 5))).toBe('Mon Nov 02 03:04:05 UTC 2026');
 });
 
-test('the version line reads as 3.9 to those who parse it, and names this package’s version', () => {
+test('the version line parses as 3.9 and includes this package’s version', () => {
   // As zktop and kazoo parse it.
   expect(/.*: (\d+\.\d+\.\d+)-.*/.exec(`Zookeeper version: ${versionText}`)?.[1]).toBe(
     releases['ZooKeeper 3.9'],

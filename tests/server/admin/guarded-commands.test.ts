@@ -8,7 +8,7 @@ import { startInProcess, type InProcessServer } from '@/tests/support/in-process
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
 
-/** snapshot, restore and shed_connections, asked over HTTP of servers with data. */
+/** Calls snapshot, restore and shed_connections over HTTP on servers that have data. */
 
 let home: string;
 const servers: InProcessServer[] = [];
@@ -56,7 +56,7 @@ const statusOf = async (answer: Promise<Response>): Promise<[number, unknown]> =
   return [response.status, ((await response.json()) as { error: unknown }).error];
 };
 
-test('a snapshot of one server is restored in another, where clients go on', async () => {
+test('restores one server’s snapshot on another, which keeps serving clients', async () => {
   const source = await start('source');
   const writer = connect(source);
   await writer.create('/a', Buffer.from('from the source'), openAcl, 'persistent');
@@ -98,7 +98,7 @@ test('a snapshot of one server is restored in another, where clients go on', asy
   expect((await reader.getData('/a/b')).value.data).toHaveLength(300_000);
 });
 
-test('who does not hold every permission on the root is refused, and nobody is asked twice within the limit', async () => {
+test('requires all permissions on the root, and rate-limits snapshots', async () => {
   const server = await start('data');
   const client = connect(server);
   client.addAuthInfo('digest', Buffer.from('ann:secret'));
@@ -131,7 +131,7 @@ test('who does not hold every permission on the root is refused, and nobody is a
 test.each([
   ['false', 403],
   ['true', 200],
-])('with usexforwardedfor=%s the address that a proxy names counts or not', async (setting, status) => {
+])('usexforwardedfor=%s decides whether X-Forwarded-For is trusted', async (setting, status) => {
   const server = await start('data', { 'IPAuthenticationProvider.usexforwardedfor': setting });
   const client = connect(server);
   await client.setACL('/', [{ perms: permissions.ALL, scheme: 'ip', id: '192.0.2.7' }], -1);
@@ -141,7 +141,7 @@ test.each([
   expect(answer.status).toBe(status);
 });
 
-test('what zoo.cfg turns off is refused', async () => {
+test('rejects snapshot and restore if zoo.cfg disables them', async () => {
   const server = await start('data', { 'admin.snapshot.enabled': 'false', 'admin.restore.enabled': 'false' });
   expect(await statusOf(ask(server, 'snapshot'))).toEqual([503, expect.stringContaining('snapshot.enabled')]);
   expect(await statusOf(ask(server, 'restore', ann, 'x'))).toEqual([
@@ -150,7 +150,7 @@ test('what zoo.cfg turns off is refused', async () => {
   ]);
 });
 
-test('shed_connections closes connections, and their sessions come back', async () => {
+test('shed_connections closes connections, and their sessions reconnect', async () => {
   const server = await start('data');
   const client = connect(server);
   await client.create('/e', null, openAcl, 'ephemeral');

@@ -5,7 +5,7 @@ import { JavaDouble, JsonList, JsonObject, jsonText, type Json } from '@/server/
 
 const written = (value: Json): string => [...jsonText(value)].join('');
 
-test('is laid out as Jackson lays it out', () => {
+test('formats JSON like Jackson', () => {
   const inner = new JsonObject([
     ['a', new JsonList([1, 'x', null])],
     ['b', new JsonObject([])],
@@ -34,7 +34,7 @@ test('a 64-bit number keeps every digit, and is signed as in Java', () => {
   );
 });
 
-test('any text comes back as it was', () => {
+test('any string round-trips unchanged', () => {
   expect(written('"\\\n\u0001\u001f<é>')).toBe('"\\"\\\\\\n\\u0001\\u001F<é>"');
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.string({ unit: 'binary' }), (name, text) => {
@@ -44,7 +44,7 @@ test('any text comes back as it was', () => {
   );
 });
 
-test('a long list is made only as far as it is read', () => {
+test('serializes a long list lazily, as it is read', () => {
   let made = 0;
   function* endless(): Iterable<bigint> {
     for (;;) yield BigInt(made++);

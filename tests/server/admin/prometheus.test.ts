@@ -21,7 +21,7 @@ afterEach(async () => {
 
 const provider = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
 
-test('gauges, counters and summaries have the names of ZooKeeper 3.9 and 3.10, in Prometheus’ form', () => {
+test('exports gauges, counters and summaries in Prometheus format with ZooKeeper 3.9 and 3.10 names', () => {
   const view = sampleView();
   view.metrics.counters.commit_count.add(3);
   view.metrics.summaries.fsynctime.add(4);
@@ -52,7 +52,7 @@ test('a server without a quorum shows no gauges', () => {
   expect(text).toContain('# TYPE commit_count counter\n');
 });
 
-test('the provider named in zoo.cfg answers at /metrics on a port of its own', async () => {
+test('the provider configured in zoo.cfg serves /metrics on its own port', async () => {
   dataDir = await tempDir('prometheus');
   server = await startInProcess(dataDir, {
     forceSync: 'no',
@@ -70,7 +70,7 @@ test('the provider named in zoo.cfg answers at /metrics on a port of its own', a
   expect((await fetch(`${base}/`)).status).toBe(404);
 });
 
-/** The status over HTTPS, with a certificate or without; null where the connection is closed. */
+/** Returns the HTTPS status, with or without a client certificate, or null if the connection is closed. */
 function askSecurely(port: number, store: string | null): Promise<number | null> {
   const own = store === null ? {} : { cert: store, key: store };
   const options = { host: '127.0.0.1', port, path: '/metrics', ca: certificates.quorumCa, ...own };
@@ -83,7 +83,7 @@ function askSecurely(port: number, store: string | null): Promise<number | null>
   });
 }
 
-/** Starts it as ZooKeeper 3.10 is told to serve metrics over HTTPS. */
+/** Starts the server with ZooKeeper 3.10's settings for metrics over HTTPS. */
 async function startSecure(settings: Readonly<Record<string, string | number>>): Promise<readonly number[]> {
   dataDir = await tempDir('prometheus-tls');
   const stores = { key: path.join(dataDir, 'key.pem'), trust: path.join(dataDir, 'ca.pem') };
@@ -100,7 +100,7 @@ async function startSecure(settings: Readonly<Record<string, string | number>>):
   return server.prometheusPorts;
 }
 
-test('over HTTPS alone, who asks needs a certificate', async () => {
+test('with only an HTTPS port, requires a client certificate', async () => {
   const ports = await startSecure({ 'metricsProvider.httpsPort': 0 });
   expect(ports).toHaveLength(1);
   expect(await askSecurely(ports[0]!, certificates.elsewhereStore)).toBe(200);
@@ -112,7 +112,7 @@ test('over HTTPS alone, who asks needs a certificate', async () => {
   );
 });
 
-test('HTTP and HTTPS are served side by side, at two ports or at one', async () => {
+test('serves both HTTP and HTTPS, on two ports or on one', async () => {
   const open = { 'metricsProvider.ssl.need.client.auth': 'false' };
   const [plain, secure] = await startSecure({
     ...open,
@@ -134,7 +134,7 @@ test('HTTP and HTTPS are served side by side, at two ports or at one', async () 
   expect(await askSecurely(port!, null)).toBe(200);
 });
 
-test('HTTPS without a key store is refused with the missing key', async () => {
+test('rejects HTTPS without a key store, and names the missing setting', async () => {
   dataDir = await tempDir('prometheus-faulty');
   const settings = {
     'metricsProvider.className': provider,

@@ -37,7 +37,7 @@ export const wordConnection: ConnectionView = {
   lastOperation: 'NA',
 };
 
-/** A server that does nothing for anybody. */
+/** Server actions that deny every request. */
 export const nothingAllowed: ServerActions = {
   authenticate: () => null,
   ownsRoot: () => false,
@@ -46,7 +46,7 @@ export const nothingAllowed: ServerActions = {
   shedConnections: () => 0,
 };
 
-/** A server as the four-letter words see it, with a little of everything in it. */
+/** A server view for the four-letter words, with some sample data of every kind. */
 export function sampleView(changes: Partial<ServerView> = {}, whitelist = '*'): ServerView {
   const settings = new Map([
     ['dataDir', '/no/such/data'],

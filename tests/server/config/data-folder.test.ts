@@ -9,7 +9,7 @@ import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { locateServer } from '@/server/tools/server-process';
 import { dataLocationOf } from '@/server/tools/data/data-location';
 
-/** A zoo.cfg in UTF-8 whose dataDir has letters beyond ASCII: Apache's server reads the name as ISO-8859-1. */
+/** A UTF-8 zoo.cfg whose dataDir has non-ASCII characters. Apache's server reads the name as ISO-8859-1. */
 
 let home: string;
 let file: string;
@@ -29,12 +29,12 @@ function put(folder: string, name: string): void {
   fs.writeFileSync(target, '1');
 }
 
-test('a new server uses the folder as it is named', () => {
+test('a new server reads the folder name as UTF-8', () => {
   const { config, warnings } = loadConfig([file], {});
   expect([config.dataDir, config.dataLogDir, warnings]).toEqual([named(), named(), []]);
 });
 
-test('data of Apache’s server is found by the server and its tools', () => {
+test('the server and its tools find data that Apache’s server wrote under the ISO-8859-1 name', () => {
   put(named(), 'myid');
   put(ofJava(), 'version-2/snapshot.0');
   const { config, warnings } = loadConfig([file], {});
@@ -46,20 +46,20 @@ test('data of Apache’s server is found by the server and its tools', () => {
   expect(dataLocationOf(file).dataDir).toBe(ofJava());
 });
 
-test('where both folders hold data, the server and its tools name both and use none', () => {
+test('the server and its tools fail and name both folders if both hold data', () => {
   for (const folder of [named(), ofJava()]) put(folder, 'version-2/log.1');
   expect(() => loadConfig([file], {})).toThrow(`dataDir=${named()}: ${ofJava()} holds data as well`);
   expect(() => dataLocationOf(file)).toThrow(`Both ${named()} and ${ofJava()} hold data`);
 });
 
-test('a name in escapes is the same for every server', () => {
+test('an escaped folder name is unambiguous', () => {
   for (const folder of [named(), ofJava()]) put(folder, 'version-2/log.1');
   fs.writeFileSync(file, `dataDir=${escapeProperty(named())}\nclientPort=2181\n`);
   expect(fs.readFileSync(file, 'latin1')).toContain('\\u6570\\u636e');
   expect(loadConfig([file], {}).config.dataDir).toBe(named());
 });
 
-test('a zoo.cfg that a reconfig rewrites goes on naming the folder with the data', () => {
+test('a zoo.cfg rewritten by a reconfig still points to the folder with the data', () => {
   put(ofJava(), 'version-2/snapshot.0');
   const config = parseQuorumText('server.1=127.0.0.1:1:2:participant;127.0.0.1:3\nversion=100000001');
   new DynamicConfigStore(file, 1, null).commit(config);

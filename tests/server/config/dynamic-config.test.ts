@@ -31,7 +31,7 @@ test.skipIf(process.platform === 'win32').each([0o600, 0o400, 0o664])(
 );
 
 test('files that cannot be written are reported, and the config applies anyway', () => {
-  // Folders in the way stop root too, which a read-only folder would not.
+  // A folder at the target path blocks root too, unlike a read-only folder.
   for (const name of ['next', '1']) fs.mkdirSync(`${file}.dynamic.${name}/taken`, { recursive: true });
   const reports: string[] = [];
   const store = new DynamicConfigStore(file, 1, null, (sentence) => reports.push(sentence));

@@ -72,7 +72,7 @@ test('three server lines make an ensemble with Apache’s defaults, frozen and w
   });
 });
 
-test('every key of a member changes its field', () => {
+test('every ensemble setting changes its config field', () => {
   const { config, warnings } = load(`clientPort=2181
 tickTime=1000
 initLimit=4
@@ -127,7 +127,7 @@ server.4=h4:1:2
   });
 });
 
-test('the role in the server list wins over peerType; two voters are warned of', () => {
+test('the role in the server list overrides peerType, and two voters cause a warning', () => {
   const { config, warnings } = load(
     `clientPort=2181\n${limits}peerType=observer\nserver.1=h1:1:2\nserver.2=h2:1:2\n`,
   );
@@ -138,7 +138,7 @@ test('the role in the server list wins over peerType; two voters are warned of',
   ]);
 });
 
-test('one server line runs alone, and needs no myid, unless standaloneEnabled=false', () => {
+test('one server line means standalone and needs no myid, unless standaloneEnabled=false', () => {
   fs.rmSync(at('myid'));
   expect(load(`clientPort=2181\nserver.1=h1:1:2\n`).config.ensemble).toBeNull();
   myid('1');
@@ -147,7 +147,7 @@ test('one server line runs alone, and needs no myid, unless standaloneEnabled=fa
   expect(alone.ensemble?.standaloneEnabled).toBe(false);
 });
 
-test('the client port comes from the own server line or from clientPort, which must agree', () => {
+test('the client port comes from the server’s own line or from clientPort, and both must agree', () => {
   const lines = 'server.1=h1:1:2;127.0.0.1:2182\nserver.2=h2:1:2\nserver.3=h3:1:2\n';
   expect(load(`${limits}${lines}`).config).toMatchObject({
     clientPort: 2182,
@@ -165,7 +165,7 @@ test('the client port comes from the own server line or from clientPort, which m
   ]);
 });
 
-test('members whose clients come in over loopback or a wildcard start, as Strimzi writes them', () => {
+test('accepts client addresses on loopback or a wildcard, as Strimzi writes them', () => {
   for (const client of ['127.0.0.1:12181', '2181']) {
     const lines = [1, 2, 3].map((id) => `server.${id}=h${id}:2888:3888:participant;${client}\n`).join('');
     const { config, warnings } = load(`${limits}${lines}`);
@@ -174,12 +174,12 @@ test('members whose clients come in over loopback or a wildcard start, as Strimz
   }
 });
 
-test('an address that two members share is warned of: Apache’s server starts with it, too', () => {
+test('only warns about an address that two members share, since Apache’s server accepts it', () => {
   const { warnings } = load(`clientPort=2181\n${limits}${three}server.4=h1:2:3:observer\n`);
   expect(warnings).toEqual(['server.1 and server.4 both use h1:2.']);
 });
 
-test('the port for clients over TLS comes from the own server line or from secureClientPort', () => {
+test('the TLS client port comes from the server’s own line or from secureClientPort', () => {
   const lines = 'server.1=h1:1:2;2181;127.0.0.1:2281\nserver.2=h2:1:2;2181;2281\nserver.3=h3:1:2\n';
   const keys = 'ssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n';
   const { config } = load(`${limits}${lines}${keys}`);
@@ -197,7 +197,7 @@ test('the port for clients over TLS comes from the own server line or from secur
   });
 });
 
-test('in a file the client port 0 is none, and an address needs a port', () => {
+test('clientPort=0 counts as unset, and clientPortAddress requires a port', () => {
   const lines = 'server.1=h1:1:2;127.0.0.1:2182\nserver.2=h2:1:2\nserver.3=h3:1:2\n';
   expect(load(`clientPort=0\n${limits}${lines}`).config.clientPort).toBe(2182);
   expect(faultsOf(`clientPort=0\n${limits}${three}`)).toEqual([
@@ -217,13 +217,13 @@ test.each([
   ['1 2', '~/myid holds "1 2": it must be one whole number from 0 to 255.'],
   ['\n1', '~/myid holds "": it must be one whole number from 0 to 255.'],
   ['7', '~/myid says 7, but the server list has only 1, 2, 3: add a line server.7, or correct myid.'],
-])('myid %j is told as a fault, and nothing is touched', (text, fault) => {
+])('reports myid %j as an error and writes no files', (text, fault) => {
   myid(text);
   expect(faultsOf(`clientPort=2181\n${limits}${three}`)).toEqual([fault]);
   expect(fs.readdirSync(home).sort()).toEqual(['myid', 'zoo.cfg']);
 });
 
-test('what only an observer without a disk would be is refused, not ignored', () => {
+test('rejects the settings for a diskless observer instead of ignoring them', () => {
   myid('1');
   for (const key of ['syncEnabled', 'observer.syncEnabled'])
     expect(faultsOf(`clientPort=2181\n${limits}${three}${key}=false\n`)).toEqual([
@@ -236,12 +236,12 @@ test.each(['1\nwritten by hand\n', ' 1', '1 \t', '\ufeff1\r\n'])('myid %j is ser
   expect(load(`clientPort=2181\n${limits}${three}`).config.ensemble?.serverId).toBe(1);
 });
 
-test('where the server list is faulty, nothing is said of a client port that it may have named', () => {
+test('does not report a missing client port if myid is missing, since the server line may set it', () => {
   fs.rmSync(at('myid'));
   expect(faultsOf(`${limits}${three}`)).toEqual([expect.stringContaining('~/myid is missing')]);
 });
 
-test('a missing myid is told', () => {
+test('reports a missing myid', () => {
   fs.rmSync(at('myid'));
   expect(faultsOf(`clientPort=2181\n${limits}${three}`)).toEqual([
     "~/myid is missing: it must hold this server's number, the N of its server.N line.",
@@ -305,11 +305,11 @@ test.each([
     ['server.1 cannot be combined with dynamicConfigFile=/no/such: it belongs in that file.'],
   ],
   ['dynamicConfigFile=/no/such\n', ['dynamicConfigFile=/no/such cannot be read: it does not exist.']],
-])('%j is told as a fault', (text, faults) => {
+])('reports %j as an error', (text, faults) => {
   expect(faultsOf(`clientPort=2181\n${text}`)).toEqual(faults);
 });
 
-test('TLS and SASL between members are read, a password from its file too', () => {
+test('reads the quorum TLS and SASL settings, including a password file', () => {
   write('secret', 'from a file\n');
   const { config, warnings } = load(
     `clientPort=2181\n${limits}${three}sslQuorum=true\nssl.quorum.keyStore.location=/k.jks\nssl.quorum.keyStore.password=p\nssl.quorum.trustStore.location=/t\nssl.quorum.trustStore.type=pem\nssl.quorum.trustStore.passwordPath=${at('secret')}\nssl.quorum.clientAuth=want\nssl.quorum.hostnameVerification=false\nssl.quorum.enabledProtocols=TLSv1.2, TLSv1.3\nquorum.auth.enableSasl=true\nquorum.auth.learnerRequireSasl=true\nquorum.auth.server.saslLoginContext=S\n`,
@@ -362,13 +362,13 @@ test.each([
     '~/m.1: clientPort=1: only server.N, group.N, weight.N and version belong here.',
   ],
   [`${three}server.3=x:1:2\n`, '~/m.1: server.3 is set more than once.'],
-])('a dynamic file of %j is told as a fault', (text, fault) => {
+])('reports a dynamic file containing %j as an error', (text, fault) => {
   write('m.1', text);
   const faults = faultsOf(`clientPort=2181\n${limits}dynamicConfigFile=${at('m.1')}\n`);
   expect(faults[0]).toBe(fault);
 });
 
-test('a proposed config is read again; one no later than the committed is passed over; half of one is told', () => {
+test('loads a proposed config, skips one not newer than the committed config, and reports an empty one', () => {
   write('m.1f', three);
   const text = `clientPort=2181\n${limits}dynamicConfigFile=${at('m.1f')}\n`;
   write('zoo.cfg.dynamic.next', `${three}version=20`);
@@ -385,7 +385,7 @@ const config = parseQuorumText(
   'server.1=h1:1:2:participant;127.0.0.1:2181\nserver.2=h2:1:2\nserver.3=h3:1:2\ngroup.1=1:2:3\nversion=100000000',
 );
 
-test('a commit writes the files that Apache 3.8.0 writes, which load to the same members', () => {
+test('a commit writes the same files as Apache 3.8.0, and they load to the same members', () => {
   const text = `# ours\ndataDir=${home}\n${limits}clientPort=2181\nclientPortAddress=127.0.0.1\npeerType=participant\n${three}`;
   write('zoo.cfg', text);
   new DynamicConfigStore(at('zoo.cfg'), 1, null).commit(config);
@@ -406,7 +406,7 @@ test('a commit writes the files that Apache 3.8.0 writes, which load to the same
   ]);
 });
 
-test('clientPort stays where the own line does not say it; the backup is of the static list only', () => {
+test('keeps clientPort if the server’s line lacks it, and backs up only the static config', () => {
   write('zoo.cfg', `dataDir=${home}\nclientPort=2181\n${three}`);
   const store = new DynamicConfigStore(at('zoo.cfg'), 2, null);
   store.commit(config);
@@ -418,7 +418,7 @@ test('clientPort stays where the own line does not say it; the backup is of the 
   expect(read('zoo.cfg.bak')).toBe(backup);
 });
 
-test('secureClientPort goes where the own line says it', () => {
+test('removes secureClientPort if the server’s own line has it', () => {
   write('zoo.cfg', `dataDir=${home}\nclientPort=2181\nsecureClientPort=2281\n${three}`);
   const secure = parseQuorumText('server.1=h1:1:2;;h1:2281\nserver.2=h2:1:2\nversion=2');
   new DynamicConfigStore(at('zoo.cfg'), 1, null).commit(secure);
@@ -427,7 +427,7 @@ test('secureClientPort goes where the own line says it', () => {
   );
 });
 
-test('a proposed config is on disk until one no older is committed', () => {
+test('keeps a proposed config on disk until the same or a newer version is committed', () => {
   write('zoo.cfg', `dataDir=${home}\n${three}`);
   const store = new DynamicConfigStore(at('zoo.cfg'), 1, null);
   store.setNext(config.withVersion(0x200000000n));

@@ -15,7 +15,7 @@ function withFile(text: string | Buffer, run: (file: string) => void): void {
   }
 }
 
-test('a quote within a property belongs to it, and the variables that every JVM reads count least', () => {
+test('keeps a quote inside a property value, and gives JAVA_TOOL_OPTIONS the lowest priority', () => {
   withFile('dataDir=/data\nclientPort=2181\n', (file) => {
     const env = {
       JAVA_TOOL_OPTIONS: '-Dshop.a=0 -Dshop.b=it"s',
@@ -28,7 +28,7 @@ test('a quote within a property belongs to it, and the variables that every JVM 
   });
 });
 
-test('a server process reads its file, -D arguments and both JVM flag variables; JVMFLAGS win over SERVER_JVMFLAGS, arguments over both', () => {
+test('reads zoo.cfg and -D flags; arguments override JVMFLAGS, which override SERVER_JVMFLAGS', () => {
   withFile('dataDir=/data\nclientPort=2181\n', (file) => {
     const env = {
       JVMFLAGS:
@@ -58,7 +58,7 @@ test.each([
   });
 });
 
-test('who asks a JVM for metrics is told where Prometheus reads them', () => {
+test('warns that JMX options have no effect, and points to the Prometheus endpoint', () => {
   const provider = 'org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider';
   const agent = '-javaagent:/opt/jmx_prometheus_javaagent.jar=7070:/etc/jmx.yml';
   withFile('dataDir=/data\nclientPort=2181\n', (file) => {
@@ -81,7 +81,7 @@ test('who asks a JVM for metrics is told where Prometheus reads them', () => {
   );
 });
 
-test('ZOO_LOG_DIR names the folder for logs where no property does, as Apache’s scripts have it', () => {
+test('ZOO_LOG_DIR sets the log folder unless zookeeper.log.dir does, as in Apache’s scripts', () => {
   withFile('dataDir=/data\nclientPort=2181\naudit.enable=true\n', (file) => {
     const fileOf = (argv: string[]): string =>
       loadConfig([...argv, file], { ZOO_LOG_DIR: '/logs' }).config.audit!.file;
@@ -90,7 +90,7 @@ test('ZOO_LOG_DIR names the folder for logs where no property does, as Apache’
   });
 });
 
-test.each(['C:\\users', '\\u12', 'x\\uZZZZ'])('an escape that is none, as in %s, is told', (value) => {
+test.each(['C:\\users', '\\u12', 'x\\uZZZZ'])('reports an invalid escape, as in %s', (value) => {
   withFile(`dataDir=/data\nclientPort=2181\nfoo=${value}\n`, (file) => {
     expect(() => loadConfig([file], {})).toThrow(
       /\\u.{2,4} is not a valid escape: \\u needs four hexadecimal digits/,
@@ -98,7 +98,7 @@ test.each(['C:\\users', '\\u12', 'x\\uZZZZ'])('an escape that is none, as in %s,
   });
 });
 
-test('PORT DATADIR TICKTIME MAXCLIENTCNXNS stand for a file', () => {
+test('accepts PORT DATADIR TICKTIME MAXCLIENTCNXNS instead of a file', () => {
   expect(loadConfig(['2181', '/data', '1000', '5'], {}).config).toMatchObject({
     file: null,
     clientPort: 2181,
@@ -108,7 +108,7 @@ test('PORT DATADIR TICKTIME MAXCLIENTCNXNS stand for a file', () => {
   });
 });
 
-test('a missing file and a wrong command line are told in one line', () => {
+test('reports a missing file and an invalid command line clearly', () => {
   expect(() => loadConfig(['/no/such/zoo.cfg'], {})).toThrow(
     '/no/such/zoo.cfg cannot be used:\n  The configuration file cannot be read: it does not exist.',
   );

@@ -24,7 +24,7 @@ function faultsOf(text: string, properties: Record<string, string> = {}): readon
   return [];
 }
 
-test('the AdminServer speaks the TLS that ssl.quorum.enabledProtocols and ciphersuites list', () => {
+test('the AdminServer uses the TLS versions from ssl.quorum.enabledProtocols and ciphersuites', () => {
   const text =
     'admin.enableServer=true\nadmin.forceHttps=true\nssl.quorum.keyStore.location=/k.p12\nssl.quorum.protocol=TLSv1.2\n';
   const tlsOf = (more: string) => parse(`${least}${text}${more}`).config.adminServer?.tls?.config;
@@ -36,7 +36,7 @@ test('the AdminServer speaks the TLS that ssl.quorum.enabledProtocols and cipher
   });
 });
 
-test('what becomes of the names of Kerberos users is read, and rules that are none are refused', () => {
+test('reads the Kerberos name mapping settings, and rejects invalid rules', () => {
   const { config, warnings } = parse(
     `${least}kerberos.removeHostFromPrincipal=true\nkerberos.removeRealmFromPrincipal=true\nsecurity.auth_to_local=RULE:[2:$1]\njaasLoginRenew=3600000\n`,
     { 'java.security.auth.login.config': '/etc/jaas.conf' },
@@ -52,7 +52,7 @@ test('what becomes of the names of Kerberos users is read, and rules that are no
   ]);
 });
 
-test('what protects the server takes true and false only: nothing is left open by a slip', () => {
+test('a security setting accepts only true or false, so a typo cannot disable it', () => {
   expect(faultsOf(`${least}sessionRequireClientSASLAuth=yes\n`)).toEqual([
     'sessionRequireClientSASLAuth=yes: must be true or false.',
   ]);
@@ -93,7 +93,7 @@ test('properties are read as Java reads them', () => {
   });
 });
 
-test('the least zoo.cfg gives Apache’s defaults, frozen and without a warning', () => {
+test('a minimal zoo.cfg gives Apache’s defaults, frozen and without a warning', () => {
   const { config, warnings } = parse(least);
   expect(warnings).toEqual([]);
   expect(Object.isFrozen(config)).toBe(true);
@@ -118,7 +118,7 @@ test('the least zoo.cfg gives Apache’s defaults, frozen and without a warning'
   });
 });
 
-test('every served key changes its field, in its own unit', () => {
+test('every supported key changes its config field, in the correct unit', () => {
   const { config, warnings } = parse(`
 dataDir=/data
 dataLogDir=/logs
@@ -244,11 +244,11 @@ test.each([
   ['connection_throttle_drop_increase=2', /must be a number from 0 to 1/],
   ['audit.enable=true\naudit.impl.class=org.example.Mine', /a Java class cannot be loaded here; remove it/],
   ['SASLAuthenticationProvider.superPassword=${SUPER}', /superPassword is an unresolved placeholder/],
-])('%s is refused, not ignored', (line, reason) => {
+])('rejects %s instead of ignoring it', (line, reason) => {
   expect(faultsOf(`${least}${line}\n`)).toEqual([expect.stringMatching(reason)]);
 });
 
-test('TLS for clients is read, and the plain port may be left out', () => {
+test('reads the client TLS settings, and the plain port is optional', () => {
   const { config } = parse(
     'dataDir=/data\nsecureClientPort=2281\nsecureClientPortAddress=[::1]\nssl.keyStore.location=/k.jks\n' +
       'ssl.keyStore.password=p\nssl.keyStore.type=pem\nssl.trustStore.location=/t.pem\nssl.clientAuth=want\n' +
@@ -277,7 +277,7 @@ test.each([
   ['ssl.clientHostnameVerification=true\n', true, false],
   ['ssl.clientHostnameVerification=true\nssl.allowReverseDnsLookup=true\n', true, true],
   ['ssl.clientHostnameVerification=true\nssl.hostnameVerification=false\n', false, false],
-])('with %j certificates of clients must name their machine: %s', (text, isChecked, looksUp) => {
+])('with %j, client host name verification is %s', (text, isChecked, looksUp) => {
   const { config } = parse(
     `dataDir=/data\nsecureClientPort=2281\nssl.keyStore.location=/k.pem\nssl.trustStore.location=/t.pem\n${text}`,
   );
@@ -287,7 +287,7 @@ test.each([
   });
 });
 
-test('providers, super users and enforced schemes are read, numbered as one likes', () => {
+test('reads providers, super users and enforced schemes with any key suffix', () => {
   const provider = (name: string): string => `org.apache.zookeeper.server.auth.${name}AuthenticationProvider`;
   const { config, warnings } = parse(
     `${least}authProvider.sasl=${provider('SASL')}\nauthProvider.2=${provider('X509')}\n` +
@@ -315,7 +315,7 @@ test('providers, super users and enforced schemes are read, numbered as one like
   expect(warnings).toEqual([expect.stringContaining('requireClientAuthScheme has no effect in any release')]);
 });
 
-test('fips-mode=true and DIGEST-MD5 rule each other out, as from ZooKeeper 3.9.6 on', () => {
+test('fips-mode=true disables DIGEST-MD5, as in ZooKeeper 3.9.6 and later', () => {
   const jaas = { 'java.security.auth.login.config': '/etc/jaas.conf' };
   const provider = 'authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n';
   const passwordsWith = (lines: string) => parse(`${least}${lines}`, jaas).config.clientSasl?.passwords;
@@ -325,14 +325,14 @@ test('fips-mode=true and DIGEST-MD5 rule each other out, as from ZooKeeper 3.9.6
   for (const mode of ['', 'fips-mode=false\n']) expect(passwordsWith(`${provider}${mode}`)).toBe('accepted');
 });
 
-test('what only an ensemble reads, or what asks for nothing missing, passes without a word', () => {
+test('accepts ensemble-only keys and settings of disabled features without a warning', () => {
   const { warnings } = parse(
     `${least}initLimit=10\nsyncLimit=5\nadmin.enableServer=false\nadmin.serverPort=8080\nquorum.cnxn.threads.size=20\nsslQuorum=false\nleaderServes=yes\n`,
   );
   expect(warnings).toEqual([]);
 });
 
-test('unknown keys, keys without meaning here and values raised to their limit warn', () => {
+test('warns about unknown keys, keys without effect and values raised to their minimum', () => {
   const { config, warnings } = parse(
     `${least}snapCuont=5\nnio.numWorkerThreads=4\nautopurge.snapRetainCount=1\nsnapCount=0\njute.maxbuffer=5\n4lw.commands.whitelist=ruok,nope\n`,
   );
@@ -347,7 +347,7 @@ test('unknown keys, keys without meaning here and values raised to their limit w
   expect(config).toMatchObject({ autopurgeSnapRetainCount: 3, snapCount: 2, juteMaxBufferBytes: 1_048_575 });
 });
 
-test('system properties are read under their full names, and zoo.cfg wins over them', () => {
+test('reads system properties by their full names, and zoo.cfg overrides them', () => {
   const properties = {
     'jute.maxbuffer': '4194304',
     'zookeeper.snapCount': '7',
@@ -371,7 +371,7 @@ test('system properties are read under their full names, and zoo.cfg wins over t
   ]);
 });
 
-test('the audit log is off unless asked for, and lies in the data folder unless a folder for logs is named', () => {
+test('the audit log is off by default, and is in the data folder unless a log folder is set', () => {
   expect(parse(least).config.audit).toBeNull();
   expect(parse(`${least}audit.enable=false\naudit.impl.class=org.example.Mine\n`).config.audit).toBeNull();
   expect(parse(least, { 'zookeeper.audit.enable': 'true' }).config.audit).toEqual({
@@ -393,7 +393,7 @@ test('the audit log is off unless asked for, and lies in the data folder unless 
   ]);
 });
 
-test('the AdminServer is off unless asked for', () => {
+test('the AdminServer is off by default', () => {
   expect(parse(least).config.adminServer).toBeNull();
   const asked = parse(
     `${least}admin.enableServer=true\nadmin.serverAddress=[::1]\nadmin.serverPort=8081\nadmin.commandURL=/c\nadmin.idleTimeout=5\nadmin.restore.enabled=false\nadmin.rateLimiterIntervalInMS=7\n`,
@@ -418,7 +418,7 @@ test('the AdminServer is off unless asked for', () => {
   ]);
 });
 
-test('read-only mode is a property of its own name; local sessions and reconfig are keys of zoo.cfg', () => {
+test('reads read-only mode from its system property, and local sessions and reconfig from zoo.cfg', () => {
   const { config } = parse(
     `${least}reconfigEnabled=true\nlocalSessionsEnabled=true\nlocalSessionsUpgradingEnabled=true\n`,
     { 'readonlymode.enabled': 'true' },

@@ -25,16 +25,16 @@ function warningsOf(
   return warnings.filter((warning) => warning.includes(about));
 }
 
-test('each of them is known in zoo.cfg', () => {
+test('every ZooKeeper key is recognized in zoo.cfg', () => {
   expect(warningsOf([...fileKeys, ...properties], [])).toEqual([]);
 });
 
-test('each that changes nothing here is named at the start, and no other', () => {
+test('warns at startup about exactly the keys that have no effect', () => {
   const named = warningsOf([...fileKeys, ...properties], [], 'has no meaning for this server');
   expect(named.map((warning) => warning.split(' ')[0]).sort()).toEqual([...withoutMeaning].sort());
 });
 
-test('those of clients are known as such', () => {
+test('recognizes client-side properties and warns that they have no effect', () => {
   const flags = clients.map((pair) => `-Dzookeeper.${pair}`);
   expect(warningsOf([], flags)).toEqual([]);
   expect(warningsOf([], flags, 'has no meaning for this server')).toHaveLength(clients.length);
@@ -45,18 +45,18 @@ test.each([
   ['admin.serverport=5', 'admin.serverPort'],
   ['autopurge.purgeinterval=5', 'autopurge.purgeInterval'],
   ['requestThrottleLimit=5', 'request_throttle_max_requests'],
-])('%s is ignored, and the setting that was meant is named', (line, meant) => {
+])('ignores %s and suggests the correct name', (line, meant) => {
   expect(warningsOf([line], [])).toEqual([
     `${line.split('=')[0]} is not a known setting; it is ignored. Did you mean ${meant}?`,
   ]);
 });
 
-test('each that is a system property is known by that name', () => {
+test('recognizes every system property by its full name', () => {
   const prefixed = properties.map((pair) => `-Dzookeeper.${pair}`);
   expect(warningsOf([], [...prefixed, ...plain.map((pair) => `-D${pair}`)])).toEqual([]);
 });
 
-test('each of the keys of TLS is known, of the client port and between members', () => {
+test('recognizes every TLS key, for the client port and for the quorum', () => {
   const lines = ['ssl.', 'ssl.quorum.'].flatMap((prefix) => tls.map((pair) => `${prefix}${pair}`));
   expect(warningsOf(lines, [])).toEqual([]);
   expect(
@@ -67,13 +67,13 @@ test('each of the keys of TLS is known, of the client port and between members',
   ).toEqual([]);
 });
 
-test.each(refused)('%s is refused with what to do instead', (line) => {
+test.each(refused)('rejects %s and suggests what to do instead', (line) => {
   const [key, value] = line.split('=');
   expect(() => warningsOf([line], [])).toThrow(
     new RegExp(`${key}=${value}: .*(remove it|set it|use |must be 3)`),
   );
 });
 
-test('what is no key of ZooKeeper is told', () => {
+test('warns about keys that ZooKeeper does not have', () => {
   expect(warningsOf(['snapcount=5'], ['-Dzookeeper.maxClients=1'])).toHaveLength(2);
 });

@@ -3,7 +3,7 @@ import { ConfigErrors } from '@/server/config/errors';
 import { makeQuorumTls, securityDefaults } from '@/server/config/security-keys';
 import { tlsDefaults } from '@/server/config/tls-keys';
 
-/** Whether members hold a certificate against the machine it comes from. */
+/** Whether members verify a peer's certificate against its host name. */
 
 const store = { location: '/k.pem', password: '', passwordPath: null, type: 'PEM' };
 
@@ -17,7 +17,7 @@ test.each([
   [true, true, true, null],
   [true, false, false, null],
 ])(
-  'fips-mode=%s and ssl.quorum.hostnameVerification=%s: names are checked: %s',
+  'with fips-mode=%s and ssl.quorum.hostnameVerification=%s, host name verification is %s',
   (fipsMode, hostnameVerification, isChecked, warning) => {
     const faults = new ConfigErrors();
     const stores = { ...tlsDefaults(), keyStore: store, trustStore: store };

@@ -15,13 +15,13 @@ test.each([
   ['ssl.', null, null, both],
   ['ssl.', 'TLS', null, both],
   ['ssl.', null, 'TLSv1.3', ['TLSv1.3']],
-] as const)('%sprotocol=%s with enabledProtocols=%s speaks %j', (prefix, protocol, enabled, spoken) => {
+] as const)('%sprotocol=%s with enabledProtocols=%s enables %j', (prefix, protocol, enabled, spoken) => {
   const faults = new ConfigErrors();
   expect(tlsVersions(prefix, protocol, enabled, faults)).toEqual(spoken);
   expect([...faults.list, ...faults.warnings]).toEqual([]);
 });
 
-test('ssl.protocol is no limit for clients, and says so', () => {
+test('ssl.protocol does not restrict client TLS versions, and causes a warning', () => {
   const faults = new ConfigErrors();
   expect(tlsVersions('ssl.', 'TLSv1.2', null, faults)).toEqual(both);
   expect(faults.warnings).toEqual([
@@ -29,7 +29,7 @@ test('ssl.protocol is no limit for clients, and says so', () => {
   ]);
 });
 
-test('a version that is too old is left out with a warning, and refused where it is the only one', () => {
+test('skips an obsolete TLS version with a warning, and rejects it if it is the only one', () => {
   const faults = new ConfigErrors();
   expect(tlsVersions('ssl.quorum.', null, 'TLSv1.2,TLSv1.1', faults)).toEqual(['TLSv1.2']);
   expect(faults.warnings).toEqual([
@@ -39,7 +39,7 @@ test('a version that is too old is left out with a warning, and refused where it
   expect(faults.list).toEqual(['ssl.protocol=SSLv3: SSLv3 is not supported; use TLSv1.2 or TLSv1.3.']);
 });
 
-test("every suite of Apache's own list has a name here", () => {
+test('maps every cipher suite in Apache’s default list to an OpenSSL name', () => {
   // X509Util's default list on Java 9 and later.
   const names = ['GCM_SHA256', 'GCM_SHA384', 'CBC_SHA256', 'CBC_SHA384', 'CBC_SHA'].flatMap((end) =>
     ['ECDSA', 'RSA'].map((auth) => `TLS_ECDHE_${auth}_WITH_AES_${end.endsWith('384') ? 256 : 128}_${end}`),
@@ -57,7 +57,7 @@ test("every suite of Apache's own list has a name here", () => {
   expect(spoken?.every((name) => getCiphers().includes(name.toLowerCase()))).toBe(true);
 });
 
-test('an unknown suite is a fault', () => {
+test('rejects an unknown cipher suite', () => {
   const faults = new ConfigErrors();
   tlsCiphers('ssl.quorum.', 'TLS_ROT13', faults);
   expect(faults.list).toEqual(["ssl.quorum.ciphersuites: TLS_ROT13 is not known to this server's TLS."]);
@@ -68,13 +68,13 @@ test.each([
   [['ECDHE-RSA-AES128-GCM-SHA256'], ['TLSv1.2']],
   [['TLS_AES_256_GCM_SHA384'], ['TLSv1.3']],
   [['TLS_AES_256_GCM_SHA384', 'AES256-SHA'], both],
-] as const)('with the suites %j these versions are spoken: %j', (ciphers, spoken) => {
+] as const)('the cipher suites %j enable the versions %j', (ciphers, spoken) => {
   const faults = new ConfigErrors();
   expect(versionsWithSuites('ssl.', ['TLSv1.2', 'TLSv1.3'], ciphers, faults)).toEqual(spoken);
   expect(faults.list).toEqual([]);
 });
 
-test('suites of another version than the only one that is enabled are a fault', () => {
+test('rejects cipher suites that belong to no enabled TLS version', () => {
   const faults = new ConfigErrors();
   versionsWithSuites('ssl.', ['TLSv1.3'], ['AES256-SHA'], faults);
   expect(faults.list).toEqual(['ssl.ciphersuites: none of these suites belongs to TLSv1.3.']);

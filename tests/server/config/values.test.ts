@@ -13,9 +13,9 @@ function parse(text: string, properties: Record<string, string> = {}): ParsedCon
   });
 }
 
-// How a value is spelled: as Java reads it, and as people mean it.
+// Value syntax: both the forms that Java accepts and the forms that users commonly write.
 
-test('below 1, clients, purges and the backlog have no limit, never and the system’s, as with Apache', () => {
+test('accepts negative maxClientCnxns, purgeInterval and listen backlog, as Apache does', () => {
   const { config } = parse(
     `${least}maxClientCnxns=-1\nautopurge.purgeInterval=-1\nclientPortListenBacklog=-5\n`,
   );
@@ -34,7 +34,7 @@ test.each([
   ['3600000ms', 1],
   ['2h', 2],
   ['0', 0],
-])('autopurge.purgeInterval=%s is %d hours, as from ZooKeeper 3.10 on', (value, hours) => {
+])('autopurge.purgeInterval=%s is %d hours, as in ZooKeeper 3.10 and later', (value, hours) => {
   const { config } = parse(`${least}autopurge.purgeInterval=${value}\n`);
   expect(config.autopurgePurgeIntervalHours).toBeCloseTo(hours, 12);
 });
@@ -53,7 +53,7 @@ test.each([
   ['digest.enabled', 'yes', { digestEnabled: false }, ['counts as false', 'write true']],
   ['enforceQuota', 'True', { enforceQuota: true }, []],
   ['audit.enable', 'yes', { audit: null }, ['counts as false', 'write true']],
-])('%s=%s is taken as Apache’s server takes it', (key, value, expected, told) => {
+])('interprets %s=%s as Apache’s server does', (key, value, expected, told) => {
   const { config, warnings } = parse(`${least}${key}=${value}\n`);
   expect(config).toMatchObject(expected);
   expect(warnings).toHaveLength(told.length === 0 ? 0 : 1);
@@ -72,13 +72,13 @@ test.each([
   ['digest.enabled=', { digestEnabled: false }],
   ['skipACL=', { skipAcl: false }],
   ['connection_throttle_drop_increase=2e-2', { throttle: { sessions: { dropIncrease: 0.02 } } }],
-])('%s is read as it is meant', (line, expected) => {
+])('parses %s as intended', (line, expected) => {
   const { config, warnings } = parse(`${least}${line}\n`);
   expect(config).toMatchObject(expected);
   expect(warnings).toEqual(line === 'digest.enabled=' ? [expect.stringContaining('counts as false')] : []);
 });
 
-test('a 0 in front makes a system property octal, as with Apache, and is told; in a field of zoo.cfg it does not count', () => {
+test('a leading 0 means octal (with a warning) for system properties but not for zoo.cfg keys', () => {
   const { config, warnings } = parse(`${least}tickTime=02000\nmaxCnxns=0100\n`);
   expect(config).toMatchObject({ tickTimeMs: 2000, maxCnxns: 64 });
   expect(warnings).toEqual([

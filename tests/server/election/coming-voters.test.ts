@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { FastLeaderElection } from '@/server/election/fast-leader-election';
 import { configOf } from '../zab/leader-stage';
 
-/** A server that votes only in the config to come, whose quorum needs it (found by the simulation). */
+/** A server that votes only in the pending config, whose quorum needs it (found by the simulation). */
 
 function comingVoter() {
   const elected: number[] = [];
@@ -30,14 +30,14 @@ function comingVoter() {
 
 const vote = { leader: 3, zxid: 5n, electionEpoch: 1n, peerEpoch: 1n, version: 2, config: '' } as const;
 
-test('a voter of the config to come counts itself, and so elects the leader that its quorum needs', () => {
+test('a voter of the pending config counts its own vote, which completes the quorum', () => {
   const { election, elected, due } = comingVoter();
   for (const from of [1, 3]) election.receive(from, { ...vote, state: 'LOOKING' }, 0);
   due.at(-1)!(200);
   expect(elected).toEqual([3]);
 });
 
-test('it joins a leader that a quorum follows, whatever the config to come would need', () => {
+test('joins a leader that a quorum follows, regardless of the pending config', () => {
   const { election, elected } = comingVoter();
   election.receive(1, { ...vote, electionEpoch: 7n, state: 'FOLLOWING' }, 0);
   election.receive(3, { ...vote, electionEpoch: 7n, state: 'LEADING' }, 0);

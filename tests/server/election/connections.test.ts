@@ -25,7 +25,7 @@ function connections(
   return new ElectionConnections(all, transport, { received, warn: (line) => warnings.push(line) });
 }
 
-test('a voter that cannot be reached does not keep the others from hearing a vote again', async () => {
+test('an unreachable voter does not stop a vote from being resent to the others', async () => {
   const [one, two, dead] = await freePorts(3);
   const config = parseQuorumText(
     [one, two, dead].map((port, index) => `server.${index + 1}=127.0.0.1:1:${port}`).join('\n'),
@@ -64,14 +64,14 @@ test('a voter that cannot be reached does not keep the others from hearing a vot
   }
 });
 
-/** A port that is taken until it is let go. */
+/** Occupies a port until the holder is closed. */
 async function takenPort() {
   const holder = createServer();
   await once(holder.listen(0, '127.0.0.1'), 'listening');
   return { holder, port: (holder.address() as AddressInfo).port };
 }
 
-test('an election port that is taken is tried again, and bound once it is free', async () => {
+test('retries a busy election port and binds it once it is free', async () => {
   const { holder, port } = await takenPort();
   const warnings: string[] = [];
   const waiting = connections(1, () => {}, 0, warnings);
@@ -98,7 +98,7 @@ test('an election port that is taken is tried again, and bound once it is free',
   }
 });
 
-test('after as many tries as electionPortBindRetry says it is given up, with a sentence', async () => {
+test('gives up with a clear error after electionPortBindRetry attempts', async () => {
   const { holder, port } = await takenPort();
   const warnings: string[] = [];
   const waiting = connections(1, () => {}, 2, warnings);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initialMessage, readInitial } from '@/server/election/initial-message';
 import { messageBytesMax, MessageReader } from '@/server/election/message-reader';
 
-/** What comes on the election port: the header in which a server says who it is, then messages with their length. */
+/** Parses election port traffic: a header that identifies the server, then length-prefixed messages. */
 
 const addresses = [
   { host: 'zk1.example', quorumPort: 2888, electionPort: 3888 },
@@ -13,7 +13,7 @@ const said = [
   { host: '::1', port: 3889 },
 ];
 
-test('a header is waited for until it is whole, and what follows is left alone', () => {
+test('waits for a complete header and does not consume the bytes after it', () => {
   const header = initialMessage(7, addresses, true);
   for (let end = 0; end < header.length; end += 1) expect(readInitial(header.subarray(0, end))).toBeNull();
   const followed = Buffer.concat([header, Buffer.from('more')]);
@@ -37,11 +37,11 @@ test.each([
   [header(-65_536n, 1n, 'no\nport'), '"no?port" is not a valid list of addresses'],
   [header(-65_536n, 1n, 'a:70000'), '"a:70000" is not a valid list of addresses'],
   [header(300n, 1n, 'a:1'), 'it claims the server id 300, but ids must be 0 to 255'],
-])('%# is refused with a sentence', (bytes, reason) => {
+])('rejects invalid header %# with a reason', (bytes, reason) => {
   expect(readInitial(bytes)).toBe(reason);
 });
 
-test('servers without an id get one each that is nobody else’s', () => {
+test('assigns a unique negative id to each server without an id', () => {
   const anonymous = header(-65_536n, 2n ** 63n - 1n, 'a:1');
   const ids = [readInitial(anonymous), readInitial(anonymous)].map((one) =>
     typeof one === 'object' ? one?.serverId : one,
@@ -64,7 +64,7 @@ function messages(reader: MessageReader): string[] {
   return found;
 }
 
-test('the same messages come out at every split, and byte by byte', () => {
+test('reads the same messages at every split point and byte by byte', () => {
   for (let split = 0; split <= frames.length; split += 1) {
     const reader = new MessageReader();
     reader.push(frames.subarray(0, split));
@@ -80,7 +80,7 @@ test('the same messages come out at every split, and byte by byte', () => {
   expect(found).toEqual(['first', 'x', 'the third']);
 });
 
-test.each([0, -1, messageBytesMax + 1])('a length of %d is refused before anything follows', (length) => {
+test.each([0, -1, messageBytesMax + 1])('rejects a length of %d before the payload arrives', (length) => {
   const bytes = Buffer.alloc(4);
   bytes.writeInt32BE(length);
   const reader = new MessageReader();

@@ -4,7 +4,7 @@ import { readNotification, type Notification } from '@/server/election/notificat
 import type { ServerId } from '@/server/quorum/contract';
 import { configOf } from '../zab/leader-stage';
 
-/** Servers in whose configs the other has no vote, as a reconfig that one of them missed leaves them. */
+/** Two servers that are not voters in each other's config, as happens when one misses a reconfig. */
 
 function memberOf(serverId: ServerId, members: string) {
   const sent: Notification[] = [];
@@ -23,7 +23,7 @@ function memberOf(serverId: ServerId, members: string) {
   return { election, sent };
 }
 
-test('two servers without a vote for each other do not answer each other for ever', () => {
+test('two servers that are not voters for each other do not reply to each other forever', () => {
   const [one, two] = [memberOf(1, '1 3'), memberOf(2, '2 4')];
   one.election.receive(2, readOf(two), 0);
   let said = 0;
@@ -36,7 +36,7 @@ test('two servers without a vote for each other do not answer each other for eve
   expect(one.sent).toHaveLength(1);
 });
 
-/** What a server says of itself while it looks. */
+/** The notification that a server sends while it is LOOKING. */
 function readOf({ election }: { election: FastLeaderElection }): Notification {
   return { state: 'LOOKING', ...election.current, version: 2, config: '' } as Notification;
 }

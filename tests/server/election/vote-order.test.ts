@@ -19,7 +19,7 @@ test.each([
   { name: 'a vote is not better than itself', a: vote(2, 7, 2), b: vote(2, 7, 2), wins: false },
   { name: 'an older epoch loses', a: vote(1, 9, 9), b: vote(2, 1, 1), wins: false },
   { name: 'a server of weight 0 is never chosen', a: vote(9, 9, 4), b: vote(1, 1, 1), wins: false },
-  { name: 'nobody is never chosen', a: vote(9, 9, noServer), b: vote(1, 1, 1), wins: false },
+  { name: 'a vote for no server never wins', a: vote(9, 9, noServer), b: vote(1, 1, 1), wins: false },
 ])('$name', ({ a, b, wins }) => {
   expect(isBetterVote(a, b, (server) => (server === 4 ? 0 : 1))).toBe(wins);
   expect(isBetterVote(b, a, (server) => (server === 4 ? 0 : 1)) && wins).toBe(false);

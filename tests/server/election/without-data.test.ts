@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { FastLeaderElection } from '@/server/election/fast-leader-election';
 import { configOf } from '../zab/leader-stage';
 
-/** Servers whose data may be lost: with the last zxid −1 they neither choose nor are chosen, but follow who leads. */
+/**
+ * Servers that may have lost their data. With a last zxid of −1 they neither vote nor get elected, but they follow an
+ * established leader.
+ */
 
 function voter(serverId: number, members: string, lastLogged: bigint) {
   const elected: number[] = [];
@@ -30,7 +33,7 @@ function voter(serverId: number, members: string, lastLogged: bigint) {
 
 const vote = { electionEpoch: 1n, peerEpoch: 0n, version: 2, config: '' } as const;
 
-test('a server without data takes no vote and gives none, and follows whom a quorum follows', () => {
+test('a server without data does not vote, but follows the leader that a quorum follows', () => {
   const { election, elected, hasDecision } = voter(3, '1 2 3', -1n);
   for (const from of [1, 2]) election.receive(from, { ...vote, leader: 2, zxid: 0n, state: 'LOOKING' }, 0);
   expect(election.current).toMatchObject({ leader: 3, zxid: -1n });
@@ -41,7 +44,7 @@ test('a server without data takes no vote and gives none, and follows whom a quo
   expect(elected).toEqual([2]);
 });
 
-test('nobody counts the vote of a server without data', () => {
+test('the vote of a server without data is not counted', () => {
   const { election, hasDecision } = voter(1, '1 2 3', 0n);
   election.receive(3, { ...vote, leader: 1, zxid: -1n, state: 'LOOKING' }, 0);
   expect(hasDecision()).toBe(false);
@@ -49,7 +52,7 @@ test('nobody counts the vote of a server without data', () => {
   expect(hasDecision()).toBe(true);
 });
 
-test('without data even the only voter does not choose itself', () => {
+test('without data, even the only voter does not elect itself', () => {
   expect(voter(1, '1', -1n).hasDecision()).toBe(false);
   expect(voter(1, '1', 0n).hasDecision()).toBe(true);
 });

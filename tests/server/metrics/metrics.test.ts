@@ -33,7 +33,7 @@ test('percentiles are exact to 255 and within 1.6% above, up to 2^31 and beyond'
   expect([summary.percentile(0.1), summary.percentile(0.5), summary.count]).toEqual([3, 7, 10]);
 });
 
-test('namespaces are the top-level znodes, and a thousand of them at most are told apart', () => {
+test('namespaces are the top-level znodes, and at most 1,000 are tracked', () => {
   const metrics = new ServerMetrics();
   metrics.addNamespace(metrics.writePerNamespace, '/a/b/c', 10);
   metrics.addNamespace(metrics.writePerNamespace, '/a', 4);

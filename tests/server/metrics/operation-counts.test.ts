@@ -6,7 +6,7 @@ import { startInProcess } from '@/tests/support/in-process';
 import { Stage } from '@/tests/support/stage';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
-test('operations are counted by type where they succeed, and TTL znodes as they come and go', async () => {
+test('counts successful operations by type, and TTL znode creations and deletions', async () => {
   const dataDir = await tempDir('operation-counts');
   const server = await startInProcess(dataDir, { extendedTypesEnabled: 'true', forceSync: 'no' });
   const node = (path: string, flags = 0) => ({ path, data: null, acl: [...openAcl], flags });
@@ -28,7 +28,7 @@ test('operations are counted by type where they succeed, and TTL znodes as they 
       op_count_delete: '1',
       op_count_exists: '1',
       op_count_get_data: '1',
-      // With the ping by which the stage learns the last zxid.
+      // Includes the ping that the test stage sends to learn the last zxid.
       op_count_ping: '1',
       op_count_total: '8',
       ttl_node_created_count: '1',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { ServerMetrics } from '@/server/metrics/registry';
 import { StageMeter } from '@/server/node/stage-meter';
 
-test('one write in 16 is timed, and stands for those since the last', () => {
+test('times one write in 16, and weights it by the writes since the last sample', () => {
   const metrics = new ServerMetrics();
   const meter = new StageMeter(metrics, false);
   const counts = Array.from({ length: 40 }, () => {

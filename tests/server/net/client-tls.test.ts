@@ -12,7 +12,7 @@ import { Stage } from '../../support/stage';
 import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 
-/** TLS for clients in the server's own process: what certificates may be, and what strangers can do at its ports. */
+/** Client TLS on an in-process server: which certificates are accepted, and what untrusted peers can do at its ports. */
 
 const { quorumCa: ca, memberStore, strangerStore } = certificates;
 let home: string;
@@ -73,7 +73,7 @@ function plain(port: number): net.Socket {
 const closed = (socket: net.Socket): Promise<void> =>
   new Promise((resolve) => socket.on('close', () => resolve()).resume());
 
-/** What a word answers over TLS; empty where the server hangs up. */
+/** Sends a four-letter word over TLS and returns the response, or '' if the server closes the connection. */
 function ask(store: string | null, word = 'ruok'): Promise<string> {
   return new Promise((resolve) => {
     const socket = tls.connect({ port: securePort, host: '127.0.0.1', ...keys(store) });
@@ -90,7 +90,7 @@ test.each([
   ['need', 'imok', '', ''],
   ['want', 'imok', 'imok', ''],
   ['none', 'imok', 'imok', 'imok'],
-])('clientAuth=%s says who gets in', async (clientAuth, own, without, stranger) => {
+])('clientAuth=%s decides which clients may connect', async (clientAuth, own, without, stranger) => {
   await start({ 'ssl.clientAuth': clientAuth });
   expect([await ask(memberStore), await ask(null), await ask(strangerStore)]).toEqual([
     own,
@@ -99,7 +99,7 @@ test.each([
   ]);
 });
 
-test('a server may have a port for TLS and no other, in an ensemble too', async () => {
+test('a server can have only a TLS port, also in an ensemble', async () => {
   const [quorumPort, electionPort] = await freePorts(2);
   const ensemble: Record<string, string | number> = {
     ...{ 'server.1': `127.0.0.1:${quorumPort}:${electionPort}`, standaloneEnabled: 'false' },
@@ -116,7 +116,7 @@ test('a server may have a port for TLS and no other, in an ensemble too', async 
   }
 });
 
-test('plain bytes, garbage and silence at the port for TLS are closed, with one line a kind', async () => {
+test('closes plaintext, garbage and idle connections on the TLS port, logging each kind once', async () => {
   await start({ 'ssl.handshakeDetectionTimeoutMillis': 300 });
   for (let round = 0; round < 5; round += 1) {
     for (const first of ['ruok', '\x00\x00\x00\x2c', '\x16\x03\x01\x00\x05hello', '']) {
@@ -139,7 +139,7 @@ test('plain bytes, garbage and silence at the port for TLS are closed, with one 
   expect(await ask(memberStore)).toBe('imok');
 });
 
-test('a handshake that comes byte by byte ends with its time, and holds up nobody', async () => {
+test('a byte-by-byte handshake times out and does not block other clients', async () => {
   await start({ 'ssl.handshakeDetectionTimeoutMillis': 1_000 });
   const drip = plain(securePort);
   const hello = Buffer.from('160301020001', 'hex');
@@ -152,7 +152,7 @@ test('a handshake that comes byte by byte ends with its time, and holds up nobod
   expect(server!.view.handshakeCount()).toBe(0);
 });
 
-test('handshakes are bounded: of too many the oldest go, and who has a key gets in', async () => {
+test('closes the oldest handshakes over the limit, and a valid client still connects', async () => {
   await start({ 'netty.server.outstandingHandshake.limit': 8 });
   let gone = 0;
   for (let count = 0; count < 40; count += 1) void closed(plain(securePort)).then(() => (gone += 1));
@@ -162,7 +162,7 @@ test('handshakes are bounded: of too many the oldest go, and who has a key gets 
   expect(warnings()).toHaveLength(1);
 });
 
-test('connections in their handshake count as connections of their address', async () => {
+test('connections in the TLS handshake count towards maxClientCnxns', async () => {
   await start({ maxClientCnxns: 3 });
   const held = [plain(securePort), plain(securePort), plain(securePort)];
   await until('all wait', () => (server!.view.handshakeCount() === 3 ? true : undefined));
@@ -173,7 +173,7 @@ test('connections in their handshake count as connections of their address', asy
   expect(await ask(memberStore)).toBe('imok');
 });
 
-test('one port takes both kinds, and a handshake cut anywhere', async () => {
+test('a unified port accepts plaintext and TLS, even a handshake split into single bytes', async () => {
   await start({ 'client.portUnification': 'true' });
   const { port } = server!;
   const stages = [new Stage(port), new Stage(port, keys(memberStore))];
@@ -203,7 +203,7 @@ test('one port takes both kinds, and a handshake cut anywhere', async () => {
   proxy.close();
 });
 
-test('a client that resumes its TLS session is who it was', async () => {
+test('a client that resumes its TLS session keeps its identity', async () => {
   await start();
   const connect = (session?: Buffer): Promise<{ resumed: boolean; ids: string; next: Buffer }> =>
     new Promise((resolve) => {
@@ -226,7 +226,7 @@ test('a client that resumes its TLS session is who it was', async () => {
   for (const { ids } of [first, second]) expect(ids).toContain('CN=member');
 });
 
-test('certificates are read anew where that is asked for; who is connected stays', async () => {
+test('with client.certReload, reloads certificates and keeps existing connections', async () => {
   const file = path.join(home, 'key.pem');
   await start({ 'client.certReload': 'true' });
   const stage = new Stage(securePort, keys(memberStore));
@@ -251,7 +251,7 @@ test('certificates are read anew where that is asked for; who is connected stays
   stage.leave();
 });
 
-test('keys that cannot be used end the start with a sentence, before the data folder is touched', async () => {
+test('an unusable key store fails the start with a clear error and exit code 2', async () => {
   await writeFile(path.join(home, 'key.pem'), 'nothing');
   await expect(start()).rejects.toMatchObject({
     message: expect.stringMatching(

@@ -44,7 +44,7 @@ test('byte by byte gives the same frames', () => {
   expect(framesOf([...stream].map((byte) => Buffer.from([byte]))).frames).toEqual(expected);
 });
 
-test('any chunks of any frames give those frames', () => {
+test('random frames survive random chunking', () => {
   const property = fc.property(
     fc.array(fc.uint8Array({ maxLength: 60 }), { maxLength: 12 }),
     fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1 }),
@@ -62,7 +62,7 @@ test('any chunks of any frames give those frames', () => {
   fc.assert(property, { numRuns: 300 });
 });
 
-test('chunks that came while earlier frames were not taken are kept in order', () => {
+test('keeps chunks in order when they arrive before earlier frames are consumed', () => {
   const reader = new FrameReader(limit);
   for (let at = 0; at < stream.length; at += 100) reader.push(stream.subarray(at, at + 100));
   const frames: string[] = [];
@@ -73,8 +73,8 @@ test('chunks that came while earlier frames were not taken are kept in order', (
 test.each([
   ['negative', 'ffffffff'],
   ['one above the limit', '000003e9'],
-  ['largest', '7fffffff'],
-])('a %s length is a fault, whole or in pieces', (_, hex) => {
+  ['the int32 maximum', '7fffffff'],
+])('rejects a length that is %s, whole or in pieces', (_, hex) => {
   const bytes = Buffer.from(`${hex}00`, 'hex');
   expect(framesOf([frame(Buffer.from('ok')), bytes]).fault).toMatch(
     /^a frame of -?\d+ bytes is outside 0 to 1000$/,
@@ -82,7 +82,7 @@ test.each([
   expect(framesOf([...bytes].map((byte) => Buffer.from([byte]))).fault).not.toBeNull();
 });
 
-test('a frame that is promised but does not come costs what has come', () => {
+test('allocates memory for the bytes received, not for the announced length', () => {
   const reader = new FrameReader(1 << 20);
   const header = Buffer.alloc(4);
   header.writeInt32BE(1 << 20);
@@ -92,7 +92,7 @@ test('a frame that is promised but does not come costs what has come', () => {
   expect(gathered.length).toBeLessThanOrEqual(1024);
 });
 
-test('the first four bytes can be looked at without being taken', () => {
+test('peeks at the first four bytes without consuming them', () => {
   const reader = new FrameReader(limit);
   reader.push(Buffer.from('ru'));
   expect(reader.peekInt()).toBeNull();

@@ -10,17 +10,17 @@ import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
 
 /**
- * 100,000 mutated frames on real sockets against a real server, from one seed. Afterwards it serves as before,
- * and every write acknowledged meanwhile is there, also after a start from the same data.
+ * Sends 100,000 mutated frames, from one seed, over real sockets to a real server. Afterwards the server still serves,
+ * and every write acknowledged meanwhile is present, also after a restart from the same data.
  */
 
 const seed = 20_261_122;
-/** Frames that reached the pipeline; those behind one that ended its connection do not count. */
+/** Frames that reached the pipeline. Frames after one that closed its connection do not count. */
 const framesMin = 100_000;
 const framesPerConnection = 60;
 const atOnce = 25;
 
-/** mulberry32: small, and the same everywhere. */
+/** mulberry32: small, and deterministic on every platform. */
 function randomFrom(start: number): (below: number) => number {
   let state = start;
   return (below) => {
@@ -33,7 +33,7 @@ function randomFrom(start: number): (below: number) => number {
 
 const acl = [...openAcl];
 
-/** Lengths and header stay whole most of the time, or every connection would end at its first frame. */
+/** The length and header are usually left intact. Otherwise every connection would close at its first frame. */
 function mutate(template: Buffer, random: (below: number) => number): Buffer {
   const bytes = Buffer.from(template);
   const from = random(60) === 0 ? 0 : Math.min(12, bytes.length - 1);
@@ -61,7 +61,7 @@ function mutate(template: Buffer, random: (below: number) => number): Buffer {
   }
 }
 
-/** An auth that fails ends its connection, so fewer of them let more of the others through. */
+/** A failed auth closes its connection, so picking fewer auth requests lets more of the others through. */
 function pick(random: (below: number) => number): Buffer {
   return requestTemplates[random(requestTemplates.length - (random(20) === 0 ? 0 : 1))]!;
 }
@@ -69,8 +69,8 @@ function pick(random: (below: number) => number): Buffer {
 const idleMs = 250;
 
 /**
- * Opens with `start`, sends `rest` once that was answered, and waits until the server has closed the connection: it does
- * at the close request behind the last frame, unless a frame that promised more swallowed it.
+ * Sends `start`, sends `rest` after the response, and waits for the server to close the connection. The server does so
+ * at the close request after the last frame, unless a frame with an inflated length consumed that request.
  */
 function shoot(port: number, start: Buffer, rest: Buffer): Promise<void> {
   return new Promise((resolve) => {
@@ -83,7 +83,7 @@ function shoot(port: number, start: Buffer, rest: Buffer): Promise<void> {
   });
 }
 
-/** Sessions outlast the slowest run: an expiry between two looks would be a transaction more. */
+/** Sessions outlast the slowest run, because an expiry between two checks would add a transaction. */
 const settings = { forceSync: 'no', minSessionTimeout: 600_000, maxSessionTimeout: 600_000 };
 
 let dataDir: string;
@@ -106,7 +106,7 @@ async function open(): Promise<RawConnection> {
   return connection;
 }
 
-/** The reply to a request: events and whatever else may come before it passed over. */
+/** Returns the reply to a request, skipping events and other frames before it. */
 async function ask(connection: RawConnection, xid: number, type: number, body: Buffer) {
   connection.write(request(xid, type, body));
   for (;;) {
@@ -128,51 +128,47 @@ async function keptIsThere(count: number): Promise<void> {
   connection.socket.destroy();
 }
 
-test(
-  'a hundred thousand mutated frames cost their own connections at most',
-  { timeout: 60_000 },
-  async () => {
-    const random = randomFrom(seed);
-    const keeper = await open();
-    const create = (path: string, value: string, xid: number) =>
-      ask(
-        keeper,
-        xid,
-        ops.create.code,
-        proto.createRequest.encode({ path, data: Buffer.from(value), acl, flags: 0 }),
-      );
-    await create('/kept', '', 1);
-    await create('/fuzz', '', 2);
-
-    const received = server.view.stats.packetsReceived;
-    let kept = 0;
-    while (received.value < framesMin) {
-      const shots = Array.from({ length: atOnce }, (_, index) => {
-        const frames = Array.from({ length: framesPerConnection }, () => mutate(pick(random), random));
-        const start = index === 0 ? mutate(handshake, random) : handshake;
-        return shoot(server.port, start, Buffer.concat([...frames, request(99, ops.closeSession.code)]));
-      });
-      expect((await create(`/kept/${kept}`, `kept ${kept}`, 10 + kept)).err).toBe(0);
-      kept += 1;
-      await Promise.all(shots);
-    }
-    keeper.socket.destroy();
-
-    expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
-    await until(
-      'nothing is in flight',
-      () => (server.view.outstandingRequests() === 0 ? true : undefined),
-      5_000,
+test('100,000 mutated frames affect only their own connections', { timeout: 60_000 }, async () => {
+  const random = randomFrom(seed);
+  const keeper = await open();
+  const create = (path: string, value: string, xid: number) =>
+    ask(
+      keeper,
+      xid,
+      ops.create.code,
+      proto.createRequest.encode({ path, data: Buffer.from(value), acl, flags: 0 }),
     );
-    await keptIsThere(kept);
+  await create('/kept', '', 1);
+  await create('/fuzz', '', 2);
 
-    const digest = server.database.tree.digest.value;
-    const zxid = server.database.tree.lastZxid;
-    await server.close();
-    server = await startInProcess(dataDir, settings);
-    expect(server.database.tree.lastZxid).toBe(zxid);
-    expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
-    expect(server.database.tree.digest.value).toBe(digest);
-    await keptIsThere(kept);
-  },
-);
+  const received = server.view.stats.packetsReceived;
+  let kept = 0;
+  while (received.value < framesMin) {
+    const shots = Array.from({ length: atOnce }, (_, index) => {
+      const frames = Array.from({ length: framesPerConnection }, () => mutate(pick(random), random));
+      const start = index === 0 ? mutate(handshake, random) : handshake;
+      return shoot(server.port, start, Buffer.concat([...frames, request(99, ops.closeSession.code)]));
+    });
+    expect((await create(`/kept/${kept}`, `kept ${kept}`, 10 + kept)).err).toBe(0);
+    kept += 1;
+    await Promise.all(shots);
+  }
+  keeper.socket.destroy();
+
+  expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
+  await until(
+    'nothing is in flight',
+    () => (server.view.outstandingRequests() === 0 ? true : undefined),
+    5_000,
+  );
+  await keptIsThere(kept);
+
+  const digest = server.database.tree.digest.value;
+  const zxid = server.database.tree.lastZxid;
+  await server.close();
+  server = await startInProcess(dataDir, settings);
+  expect(server.database.tree.lastZxid).toBe(zxid);
+  expect(server.view.metrics.counters.digest_mismatches_count.value).toBe(0);
+  expect(server.database.tree.digest.value).toBe(digest);
+  await keptIsThere(kept);
+});

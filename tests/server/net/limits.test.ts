@@ -9,7 +9,10 @@ import { RawConnection } from '@/tests/support/raw-connection';
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
 
-/** What one connection can make the server do, and what the server does then: on real sockets, in one process. */
+/**
+ * The limits on the load that one connection can cause, and how the server enforces them. Uses real sockets in one
+ * process.
+ */
 
 let dataDir: string;
 let server: InProcessServer;
@@ -52,7 +55,7 @@ const createOf = (path: string, data: Buffer): Buffer =>
 const closedWith = (text: string) =>
   until(`the log says: ${text}`, () => server.logged.find((line) => line.includes(text)), 5_000);
 
-test('a frame above jute.maxbuffer closes its connection with one line', async () => {
+test('a frame above jute.maxbuffer closes its connection and logs one line', async () => {
   await start();
   const [bad, good] = [await session(), await session()];
   bad.write(Buffer.from('00100000', 'hex'));
@@ -63,7 +66,7 @@ test('a frame above jute.maxbuffer closes its connection with one line', async (
   expect(proto.replyHeader.decode((await good.next())!)).toMatchObject({ xid: 1, err: 0 });
 });
 
-test('however many connections are bad or too many, the log has one line of each kind', async () => {
+test('logs one line per kind, however many connections are invalid or over the limit', async () => {
   await start({ maxClientCnxns: 40 });
   const tries = 100;
   const bad = async (): Promise<void> => {
@@ -86,14 +89,14 @@ test('however many connections are bad or too many, the log has one line of each
   ]);
 });
 
-test('a request before the handshake is taken for one, and closes', async () => {
+test('treats a request before the handshake as an invalid handshake and closes the connection', async () => {
   await start();
   const connection = await open();
   connection.send(request(1, ops.getData.code, proto.getDataRequest.encode({ path: '/', watch: false })));
   expect(await connection.next()).toBeNull();
 });
 
-test('requests piped behind the handshake in one segment are answered in order', async () => {
+test('answers requests pipelined after the handshake in one segment, in order', async () => {
   await start();
   const connection = await open();
   const frames = [handshakeBody, request(1, ops.create.code, createOf('/a', Buffer.from('x')))];
@@ -109,7 +112,7 @@ test('requests piped behind the handshake in one segment are answered in order',
   expect(proto.replyHeader.decode((await connection.next())!)).toMatchObject({ xid: 2, err: 0 });
 });
 
-test('maxClientCnxns and maxCnxns refuse the next connection, and let one in when another left', async () => {
+test('maxClientCnxns rejects the next connection, and accepts one after another closes', async () => {
   await start({ maxClientCnxns: 3 });
   const three = [await session(), await session(), await session()];
   const fourth = await open();
@@ -120,7 +123,7 @@ test('maxClientCnxns and maxCnxns refuse the next connection, and let one in whe
   expect((await session()).closed).toBe(false);
 });
 
-test('a connection that never asks for a session is dropped in time', async () => {
+test('closes a connection that does not request a session within the timeout', async () => {
   await start({ 'nio.sessionlessCnxnTimeout': 300 });
   const [silent, client] = [await open(), await session()];
   expect(await silent.next()).toBeNull();
@@ -128,7 +131,7 @@ test('a connection that never asks for a session is dropped in time', async () =
   expect(client.closed).toBe(false);
 });
 
-test('a client that does not read holds up itself only: its further requests wait in its own socket', async () => {
+test('a client that does not read blocks only itself, and its requests wait in its socket', async () => {
   await start();
   const [slow, other] = [await session(), await session()];
   slow.send(request(1, ops.create.code, createOf('/big', Buffer.alloc(1_000_000, 1))));
@@ -139,7 +142,7 @@ test('a client that does not read holds up itself only: its further requests wai
   for (let count = 0; count < asked; count += 1) slow.send(get);
   other.send(request(1, ops.exists.code, proto.existsRequest.encode({ path: '/big', watch: false })));
   expect(proto.replyHeader.decode((await other.next())!).err).toBe(0);
-  // Replies of 3 GB were asked for; what the kernel took and one bounded rest is all that was made.
+  // The client requested 3 GB of replies. The server generated only what the kernel accepted plus a bounded remainder.
   expect(server.view.stats.packetsSent.value).toBeLessThan(100);
   slow.socket.resume();
   for (let count = 0; count < 200; count += 1) {
@@ -147,7 +150,7 @@ test('a client that does not read holds up itself only: its further requests wai
   }
 });
 
-test('a four-letter word leaves sessions alone, and sessions outlive a stop', async () => {
+test('a four-letter word does not affect sessions, and sessions survive a restart', async () => {
   await start();
   const client = await session();
   client.send(
@@ -176,7 +179,7 @@ test('a four-letter word leaves sessions alone, and sessions outlive a stop', as
   expect(server.database.tree.ephemeralsCount).toBe(1);
 });
 
-test('a word in pieces is still a word', async () => {
+test('recognizes a four-letter word that arrives in pieces', async () => {
   await start();
   const text = await new Promise<string>((resolve) => {
     let answer = '';
@@ -190,7 +193,7 @@ test('a word in pieces is still a word', async () => {
   expect(text).toBe('rw');
 });
 
-test('more in flight than globalOutstandingLimit waits, and all of it is answered', async () => {
+test('queues requests above globalOutstandingLimit and answers all of them', async () => {
   await start({ globalOutstandingLimit: 10, forceSync: 'yes' });
   const clients = [await session(), await session(), await session()];
   const each = 300;
@@ -207,7 +210,7 @@ test('more in flight than globalOutstandingLimit waits, and all of it is answere
   expect(server.view.outstandingRequests()).toBe(0);
 });
 
-test('reads of large nodes that waited behind a write are all answered, in order', async () => {
+test('answers large reads that waited for a write, in order', async () => {
   await start();
   const client = await session();
   const value = Buffer.alloc(1_000_000, 'v');
@@ -225,7 +228,7 @@ test('reads of large nodes that waited behind a write are all answered, in order
   }
 });
 
-test('with request_throttle_max_requests all go on in turn, however many ask at once', async () => {
+test('request_throttle_max_requests delays concurrent requests but answers all in order', async () => {
   await start({ request_throttle_max_requests: 3 });
   const clients = await Promise.all(Array.from({ length: 5 }, () => session()));
   for (const [index, client] of clients.entries())

@@ -4,7 +4,7 @@ import { OutputPool } from '@/server/net/output-pool';
 
 const mebibyte = 1024 * 1024;
 
-test('buffers of as many clients as one turn answers serve again, empty', () => {
+test('reuses and clears the buffers of 1,000 clients answered in one turn', () => {
   const pool = new OutputPool();
   const taken = Array.from({ length: 1_000 }, () => pool.take());
   for (const writer of taken) {
@@ -16,7 +16,7 @@ test('buffers of as many clients as one turn answers serve again, empty', () => 
   expect([...again].every((writer) => writer.size === 0)).toBe(true);
 });
 
-test('what is kept stays within 16 MiB, and holds no buffer of more than 256 KiB', () => {
+test('the pool stays within 16 MiB and keeps no buffer larger than 256 KiB', () => {
   const pool = new OutputPool();
   const large = new JuteWriter(mebibyte);
   pool.release(large);

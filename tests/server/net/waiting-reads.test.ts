@@ -34,7 +34,8 @@ test('the replies to reads that waited behind a write stay within unreadLimitInK
     getDataRequest.write(reads, { path: '/a', watch: false });
   }
   writeMultiEnd(reads);
-  // A few kilobytes that arrive together, and whose replies have 40 MB. The create fails, but only once it is logged.
+  // A few kilobytes of requests that arrive together and produce 40 MB of replies. The create fails, but only after it
+  // is logged.
   const multiReads = Array.from({ length: 50 }, (_, at) => request(at + 3, ops.multiRead.code, reads.copy()));
   const again = createRequest.encode({ path: '/a', data: null, acl: [...openAcl], flags: 0 });
   connection.write(Buffer.concat([request(2, ops.create.code, again), ...multiReads]));

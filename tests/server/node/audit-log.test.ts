@@ -12,7 +12,7 @@ afterEach(() => removeDir(home));
 
 const lines = (file: string): string[] => fs.readFileSync(file, 'utf8').split('\n').slice(0, -1);
 
-test('a server writes its audit log line by line with time and level, and all of it before it has closed', async () => {
+test('writes audit log lines with time and level, and flushes all of them on close', async () => {
   const logDir = path.join(home, 'logs');
   const server = await startInProcess(path.join(home, 'data'), {
     'audit.enable': 'true',
@@ -33,7 +33,7 @@ test('a server writes its audit log line by line with time and level, and all of
   ]);
 });
 
-test('a start that fails is told, and without its audit log a server does not start', async () => {
+test('logs a failed start, and does not start if the audit log cannot be opened', async () => {
   const data = path.join(home, 'data');
   const first = await startInProcess(data);
   await expect(startInProcess(data, { 'audit.enable': 'true', 'log.dir': home })).rejects.toThrow('in use');

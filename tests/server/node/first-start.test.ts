@@ -40,7 +40,7 @@ const combinations = (count: number): State[][] =>
       );
 
 test.each([1, 3, 4, 5])(
-  'of %i voters, one initializes only if all have reported that they are empty',
+  'with %i voters, a member initializes only if all have reported that they are empty',
   (size) => {
     for (const others of combinations(size - 1)) {
       const isNew = others.every((one) => one === 'empty' || one === 'initialized');
@@ -49,12 +49,12 @@ test.each([1, 3, 4, 5])(
   },
 );
 
-test('of two voters, the empty one also gets a vote if the other can lead', () => {
+test('with two voters, the empty one also gets a vote if the other can lead', () => {
   const allowed = combinations(1).filter((others) => judge(others)?.mayInitialize);
   expect(allowed.flat()).toEqual(['empty', 'initialized', 'wasStandalone', 'servedWithoutWrites', 'hasData']);
 });
 
-test('the log names the members that matter, and is silent if the others can elect a leader', () => {
+test('the log names the relevant members, and says nothing if the others can elect a leader', () => {
   expect(judge(['empty', 'silent'])?.sentence).toContain('Waiting for server 3.');
   expect(judge(['hasData', 'empty'])?.sentence).toContain('on servers 1, 3. Keep the volume of server 2.');
   expect(judge(['hasData', 'silent'])).toBeNull();

@@ -3,7 +3,7 @@ import { Membership } from '@/server/peer/membership';
 import type { PeerOptions } from '@/server/peer/options';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 
-/** What `read` does with a text, for a member that knows version 5. */
+/** Calls `read` with a config text on a member that has version 5, and returns the result and the log. */
 function readBy(text: string, reconfigEnabled = true) {
   const told: string[] = [];
   const membership = new Membership(
@@ -22,7 +22,7 @@ function readBy(text: string, reconfigEnabled = true) {
 
 const unreadable = 'server.1=a:1:2:participant;1;2;3;4';
 
-test('a member that cannot read a later configuration stops: quorums by the one before count no more', () => {
+test('a member stops if it cannot parse a newer configuration, since its old quorums are invalid', () => {
   const { config, told } = readBy(`${unreadable}\nversion=6`);
   expect(config).toBeNull();
   expect(told).toEqual([
@@ -32,7 +32,7 @@ test('a member that cannot read a later configuration stops: quorums by the one 
   ]);
 });
 
-test('one no later than its own, or that would not count here anyway, is warned of', () => {
+test('only warns about an unparsable configuration that is not newer or would not apply', () => {
   for (const { told } of [
     readBy(`${unreadable}\nversion=5`),
     readBy(unreadable),
@@ -41,7 +41,7 @@ test('one no later than its own, or that would not count here anyway, is warned 
     expect(told).toEqual([expect.stringMatching(/^warn: The config in a proposal is ignored: /)]);
 });
 
-test('server lines of ZooKeeper 3.10, with a port for clients over TLS, are read', () => {
+test('parses ZooKeeper 3.10 server lines with a TLS client port', () => {
   const text = 'server.1=a:1:2:participant;0.0.0.0:2181;0.0.0.0:2281\nversion=6';
   expect(readBy(text)).toEqual({ config: text, told: [] });
 });

@@ -4,7 +4,7 @@ import { Access } from '@/server/processors/access';
 import { Audit } from '@/server/processors/audit';
 import { Stage, settings, type TestClient } from './stage';
 
-/** A stage whose audit log is a list, and a client of it with these ids. */
+/** A test stage that collects its audit log in a list, and a factory for clients with given ids. */
 function audited(): { readonly told: string[]; clientWith: (...ids: Id[]) => TestClient; stage: Stage } {
   const told: string[] = [];
   const schemes = new Set(['ip', 'digest', 'sasl', 'x509']);
@@ -22,7 +22,7 @@ function audited(): { readonly told: string[]; clientWith: (...ids: Id[]) => Tes
 const users = (told: readonly string[]): (string | undefined)[] =>
   told.map((event) => /\tuser=([^\t]*)/.exec(event)?.[1]);
 
-test('users are those of the ids, without passwords, as whoAmI has them', () => {
+test('logs the users of the auth ids without passwords, as whoAmI returns them', () => {
   const { told, clientWith } = audited();
   const ip = { scheme: 'ip', id: '10.0.0.7' };
   const certificate = { scheme: 'x509', id: 'CN=bob,O=us' };
@@ -45,7 +45,7 @@ test('users are those of the ids, without passwords, as whoAmI has them', () => 
   ]);
 });
 
-test('users are those of the request, also where the connection gained one before it was done', () => {
+test('logs the users at the time of the request, even if the connection authenticates later', () => {
   const { told, clientWith, stage } = audited();
   const client = clientWith({ scheme: 'ip', id: '10.0.0.7' });
   client.create('/early');
@@ -54,7 +54,7 @@ test('users are those of the request, also where the connection gained one befor
   expect(users(told)).toEqual(['10.0.0.7']);
 });
 
-test('nothing is told before it is on disk, and a write is told although its client has left', () => {
+test('logs a write only once it is on disk, even if its client has disconnected', () => {
   const { told, clientWith, stage } = audited();
   const client = clientWith({ scheme: 'ip', id: '10.0.0.7' });
   client.create('/kept');

@@ -5,9 +5,9 @@ import * as proto from '@/lib/protocol/proto';
 import type { AuthSettings } from '@/server/processors/settings';
 import { settings, Stage, type TestClient } from './stage';
 
-/** What becomes of a connection whose client fails to say who it is, as settings have it. */
+/** Checks how each setting affects a connection whose client fails to authenticate. */
 
-/** Takes one token for a proof of being `bob`, at the second step. */
+/** A fake mechanism that authenticates `bob` if the second token is correct. */
 const sasl = {
   begin() {
     let step = 0;
@@ -42,7 +42,7 @@ const none = '\xff\xff\xff\xff';
 const idsOf = ({ client }: TestClient): string[] =>
   client.authInfo.map(({ scheme, id }) => `${scheme}:${id}`);
 
-test('a proof makes the user, and a super user where it is one', () => {
+test('successful SASL adds the user’s id, and the super id for a super user', () => {
   const client = opened({ saslSuperUsers: new Set(['bob']) });
   expect(say(client, '')).toEqual([0, '\0\0\0\x09challenge']);
   expect(say(client, 'right')).toEqual([0, '\0\0\0\x05proof']);
@@ -50,7 +50,7 @@ test('a proof makes the user, and a super user where it is one', () => {
   expect(client.ended).toBe(false);
 });
 
-test('a failure ends the connection, or leaves it as nobody where that is allowed and SASL is not enforced', () => {
+test('a SASL failure closes the connection unless failed clients are allowed and SASL is optional', () => {
   const strict = opened();
   say(strict, '');
   expect(say(strict, 'wrong')).toEqual([errorCodes.AUTHFAILED, none]);
@@ -66,7 +66,7 @@ test('a failure ends the connection, or leaves it as nobody where that is allowe
   expect(enforced.ended).toBe(true);
 });
 
-test('where no SASL is configured the answer is an empty token; a request without a token is closed', () => {
+test('returns an empty token if SASL is not configured, and drops a request without a token', () => {
   const client = opened({}, null);
   expect(say(client, 'anything')).toEqual([0, none]);
   expect(client.dropped).toBeNull();
@@ -74,7 +74,7 @@ test('where no SASL is configured the answer is an empty token; a request withou
   expect(client.dropped).toBe('a SASL request has no token');
 });
 
-test('one of the enforced schemes is enough, and before it nothing is written', () => {
+test('any one enforced scheme is enough, and a write without one is rejected', () => {
   const client = opened({ enforcedSchemes: new Set(['digest', 'sasl']) });
   const create = proto.createRequest.encode({ path: '/a', data: null, acl: [...openAcl], flags: 0 });
   client.send('auth', proto.authPacket.encode({ type: 0, scheme: 'digest', auth: Buffer.from('u:p') }), -4);

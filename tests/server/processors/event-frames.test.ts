@@ -15,7 +15,7 @@ function told(frame: Buffer): readonly [type: number, path: string | null, zxid:
   return [type, path, zxid];
 }
 
-test('an event is made once for all who are told of it, and what was made stays as it is', () => {
+test('builds an event frame once for all watchers, and never modifies a built frame', () => {
   const frames = new EventFrames();
   const first = frames.of(NodeDataChanged, '/a', change);
   expect(frames.of(NodeDataChanged, '/a', { ...change })).toBe(first);

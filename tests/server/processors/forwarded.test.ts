@@ -8,7 +8,7 @@ import { Stage } from './stage';
 const ofNoRelease = 1000;
 
 test.each([ops.check.code, ops.error.code, ops.getData.code, ofNoRelease])(
-  'a leader refuses operation %i of the client of another member',
+  'a leader rejects forwarded operation %i as unimplemented',
   (type) => {
     const stage = new Stage();
     const from = { serverId: 2 };

@@ -7,7 +7,7 @@ import { digestId } from '@/server/processors/access';
 import { createLog } from '@/server/runtime/log';
 import { Stage, type TestClient } from './stage';
 
-/** Faults that Apache has published and fixed. docs/differences.md lists the guard for each. */
+/** Vulnerabilities that Apache has published and fixed. docs/differences.md lists the guard for each. */
 
 const annOnly: Acl[] = [{ perms: 31, scheme: 'digest', id: digestId('ann:secret') }];
 
@@ -45,7 +45,7 @@ test.each(['setWatches', 'setWatches2'] as const)(
   },
 );
 
-test('a recursive watch leaves out the znodes that its client may not read', () => {
+test('a recursive watch omits the znodes that its client may not read', () => {
   const stage = new Stage();
   const [owner, other] = [ann(stage), stage.session()];
   other.send(
@@ -60,7 +60,7 @@ test('a recursive watch leaves out the znodes that its client may not read', () 
   expect(other.takeOrder()).toEqual(['1', 'NodeCreated /open']);
 });
 
-test('an ACL applies to writes from the moment that its change is accepted', () => {
+test('a new ACL applies to writes as soon as its change is accepted', () => {
   const stage = new Stage();
   const [owner, other] = [ann(stage), stage.session()];
   owner.create('/a');
@@ -85,7 +85,7 @@ test('getACL shows password hashes only with ADMIN permission', () => {
   expect([idFor(owner), idFor(stage.session())]).toEqual([annOnly[0]!.id, 'ann:x']);
 });
 
-test('malformed quotas are refused before they reach other members', () => {
+test('rejects malformed quotas before they reach other members', () => {
   const client = new Stage().session();
   const created = (path: string, text: string | null): number => {
     client.create(path, { data: text === null ? null : Buffer.from(text) });
@@ -110,7 +110,7 @@ test('malformed quotas are refused before they reach other members', () => {
   expect(created('/zookeeper_limits', 'any text')).toBe(0);
 });
 
-test('a client’s text cannot start a line in the log', () => {
+test('client input cannot inject a new line into the log', () => {
   let written = '';
   createLog((text) => void (written += text)).warn('a\nINFO b', { name: 'c\r\nINFO d' });
   expect(written).toMatch(/^\S+ WARN a INFO b name="c\\r\\nINFO d"\n$/);

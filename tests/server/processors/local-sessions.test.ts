@@ -18,7 +18,7 @@ function opened(client: TestClient, options: Parameters<TestClient['connect']>[0
 
 const credentials = (sessionId: bigint) => ({ sessionId, passwd: sessionPassword(sessionId) });
 
-test('a local session opens, comes back and closes without a transaction', () => {
+test('a local session opens, reconnects and closes without a transaction', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const sessionId = opened(stage.client());
   const again = stage.client();
@@ -32,7 +32,7 @@ test('a local session opens, comes back and closes without a transaction', () =>
   expect(opened(stage.client(), credentials(sessionId))).toBe(0n);
 });
 
-test('a local session closes behind its own writes', () => {
+test('a local session closes only after its pending writes', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const client = stage.client();
   opened(client);
@@ -44,7 +44,7 @@ test('a local session closes behind its own writes', () => {
   expect(client.takeOrder()).toEqual([`${write}`, `${close}`]);
 });
 
-test('a local session expires by itself, and its connection ends', () => {
+test('a local session expires without a transaction, and its connection closes', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const client = stage.client();
   opened(client, { timeoutMs: 4_000 });
@@ -55,7 +55,7 @@ test('a local session expires by itself, and its connection ends', () => {
   expect([stage.pipeline.locals!.size, stage.log.pending]).toEqual([0, 0]);
 });
 
-test('without upgrading a local session gets no ephemeral, alone or in a multi, and all else', () => {
+test('without upgrading, a local session can create anything but ephemerals, also in a multi', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const client = stage.client();
   opened(client);
@@ -74,7 +74,7 @@ test('without upgrading a local session gets no ephemeral, alone or in a multi, 
 });
 
 test.each(['create', 'create2', 'multi'] as const)(
-  'the first ephemeral, by %s, makes the session global',
+  'the first ephemeral, created by %s, makes the session global',
   (op) => {
     const stage = new Stage({ hasLocalSessions: true, localSessionsUpgradingEnabled: true });
     const client = stage.client();
@@ -96,7 +96,7 @@ test.each(['create', 'create2', 'multi'] as const)(
   },
 );
 
-test('what a role leaves behind is no session of the next', () => {
+test('local sessions do not survive a role change', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const sessionId = opened(stage.client());
   stage.pipeline.stop();
@@ -104,7 +104,7 @@ test('what a role leaves behind is no session of the next', () => {
   expect(opened(stage.client(), credentials(sessionId))).toBe(0n);
 });
 
-test('a learner forwards the upgrade ahead of the create, and tells its client why there is none', () => {
+test('a learner forwards the session upgrade before the create, or only the create if upgrading is off', () => {
   for (const localSessionsUpgradingEnabled of [true, false]) {
     const stage = new Stage({ hasLocalSessions: true, localSessionsUpgradingEnabled });
     const asked: ForwardedRequest[] = [];
@@ -121,7 +121,7 @@ test('a learner forwards the upgrade ahead of the create, and tells its client w
   }
 });
 
-test('a leader takes writes, and no ephemeral, of a session that may be local elsewhere', () => {
+test('a leader accepts writes but no ephemerals from a session that may be local to another member', () => {
   const ours = 0x0100_0000_0000_0001n;
   const elsewhere = 0x0200_0000_0000_0001n;
   const create = (path: string, flags: number): Buffer =>
@@ -143,7 +143,7 @@ test('a leader takes writes, and no ephemeral, of a session that may be local el
   expect(outcome(false, elsewhere, 0)).toBe(false);
 });
 
-test('a leader lets an ephemeral follow the createSession it has only proposed', () => {
+test('a leader accepts an ephemeral after a createSession that is only proposed', () => {
   const stage = new Stage({ hasLocalSessions: true });
   const from = { serverId: 2 };
   const sessionId = 0x0200_0000_0000_0001n;

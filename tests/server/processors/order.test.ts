@@ -4,7 +4,7 @@ import { stat } from '@/lib/protocol/data';
 import * as proto from '@/lib/protocol/proto';
 import { Stage } from './stage';
 
-test('a write is answered only once it is on disk, and not seen by anyone before', () => {
+test('a write is not answered or visible until it is on disk', () => {
   const stage = new Stage();
   const [writer, reader] = [stage.session(), stage.session()];
   writer.create('/a');
@@ -17,7 +17,7 @@ test('a write is answered only once it is on disk, and not seen by anyone before
   expect(reader.takeOrder()).toEqual(['2']);
 });
 
-test("a session's reads wait behind its own writes, see them, and do not see later ones", () => {
+test('a session’s reads wait for its earlier writes, see them, and do not see later ones', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/a', { data: Buffer.from('1') });
@@ -43,7 +43,7 @@ test("a session's reads do not wait for other sessions' writes", () => {
   expect(reader.takeOrder()).toEqual(['1']);
 });
 
-test('writes checked together see each other before any is on disk', () => {
+test('pipelined writes are validated against each other before any is on disk', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/a');
@@ -58,7 +58,7 @@ test('writes checked together see each other before any is on disk', () => {
   expect(client.takeOrder()).toEqual(['1', '2', '3 -110', '4 -111', '5', '6', '7 -103', '8']);
 });
 
-test('every write takes a zxid, failed and undecodable ones too, and replies carry it', () => {
+test('every write takes a zxid, even a failed or undecodable one, and its reply carries it', () => {
   const stage = new Stage();
   const client = stage.session();
   const before = stage.database.tree.lastZxid;
@@ -116,7 +116,7 @@ test('a reply to a write shows the Stat as that write left it', () => {
   ]);
 });
 
-test('an auth counts for requests behind it, and is answered ahead of writes in flight', () => {
+test('an auth applies to later requests, and is answered before writes in flight', () => {
   const stage = new Stage();
   const client = stage.session();
   const mine = [{ perms: 31, scheme: 'auth', id: '' }];
@@ -128,14 +128,14 @@ test('an auth counts for requests behind it, and is answered ahead of writes in 
   expect(client.takeOrder()).toEqual(['1 -114', '2']);
 });
 
-test('an auth that fails is answered and the connection ended', () => {
+test('a failed auth returns an error and closes the connection', () => {
   const client = new Stage().session();
   client.send('auth', proto.authPacket.encode({ type: 0, scheme: 'nosuch', auth: null }), -4);
   expect(client.take()).toMatchObject([{ xid: -4, zxid: 0n, err: -115 }]);
   expect(client.ended).toBe(true);
 });
 
-test('a deleteContainer of a client is not answered: its connection ends', () => {
+test('drops the connection of a client that sends deleteContainer, without a reply', () => {
   const stage = new Stage();
   const client = stage.session();
   client.send('deleteContainer', Buffer.from('\0\0\0\x02/a'));
@@ -144,7 +144,7 @@ test('a deleteContainer of a client is not answered: its connection ends', () =>
 });
 
 test.each([['check'], ['createSession'], ['error']] as const)(
-  'a %s of a client is refused with zxid -1 and the connection ended',
+  'rejects a %s from a client with zxid -1 and closes the connection',
   (op) => {
     const stage = new Stage();
     const client = stage.session();
@@ -156,7 +156,7 @@ test.each([['check'], ['createSession'], ['error']] as const)(
   },
 );
 
-test('multi: parts see earlier parts, share a zxid, and answer as they left the tree', () => {
+test('multi: operations see earlier ones, share a zxid, and return their intermediate Stat', () => {
   const stage = new Stage();
   const client = stage.session();
   client.multi([
@@ -209,10 +209,10 @@ test('a multi that fails changes nothing, not even the sequence numbers that lat
   expect(stage.prep.changes.digest.value).toBe(tree.digest.value);
 });
 
-test('creates beyond what the tree can index are refused before they reach the log', () => {
+test('rejects creates beyond the tree’s znode limit', () => {
   const stage = new Stage();
   const client = stage.session();
-  // The root counts twice, as in Apache's node count, beside the three reserved nodes.
+  // The root counts twice, as in Apache's node count, in addition to the three reserved nodes.
   for (let index = 0; index < 995; index += 1) client.create(`/n${index}`);
   stage.log.sync();
   client.take();

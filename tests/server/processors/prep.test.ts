@@ -6,9 +6,9 @@ import { column } from '@/server/tree/node-store';
 import { readTxn } from '@/server/tree/txn';
 import { Stage } from './stage';
 
-/** What transactions say of a write, where that is more than the write itself. */
+/** Transaction contents that go beyond the write itself. */
 
-test('a version that has wrapped goes from −2 to 0: −1 stands for any version', () => {
+test('a wrapped version skips from −2 to 0, because −1 means any version', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/a');
@@ -28,7 +28,7 @@ test('a version that has wrapped goes from −2 to 0: −1 stands for any versio
   expect(change(-2)).toEqual([0, 0]);
 });
 
-test('at its end the counter of sequential znodes stays, and goes on below 0 for creates in flight together', () => {
+test('the sequence counter stays at its maximum, and goes negative for concurrent creates', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/a');
@@ -50,7 +50,7 @@ test('at its end the counter of sequential znodes stays, and goes on below 0 for
   ]);
 });
 
-test('the end of a session lists no more ephemerals than every member can read, one of each parent first', () => {
+test('closeSession lists only as many ephemerals as every member can read, one per parent first', () => {
   const stage = new Stage({ znodesMax: 10_000 });
   const [client, other] = [stage.session(), stage.session()];
   for (const parent of ['/many', '/few']) client.create(parent);

@@ -5,7 +5,7 @@ import { ReadOnlyPath } from '@/server/processors/read-only-path';
 import { sessionPassword } from '@/server/session/session-password';
 import { Stage } from './stage';
 
-/** A member that was in a quorum, with /a and one global session, and is cut off now. */
+/** A member with /a and one global session that has lost its quorum. */
 function cutOff(hasLocalSessions: boolean): { stage: Stage; globalId: bigint } {
   const stage = new Stage({ hasLocalSessions: false });
   const writer = stage.session();
@@ -17,7 +17,7 @@ function cutOff(hasLocalSessions: boolean): { stage: Stage; globalId: bigint } {
   return { stage: alone, globalId };
 }
 
-test('who does not take a read-only server is sent away without an answer', () => {
+test('drops a client that does not accept a read-only server, without a reply', () => {
   const { stage } = cutOff(true);
   const client = stage.client();
   client.connect({ readOnly: false });
@@ -25,7 +25,7 @@ test('who does not take a read-only server is sent away without an answer', () =
   expect(client.dropped).toContain('read-only');
 });
 
-test('who takes it reads, and is told in the handshake', () => {
+test('a read-only client gets the read-only flag in the handshake and can read', () => {
   const { stage } = cutOff(true);
   const client = stage.client();
   client.connect({ readOnly: true });
@@ -40,7 +40,7 @@ test('who takes it reads, and is told in the handshake', () => {
 const writes = (Object.keys(ops) as OpName[]).filter((op) => ops[op].write && ops[op].forClients);
 const refusedOps = [...writes.filter((op) => op !== 'closeSession'), 'sync'] as const;
 
-test.each(refusedOps)('%s is refused, and reads go on behind it', (op) => {
+test.each(refusedOps)('rejects %s, and still serves later reads', (op) => {
   const { stage } = cutOff(true);
   const client = stage.client();
   client.connect({ readOnly: true });
@@ -54,7 +54,7 @@ test.each(refusedOps)('%s is refused, and reads go on behind it', (op) => {
   expect(stage.log.pending).toBe(0);
 });
 
-test('without local sessions there are no new ones: as in Apache, the refusal stands where the answer should', () => {
+test('without local sessions, answers a new session’s handshake with NOTREADONLY, as Apache does', () => {
   const { stage } = cutOff(false);
   const client = stage.client();
   client.connect({ readOnly: true });
@@ -62,7 +62,7 @@ test('without local sessions there are no new ones: as in Apache, the refusal st
   expect(client.ended).toBe(true);
 });
 
-test('a session that the quorum may know is neither served nor called expired', () => {
+test('neither serves nor expires a session that the quorum may know', () => {
   const { stage, globalId } = cutOff(true);
   for (const sessionId of [globalId, 0x0200_0000_0000_0001n]) {
     const client = stage.client();

@@ -13,8 +13,9 @@ import { nodeCrc } from '@/server/tree/tree-digest';
 import { Stage, type TestClient } from './stage';
 
 /**
- * Random requests of several sessions, synced in random groups; then what makes the tree a replicated state machine must
- * hold: the digest foretold is the digest found, a log makes the same tree again, and so does any snapshot with the log.
+ * Random requests from several sessions, synced in random batches. The replicated state machine invariants must then
+ * hold: the predicted digest equals the actual one, and replaying the log, alone or on any snapshot, rebuilds the same
+ * tree.
  */
 
 const open: Acl[] = [{ perms: 31, scheme: 'world', id: 'anyone' }];
@@ -23,7 +24,7 @@ const names = ['/a', '/b', '/a/x', '/a/y', '/a/x/1', '/b/z'];
 const path = fc.constantFrom(...names);
 const version = fc.constantFrom(-1, -1, 0, 1, 2);
 const acl = fc.constantFrom(open, open, open, readOnly);
-/** Values differ by length and content; that is all that matters of them. */
+/** Values differ in length and content. Nothing else about them matters. */
 const value = fc.tuple(fc.nat(40), fc.nat(255)).map(([length, byte]) => Buffer.alloc(length, byte));
 const client = fc.nat(2);
 
@@ -147,7 +148,7 @@ interface SnapshotInTheMaking {
   readonly writer: JuteWriter;
 }
 
-describe('whatever clients ask, in whatever groups it reaches the disk', () => {
+describe('for any requests and any batching of disk syncs', () => {
   test('digests agree, and log and fuzzy snapshots rebuild the same tree', () => {
     const property = fc.property(fc.array(step, { minLength: 5, maxLength: 60 }), fc.nat(), (steps, when) => {
       const stage = new Stage();
@@ -160,7 +161,7 @@ describe('whatever clients ask, in whatever groups it reaches the disk', () => {
         if (index === when % steps.length) {
           snapshot = { cursor: stage.database.beginSnapshot(), writer: new JuteWriter() };
         }
-        // One node a step: the walk is overtaken by everything that follows.
+        // One node per step, so later changes overtake the snapshot walk.
         snapshot?.cursor.writeNodes(snapshot.writer, 1);
       });
       stage.log.sync();
@@ -185,7 +186,7 @@ describe('whatever clients ask, in whatever groups it reaches the disk', () => {
   });
 });
 
-test('ephemerals of sessions that are gone do not come back with the data', () => {
+test('recovery deletes the ephemerals of sessions that no longer exist', () => {
   const stage = new Stage();
   const owner = stage.session();
   owner.create('/e', { flags: 1 });
@@ -199,7 +200,7 @@ test('ephemerals of sessions that are gone do not come back with the data', () =
   expect(database.tree.nodes.find('/p')).not.toBe(-1);
 });
 
-test('the usage of a quota counts a change once, though a snapshot held the usage after it and the log replays it', () => {
+test('quota usage counts a change once, even if it is in both the snapshot and the replayed log', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/q', { data: Buffer.from('12') });

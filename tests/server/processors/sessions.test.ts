@@ -28,7 +28,7 @@ test('a new session is answered once it is on disk, with its timeout within boun
   }
 });
 
-test('frames behind the handshake wait for its answer', () => {
+test('frames after the handshake wait for its response', () => {
   const stage = new Stage();
   const client = stage.client();
   client.connect();
@@ -37,7 +37,7 @@ test('frames behind the handshake wait for its answer', () => {
   expect(stage.pipeline.isHeld(client.client)).toBe(false);
 });
 
-test('a session comes back with its password on another connection, and the old one goes', () => {
+test('a session reconnects with its password, and its old connection is dropped', () => {
   const stage = new Stage();
   const old = stage.session();
   const { sessionId } = old.client.session!;
@@ -47,7 +47,7 @@ test('a session comes back with its password on another connection, and the old 
   expect(old.dropped).not.toBeNull();
 });
 
-test('a wrong password is told that the session is gone, yet costs the owner its connection', () => {
+test('a wrong password gets a session-expired response, but still drops the owner’s connection', () => {
   const stage = new Stage();
   const owner = stage.session();
   const { sessionId } = owner.client.session!;
@@ -59,7 +59,7 @@ test('a wrong password is told that the session is gone, yet costs the owner its
   expect(stage.database.sessions.get(sessionId)?.closing).toBe(false);
 });
 
-test('a session nobody knows is told so', () => {
+test('an unknown session gets a session-expired response', () => {
   const stage = new Stage();
   const client = stage.client();
   client.connect({ sessionId: 77n, passwd: sessionPassword(77n) });
@@ -67,7 +67,7 @@ test('a session nobody knows is told so', () => {
   expect(client.ended).toBe(true);
 });
 
-test('a client that saw a later zxid than this server is closed without a word', () => {
+test('drops a client that saw a later zxid than this server, without a reply', () => {
   const stage = new Stage();
   const client = stage.client();
   client.connect({ lastZxidSeen: 1_000_000n });
@@ -75,7 +75,7 @@ test('a client that saw a later zxid than this server is closed without a word',
   expect(client.dropped).toContain('later zxid');
 });
 
-test('an idle session expires after its timeout and not before; its ephemerals go with events, its connection too', () => {
+test('an idle session expires after its timeout, deleting its ephemerals and closing its connection', () => {
   const stage = new Stage();
   const [owner, watcher] = [stage.session({ timeoutMs: 6_000 }), stage.session({ timeoutMs: 40_000 })];
   owner.create('/e', { flags: 1 });
@@ -92,7 +92,7 @@ test('an idle session expires after its timeout and not before; its ephemerals g
   expect(stage.database.tree.ephemeralsCount).toBe(0);
 });
 
-test('any request keeps a session alive', () => {
+test('pings keep a session alive', () => {
   const stage = new Stage();
   const client = stage.session({ timeoutMs: 4_000 });
   for (let round = 0; round < 10; round += 1) {
@@ -103,7 +103,7 @@ test('any request keeps a session alive', () => {
   expect(client.take().every((frame) => frame.xid === -2 && frame.err === 0)).toBe(true);
 });
 
-test('a closing client gets its own events, then the reply; what it sent behind is dropped', () => {
+test('a closing client gets its own events, then the reply; its later requests are dropped', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/e', { flags: 1 });
@@ -118,7 +118,7 @@ test('a closing client gets its own events, then the reply; what it sent behind 
   expect(stage.database.sessions.size).toBe(0);
 });
 
-test('closing takes ephemerals that are still on their way to disk', () => {
+test('closing a session deletes ephemerals that are not yet on disk', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/kept', { flags: 1 });
@@ -133,7 +133,7 @@ test('closing takes ephemerals that are still on their way to disk', () => {
   expect(stage.prep.changes.digest.value).toBe(tree.digest.value);
 });
 
-test('closing leaves a node that was deleted and made again as no ephemeral of that session, all in flight', () => {
+test('closing a session keeps a znode recreated in flight as persistent or by another session', () => {
   const stage = new Stage();
   const client = stage.session();
   const other = stage.session();
@@ -150,7 +150,7 @@ test('closing leaves a node that was deleted and made again as no ephemeral of t
   expect(stage.prep.changes.digest.value).toBe(tree.digest.value);
 });
 
-test('a lost connection leaves session and ephemerals, and takes the watches', () => {
+test('a lost connection keeps the session and ephemerals, but removes the watches', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/e', { flags: 1 });
@@ -162,7 +162,7 @@ test('a lost connection leaves session and ephemerals, and takes the watches', (
   expect(stage.database.sessions.size).toBe(1);
 });
 
-test('reads that wait for a write of a connection that is lost are forgotten', () => {
+test('discards reads that wait for a write when their connection is lost', () => {
   const stage = new Stage();
   const client = stage.session();
   client.create('/a');

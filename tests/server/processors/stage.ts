@@ -20,8 +20,8 @@ import { MemoryLog } from '@/tests/support/memory-log';
 import { noThrottle, silentMeter } from '@/tests/support/pipeline-parts';
 
 /**
- * The pipeline without sockets, files or clocks: a log that syncs when told, time that stands until moved, and clients
- * whose output is read as frames.
+ * The pipeline without sockets, files or clocks: a log that syncs on demand, a manual clock, and clients whose output
+ * is read as frames.
  */
 
 export const settings: PipelineSettings = {
@@ -57,7 +57,7 @@ export interface Frame {
   readonly body: Buffer;
 }
 
-/** One connection: sends requests, and reads what came back since it last looked. */
+/** One connection: sends requests, and reads the frames received since the last read. */
 export class TestClient implements ClientIo {
   readonly client: Client;
   ended = false;
@@ -110,7 +110,10 @@ export class TestClient implements ClientIo {
     });
   }
 
-  /** Events as `NodeCreated /a`, replies as `<xid>` or `<xid> <err>`: an order in one line. */
+  /**
+   * Formats events as `NodeCreated /a` and replies as `<xid>` or `<xid> <err>`, so that a test can assert their order
+   * in one line.
+   */
   takeOrder(): string[] {
     const names = Object.entries(proto.eventTypes);
     return this.take().map(({ xid, err, body }) => {
@@ -247,7 +250,7 @@ export class Stage {
     return new TestClient(this, address);
   }
 
-  /** A client with a session, nothing unread. */
+  /** A client with a session and no unread frames. */
   session(options: { timeoutMs?: number } = {}): TestClient {
     const client = this.client();
     client.connect(options);

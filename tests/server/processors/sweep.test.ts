@@ -5,7 +5,7 @@ import { ContainerSweeper } from '@/server/node/container-sweeper';
 import { readTxn, Txn, writeTxn } from '@/server/tree/txn';
 import { Stage, type TestClient } from './stage';
 
-/** When containers and TTL znodes go, and how fast. */
+/** When containers and TTL znodes are deleted, and how fast. */
 
 const extended = { extendedTypes: 'on' } as const;
 
@@ -16,7 +16,7 @@ function left(client: TestClient, paths: readonly string[]): string[] {
   });
 }
 
-test('a TTL counts from the last change of the data, and not while there are children', () => {
+test('a TTL counts from the last data change, and does not expire while there are children', () => {
   const stage = new Stage(extended);
   const client = stage.session();
   for (const path of ['/set', '/parent', '/plain']) client.createTtl(path, 1_000);
@@ -36,7 +36,7 @@ test('a TTL counts from the last change of the data, and not while there are chi
   expect(at(1_000)).toEqual(['/set', '/parent', '/plain']);
 });
 
-test('a container goes once its children are gone; one that never had any, after the time for that', () => {
+test('deletes a container once it is empty, and a never-used one after its own timeout', () => {
   const stage = new Stage();
   const client = stage.session();
   for (const path of ['/used', '/unused']) client.createContainer(path);
@@ -50,7 +50,7 @@ test('a container goes once its children are gone; one that never had any, after
   expect(stage.pipeline.sweepable(stage.wallMs + 501, 500)).toEqual(['/used', '/unused']);
 });
 
-test('what changed since it was looked at stays: children in flight, data in flight, another node of that name', () => {
+test('keeps a sweep candidate that got a child or new data, or was recreated meanwhile', () => {
   const stage = new Stage(extended);
   const client = stage.session();
   const paths = ['/kid', '/set', '/again', '/over'];
@@ -67,7 +67,7 @@ test('what changed since it was looked at stays: children in flight, data in fli
   expect(left(client, paths)).toEqual(['/kid', '/set', '/again']);
 });
 
-test('a logged TTL that none can have is told as such', () => {
+test('reports an invalid TTL in a logged transaction', () => {
   const txn = new Txn(ops.createTTL.code, 1n, 1, 1n, 0, 1, 0);
   txn.path = '/t';
   txn.ttl = -1n;
@@ -83,7 +83,7 @@ test.each([
   [10_000, 1_000, 17 * 10],
   [60, 10_000, 10],
   [1, 120_000, 2],
-])('%i a minute are deleted evenly spread', (perMinute, withinMs, most) => {
+])('spreads %i deletions per minute evenly', (perMinute, withinMs, most) => {
   const deleted: string[] = [];
   const paths = Array.from({ length: 1_000 }, (_, index) => `/${index}`);
   let looks = 0;

@@ -8,13 +8,13 @@ import { SessionThrottle } from '@/server/session/session-throttle';
 import { noThrottle } from '@/tests/support/pipeline-parts';
 import { Stage } from './stage';
 
-/** What all clients together may ask for: requests, bytes of large ones, sessions. */
+/** Limits for all clients together: requests, bytes of large requests, and sessions. */
 
 const throttle = (changes: Partial<typeof noThrottle>): { throttle: typeof noThrottle } => ({
   throttle: { ...noThrottle, ...changes },
 });
 
-test('with so many requests in flight every connection waits, also one that has none', () => {
+test('at the request limit every connection waits, even one without requests in flight', () => {
   const stage = new Stage(throttle({ requestsMax: 2 }));
   const [busy, idle, fresh] = [stage.session(), stage.session(), stage.client()];
   busy.create('/a');
@@ -25,7 +25,7 @@ test('with so many requests in flight every connection waits, also one that has 
   for (const { client } of [busy, idle, fresh]) expect(stage.pipeline.isHeld(client)).toBe(false);
 });
 
-test('what waited too long for that is refused in its place, but no ping and no close', () => {
+test('rejects requests that were throttled too long, in order, except ping and closeSession', () => {
   const stage = new Stage(throttle({ requestsMax: 2, opWaitMs: 100 }));
   const client = stage.session();
   const xids = [client.create('/a')];
@@ -55,7 +55,7 @@ test('what waited too long for that is refused in its place, but no ping and no 
 });
 
 test.each([[true], [false]])(
-  'a request that waited longer than its session lasts, with request_throttle_drop_stale=%s',
+  'handles a request that waited beyond its session timeout with request_throttle_drop_stale=%s',
   (dropsStale) => {
     const stage = new Stage(throttle({ requestsMax: 2, isStaleOverdue: true, dropsStale }));
     const client = stage.session();
@@ -77,7 +77,7 @@ test.each([[true], [false]])(
   },
 );
 
-test('the limit of what is in flight is divided among those that share it', () => {
+test('divides globalOutstandingLimit among the members that share it', () => {
   const stage = new Stage({ globalOutstandingLimit: 6, limitShares: () => 2 });
   const [busy, other] = [stage.session(), stage.session()];
   busy.create('/a');
@@ -85,7 +85,7 @@ test('the limit of what is in flight is divided among those that share it', () =
   expect(stage.pipeline.isHeld(busy.client)).toBe(false);
   busy.create('/c');
   expect(stage.pipeline.isHeld(busy.client)).toBe(true);
-  // Who has nothing in flight is not the cause.
+  // A client with nothing in flight is not the cause.
   expect(stage.pipeline.isHeld(other.client)).toBe(false);
 });
 
@@ -105,7 +105,7 @@ test('large requests share a budget while they are in flight; small ones do not 
   expect(three.dropped).toBeNull();
 });
 
-test('sessions begin as fast as tokens come back, each for what it costs', () => {
+test('admits sessions at the token refill rate, with a cost per session type', () => {
   const settings = {
     ...noThrottle.sessions,
     ...{ tokens: 6, fillCount: 3, fillTimeMs: 100, costs: { global: 3, local: 1, renewed: 2 } },
@@ -118,7 +118,7 @@ test('sessions begin as fast as tokens come back, each for what it costs', () =>
   expect([bucket.admits('global', 10_000), bucket.deficit]).toEqual([true, 3]);
 });
 
-test('while the bucket is empty a growing share of handshakes is dropped by chance, and less again later', () => {
+test('drops a growing random share of handshakes while the bucket is empty, and fewer later', () => {
   let chance = 0.5;
   const changes = { tokens: 2, fillTimeMs: 1_000, freezeTimeMs: 10, dropIncrease: 0.3, dropDecrease: 0.2 };
   const settings = { ...noThrottle.sessions, ...changes, decreaseRatio: 0.5 };
@@ -136,7 +136,7 @@ test('while the bucket is empty a growing share of handshakes is dropped by chan
   expect(bucket.admits('global', 5_000)).toBe(true);
 });
 
-test('a handshake that is one too many is closed without an answer, and the next comes in once a token is back', () => {
+test('drops a handshake over the limit, and accepts the next once a token is refilled', () => {
   const sessions = { ...noThrottle.sessions, tokens: 1, fillTimeMs: 500 };
   const stage = new Stage(throttle({ sessions }));
   stage.session();
@@ -150,7 +150,7 @@ test('a handshake that is one too many is closed without an answer, and the next
   expect([next.dropped, next.takeRaw().length]).toEqual([null, 1]);
 });
 
-test('a multiRead has as many operations, and an answer as long, as multiRead.maxOps and maxResponseBytes allow', () => {
+test('enforces multiRead.maxOps and maxResponseBytes', () => {
   const answerTo = (count: number, limits: Partial<typeof noThrottle>) => {
     const client = new Stage(throttle(limits)).session();
     const writer = new JuteWriter();

@@ -10,7 +10,7 @@ import {
   sameMembers,
 } from '@/server/quorum/quorum-config';
 
-/** Lines stand with @ between, as they were printed by Apache 3.8.0's QuorumMaj and QuorumHierarchical for these inputs. */
+/** The output of Apache 3.8.0's QuorumMaj and QuorumHierarchical for these inputs. Lines are separated by @. */
 const apacheTexts: readonly (readonly [lines: string, text: string])[] = [
   ['server.1=127.0.0.1:2888:3888', 'server.1=127.0.0.1:2888:3888:participant@version=0'],
   ['server.1=localhost:2888:3888;2181', 'server.1=localhost:2888:3888:participant;0.0.0.0:2181@version=0'],
@@ -51,25 +51,25 @@ const apacheTexts: readonly (readonly [lines: string, text: string])[] = [
 
 const parse = (lines: string): QuorumConfig => parseQuorumText(lines.replaceAll('@', '\n'));
 
-test.each(apacheTexts)('%s is written as Apache writes it', (lines, text) => {
+test.each(apacheTexts)('serializes %s as Apache does', (lines, text) => {
   const config = parse(lines);
   expect(config.toText()).toBe(text.replaceAll('@', '\n'));
   expect(parseQuorumText(config.toText()).toText()).toBe(config.toText());
 });
 
-/** As ZooKeeper 3.10's QuorumServer.toString writes them. */
+/** The expected text matches ZooKeeper 3.10's QuorumServer.toString. */
 test.each([
   ['server.1=a:1:2;2181;2281', 'server.1=a:1:2:participant;0.0.0.0:2181;0.0.0.0:2281'],
   ['server.1=a:1:2:observer;h:2181;[::1]:2281', 'server.1=a:1:2:observer;h:2181;[0:0:0:0:0:0:0:1]:2281'],
   ['server.1=a:1:2;;2281', 'server.1=a:1:2:participant;;0.0.0.0:2281'],
   ['server.1=a:1:2;2181;', 'server.1=a:1:2:participant;0.0.0.0:2181'],
-])('%s has a port for clients over TLS', (lines, text) => {
+])('round-trips the secure client port field of %s', (lines, text) => {
   const written = parse(lines).toText();
   expect(written).toBe(`${text}\nversion=0`);
   expect(parseQuorumText(written).toText()).toBe(written);
 });
 
-test('members may have the same client address where each means its own machine', () => {
+test('members may share a client address if it is loopback or a wildcard', () => {
   const lines = (client: string): string =>
     `server.1=h1:1:2;${client}@server.2=h2:1:2;${client}@server.3=h3:1:2;${client}`;
   for (const client of [
@@ -134,20 +134,20 @@ test.each([
   ['server.1=a:1:2@server.2=b:1:2:observer@group.1=1:2', 'Server 2 is in a group but is an observer.'],
   ['server.1=a:1:2@group.1=1:', 'group.1=1:: "" is not a valid server id.'],
   ['server.1=a:1:2@group.1=1@weight.1=-2', 'weight.1=-2: must be a whole number from 0 to 999999999.'],
-])('%s is told as a fault', (lines, fault) => {
+])('reports %s as an error', (lines, fault) => {
   expect(faultsOf(lines)).toEqual([fault]);
 });
 
-test('every fault is told at once', () => {
+test('reports all errors at once', () => {
   expect(faultsOf('server.1=a:1@version=q@group.1=z')).toHaveLength(3);
 });
 
-test('keys of the dynamic part are known by their beginning, as Apache knows them', () => {
+test('recognizes dynamic config keys by prefix, as Apache does', () => {
   expect(['server.1', 'group.2', 'weight.3'].every(isQuorumKey)).toBe(true);
   expect(['serverCnxnFactory', 'version', 'clientPort'].some(isQuorumKey)).toBe(false);
 });
 
-test('configs are the same when their members are, whatever their versions', () => {
+test('sameMembers compares the members and ignores the version', () => {
   const one = parse('server.1=a:1:2@server.2=b:1:2@version=1');
   expect(sameMembers(one, parse('server.2=b:1:2@server.1=a:1:2@version=9'))).toBe(true);
   expect(sameMembers(one, parse('server.1=a:1:2@server.2=b:1:2:observer@version=1'))).toBe(false);
@@ -159,7 +159,7 @@ function voters(count: number): string {
   return Array.from({ length: count }, (_, index) => `server.${index + 1}=h${index + 1}:1:2`).join('@');
 }
 
-test('a majority is more than half of the voters; observers and strangers do not count', () => {
+test('a majority is more than half of the voters; observers and unknown ids do not count', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 0, max: 9 }),
@@ -175,7 +175,7 @@ test('a majority is more than half of the voters; observers and strangers do not
   );
 });
 
-test('any two quorums of one config meet, with groups and weights too', () => {
+test('any two quorums of one config intersect, also with groups and weights', () => {
   const config = fc
     .tuple(
       fc.array(fc.integer({ min: 0, max: 2 }), { minLength: 3, maxLength: 7 }),
@@ -219,7 +219,7 @@ test.each([
   expect(config.hasQuorum(new Set(ids))).toBe(expected);
 });
 
-test('a voter of weight 0 cannot be elected', () => {
+test('a voter of weight 0 keeps that weight and remains a voter', () => {
   expect(parse(sevenVoters).weight(7)).toBe(0);
   expect(parse(sevenVoters).weight(1)).toBe(3);
   expect(parse(sevenVoters).voters.has(7)).toBe(true);

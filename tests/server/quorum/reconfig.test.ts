@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseQuorumText } from '@/server/quorum/quorum-config';
 import { evaluateReconfig, type ReconfigContext, type ReconfigRequest } from '@/server/quorum/reconfig';
 
-/** The answers are those of Apache 3.8.0 to the same requests, but for the two cases named so. */
+/** The expected results match those of Apache 3.8.0 for the same requests, except for the two marked cases. */
 const s1 = 'server.1=127.0.0.1:27121:27131:participant;127.0.0.1:27311';
 const s2 = 'server.2=127.0.0.1:27122:27132:participant;0.0.0.0:27312';
 const s3 = 'server.3=127.0.0.1:27123:27133:participant';
@@ -47,17 +47,17 @@ test.each([
     'server.4=10.1.1.1:1:2;3,server.5=10.1.1.1:4:6;3,server.6=10.1.1.2:4:6;3,server.7=10.1.1.3:4:6;3',
     /^NEWCONFIGNOQUORUM: /,
   ],
-])('joining %s is refused', (joining, reason) => {
+])('rejects joining %s', (joining, reason) => {
   expect(join(joining)).toMatch(reason);
 });
 
-test('an address shared on loopback is refused, which Apache overlooks', () => {
+test('rejects an address shared on loopback, which Apache accepts', () => {
   expect(join('server.4=127.0.0.1:27121:27131;3')).toBe(
     'BADARGUMENTS: server.1 and server.4 both use 127.0.0.1:27121.',
   );
 });
 
-test('servers join, leave and change their roles, under the version of the transaction', () => {
+test('servers join, leave and change roles, and the config gets the transaction’s version', () => {
   expect(join('server.4=10.1.1.1:1:2;3')).toBe(
     `${s1}\n${s2}\n${s3}\nserver.4=10.1.1.1:1:2:participant;0.0.0.0:3\nversion=10000000a`,
   );
@@ -72,7 +72,7 @@ test('servers join, leave and change their roles, under the version of the trans
   expect(reconfig({})).toBe(`${s1}\n${s2}\n${s3}\nversion=10000000a`);
 });
 
-test('leaving down to one voter is refused, unless a server may be an ensemble of its own', () => {
+test('rejects shrinking to one voter unless standaloneEnabled=false', () => {
   expect(leave('1,2')).toMatch(/^BADARGUMENTS: .* 1 voters; with standaloneEnabled=true it needs at least 2/);
   expect(reconfig({ leavingServers: '1,2' }, { standaloneEnabled: false, isQuorumSynced: () => true })).toBe(
     `${s3}\nversion=10000000a`,
@@ -83,7 +83,7 @@ test('leaving down to one voter is refused, unless a server may be an ensemble o
   expect(leave('x')).toBe('MARSHALLINGERROR: "x" is not a valid server id.');
 });
 
-test('the whole list may be replaced, with groups too, separated by commas or lines', () => {
+test('replaces the whole list, also with groups, separated by commas or newlines', () => {
   expect(replace(`${s1},${s2},version=5`)).toBe(`${s1}\n${s2}\nversion=10000000a`);
   const grouped = replace(`${s1}\n${s2}\n${s3}\ngroup.1=1:2:3\nweight.1=2`);
   expect(grouped).toBe(
@@ -98,24 +98,24 @@ test.each([
   [s1, /^BADARGUMENTS: .* 1 voters/],
   [`${s1},server.4=h:1:2:observer`, /^MARSHALLINGERROR: 1 voters and 1 observers are not a valid ensemble/],
   ['server.4=h:1:2:observer', /^MARSHALLINGERROR: 0 voters/],
-  // Apache takes this one and its ensemble breaks.
+  // Apache accepts this one, and its ensemble breaks.
   [`${s1},${s2},server.3=127.0.0.1:27121:27133`, /^BADARGUMENTS: server.1 and server.3 both use/],
-])('%j is refused as a list of members', (members, reason) => {
+])('rejects %j as a member list', (members, reason) => {
   expect(replace(members)).toMatch(reason);
 });
 
-test('a list without voters is malformed where no server runs alone', () => {
+test('a list without voters is a MARSHALLINGERROR if standaloneEnabled=false', () => {
   expect(replace('', { standaloneEnabled: false })).toMatch(/^MARSHALLINGERROR: /);
 });
 
-test('with groups servers do not join or leave one by one', () => {
+test('rejects an incremental reconfig if there are groups', () => {
   const lastSeen = parseQuorumText(`${s1}\n${s2}\ngroup.1=1:2`);
   const context = { current: lastSeen, lastSeen };
   expect(reconfig({ leavingServers: '2' }, context)).toMatch(/^BADARGUMENTS: .* there are groups/);
   expect(reconfig({ newMembers: `${s1},${s2}` }, context)).toMatch(/version=10000000a$/);
 });
 
-test('checks come in Apache’s order: one under way, then the version, then the request', () => {
+test('checks in Apache’s order: reconfig in progress, then the version, then the request', () => {
   const lastSeen = current.withVersion(0x100000009n);
   const wrong = { leavingServers: 'x', curConfigId: 77n };
   expect(reconfig(wrong, { lastSeen })).toBe(

@@ -5,7 +5,7 @@ import type { FromRecorder } from '@/lib/data/history/recorder-messages';
 import { packStat, ChangeReporter } from '@/server/recorder/change-reporter';
 import { until } from '../../support/wait';
 
-/** What a recorder tells at once of the znodes that somebody looks at. */
+/** The live change reports that a recorder sends for watched znodes. */
 
 const image = (zxid: bigint, isOpen = true): ZnodeImage => ({
   data: null,
@@ -36,7 +36,7 @@ async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees
   });
 }
 
-test('a znode, its children and a subtree are told once a kind, with all zxids and the last Stat', async () => {
+test('reports znode, child and subtree changes once per kind, with all zxids and the last Stat', async () => {
   const { changes } = await toldOf(
     [
       change('set', '/a', 1n),
@@ -55,12 +55,12 @@ test('a znode, its children and a subtree are told once a kind, with all zxids a
   ]);
 });
 
-test('the ACL comes along where not everybody may read', async () => {
+test('includes the ACL if the znode is not world-readable', async () => {
   const { changes } = await toldOf([change('set', '/a', 1n, false)], [], ['/']);
   expect(changes[0]!.acl).toEqual([{ perms: 31, scheme: 'digest', id: 'bob:x' }]);
 });
 
-test('more than can be told one by one is told as missed', async () => {
+test('reports changes as missed if there are too many to list', async () => {
   const many = Array.from({ length: 3_000 }, (_, index) => change('create', `/n${index}`, BigInt(index)));
   expect(await toldOf(many, [], ['/'])).toEqual({ type: 'changed', changes: [], isMissed: true });
 });

@@ -12,7 +12,10 @@ import { SpanKeeper } from '@/server/recorder/span-keeper';
 import { removeDir, tempDir } from '../../support/temp';
 import { create, multi, newDatabase, payload, remove, set, startMs, told, txn, type TxnFacts } from './stage';
 
-/** The leader sends a whole tree to a recorder that had one: what changed in between is found by comparing both. */
+/**
+ * The leader sends a full snapshot to a recorder that already had a tree. The recorder finds the missed changes by
+ * comparing both trees.
+ */
 
 class Ensemble {
   readonly database = newDatabase();
@@ -29,7 +32,7 @@ class Ensemble {
 
 class Stage {
   readonly doubts: string[] = [];
-  /** Transactions are one a ms. */
+  /** There is one transaction per millisecond. */
   nowMs = startMs + 3;
   readonly database = newDatabase();
   readonly writer: HistoryWriter;
@@ -62,7 +65,7 @@ class Stage {
     return stage;
   }
 
-  /** As a learner does with a SNAP; `during` comes while the leader writes it. */
+  /** Receives the ensemble's tree as a learner does with a SNAP. */
   async takeTree({ database, zxid }: Ensemble): Promise<void> {
     await this.notes.saveTree();
     this.nowMs += 500;
@@ -99,7 +102,7 @@ class Stage {
   }
 }
 
-/** A recorder that is level with an ensemble, and then misses what `meanwhile` does. */
+/** A recorder that is in sync with an ensemble, and then misses what `meanwhile` does. */
 async function missed(
   meanwhile: (ensemble: Ensemble) => void,
 ): Promise<{ stage: Stage; ensemble: Ensemble }> {
@@ -111,7 +114,7 @@ async function missed(
 }
 
 describe('a gap', () => {
-  test('has every difference as a change of nobody, and then itself', async () => {
+  test('records every difference as a change without a session, followed by the gap', async () => {
     const { stage, ensemble } = await missed((one) => {
       one.apply(set('/a', 'a2', 1));
       one.apply(remove('/b'));
@@ -131,7 +134,7 @@ describe('a gap', () => {
     expect(stage.replacements()).toEqual([]);
   });
 
-  test('after a rollback says that the tree was replaced, and restored znodes span all of it', async () => {
+  test('after a rollback reports a replaced tree, and dates restored znodes to the whole gap', async () => {
     const { stage, ensemble } = await missed(() => {});
     for (const facts of [set('/a', 'a2', 1), remove('/b')]) stage.notes.push(ensemble.apply(facts));
     stage.nowMs += 100;
@@ -149,7 +152,7 @@ describe('a gap', () => {
     expect(stage.replacements()).toMatchObject([{ key: String(atMs), fromMs: sinceMs }]);
   });
 
-  test('leaves the changes that came with the tree to those who made them', async () => {
+  test('attributes changes that are replayed after the snapshot to their sessions', async () => {
     const { stage, ensemble } = await missed((one) => {
       one.apply(set('/a', 'a2', 1));
       one.apply(create('/d', 'd'));
@@ -170,7 +173,7 @@ describe('a gap', () => {
     expect(unknown).toEqual(['gap /  ']);
   });
 
-  test('is not there when the first tree comes', async () => {
+  test('is not recorded for the first snapshot', async () => {
     const [stage, ensemble] = [await Stage.start(), new Ensemble()];
     ensemble.apply(create('/a', 'a'));
     await stage.takeTree(ensemble);
@@ -179,7 +182,7 @@ describe('a gap', () => {
     expect(stage.writer.position).toBe(1n);
   });
 
-  test('of another ensemble has nothing of either in common', async () => {
+  test('records no individual changes if the snapshot is from another ensemble', async () => {
     const stage = (await missed(() => {})).stage;
     const other = new Ensemble();
     other.zxid = 100n;
@@ -196,7 +199,7 @@ describe('a gap', () => {
     expect(stage.database.tree.digest.value).toBe(other.database.tree.digest.value);
   });
 
-  test('goes on where a process was killed between two trees', async () => {
+  test('is completed after the process was killed between two trees', async () => {
     const { stage, ensemble } = await missed((one) => void one.apply(set('/a', 'a2', 1)));
     await stage.takeTree(ensemble);
     const killed = `${stage.home}/killed`;
@@ -221,7 +224,7 @@ function restoreFromDisk(stage: Stage, database: Database, zxid: bigint): void {
   sink.finish(zxid);
 }
 
-test('a transaction that does not fit is not recorded, and the tree is wanted whole', async () => {
+test('does not record a transaction with a digest mismatch, and requests a full snapshot', async () => {
   const { stage, ensemble } = await missed((one) => void one.apply(create('/missed', '')));
   stage.notes.push(ensemble.apply(create('/next', 'n')));
   await new Promise<void>((done) => stage.notes.whenApplied(done));

@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import { upToDateLagMsMax, LeaderLag } from '@/server/recorder/lag';
 
-/** The decisions to stay or to leave, over a simulated link. Each step is 100 ms, and the recorder ticks once a second. */
+/**
+ * Whether the recorder stays connected or disconnects, over a simulated link. Each step is 100 ms, and the recorder
+ * ticks once a second.
+ */
 
 interface Link {
-  /** Bytes a second. */
+  /** Bytes per second. */
   readonly writes: number;
   readonly carries: (second: number) => number;
   /** The recorder's process does not run. */
@@ -35,7 +38,7 @@ function follow({ writes, carries, isStalled = () => false }: Link, seconds: num
 
 const writes = 1_000_000;
 
-test.each([0.01, 0.2, 0.5, 0.9])('it leaves a link that carries %s of the writes', (share) => {
+test.each([0.01, 0.2, 0.5, 0.9])('disconnects from a link that carries only %s of the writes', (share) => {
   const result = follow({ writes, carries: () => writes * share }, 600);
   expect(result.hasLeft).toBe(true);
   expect(result.longestQueueSeconds).toBeLessThanOrEqual(12);
@@ -50,7 +53,7 @@ test.each<[string, Omit<Link, 'writes'>]>([
     'its own stall of 20 s',
     { carries: () => writes * 20, isStalled: (second) => second > 10 && second < 30 },
   ],
-])('it stays through %s', (_name, link) => {
+])('stays connected despite %s', (_name, link) => {
   expect(follow({ writes, ...link }, 600).hasLeft).toBe(false);
 });
 
@@ -73,16 +76,19 @@ test.each([
   { name: 'slow, with small writes', speed: 300e3, perSecond: 75, proposalBytes: 200, leftAt: null },
   { name: 'slow, without reports', speed: 300e3, perSecond: null, proposalBytes: null, leftAt: 121 },
   { name: 'fast, with large writes', speed: 20e6, perSecond: 75, proposalBytes: 20_000, leftAt: null },
-])('a sync of ten minutes that is $name', ({ speed, perSecond, proposalBytes, leftAt }) => {
-  const lag = new LeaderLag(0);
-  const seconds = Array.from({ length: 600 }, (_, index) => index + 1);
-  const found = seconds.find((second) => {
-    lag.onData(speed, second * 1000);
-    if (perSecond !== null) lag.observe({ zxid: (7n << 32n) + BigInt(second * perSecond), proposalBytes });
-    return lag.dropReason !== null;
-  });
-  expect(found ?? null).toBe(leftAt);
-});
+])(
+  'decides whether to abort a ten-minute sync that is $name',
+  ({ speed, perSecond, proposalBytes, leftAt }) => {
+    const lag = new LeaderLag(0);
+    const seconds = Array.from({ length: 600 }, (_, index) => index + 1);
+    const found = seconds.find((second) => {
+      lag.onData(speed, second * 1000);
+      if (perSecond !== null) lag.observe({ zxid: (7n << 32n) + BigInt(second * perSecond), proposalBytes });
+      return lag.dropReason !== null;
+    });
+    expect(found ?? null).toBe(leftAt);
+  },
+);
 
 test('a new epoch does not count as billions of writes', () => {
   const lag = new LeaderLag(0);

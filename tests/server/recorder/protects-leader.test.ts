@@ -16,7 +16,7 @@ import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 import { newDatabase } from './stage';
 
-/** A real leader and a real recorder with forwarders between them. The recorder's time passes only when the test says so. */
+/** A real leader and a real recorder, with TCP forwarders between them. The test controls the recorder's clock. */
 
 let home: string;
 let quorumPort: number;
@@ -92,7 +92,7 @@ const becomes = (recorder: Recorder, phase: RecorderPhase, meanwhile = (): void 
     return undefined;
   });
 
-test('it finds the leader behind forwarders, leaves a slow link, and marks the gap when it returns', async () => {
+test('finds the leader behind forwarders, drops a slow link, and records the gap on reconnect', async () => {
   let held: { bytes: Buffer; readonly to: Socket } | null = null;
   let isSlow = false;
   const nowhere = [await forwarder(deadPort, () => {}), await forwarder(deadPort, () => {})];
@@ -130,7 +130,7 @@ test('it finds the leader behind forwarders, leaves a slow link, and marks the g
   expect([...history.find({ path: '/large', kinds: ['set'] })].flat()).toHaveLength(1);
 });
 
-test('after two broken snapshots it pauses, and a restart does not end the pause', async () => {
+test('pauses after two broken snapshots, and stays paused after a restart', async () => {
   const received = new Map<Socket, number>();
   const port = await forwarder(quorumPort, (chunk, to) => {
     const bytes = (received.get(to) ?? 0) + chunk.length;

@@ -9,7 +9,7 @@ test.each([
   { leader: 'is late', asked: 0x200000004n, mayWait: true, kept: lastLogged, waits: true },
   { leader: 'stays behind', asked: 0x200000004n, mayWait: false, kept: zxidNone, waits: false },
   { leader: 'is in an earlier epoch', asked: 0x100000004n, mayWait: true, kept: zxidNone, waits: false },
-])('a leader that $leader asks to truncate', async ({ asked, mayWait, kept, waits }) => {
+])('handles a truncation request from a leader that $leader', async ({ asked, mayWait, kept, waits }) => {
   let hasLeft = false;
   const [notes, history] = [{ hasTree: true }, { lastLogged, uncommitted: [] }];
   const tree = new ReplacedTree(

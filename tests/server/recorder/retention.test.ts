@@ -16,7 +16,7 @@ const drawnSpans = fc.array(
 const bytesOf = (bases: readonly SizedBase[]): number =>
   bases.reduce((sum, { snapshotBytes, logBytes }) => sum + snapshotBytes + logBytes, 0);
 
-test('retention keeps the time if it fits, the size if it can, and the largest only copies always', () => {
+test('retention covers the time if it fits, meets the size if it can, and keeps the largest sole copies', () => {
   const property = fc.property(
     drawnSpans,
     size,
@@ -45,7 +45,7 @@ test('retention keeps the time if it fits, the size if it can, and the largest o
         const logsOf = (list: readonly SizedBase[]) => list.reduce((sum, { logBytes }) => sum + logBytes, 0);
         expect(logsOf(bases)).toBe(logsOf(span.bases.filter(({ atMs }) => atMs >= bases[0]!.atMs)));
       }
-      // Two snapshots of the current span, and one each of two only copies.
+      // Two snapshots of the current span, and one for each of two spans that are the only copy of their data.
       if (bytesOf(kept.flat()) > bytes) expect(kept.flat().length).toBeLessThanOrEqual(4);
     },
   );

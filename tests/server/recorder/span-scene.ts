@@ -17,7 +17,7 @@ import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 import { newDatabase } from './stage';
 
-/** An ensemble of one member and its recorder, both in this process. Time passes only when a test says so. */
+/** A one-member ensemble and its recorder, both in this process. The test controls the clock. */
 
 export interface State {
   readonly zxid: bigint;
@@ -25,7 +25,7 @@ export interface State {
   readonly tree: string[];
 }
 
-/** The path, value and versions of each znode that clients made. */
+/** The path, value and versions of each znode that clients created. */
 export function treeOf({ tree }: Pick<Database, 'tree'>): string[] {
   const { nodes } = tree;
   return [...nodes.walk()]

@@ -14,7 +14,7 @@ import type { Point } from '@/server/source/source';
 import { readLog } from '@/server/storage/log-reader';
 import { SpanScene, treeOf, type State } from './span-scene';
 
-/** The recorder's files as a source for recoveries, while the ensemble is replaced in the ways that happen. */
+/** The recorder's files as a recovery source, in the realistic cases where the ensemble is replaced. */
 
 async function started(options?: { sendsTree: boolean }): Promise<SpanScene> {
   const scene = await SpanScene.create();
@@ -42,7 +42,7 @@ function changesOf({ folder }: SpanScene): string[] {
   return changes.reverse();
 }
 
-test('every point of a span is restored by the console’s clock, and a gap is refused', async () => {
+test('restores every point of a span by the console’s clock, and rejects a point in a gap', async () => {
   const scene = await started({ sendsTree: true });
   scene.aheadMs = hourMs;
   const states: State[] = [await scene.create('/a')];
@@ -98,7 +98,7 @@ test('an empty member does not destroy the only copy, and recording continues af
   const request = { source: scene.folder, out: path.join(scene.home, 'out'), ids: [7], nowMs: scene.nowMs };
   await expect(build(request)).rejects.toThrow('was replaced by another or an older one');
 
-  // The last state outlasts both limits.
+  // The last state is kept despite both limits.
   scene.nowMs += 72 * hourMs;
   scene.retention = { hours: 1, bytes: 1 };
   await scene.tidy();
@@ -117,7 +117,7 @@ test('an empty member does not destroy the only copy, and recording continues af
   );
 });
 
-test('spans stay restorable while a watch records, and the recorder then begins a new one', async () => {
+test('spans stay restorable while watches record, and the recorder then starts a new span', async () => {
   const scene = await started({ sendsTree: true });
   const states = [await scene.create('/a'), await scene.create('/b')];
   await scene.stopRecorder();
@@ -139,10 +139,10 @@ test('spans stay restorable while a watch records, and the recorder then begins 
   expect(scene.spans.map(({ end }) => end.zxid)).toEqual([later.zxid]);
 });
 
-test('transactions of another history with the following zxids are never mixed in', async () => {
+test('never mixes in transactions of another history whose zxids happen to follow', async () => {
   const scene = await started();
   const states = [await scene.create('/a', 'first')];
-  // The second time is within the hour in which the recorder fetches no tree after a mismatch.
+  // The second round falls within the hour after a mismatch in which the recorder does not fetch a snapshot.
   for (const round of [1, 2]) {
     await scene.stopMember();
     scene.nowMs += 60_000;
@@ -165,7 +165,7 @@ test('transactions of another history with the following zxids are never mixed i
   expect(changesOf(scene).filter((change) => change === 'gap /')).toHaveLength(2);
 });
 
-test('an ensemble that is restored to an older state leaves the later one restorable', async () => {
+test('after the ensemble is restored to an older state, the newer state stays restorable', async () => {
   const scene = await started();
   const old = await scene.create('/a', 'old');
   const copy = path.join(scene.home, 'copy');

@@ -37,7 +37,7 @@ export const endSession = (session: bigint, paths: readonly string[] | null = nu
 
 export const startMs = 1_700_000_000_000;
 
-/** One a ms. */
+/** Transactions are one millisecond apart. */
 export function txn(zxid: bigint, facts: TxnFacts): Txn {
   const make = (one: TxnFacts): Txn => {
     const session = facts.session ?? 5n;

@@ -22,7 +22,7 @@ import {
   type TxnFacts,
 } from './stage';
 
-/** What a transaction does to each znode, told from the tree. */
+/** Derives from the tree how a transaction changes each znode. */
 
 class Stage {
   readonly database = newDatabase();
@@ -34,7 +34,7 @@ class Stage {
   }
 }
 
-test('each change has what was there before and after, its session, time and transaction', () => {
+test('each change has the state before and after, its session and its zxid', () => {
   const stage = new Stage();
   expect(stage.apply(create('/a', 'one')).map(told)).toEqual(['create /a  one']);
   expect(stage.apply(set('/a', 'two')).map(told)).toEqual(['set /a one two']);
@@ -47,7 +47,7 @@ test('each change has what was there before and after, its session, time and tra
 });
 
 describe('a multi', () => {
-  test('is a change for each znode, as all of it left them', () => {
+  test('yields one change per znode, with its final state', () => {
     const stage = new Stage();
     stage.apply(create('/old', 'x'));
     const parts = [create('/n', '1'), set('/n', '2', 1), create('/n/c', 'c'), remove('/old')];
@@ -58,7 +58,7 @@ describe('a multi', () => {
     ]);
   });
 
-  test('tells nothing of what it makes and deletes, and both of what it replaces', () => {
+  test('reports nothing for a znode that it creates and deletes, and both changes for one it replaces', () => {
     const stage = new Stage();
     stage.apply(create('/a', 'old'));
     expect(stage.apply(multi(create('/t', 't'), remove('/t')))).toEqual([]);
@@ -86,7 +86,7 @@ test('a session that ends deletes its ephemerals, whether the transaction lists 
   expect(stage.apply(endSession(9n))).toEqual([]);
 });
 
-test('a transaction that the tree cannot have is of another one', () => {
+test('flags a transaction that cannot apply to the tree as a mismatch', () => {
   const stage = new Stage();
   stage.apply(create('/a', ''));
   expect(stage.changes.isMismatch).toBe(false);
@@ -98,7 +98,7 @@ test('a transaction that the tree cannot have is of another one', () => {
   expect(stage.changes.isMismatch).toBe(false);
 });
 
-/** A tree as a snapshot has it that was taken while writes went on: some znodes are as they became later. */
+/** Builds a fuzzy snapshot, as if taken during writes: some znodes already have their later state. */
 function fuzzy(early: Database, late: Database, random: Random): Database {
   const database = newDatabase();
   const { tree } = database;
@@ -106,7 +106,7 @@ function fuzzy(early: Database, late: Database, random: Random): Database {
   const restore = new TreeRestore(tree);
   const paths = new Set([...early.tree.nodes.walk()].map((slot) => early.tree.nodes.path(slot)));
   for (const path of paths) {
-    // Its parent may be gone there already.
+    // Its parent may already be deleted in the later tree.
     const isLate = random.chance(0.5) && path !== '';
     const from = isLate ? late : early;
     const slot = from.tree.nodes.find(path || '/');
@@ -133,7 +133,7 @@ const facts = (random: Random): TxnFacts => {
   ]);
 };
 
-test('replay on a fuzzy snapshot tells the same changes, and nothing false of what was there before', () => {
+test('replay on a fuzzy snapshot reports the same changes, and never a wrong previous value', () => {
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 1e9 }), (seed) => {
       const random = new Random(seed);
@@ -142,7 +142,7 @@ test('replay on a fuzzy snapshot tells the same changes, and nothing false of wh
       const all: { zxid: bigint; facts: TxnFacts; changes: readonly ChangeDraft[] }[] = [];
       for (let zxid = 1n; all.length < 40; zxid += 1n) {
         const one = facts(random);
-        // As a leader, which logs only what can be done.
+        // Like a leader, log only transactions that can be applied.
         const probe = new TreeChanges(stage.database);
         const path = one.path ?? one.parts![0]!.path!;
         const isThere = imageAt(stage.database.tree, path) !== null;

@@ -20,7 +20,7 @@ async function expectBuilt(history: History, index: number, request: Partial<Bui
   return result.warnings.map(({ kind }) => kind).filter((kind) => kind !== 'ttl');
 }
 
-/** The end and all later points are refused with the zxid of step `index`, which then works. */
+/** Expects the end and all later points to be rejected with the zxid of step `index`, and that zxid to build. */
 async function expectEndsAt(history: History, index: number): Promise<void> {
   const { steps, dataDir } = history;
   const { zxid } = steps[index]!;
@@ -55,7 +55,7 @@ test.each([1, 2, 3, 4])('build --at Z equals the state after Z in random history
   await history.write(6).newEpoch().newEpoch().write(4).snapshot(6, 'snappy');
   const { steps, states, dataDir } = history.write(8);
   for (const [index, { zxid, timeMs }] of steps.entries()) {
-    // The histories take turns, because each build syncs its files.
+    // The histories alternate steps, because each build syncs its files.
     if (index % 2 !== seed % 2) continue;
     const at = index % 3 === 0 ? { timeMs: timeMs + 999 * (index % 2) } : { zxid };
     const { folders, lost, ...result } = await buildFrom(dataDir, { at });
@@ -145,7 +145,7 @@ test.each(Object.keys(harmful))('%s is an error that names the last reachable zx
   }
 });
 
-test('transactions behind damage count as lost, and their epoch counts too', async () => {
+test('counts transactions after the damage as lost, and includes their epoch', async () => {
   const { dataDir, steps } = (await plain(8)).newEpoch().write(3);
   patch(steps[30]!.log, (bytes) => bytes.fill(255, steps[30]!.offset + 33, steps[30]!.offset + 34));
   expect(await buildFrom(dataDir, { at: { zxid: steps[29]!.zxid } })).toMatchObject({
@@ -154,7 +154,7 @@ test('transactions behind damage count as lost, and their epoch counts too', asy
   });
 });
 
-test('a missing end of an epoch shows in the digests', async () => {
+test('detects a missing end of an epoch from the digests', async () => {
   const history = (await plain(9)).newEpoch().write(5);
   fs.rmSync(history.steps[40]!.log);
   await expectEndsAt(history, 39);
@@ -181,7 +181,7 @@ test('both sides of a gap can be built, but nothing inside it', async () => {
   await expectBuilt(history, -1);
 });
 
-test("a recorder's spans are built by the console's clock, and later ones count as lost", async () => {
+test('builds a recorder’s spans by the console’s clock, and counts later spans as lost', async () => {
   const history = await plain(18);
   await history.newEpoch().write(5).snapshot();
   const { steps, folder } = history.write(10);
@@ -221,7 +221,7 @@ test("a recorder's spans are built by the console's clock, and later ones count 
     await expect(buildFrom(source, { at: at(index) })).rejects.toMatchObject(refusal(19));
 });
 
-test('a zxid that no leader used means the transaction before it', async () => {
+test('a zxid that no leader used resolves to the transaction before it', async () => {
   const history = (await plain(17)).newEpoch().write(2);
   expect(await expectBuilt(history, 59, { at: { zxid: 0x2_0000_0000n } })).toEqual(['unusedZxid']);
 });
@@ -233,7 +233,7 @@ test('logs without a snapshot build only if they begin with the empty tree', asy
   await expect(buildFrom(history.dataDir)).rejects.toThrow(/No zxid is reachable.* begin with 0x300000001/);
 });
 
-test('a snapshot alone is exact, uncertain or refused', async () => {
+test('a snapshot without logs is exact, uncertain or rejected', async () => {
   const history = await plain(13);
   const source = await history.snapshot(0, 'gz');
   expect(await expectBuilt(history, -1, { source })).toEqual(['noLogs']);
@@ -251,7 +251,7 @@ test('a snapshot alone is exact, uncertain or refused', async () => {
   );
 });
 
-test('logs come from --log-dir, which may have none, and a build is a source again', async () => {
+test('reads logs from --log-dir, which may be empty, and accepts a build as a source', async () => {
   const history = await plain(14);
   const logDir = temporaryFolder();
   expect(await expectBuilt(history, -1, { logDir })).toEqual([]);
@@ -280,7 +280,7 @@ test('files that are purged during the build do not fail it', async () => {
   await expectBuilt(history, -1, { onProgress });
 });
 
-test('the new epoch is far above all of the source, and grows with the clock', async () => {
+test('the new epoch is far above every epoch in the source, and grows with the clock', async () => {
   const { dataDir, folder, steps } = await plain(16);
   fs.writeFileSync(path.join(folder, 'acceptedEpoch'), '70000');
   const request = { at: { zxid: steps[12]!.zxid }, isDryRun: true };
@@ -323,7 +323,7 @@ test('the plan lists subtrees, sequence numbers and settings, and stays short', 
   );
 });
 
-test('options are read exactly, or refused', () => {
+test('parses valid options exactly and rejects invalid ones', () => {
   const times = [
     '2026-01-31T14:02:00Z',
     '2026-01-31 15:02+01:00',

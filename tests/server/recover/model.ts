@@ -13,7 +13,10 @@ import { Txn } from '@/server/tree/txn';
 import { annAcl, firstMs, MemberFolder } from '../source/histories';
 import { temporaryFolder } from '../storage/folders';
 
-/** Random histories with every kind of transaction, and a model of what clients see that shares no code with the tree. */
+/**
+ * Random histories with every kind of transaction, and a model of what clients see. The model shares no code with the
+ * tree.
+ */
 
 interface Znode {
   readonly value: string | null;
@@ -102,7 +105,7 @@ export class History extends MemberFolder {
     const value = `é${'v'.repeat(this.random(40))}`;
     if (znode === '/' || (kind < 5 && old.ephemeralOwner <= 0n)) {
       const prefix = znode === '/' ? '' : znode;
-      // Few names, so that deleted ones return.
+      // Few names, so that deleted names are reused.
       const named = `${prefix}/ü${this.random(3)}`;
       const isSequential = tree.has(named) || kind === 0;
       if (isSequential) this.sequential += 1;
@@ -195,7 +198,7 @@ export async function expectState(folder: string, history: History, index: numbe
   expect(actual.get('/')!.pzxid).toBe(expected.get('/')!.pzxid);
   const counted = [...expected].filter(([znode]) => znode.startsWith('/app'));
   const bytes = counted.reduce((sum, [, { value }]) => sum + Buffer.byteLength(value ?? ''), 0);
-  // Our servers count again when they load a snapshot, so the file itself is checked.
+  // Our servers recount quota usage when they load a snapshot, so the file itself is checked.
   if (counted.length > 0)
     expect(fs.readFileSync(snapshot!.path).includes(`count=${counted.length},bytes=${bytes}`)).toBe(true);
   expect([actual.get('/zookeeper/config')!.value, database.sessions.size, database.drift() ?? 0n]).toEqual([

@@ -100,7 +100,7 @@ test.each(['', 'new/out'])('a full disk at any step leaves nothing in "%s"', asy
   }
 });
 
-test('a snapshot that the disk changes fails the verification', async () => {
+test('a snapshot that is corrupted on disk fails the verification', async () => {
   const out = temporaryFolder();
   const { dataDir } = history();
   beforeEachStep((name, [file]) => name === 'chmodSync' && fs.truncateSync(file as string, 200));
@@ -117,7 +117,7 @@ test('members get private, independent copies', async () => {
   expect(files.filter(({ mode }) => (mode & 0o007) !== 0)).toEqual([]);
 });
 
-test('an --out that is in use or overlaps the source is refused', async () => {
+test('rejects an --out that is in use or overlaps the source', async () => {
   const { dataDir, folder } = history();
   const before = contentsOf(dataDir);
   const other = temporaryFolder();
@@ -128,7 +128,7 @@ test('an --out that is in use or overlaps the source is refused', async () => {
   const out = path.dirname((await buildFrom(dataDir)).folders[0]!);
   await expect(buildFrom(dataDir, { out })).rejects.toThrow(/is not empty: it contains "1"/);
   await expect(buildFrom(dataDir, { out: path.join(out, '1', 'myid') })).rejects.toThrow(/is not a folder/);
-  // A server has used the member of a killed build.
+  // A server has used a member folder from a killed build.
   fs.mkdirSync(path.join(out, `unfinished-build-${process.pid}`));
   fs.writeFileSync(path.join(out, '1', 'version-2', 'log.1'), '');
   await expect(buildFrom(dataDir, { out })).rejects.toThrow(/is not empty/);

@@ -24,15 +24,21 @@ test.each([
   ['darwin', '03:00:10\n', 3 * 3600 + 10],
   ['freebsd', ' 2-00:00:30\n', 2 * day + 30],
   ['win32', '172830\r\n', 2 * day + 30],
-])('%s says %j: the process may have written a file that old, and no older one', (platform, answer, age) => {
-  writtenBefore(age);
-  expect(isAsOldAs(7, file, platform, () => answer)).toBe(true);
-  writtenBefore(age + 60);
-  expect(isAsOldAs(7, file, platform, () => answer)).toBe(false);
-});
+])(
+  'on %s, output %j gives a process age that matches a file that old but no older one',
+  (platform, answer, age) => {
+    writtenBefore(age);
+    expect(isAsOldAs(7, file, platform, () => answer)).toBe(true);
+    writtenBefore(age + 60);
+    expect(isAsOldAs(7, file, platform, () => answer)).toBe(false);
+  },
+);
 
-test.each(['darwin', 'win32'])('%s says nothing: the process counts', (platform) => {
-  writtenBefore(day);
-  expect(isAsOldAs(7, file, platform, () => null)).toBe(true);
-  expect(isAsOldAs(7, file, platform, () => 'Access is denied.')).toBe(true);
-});
+test.each(['darwin', 'win32'])(
+  'on %s, assumes that the process wrote the file if its age is unknown',
+  (platform) => {
+    writtenBefore(day);
+    expect(isAsOldAs(7, file, platform, () => null)).toBe(true);
+    expect(isAsOldAs(7, file, platform, () => 'Access is denied.')).toBe(true);
+  },
+);

@@ -30,14 +30,14 @@ function open(options: Partial<RotatingFileOptions> = {}): RotatingFile {
   });
 }
 
-/** From the oldest part to the newest. */
+/** The contents of the files, oldest first. */
 function parts(): string[] {
   const number = (name: string): number => Number(/\d+$/.exec(name)?.[0] ?? 0);
   const names = fs.readdirSync(home).sort((a, b) => number(b) - number(a));
   return names.map((name) => fs.readFileSync(path.join(home, name), 'utf8'));
 }
 
-test('whatever is written stands in order and whole, in files of at most their size, appended over restarts', async () => {
+test('writes whole lines in order, within the file size limit, and appends across restarts', async () => {
   const lines = fc.array(fc.string({ unit: 'grapheme', maxLength: 60 }), { maxLength: 25 });
   await fc.assert(
     fc.asyncProperty(fc.array(lines, { maxLength: 4 }), async (runs) => {
@@ -70,7 +70,7 @@ test('whatever is written stands in order and whole, in files of at most their s
   expect(events).toEqual([]);
 });
 
-test('only so many older files are kept', async () => {
+test('keeps only the configured number of backups', async () => {
   const log = open();
   for (let number = 0; number < 20; number += 1) log.write(`${String(number).padStart(49, '.')}\n`);
   await log.close();
@@ -78,9 +78,9 @@ test('only so many older files are kept', async () => {
   expect(parts().join('').match(/\d+/g)).toEqual(['14', '15', '16', '17', '18', '19']);
 });
 
-test('while it cannot be written lines wait in order, those beyond the bound are counted, and both are reported once', async () => {
+test('buffers lines during a write failure, counts the dropped ones, and reports both once', async () => {
   const log = open({ backups: 1, waitingBytesMax: 300 });
-  // A folder that is in the way of the older file.
+  // A folder at the backup's path makes the rotation fail.
   fs.mkdirSync(`${file}.1`);
   log.write(`${'a'.repeat(99)}\n`);
   await until('the first is written', () => fs.statSync(file).size === 100 || undefined);
@@ -92,6 +92,6 @@ test('while it cannot be written lines wait in order, those beyond the bound are
   log.write('after\n');
   await log.close();
   expect(events).toEqual(['failure', 'recovery, lost 4']);
-  // Six of fifty bytes had room; the older of them went with the file before the last.
+  // Six lines of 50 bytes fit in the buffer. The older ones were rotated out with an earlier file.
   expect(parts().join('')).toMatch(/c3\n.*c4\nlost 4\nafter\n$/s);
 });

@@ -18,7 +18,7 @@ async function pair(): Promise<{ near: Socket; far: Socket; io: SocketIo; chunks
   return { near, far, io: new SocketIo(near), chunks: [] };
 }
 
-test('this Node has the short way: neither direction passes through the stream', async () => {
+test('this Node.js version supports the fast path: reads and writes bypass the stream', async () => {
   const { near, far, io, chunks } = await pair();
   io.read((chunk) => io.write(chunk));
   near.on('data', (chunk: Buffer) => chunks.push(chunk));
@@ -27,7 +27,7 @@ test('this Node has the short way: neither direction passes through the stream',
   expect({ chunks, written: near.bytesWritten }).toEqual({ chunks: [], written: 0 });
 });
 
-test('bytes arrive in order across pauses, behind those that were put back', async () => {
+test('bytes arrive in order across pauses, after those that were unshifted', async () => {
   const { near, far, io, chunks } = await pair();
   const bytes = randomBytes(4 << 20);
   near.pause().unshift(bytes.subarray(0, 9));
@@ -43,7 +43,7 @@ test('bytes arrive in order across pauses, behind those that were put back', asy
   expect(Buffer.concat(chunks).equals(bytes)).toBe(true);
 });
 
-test('a paused socket holds little, however often it goes on for one chunk', async () => {
+test('a paused socket buffers little, however often it resumes for one chunk', async () => {
   const { near, far, io } = await pair();
   io.read(() => near.pause());
   far.on('error', () => {}).write(Buffer.alloc(16 << 20));
@@ -54,7 +54,7 @@ test('a paused socket holds little, however often it goes on for one chunk', asy
   }
 });
 
-test('a paused socket notices its end', async () => {
+test('a paused socket detects that the peer closed it', async () => {
   const { near, far, io, chunks } = await pair();
   io.read((chunk) => {
     chunks.push(chunk);
@@ -65,7 +65,7 @@ test('a paused socket notices its end', async () => {
   expect(String(chunks)).toBe('last');
 });
 
-test('what a full socket does not take follows in order', async () => {
+test('queues the bytes that a full socket does not accept, and sends them in order', async () => {
   const { near, far, io, chunks } = await pair();
   const bytes = randomBytes(32 << 20);
   for (let at = 0; at < bytes.length; at += 1 << 15) io.write(bytes.subarray(at), 1 << 15);
@@ -78,7 +78,7 @@ test('what a full socket does not take follows in order', async () => {
   expect(Buffer.concat(chunks).equals(bytes)).toBe(true);
 });
 
-test('a write after the end never reaches the file that has the descriptor now', async () => {
+test('a write after close never reaches a file that reuses the descriptor', async () => {
   const { near, io } = await pair();
   const file = path.join(temporaryFolder(), 'next');
   near.destroy();

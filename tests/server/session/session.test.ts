@@ -4,8 +4,8 @@ import { SessionIds } from '@/server/session/session-ids';
 import { sessionPassword } from '@/server/session/session-password';
 import { SessionTracker } from '@/server/session/session-tracker';
 
-test('passwords are those of Apache 3.8.0', () => {
-  // Session id and password as a running Apache server gave them.
+test('session passwords match those of Apache 3.8.0', () => {
+  // Session ids and passwords captured from a running Apache server.
   expect(sessionPassword(72057832677376107n).toString('hex')).toBe('804996b0e62fe577428d681e09acb713');
   expect(sessionPassword(72057832677376108n).toString('hex')).toBe('e0ee78b006aa41d00cdc6cf72b581e15');
   expect(sessionPassword(72057832677376109n).toString('hex')).toBe('f30f73b0a6f52015011fd422ffe032e2');
@@ -14,18 +14,18 @@ test('passwords are those of Apache 3.8.0', () => {
 describe('session ids', () => {
   const none = () => false;
 
-  test('have the server in the top byte and grow from the time of the start', () => {
+  test('have the server id in the top byte and count up from the start time', () => {
     const ids = new SessionIds(1, 0x18c_1234_5678);
     const first = ids.nextFree(none);
     expect(first.toString(16)).toBe('18c123456780000');
     expect(ids.nextFree(none)).toBe(first + 1n);
   });
 
-  test('are legal with the top bit set', () => {
+  test('are valid with the top bit set', () => {
     expect(new SessionIds(200, 0).nextFree(none)).toBe(BigInt.asIntN(64, 200n << 56n));
   });
 
-  test('skip those a restored table already has', () => {
+  test('skip ids that a restored session table already has', () => {
     const ids = new SessionIds(1, 0);
     const taken = new Set([1n << 56n, (1n << 56n) + 1n]);
     expect(ids.nextFree((sessionId) => taken.has(sessionId))).toBe((1n << 56n) + 2n);
@@ -35,7 +35,7 @@ describe('session ids', () => {
 describe('expiry', () => {
   const tick = 1_000;
 
-  test('comes between the timeout and one tick more, whenever the session was last touched', () => {
+  test('happens between the timeout and one tick later, counted from the last touch', () => {
     const property = fc.property(fc.array(fc.integer({ min: 0, max: 3_999 }), { maxLength: 20 }), (gaps) => {
       const tracker = new SessionTracker(tick, 0);
       const session = tracker.add(1n, 4_000, 0);
@@ -60,7 +60,7 @@ describe('expiry', () => {
     expect(tracker.takeExpired(5_500)).toEqual([session]);
   });
 
-  test('passes by sessions that were removed', () => {
+  test('skips removed sessions', () => {
     const tracker = new SessionTracker(tick, 0);
     tracker.add(1n, 4_000, 0);
     tracker.remove(1n);
@@ -68,7 +68,7 @@ describe('expiry', () => {
     expect(tracker.size).toBe(0);
   });
 
-  test('gives everyone the full time again after a start', () => {
+  test('gives every session its full timeout again after a restart', () => {
     const tracker = new SessionTracker(tick, 0);
     tracker.add(1n, 4_000, 0);
     tracker.restartTimers(50_000);
@@ -76,7 +76,7 @@ describe('expiry', () => {
     expect(tracker.takeExpired(55_000)).toHaveLength(1);
   });
 
-  test('lists sessions by the moment they expire', () => {
+  test('lists sessions by expiry time', () => {
     const tracker = new SessionTracker(tick, 0);
     tracker.add(1n, 9_000, 0);
     tracker.add(2n, 4_000, 0);

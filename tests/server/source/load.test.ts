@@ -49,7 +49,7 @@ test.each([1, 2, 3, 4])('at each zxid and time of history %i, the tree equals th
   expect((await open(dataDir)).state).toEqual(steps.at(-1)!.state);
 });
 
-test('a point that the files do not reach is refused with the range that they do', async () => {
+test('rejects a point outside the files and reports the available range', async () => {
   const member = await history(5);
   const { dataDir, steps } = member;
   fs.rmSync(steps[0]!.log);
@@ -65,7 +65,7 @@ test('a point that the files do not reach is refused with the range that they do
   expect((await open(dataDir, { zxid: steps[30]!.zxid })).state).toEqual(steps[30]!.state);
 });
 
-test('a snapshot is recognised by its content, and one that writes overlapped is called fuzzy', async () => {
+test('recognizes a snapshot by its content, and marks one taken during writes as fuzzy', async () => {
   const member = new MemberFolder(temporaryFolder(), 6).write(40);
   const { state, zxid } = member.steps.at(-1)!;
   for (const compression of ['none', 'gz', 'snappy'] as const) {
@@ -111,7 +111,7 @@ test('a damaged log ends the tree at the last transaction before the damage', as
   }
 });
 
-test('a damaged snapshot gives way to an older one, or opens up to the damage', async () => {
+test('falls back from a damaged snapshot to an older one, or loads it up to the damage', async () => {
   const member = await history(9);
   fs.truncateSync(member.snapshots.at(-1)!, 100);
   expect(await open(member.dataDir)).toMatchObject({
@@ -134,7 +134,7 @@ test('a damaged snapshot gives way to an older one, or opens up to the damage', 
   }
 });
 
-test('a backup keeps its paths and the Stats that it has, also if it is cut off', async () => {
+test('a backup loads with its paths and stored Stats, even if it is truncated', async () => {
   const acl = [{ scheme: 'digest', id: 'ann:x=', permissions: ['READ'] }];
   const lines = (version: number, stat: object) =>
     [
@@ -162,7 +162,7 @@ test('a backup keeps its paths and the Stats that it has, also if it is cut off'
   ]);
 });
 
-test('anything else is refused with its name', async () => {
+test('rejects unrecognized input with an error that names it', async () => {
   for (const bytes of ['', 'hello', '{"a":1}', gzipSync('hello'), Buffer.alloc(5_000, 0xff)])
     await expect(open(saved('other', bytes))).rejects.toThrow(/other is not a ZooKeeper snapshot/);
   await expect(open(saved('short', 'ZKSN1234'))).rejects.toThrow(/short has no readable znode/);
@@ -170,7 +170,7 @@ test('anything else is refused with its name', async () => {
   await expect(open(path.join(temporaryFolder(), 'none'))).rejects.toThrow(/does not exist/);
 });
 
-test.each([10, 11, 12])('the changes from the logs of history %i are those of the model', async (seed) => {
+test.each([10, 11, 12])('the changes built from the logs of history %i match the model', async (seed) => {
   const member = await history(seed, seed !== 12);
   const session = member.openSession();
   member.create('/busy', '', session);

@@ -3,12 +3,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { adler32 } from '@/server/storage/adler32';
 
-/** zlib ends its stream with the Adler-32 of what went in. */
+/** zlib ends its stream with the Adler-32 of the input. */
 function zlibAdler(bytes: Uint8Array): number {
   return deflateSync(bytes, { level: 1 }).subarray(-4).readUInt32BE();
 }
 
-test('the checksum is zlib’s, for any bytes, summed at once or in parts', () => {
+test('matches zlib’s checksum for any bytes, computed at once or in parts', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 20_000, size: 'max' }), fc.nat(20_000), (bytes, cut) => {
       const at = Math.min(cut, bytes.length);
@@ -19,7 +19,7 @@ test('the checksum is zlib’s, for any bytes, summed at once or in parts', () =
   );
 });
 
-test('the sums do not overflow on the largest bytes', () => {
+test('does not overflow on a megabyte of 0xff bytes', () => {
   const bytes = Buffer.alloc(1 << 20, 0xff);
   expect(adler32(bytes)).toBe(zlibAdler(bytes));
 });

@@ -7,7 +7,7 @@ import { lockFolder } from '@/server/storage/lock';
 import { openStorage, storageSettings, temporaryFolder } from './folders';
 import { MemoryState } from './memory-state';
 
-test('a folder in use by a running server is refused in one line that names the process', () => {
+test('rejects a folder that a running server uses, with a one-line error that names the process', () => {
   const folder = temporaryFolder();
   const lock = lockFolder(folder, () => {});
   expect(() => lockFolder(folder, () => {})).toThrow(
@@ -18,7 +18,7 @@ test('a folder in use by a running server is refused in one line that names the 
   expect(fs.readdirSync(folder)).toEqual([]);
 });
 
-test('the lock of a process that is gone, or whose pid was given to another, is taken over', async () => {
+test('takes over the lock of a process that has exited or whose pid was reused', async () => {
   const folder = temporaryFolder();
   const child = spawn(process.execPath, ['-e', '']);
   await new Promise((resolve) => child.on('exit', resolve));
@@ -38,10 +38,10 @@ test('the lock of a process that is gone, or whose pid was given to another, is 
   lockFolder(folder, () => {}).release();
 });
 
-describe('as on exFAT and some network shares', () => {
+describe('on file systems such as exFAT and some network shares', () => {
   afterEach(() => vi.restoreAllMocks());
 
-  test('a disk without hard links has locks, too', () => {
+  test('locking works without hard links', () => {
     vi.spyOn(fs, 'linkSync').mockImplementation(() => {
       throw Object.assign(new Error('no links'), { code: 'ENOTSUP' });
     });
@@ -53,7 +53,7 @@ describe('as on exFAT and some network shares', () => {
   });
 });
 
-test('separate folders are created; a snapshot among the logs or a log among the snapshots stops the start', async () => {
+test('creates separate data and log folders, and fails to start if a file is in the wrong one', async () => {
   const root = temporaryFolder();
   const dataDir = path.join(root, 'data');
   const dataLogDir = path.join(root, 'logs');
@@ -71,7 +71,7 @@ test('separate folders are created; a snapshot among the logs or a log among the
   expect(() => openStorage(settings)).toThrow(`${straySnapshot} is a snapshot in the transaction-log folder`);
 });
 
-test('two names of one folder are one folder', async () => {
+test('treats a symbolic link to the data folder as the same folder', async () => {
   const dataDir = temporaryFolder();
   const link = `${dataDir}/link`;
   fs.symlinkSync(dataDir, link);
@@ -81,14 +81,14 @@ test('two names of one folder are one folder', async () => {
   expect(fs.readdirSync(path.join(dataDir, 'version-2'))).toEqual(['snapshot.0']);
 });
 
-test('a missing folder is an error where datadir.autocreate is false', () => {
+test('a missing folder is an error if datadir.autocreate is false', () => {
   const dataDir = path.join(temporaryFolder(), 'missing');
   expect(() => openStorage(storageSettings(dataDir, { dataDirAutocreate: false }))).toThrow(
     `${dataDir}/version-2 (dataDir) does not exist and zookeeper.datadir.autocreate is false`,
   );
 });
 
-test('folders just created are synced in the folders that name them, up to the first that was there', () => {
+test('syncs the parent of each new folder, up to the first existing ancestor', () => {
   const root = temporaryFolder();
   const synced: number[] = [];
   const sync = vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => {

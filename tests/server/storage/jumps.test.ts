@@ -11,14 +11,14 @@ import { Stage, type TestClient } from '../processors/stage';
 import { dataFiles, openStorage, storageSettings, temporaryFolder } from './folders';
 
 /**
- * Logs that leave out zxids: written from the transactions of a real pipeline, digests included. A log that a member of
- * Apache's wrote looks so after a snapshot from the leader, and after a number that the leader skipped.
+ * Logs that skip zxids, written from the transactions of a real pipeline, including digests. An Apache member's log
+ * looks like this after a snapshot from the leader, and after the leader skipped a zxid.
  */
 
 interface Scene {
   readonly stage: Stage;
   readonly client: TestClient;
-  /** The next transaction gets another number than the one that is due. */
+  /** Makes the next transaction skip `count` zxids. */
   skip(count: number): void;
 }
 
@@ -72,7 +72,7 @@ const createMany = ({ stage, client }: Scene, name: string, count: number): void
   stage.log.sync();
 };
 
-test('a number that a leader skipped is no lost transaction: the digests show it', async () => {
+test('uses the digests to recognize a zxid that the leader skipped as harmless', async () => {
   const made = scene();
   createMany(made, 'a', 5);
   made.skip(3);
@@ -88,7 +88,7 @@ test('a number that a leader skipped is no lost transaction: the digests show it
   ]);
 });
 
-test('a hole inside one log stops a standalone server, which names file and offset', async () => {
+test('a gap inside one log stops a standalone server, with the file and offset in the error', async () => {
   const made = scene();
   createMany(made, 'a', 10);
   const entries = made.stage.log.entries.filter((payload) => zxidOf(payload) < 4n || zxidOf(payload) > 7n);
@@ -101,7 +101,7 @@ test('a hole inside one log stops a standalone server, which names file and offs
   expect(dataFiles(dataDir)).toEqual(before);
 });
 
-test('a member with a hole begins without data, whatever its disk holds', async () => {
+test('a member with a gap in its log starts without data and leaves its files unchanged', async () => {
   const made = scene();
   createMany(made, 'a', 10);
   const dataDir = await folderOf(made.stage.log.entries.filter((payload) => zxidOf(payload) !== 5n));
@@ -115,7 +115,7 @@ test('a member with a hole begins without data, whatever its disk holds', async 
   expect(dataFiles(dataDir)).toEqual(before);
 });
 
-test('a log that repeats the end of the one before stops a standalone server; a member begins without data', async () => {
+test('overlapping logs stop a standalone server, and a member starts without data', async () => {
   const made = scene();
   createMany(made, 'a', 15);
   const { entries } = made.stage.log;
@@ -129,7 +129,7 @@ test('a log that repeats the end of the one before stops a standalone server; a 
   expect(warnings[0]).toMatch(/is out of order: .* has no vote until a leader has sent it the whole tree/);
 });
 
-test('a start begins with the snapshot that covers the jump; if that is damaged, its name proves the hole', async () => {
+test('starts from the snapshot that covers a zxid jump, and fails if that snapshot is damaged', async () => {
   const made = scene();
   const dataDir = temporaryFolder();
   const snapDir = path.join(dataDir, 'version-2');
@@ -156,7 +156,7 @@ test('a start begins with the snapshot that covers the jump; if that is damaged,
   await expect(start(dataDir)).rejects.toThrow(/log\.1 continues with 0x14 at offset \d+, .* is 0x4\./);
 });
 
-test('without digests one number is taken for a skipped one, several for lost transactions', async () => {
+test('without digests, one missing zxid counts as skipped and several as lost transactions', async () => {
   const made = scene({ digestEnabled: false });
   createMany(made, 'a', 3);
   made.skip(1);
@@ -168,7 +168,7 @@ test('without digests one number is taken for a skipped one, several for lost tr
   await expect(start(await folderOf(made.stage.log.entries))).rejects.toThrow('Transactions are missing');
 });
 
-test('the end of an epoch leaves no hole', async () => {
+test('an epoch change is not a gap', async () => {
   const made = scene();
   createMany(made, 'a', 3);
   made.stage.prep.start(makeZxid(7n, 0n));

@@ -31,7 +31,7 @@ function zxids(file: string): bigint[] {
   return seen;
 }
 
-/** As `zxids`, while the next batch is being written: what is there of it may look like damage. */
+/** Like `zxids`, but for use while the next batch is being written: a partial batch may look like damage. */
 function zxidsSoFar(file: string): bigint[] {
   const seen: bigint[] = [];
   try {
@@ -42,7 +42,7 @@ function zxidsSoFar(file: string): bigint[] {
   return seen;
 }
 
-test('a log file is Apache’s to the byte: header, checksum, length, payload, marker, zeros', async () => {
+test('a log file matches Apache’s byte for byte: header, checksum, length, payload, marker, zeros', async () => {
   const folder = temporaryFolder();
   const log = writerIn(folder);
   const writer = log.begin();
@@ -86,7 +86,7 @@ test('entries are reported synced in order, all of them, and never before the fi
   expect(zxids(path.join(folder, 'log.1')).at(-1)).toBe(500n);
 });
 
-test('what is sealed while a write is under way goes to disk in one further write', async () => {
+test('batches the entries that are sealed during a write into one further write', async () => {
   const folder = temporaryFolder();
   const commits: number[] = [];
   const log = writerIn(folder, { onCommit: ({ entries }) => commits.push(entries) });
@@ -97,7 +97,7 @@ test('what is sealed while a write is under way goes to disk in one further writ
   expect(commits).toEqual([1, 99]);
 });
 
-test('after a roll the next entry starts a file of its own name, and a batch never spans two files', async () => {
+test('after a roll, the next entry starts a file named after its zxid, and no batch spans two files', async () => {
   const folder = temporaryFolder();
   const log = writerIn(folder);
   for (let zxid = 1n; zxid <= 10n; zxid += 1n) {
@@ -111,7 +111,7 @@ test('after a roll the next entry starts a file of its own name, and a batch nev
   expect(zxids(path.join(folder, 'log.a'))).toEqual([10n]);
 });
 
-test('a file beyond its size limit is followed by a new one', async () => {
+test('rolls to a new file when the size limit is exceeded', async () => {
   const folder = temporaryFolder();
   const log = writerIn(folder, { fileBytesMax: 1000 });
   for (let zxid = 1n; zxid <= 4n; zxid += 1n) {
@@ -122,7 +122,7 @@ test('a file beyond its size limit is followed by a new one', async () => {
   expect(fs.readdirSync(folder).sort()).toEqual(['log.1', 'log.3']);
 });
 
-test('an existing file of that name is never overwritten', async () => {
+test('never overwrites an existing log file', async () => {
   const folder = temporaryFolder();
   fs.writeFileSync(path.join(folder, 'log.1'), 'someone else');
   const log = writerIn(folder);
@@ -136,7 +136,7 @@ test('an existing file of that name is never overwritten', async () => {
   expect(fs.readFileSync(path.join(folder, 'log.1'), 'utf8')).toBe('someone else');
 });
 
-test('zeros written ahead never land on entries, whatever the sizes', async () => {
+test('preallocated zeros never overwrite entries, whatever their sizes', async () => {
   const folder = temporaryFolder();
   const log = writerIn(folder, { preAllocBytes: 16 << 20 });
   let zxid = 0n;

@@ -10,7 +10,7 @@ interface MemoryNode {
   stat: Buffer;
 }
 
-/** State with nothing behind it but what storage gave it: shows what a restore delivered, to the byte. */
+/** A state that holds only what storage gave it, so that tests can check a restore byte for byte. */
 export class MemoryState implements Snapshotable, Replayable {
   nodes = new Map<string, MemoryNode>();
   sessions = new Map<bigint, number>();

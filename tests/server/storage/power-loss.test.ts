@@ -5,8 +5,8 @@ import { openStorage, storageSettings, temporaryFolder } from './folders';
 import { appendTxn, MemoryState } from './memory-state';
 
 /**
- * The power goes while a write of the log is on its way: of its 512-byte sectors any are on disk, in no order. What was
- * acknowledged must come back, followed by nothing or by more transactions in their order, and the server must write on.
+ * Power fails during a log write: any subset of its 512-byte sectors may be on disk. Every acknowledged transaction
+ * must be recovered, optionally followed by more transactions in order, and the server must be able to keep writing.
  */
 
 const sectorBytes = 512;
@@ -24,7 +24,7 @@ function randomFrom(seed: number): () => number {
 
 const below = (random: () => number, limit: number): number => Math.floor(random() * limit);
 
-/** Writes the sectors that chance picks, and says that much. */
+/** Writes a random subset of the sectors. */
 function writeSome(
   fd: number,
   bytes: Buffer,
@@ -49,7 +49,7 @@ type WriteCall = (
   done: (error: Error | null, written: number) => void,
 ) => void;
 
-/** Lets `count` writes pass; of the next, some sectors arrive, and neither it nor any later one ever returns. */
+/** Lets `count` writes complete. The next one writes only some sectors, and neither it nor any later write returns. */
 function cutPowerAfter(count: number, random: () => number): Promise<void> {
   const write = fs.write as unknown as WriteCall;
   let left = count;
@@ -66,7 +66,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Appends batches until the power goes; returns the last transaction acknowledged and the last sealed. */
+/** Appends batches until the power fails. Returns the last acknowledged and the last sealed transaction. */
 async function writeUntilDark(
   dataDir: string,
   from: bigint,
@@ -96,7 +96,7 @@ async function writeUntilDark(
   return { acknowledged, sealed };
 }
 
-/** The folder as the next boot finds it, without the lock of a process that is gone. */
+/** The folder as the next boot finds it, without the dead process's lock. */
 function afterTheBoot(dataDir: string): string {
   const next = temporaryFolder();
   fs.cpSync(dataDir, next, { recursive: true });
@@ -104,7 +104,7 @@ function afterTheBoot(dataDir: string): string {
   return next;
 }
 
-test('whatever sectors of a batch were written when the power went, acknowledged writes come back and service goes on', async () => {
+test('recovers every acknowledged write and keeps writing, whichever sectors survive a power loss', async () => {
   for (let seed = 1; seed <= 25; seed += 1) {
     const random = randomFrom(seed);
     let dataDir = temporaryFolder();
@@ -129,13 +129,13 @@ test('whatever sectors of a batch were written when the power went, acknowledged
 }, 180_000);
 
 test.each([1, 4, 5, 6, 7, 8, 11, 12, 13])(
-  'a server starts where the lost sector had only the first %i bytes of a batch',
+  'starts if the lost sector held only the first %i bytes of a batch',
   async (count) => {
     const dataDir = temporaryFolder();
     const first = openStorage(storageSettings(dataDir)).storage;
     await first.recover(new MemoryState());
     const start = sectorBytes - count;
-    // The file's header, and head and marker of the first entry, take 29 bytes.
+    // The file header plus the first entry's header and marker take 29 bytes.
     for (const [zxid, length] of [
       [1n, start - 29],
       [2n, 100],

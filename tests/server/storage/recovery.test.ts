@@ -28,7 +28,7 @@ async function restart(
   }
 }
 
-/** A folder with `count` transactions in log.1; `changes` as for the settings. */
+/** A folder with `count` transactions in log.1. `changes` overrides the storage settings. */
 async function written(count: number, changes: Parameters<typeof storageSettings>[1] = {}): Promise<string> {
   const dataDir = temporaryFolder();
   const { storage } = openStorage(storageSettings(dataDir, changes));
@@ -53,13 +53,13 @@ function entryOffsets(bytes: Buffer): number[] {
 const range = (from: number, to: number): bigint[] =>
   Array.from({ length: Math.max(0, to - from + 1) }, (_value, index) => BigInt(from + index));
 
-test('an empty folder gets snapshot.0, without which its logs could not be read again', async () => {
+test('an empty folder gets snapshot.0, which is needed to read its logs later', async () => {
   const dataDir = temporaryFolder();
   expect(await restart(dataDir)).toMatchObject({ zxid: 0n, zxids: [] });
   expect(dataFiles(dataDir)).toEqual(['snapshot.0']);
 });
 
-test('a restart replays every transaction, and writes on in a new file', async () => {
+test('a restart replays every transaction and continues in a new log file', async () => {
   const dataDir = await written(20);
   expect(await restart(dataDir)).toEqual({ zxid: 20n, zxids: range(1, 20), warnings: [] });
   const { storage } = openStorage(storageSettings(dataDir));
@@ -70,8 +70,8 @@ test('a restart replays every transaction, and writes on in a new file', async (
   expect((await restart(dataDir)).zxids).toEqual(range(1, 21));
 });
 
-// The two below wait for the disk hundreds of times.
-test('from every prefix of a log the whole transactions come back, and the server can write and restart', async () => {
+// The next two tests wait for the disk hundreds of times.
+test('recovers the complete transactions from every prefix of a log, then writes and restarts', async () => {
   const source = await written(2);
   const bytes = fs.readFileSync(logOf(source));
   const offsets = entryOffsets(bytes);
@@ -105,7 +105,7 @@ function hasBytes(bytes: Buffer, offsets: readonly number[], length: number): bo
   return bytes.subarray(start, length).some((byte) => byte !== 0);
 }
 
-test('a flipped bit anywhere in an acknowledged entry is never passed over in silence', async () => {
+test('detects a flipped bit anywhere in an acknowledged entry', async () => {
   const source = await written(3);
   const bytes = fs.readFileSync(logOf(source));
   const offsets = entryOffsets(bytes);
@@ -125,7 +125,7 @@ test('a flipped bit anywhere in an acknowledged entry is never passed over in si
   }
 }, 180_000);
 
-test('a damaged length costs no memory: the entry is refused without taking what it claims', async () => {
+test('rejects an entry with a damaged length without allocating that much memory', async () => {
   const dataDir = await written(3);
   const bytes = fs.readFileSync(logOf(dataDir));
   const second = entryOffsets(bytes)[1]!;
@@ -138,7 +138,7 @@ test('a damaged length costs no memory: the entry is refused without taking what
   expect(largest).toBeLessThan(16 << 20);
 });
 
-test('bytes behind a gap of zeros are not hidden: the server refuses to start and says where', async () => {
+test('fails to start if data follows a run of zeros, and reports the offset', async () => {
   const dataDir = await written(5);
   const bytes = fs.readFileSync(logOf(dataDir));
   const [, , third, fourth] = entryOffsets(bytes);
@@ -150,7 +150,7 @@ test('bytes behind a gap of zeros are not hidden: the server refuses to start an
   );
 });
 
-test('a sector missing from the newest batch is reported once and cut off; from an older file it is damage', async () => {
+test('truncates a torn newest batch with one warning, but fails on a torn sector in an older file', async () => {
   const dataDir = temporaryFolder();
   const { storage } = openStorage(storageSettings(dataDir));
   await storage.recover(new MemoryState());
@@ -177,7 +177,7 @@ test('a sector missing from the newest batch is reported once and cut off; from 
   await expect(restart(dataDir)).rejects.toThrow(`the entry at offset ${third} cannot be read`);
 });
 
-test('what a follower of Apache wrote twice into one file counts once, and is cut off with its first time', async () => {
+test('replays transactions that an Apache follower logged twice only once, and truncates both copies', async () => {
   const dataDir = await written(20);
   const bytes = fs.readFileSync(logOf(dataDir));
   const offsets = entryOffsets(bytes);
@@ -198,7 +198,7 @@ test('what a follower of Apache wrote twice into one file counts once, and is cu
   expect(await restart(dataDir)).toEqual({ zxid: 5n, zxids: range(1, 5), warnings: [] });
 });
 
-test('where only a later snapshot had the transaction, taking back goes on to what was there before', async () => {
+test('truncating to a zxid that only a later snapshot had falls back to the last logged one', async () => {
   const dataDir = await written(4);
   const { storage } = openStorage(storageSettings(dataDir));
   const state = new MemoryState();
@@ -212,7 +212,7 @@ test('where only a later snapshot had the transaction, taking back goes on to wh
   expect(await restart(dataDir)).toMatchObject({ zxid: 4n, warnings: [] });
 });
 
-test('a torn tail in an older file is dropped, as the restart after it did', async () => {
+test('ignores a torn tail in an older file, as the restart after the crash did', async () => {
   const dataDir = await written(4);
   const bytes = fs.readFileSync(logOf(dataDir));
   const lastOffset = entryOffsets(bytes).at(-2)!;
@@ -224,7 +224,7 @@ test('a torn tail in an older file is dropped, as the restart after it did', asy
   expect((await restart(dataDir)).zxids).toEqual(range(1, 4));
 });
 
-test('a file that was created and never written is no obstacle, whatever its length', async () => {
+test('ignores a log file that was created but never written, whatever its length', async () => {
   for (const contents of [Buffer.alloc(0), Buffer.from('5a4b4c4700', 'hex'), Buffer.alloc(40)]) {
     const dataDir = await written(3);
     fs.writeFileSync(logOf(dataDir, '4'), contents);
@@ -237,7 +237,7 @@ test('a file that was created and never written is no obstacle, whatever its len
   }
 });
 
-test('a file of another kind under a log’s name is refused', async () => {
+test('rejects a file that is named like a log but is not one', async () => {
   const dataDir = await written(3);
   fs.writeFileSync(logOf(dataDir, '4'), 'this is no log at all');
   await expect(restart(dataDir)).rejects.toThrow(
@@ -245,14 +245,14 @@ test('a file of another kind under a log’s name is refused', async () => {
   );
 });
 
-test('logs without a snapshot are refused, unless the operator vouches for them', async () => {
+test('rejects logs without a snapshot unless snapshot.trust.empty is set', async () => {
   const dataDir = await written(3);
   fs.rmSync(path.join(dataDir, 'version-2', 'snapshot.0'));
   await expect(restart(dataDir)).rejects.toThrow(/holds no snapshot, but .*log\.1 holds transactions/);
   expect((await restart(dataDir, { snapshotTrustEmpty: true })).zxids).toEqual(range(1, 3));
 });
 
-test('without db.autocreate an empty folder needs the operator’s word, once', async () => {
+test('without db.autocreate, an empty folder needs an initialize file, which is then removed', async () => {
   const dataDir = temporaryFolder();
   const changes = { dbAutocreate: false };
   await expect(restart(dataDir, changes)).rejects.toThrow(
@@ -266,7 +266,7 @@ test('without db.autocreate an empty folder needs the operator’s word, once', 
   expect(fs.existsSync(path.join(dataDir, 'initialize'))).toBe(false);
 });
 
-test('a member without db.autocreate begins before everything, and no snapshot says otherwise', async () => {
+test('an empty member without db.autocreate starts at zxid -1 and writes no snapshot', async () => {
   const dataDir = temporaryFolder();
   const changes = { dbAutocreate: false, ensemble: {} };
   for (let start = 0; start < 2; start += 1)
@@ -276,7 +276,7 @@ test('a member without db.autocreate begins before everything, and no snapshot s
   ).toEqual([]);
 });
 
-test('missing logs between a snapshot and the next log are refused, not skipped', async () => {
+test('fails instead of skipping missing transactions between a snapshot and the next log', async () => {
   const dataDir = await written(3);
   fs.renameSync(logOf(dataDir), logOf(dataDir, '3'));
   await expect(restart(dataDir)).rejects.toThrow(
@@ -292,7 +292,7 @@ test('missing logs between a snapshot and the next log are refused, not skipped'
   );
 });
 
-test('a newest snapshot that is damaged gives way to an older one and more of the log', async () => {
+test('falls back from a damaged newest snapshot to an older one and replays more of the log', async () => {
   const dataDir = temporaryFolder();
   const { storage, snapshots } = openStorage(storageSettings(dataDir));
   const state = new MemoryState();

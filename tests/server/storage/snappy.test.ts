@@ -15,7 +15,7 @@ const blocks = fc
   )
   .map((pieces) => Buffer.concat(pieces.map((piece) => Buffer.from(piece))).subarray(0, 32 << 10));
 
-test('whatever is compressed comes back, block by block and as a stream cut anywhere', async () => {
+test('any data round-trips, as a block and as a stream split anywhere', async () => {
   await fc.assert(
     fc.asyncProperty(blocks, fc.integer({ min: 1, max: 5000 }), async (bytes, step) => {
       expect(snappyUncompress(snappyCompress(bytes)).equals(bytes)).toBe(true);
@@ -32,7 +32,7 @@ test('whatever is compressed comes back, block by block and as a stream cut anyw
   );
 });
 
-test('every element of the format is read: literals of each length form, copies of each offset form, overlapping ones', () => {
+test('decodes every element: all literal length forms, all copy offset forms, overlapping copies', () => {
   const long = Buffer.alloc(300, 0x61);
   const block = Buffer.concat([
     Buffer.from([0xc7, 0x04]), // 583 bytes
@@ -54,7 +54,7 @@ test('every element of the format is read: literals of each length form, copies 
   expect(out.slice(83)).toBe(`${'a'.repeat(300)}${'b'.repeat(100)}${'c'.repeat(100)}`);
 });
 
-test('a block that lies about its length, or a copy that reaches before its start, is refused', () => {
+test('rejects a block with a wrong length or a copy that reaches before its start', () => {
   const refused: [string, RegExp][] = [
     ['', /does not begin with its length/],
     ['ffffffffff', /does not begin with its length/],
@@ -69,7 +69,7 @@ test('a block that lies about its length, or a copy that reaches before its star
   for (const [hex, why] of refused) expect(() => snappyUncompress(Buffer.from(hex, 'hex')), hex).toThrow(why);
 });
 
-test('streams put one behind the other are one; what is no stream, or cut, is refused', async () => {
+test('reads concatenated streams as one, and rejects an invalid or truncated stream', async () => {
   const stream = (text: string): Buffer => {
     const writer = new SnappyWriter();
     return Buffer.concat([...writer.add(Buffer.from(text)), ...writer.end()]);

@@ -41,7 +41,7 @@ const golden = [
   '000000012f', // end of nodes
 ].join('');
 
-test('a snapshot is Apache’s to the byte, with seals behind the tree, the digest and the last transaction', async () => {
+test('a snapshot matches Apache’s byte for byte, with seals after the tree, digest and last zxid', async () => {
   const snapDir = temporaryFolder();
   const file = await writeSnapshot(sampleState().beginSnapshot(), {
     snapDir,
@@ -67,7 +67,7 @@ function adler(bytes: Buffer): string {
   return (b * 65536 + a).toString(16).padStart(8, '0');
 }
 
-test('what was written comes back: sessions, ACLs, nodes, null and empty data, digest', async () => {
+test('round-trips sessions, ACLs, nodes, null and empty data, and the digest', async () => {
   for (const compression of ['none', 'gz'] as const) {
     const snapDir = temporaryFolder();
     const written = sampleState();
@@ -83,7 +83,7 @@ test('what was written comes back: sessions, ACLs, nodes, null and empty data, d
   }
 });
 
-test('large trees and values larger than the reader’s chunks come back whole', async () => {
+test('round-trips large trees and values larger than the reader’s chunks', async () => {
   const snapDir = temporaryFolder();
   const written = sampleState();
   for (let index = 0; index < 60_000; index += 1) {
@@ -106,7 +106,7 @@ test('large trees and values larger than the reader’s chunks come back whole',
   }
 });
 
-test('cut anywhere before its first seal, or with any bit flipped, a snapshot is refused as damaged', async () => {
+test('rejects a snapshot that is truncated before its first seal or has a flipped bit', async () => {
   const snapDir = temporaryFolder();
   const file = await writeSnapshot(sampleState().beginSnapshot(), {
     snapDir,
@@ -121,7 +121,7 @@ test('cut anywhere before its first seal, or with any bit flipped, a snapshot is
   }
   fs.writeFileSync(file, bytes.subarray(0, sealEnd));
   expect((await load(file)).restoredDigest).toBeNull();
-  // Version and dbid in the header are not looked at, as in Apache, but they are part of the checksum.
+  // As in Apache, the header's version and dbid are not validated, but the checksum covers them.
   for (let at = 0; at < bytes.length; at += 1) {
     const flipped = Buffer.from(bytes);
     flipped[at] = flipped[at]! ^ 0x10;
@@ -130,7 +130,7 @@ test('cut anywhere before its first seal, or with any bit flipped, a snapshot is
   }
 });
 
-test('the server is given the turn after every few milliseconds of a snapshot', async () => {
+test('yields to the event loop every few milliseconds while writing a snapshot', async () => {
   const snapDir = temporaryFolder();
   const callMs = 0.5;
   let turns = 0;
@@ -159,7 +159,7 @@ test('the server is given the turn after every few milliseconds of a snapshot', 
 });
 
 test.each(['gz', 'snappy'] as const)(
-  'a snapshot compressed with %s comes back whole, and cut anywhere it is refused as damaged',
+  'a snapshot compressed with %s round-trips, and is rejected if truncated',
   async (compression) => {
     const snapDir = temporaryFolder();
     const state = sampleState();
@@ -178,7 +178,7 @@ test.each(['gz', 'snappy'] as const)(
   },
 );
 
-test('a crash while writing leaves nothing that recovery would take for a snapshot', async () => {
+test('startup removes an unfinished snapshot left by a crash', async () => {
   const dataDir = temporaryFolder();
   const first = openStorage(storageSettings(dataDir));
   await first.storage.recover(new MemoryState());
@@ -190,7 +190,7 @@ test('a crash while writing leaves nothing that recovery would take for a snapsh
   expect(dataFiles(dataDir)).toEqual(['snapshot.0']);
 });
 
-test('a snapshot is due between snapCount/2 and snapCount transactions, or the same part of the byte limit', () => {
+test('a snapshot is due after half to all of snapCount transactions or of the byte limit', () => {
   const due = (random: number, bytesEach: number): number => {
     const trigger = new SnapshotTrigger(100, 10_000, () => random);
     let txns = 0;
@@ -204,7 +204,7 @@ test('a snapshot is due between snapCount/2 and snapCount transactions, or the s
   expect([due(0, 1000), due(0.5, 1000)]).toEqual([6, 8]);
 });
 
-test('while the log goes on, snapshots are taken one at a time and the log is rolled with each', async () => {
+test('takes snapshots one at a time during writes, and rolls the log with each', async () => {
   const dataDir = temporaryFolder();
   const { storage, snapshots } = openStorage(storageSettings(dataDir, { snapCount: 20 }));
   const state = new MemoryState();
@@ -227,7 +227,7 @@ test('while the log goes on, snapshots are taken one at a time and the log is ro
   await again.storage.close();
 });
 
-test('purging keeps the newest whole snapshots and every log that recovery from the oldest of them needs', async () => {
+test('purging keeps the newest complete snapshots and the logs needed to recover from them', async () => {
   const snapDir = temporaryFolder();
   for (const zxid of [0x10n, 0x20n, 0x30n, 0x40n]) {
     const state = sampleState();
@@ -244,7 +244,7 @@ test('purging keeps the newest whole snapshots and every log that recovery from 
   expect(fs.readdirSync(snapDir)).toHaveLength(7);
 });
 
-test('a snapshot that cannot be written is told in one sentence, and what was logged meanwhile is there', async () => {
+test('reports a failed snapshot write in one sentence, and keeps the logged transactions', async () => {
   const dataDir = temporaryFolder();
   const failures: Error[] = [];
   const events = { onSnapshotFailure: (error: Error) => void failures.push(error) };
@@ -253,7 +253,7 @@ test('a snapshot that cannot be written is told in one sentence, and what was lo
   await storage.recover(state);
   appendTxn(storage.log, 1n);
   state.lastZxid = 1n;
-  // A folder stands where the snapshot's file would be made.
+  // A folder blocks the path of the snapshot's temporary file.
   const unfinished = path.join(dataDir, 'version-2', '.snapshot.1.unfinished');
   fs.mkdirSync(unfinished);
   await storage.beginSnapshot();

@@ -13,7 +13,7 @@ import { readArguments, splitWords } from '@/lib/shell/words';
 import { quorumCa } from '../../support/quorum-certificates';
 import { temporaryFolder } from '../storage/folders';
 
-test('a line is split at blanks, and quotes keep words together', () => {
+test('splits a line at spaces, and quotes keep words together', () => {
   expect(splitWords(`  create /a "two words" 'it"s' ""  `)).toEqual([
     'create',
     '/a',
@@ -39,13 +39,13 @@ test.each([
 });
 
 test.each(['set /a "open', "set /a 'it\\'s open'", 'set /a "a"b', 'set /a "{"a": 1}"'])(
-  '%s is refused: its value would lose quotes',
+  'rejects %s because its value would lose quotes',
   (line) => {
     expect(() => splitWords(line)).toThrow('a quote is left open, or no blank follows it, in: ');
   },
 );
 
-test('options stand alone or together, before or between operands, and -v takes a version', () => {
+test('parses separate or combined options before or between operands, and -v takes a version', () => {
   const usage = 'x';
   expect(readArguments(['-s', '/a', '-e', 'data'], 'se', usage)).toEqual({
     flags: new Set(['s', 'e']),
@@ -63,7 +63,7 @@ test('options stand alone or together, before or between operands, and -v takes 
   expect(() => readArguments(['-v', 'x'], 'v', usage)).toThrow('-v needs a version');
 });
 
-test('ACLs are read and shown in Apache’s form, digests with their colons included', () => {
+test('parses and prints ACLs in Apache’s format, including digests with colons', () => {
   const acl = parseAcl('world:anyone:cdrwa,digest:ann:abc=:r,auth::rw');
   expect(acl).toEqual([
     { scheme: 'world', id: 'anyone', perms: 31 },
@@ -75,7 +75,7 @@ test('ACLs are read and shown in Apache’s form, digests with their colons incl
   expect(() => parseAcl('world:anyone:x')).toThrow('unknown permission x');
 });
 
-test('failures are Apache’s sentences with the path', () => {
+test('error messages use Apache’s wording and include the path', () => {
   expect(failureText(new KeeperError('NONODE', { path: '/a' }))).toBe('Node does not exist: /a');
   expect(failureText(new KeeperError('NOAUTH', { path: '/a' }))).toBe('Insufficient permission : /a');
   expect(failureText(new KeeperError('UNIMPLEMENTED'))).toBe('KeeperErrorCode = Unimplemented');
@@ -113,7 +113,7 @@ test('help lists every command', () => {
   }
 });
 
-test('answers are shown as text, as a table, or as one line of JSON', () => {
+test('formats results as text, as a table, or as one line of JSON', () => {
   const answer: CliResult = {
     text: 'as Apache has it',
     value: [
@@ -132,7 +132,7 @@ test('answers are shown as text, as a table, or as one line of JSON', () => {
   expect(dataValue(Buffer.from([0xff, 0]))).toEqual({ dataBase64: '/wA=' });
 });
 
-test('lines are kept over runs for their owner alone, credentials never', () => {
+test('saves the history across runs, readable only by its owner and without credentials', () => {
   const file = path.join(temporaryFolder(), 'deep', 'zkCli.history');
   expect(loadHistory(file)).toEqual([]);
   saveHistory(file, ['ls /', '  ', 'addauth digest ann:secret', 'get /a']);
@@ -149,7 +149,7 @@ test('lines are kept over runs for their owner alone, credentials never', () => 
   expect(historyFile({ HOME: '/home/ann' })).toBe('/home/ann/.local/state/zoodeck/zkCli.history');
 });
 
-test('a TLS port is reached with the properties that Apache’s client takes, from a file or from CLIENT_JVMFLAGS', () => {
+test('reads Apache’s client TLS properties from a file or from CLIENT_JVMFLAGS', () => {
   const folder = temporaryFolder();
   const file = path.join(folder, 'client.properties');
   const trust = path.join(folder, 'ca.pem');

@@ -10,7 +10,7 @@ import { startInProcess, type InProcessServer } from '@/tests/support/in-process
 import { Lines } from '@/tests/support/lines';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
-/** Two subtrees with planted differences, read from a running server, its data folder and a backup. */
+/** Two subtrees with known differences, read from a running server, its data folder and a backup. */
 
 const trees: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   dev: { db: '{"host":"dev-db","pool":5}', cache: 'size=10\nttl=5', only: 'here', host: 'a' },

@@ -5,7 +5,7 @@ import { HistoryWriter } from '@/lib/data/history/writer';
 import { draft, withTempDir } from '../../lib/data/history/drafts';
 import { root } from '../../support/member';
 
-test('zkData tells the history of a recorder’s folder as that of transaction logs', () =>
+test('zkData history prints a recorder’s folder in the same format as transaction logs', () =>
   withTempDir('recorded-history', async (folder) => {
     const atMs = Date.UTC(2026, 0, 2);
     const writer = new HistoryWriter(path.join(folder, 'changes'), { days: 30, bytes: 1e9 }, () => atMs);

@@ -18,7 +18,7 @@ function setEpoch(member: MemberFolder, epoch: number): MemberFolder {
   return member;
 }
 
-/** Members with one seed have one history: two snapshots in epoch 1, then `tail` transactions in epoch 2. */
+/** Members with the same seed share a history: two snapshots in epoch 1, then `tail` transactions in epoch 2. */
 async function memberAt(dataDir: string, id: number, tail: number, seed = 1): Promise<MemberFolder> {
   const member = new MemberFolder(dataDir, seed);
   fs.writeFileSync(path.join(dataDir, 'myid'), `${id}\n`);
@@ -47,7 +47,7 @@ function addLog(member: MemberFolder, bytes: Buffer): void {
 interface Damage {
   readonly kinds: readonly string[];
   readonly loads: boolean;
-  /** Returns the last zxid that is left, unless that is the last one written. */
+  /** Returns the last remaining zxid, or nothing if that is the last one written. */
   readonly apply: (member: MemberFolder) => bigint | void;
 }
 
@@ -105,32 +105,35 @@ const contentOf = (root: string): string[] =>
     return `${name} ${size} ${mtimeMs}`;
   });
 
-test.each(Object.keys(damages))('faults and the newest folder match the model, with %s', async (name) => {
-  const random = new Random(Object.keys(damages).indexOf(name) + 1);
-  const root = temporaryFolder();
-  const members = await ensemble([random.int(4, 7), random.int(4, 7), random.int(4, 7)], root);
-  const chosen = random.shuffled([name, random.pick(Object.keys(damages)), 'nothing']);
-  const model = members.map((member, at) => {
-    const { kinds, loads, apply } = damages[chosen[at]!]!;
-    return { folder: member.dataDir, kinds, loads, last: apply(member) ?? lastOf(member) };
-  });
-  const before = contentOf(root);
-  const result = await inspectAll(members);
-  expect(contentOf(root)).toEqual(before);
-  expect(
-    result.members.map(({ folder, loads, lastZxid, faultDetails }) => ({
-      folder,
-      kinds: faultDetails.map(({ kind }) => kind),
-      loads,
-      last: BigInt(lastZxid),
-    })),
-  ).toEqual(model);
-  const rank = ({ last, loads, kinds }: (typeof model)[number]): bigint =>
-    last * 4n + (loads ? 2n : 0n) + (kinds.length === 0 ? 1n : 0n);
-  const best = model.reduce((max, one) => (rank(one) > rank(max) ? one : max));
-  expect(result.newest).toBe(best.folder);
-  expect(result.action).not.toBe('check');
-});
+test.each(Object.keys(damages))(
+  'the reported errors and the newest folder match the model, with %s',
+  async (name) => {
+    const random = new Random(Object.keys(damages).indexOf(name) + 1);
+    const root = temporaryFolder();
+    const members = await ensemble([random.int(4, 7), random.int(4, 7), random.int(4, 7)], root);
+    const chosen = random.shuffled([name, random.pick(Object.keys(damages)), 'nothing']);
+    const model = members.map((member, at) => {
+      const { kinds, loads, apply } = damages[chosen[at]!]!;
+      return { folder: member.dataDir, kinds, loads, last: apply(member) ?? lastOf(member) };
+    });
+    const before = contentOf(root);
+    const result = await inspectAll(members);
+    expect(contentOf(root)).toEqual(before);
+    expect(
+      result.members.map(({ folder, loads, lastZxid, faultDetails }) => ({
+        folder,
+        kinds: faultDetails.map(({ kind }) => kind),
+        loads,
+        last: BigInt(lastZxid),
+      })),
+    ).toEqual(model);
+    const rank = ({ last, loads, kinds }: (typeof model)[number]): bigint =>
+      last * 4n + (loads ? 2n : 0n) + (kinds.length === 0 ? 1n : 0n);
+    const best = model.reduce((max, one) => (rank(one) > rank(max) ? one : max));
+    expect(result.newest).toBe(best.folder);
+    expect(result.action).not.toBe('check');
+  },
+);
 
 describe('the newest data', () => {
   test("is not a deposed leader's uncommitted tail", async () => {
@@ -148,7 +151,7 @@ describe('the newest data', () => {
     expect((await inspectAll([robbed!, whole!])).newest).toBe(whole!.dataDir);
   });
 
-  test('is nowhere if all folders are empty', async () => {
+  test('is null if all folders are empty', async () => {
     const root = temporaryFolder();
     expect(await inspect([root, path.join(root, 'gone')])).toMatchObject({ newest: null, action: 'restore' });
   });
@@ -174,7 +177,7 @@ describe('the newest data', () => {
   }
 
   test.each([1, 2, 3, 4, 5, 6])(
-    'is not that of members that began again empty, in history %i',
+    'is not taken from members that restarted empty, in history %i',
     async (seed) => {
       const history = (writes: number) => new MemberFolder(temporaryFolder(), seed).write(writes);
       const [survivor, later, emptied] = [
@@ -192,7 +195,7 @@ describe('the newest data', () => {
   );
 });
 
-test('an entry above jute.maxbuffer is named, with the value to set', async () => {
+test('reports an entry above jute.maxbuffer, with the value to set', async () => {
   const [member] = await ensemble([3]);
   member!.create('/big', 'x'.repeat(3_000_000), member!.openSession());
   const result = await inspectAll([member!]);
@@ -207,7 +210,7 @@ test('an entry above jute.maxbuffer is named, with the value to set', async () =
   expect(configured!.notes.join()).toContain('Apache ignores that key');
 });
 
-test('a separate dataLogDir is asked for, and read', async () => {
+test('suggests --log-dir for a separate dataLogDir, and reads it', async () => {
   const [member] = await ensemble([3]);
   const logDir = temporaryFolder();
   for (const log of new Set(member!.steps.map((step) => step.log)))
@@ -218,7 +221,7 @@ test('a separate dataLogDir is asked for, and read', async () => {
   await expect(inspect([member!.dataDir, logDir], { logDir: [logDir] })).rejects.toThrow('once for each');
 });
 
-test('a running member is noticed, and a recorder does not count as a voter', async () => {
+test('detects a running member, and does not count a recorder as a voter', async () => {
   const [member] = await ensemble([3]);
   const recorder = temporaryFolder();
   await memberAt(path.join(recorder, 'tree'), 2, 5);
@@ -235,7 +238,7 @@ test('a running member is noticed, and a recorder does not count as a voter', as
 describe('the next step', () => {
   const commandsOf = ({ steps }: Awaited<ReturnType<typeof inspect>>) => steps.flatMap((one) => one.commands);
 
-  test('moves one damaged folder away, after a check of the others', async () => {
+  test('moves one damaged folder aside after verifying the other members', async () => {
     const members = await ensemble([5, 5, 5], path.join(temporaryFolder(), "it's $HOME"));
     addLog(members[1]!, Buffer.alloc(0));
     const files = fs.readdirSync(members[1]!.folder);
@@ -250,7 +253,7 @@ describe('the next step', () => {
     ]);
   });
 
-  test('builds from the survivor of three, and installs nothing before that', async () => {
+  test('builds from the only survivor of three, and installs nothing before the build', async () => {
     const members = await ensemble([5, 5, 5]);
     for (const lost of members.slice(1)) fs.rmSync(lost.folder, { recursive: true });
     const result = await inspectAll(members);
@@ -272,7 +275,7 @@ describe('the next step', () => {
     expect([after.action, ...after.members.flatMap(({ faults }) => faults)]).toEqual(['start']);
   });
 
-  test('starts nothing if only a minority has the folders of a build', async () => {
+  test('starts nothing if only a minority has the built folders', async () => {
     const members = await ensemble([5, 5, 5]);
     const out = path.join(temporaryFolder(), 'out');
     await build({ source: members[0]!.folder, out, ids: [1, 2, 3], nowMs: Date.now() });
@@ -299,7 +302,7 @@ describe('the next step', () => {
   });
 });
 
-test('saved reports combine, in the encodings of editors and shells', async () => {
+test('combines saved reports, also in the encodings that editors and shells use', async () => {
   const members = await ensemble([5, 8, 6]);
   const encodings = [
     (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le'),
@@ -324,7 +327,7 @@ test('saved reports combine, in the encodings of editors and shells', async () =
   await expect(inspect([`${files[0]}.json`])).rejects.toThrow('does not exist');
 });
 
-test('folders of members that started empty point to the recorder', async () => {
+test('suggests the recorder if the members have started empty', async () => {
   const members = [1, 2, 3].map((id) => ({ id, member: new MemberFolder(temporaryFolder()) }));
   for (const { id, member } of members) {
     fs.writeFileSync(path.join(member.dataDir, 'myid'), `${id}\n`);

@@ -93,7 +93,7 @@ test.each(Object.keys(corruptions))('a comparison during writes finds exactly %s
   }
 });
 
-test('a hidden znode is the same whether or not a release shows its Stat', async () => {
+test('an unreadable znode is no difference, whether or not a release returns its Stat', async () => {
   const readers = busyMembers(new Random(1), () => {}).map((reader, id): TreeReader => {
     const read: TreeReader['read'] = async (op, paths) => {
       const isShown = id === 0 && (op === 'exists' || op === 'getACL');
@@ -146,7 +146,7 @@ describe('running members', () => {
 
   const addressOf = (ports: readonly number[]): string => ports.map((port) => `127.0.0.1:${port}`).join();
 
-  test('an empty tree, hidden znodes and a stopped member are reported', async () => {
+  test('reports an empty tree, unreadable znodes and a stopped member', async () => {
     const ports = await startServers(2, true);
     const empty = await verifyMembers(addressOf(ports), options);
     expect(empty).toMatchObject({ same: true, warnings: [expect.stringContaining('The tree is empty')] });

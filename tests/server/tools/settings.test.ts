@@ -5,7 +5,7 @@ import { clientSasl } from '@/server/tools/cli/client-tls';
 import { locateServer } from '@/server/tools/server-process';
 import { removeDir, tempDir } from '../../support/temp';
 
-/** The settings that zkServer and zkCli read for themselves. */
+/** The settings that zkServer and zkCli read themselves. */
 
 let home: string;
 beforeAll(async () => void (home = await tempDir('tool-settings')));

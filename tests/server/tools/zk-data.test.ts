@@ -17,7 +17,7 @@ import { temporaryFolder } from '../storage/folders';
 import { removeDir, tempDir } from '@/tests/support/temp';
 import { until } from '@/tests/support/wait';
 
-/** The tools on a directory that our server wrote: several snapshots and logs, one of every kind of node. */
+/** Runs the tools on a directory that our server wrote: several snapshots and logs, and one node of every kind. */
 
 const zxidMax = (1n << 63n) - 1n;
 let source: string;
@@ -38,7 +38,7 @@ async function writeAll(client: ZooKeeperClient): Promise<void> {
   await client.delete('/nowhere', -1).catch(() => {});
 }
 
-/** Some snapshots one behind the other, and a log for each. */
+/** Several consecutive snapshots, each with its own log. */
 const rounds = 5;
 
 beforeAll(async () => {
@@ -51,7 +51,7 @@ beforeAll(async () => {
     for (let index = 0; index < 13; index += 1)
       await client.create(`/a/n${round}-${index}`, Buffer.from(`value ${index}`), openAcl, 'persistent');
     await client.delete(`/a/n${round}-7`, -1);
-    // One that falls due while another is being finished is begun by the write after it.
+    // A snapshot that becomes due while another is finishing starts with the next write.
     await until('a snapshot', async () => {
       await client.setData(`/a/n${round}-0`, Buffer.from('value 0'), -1);
       return filesOf(source, 'snapshot').length > before ? true : undefined;
@@ -70,7 +70,7 @@ function copy(): string {
   return folder;
 }
 
-/** What the work prints, as lines. */
+/** Returns the lines that `work` prints. */
 async function printed(work: (out: LineOutput) => unknown): Promise<string[]> {
   const file = path.join(temporaryFolder(), 'printed');
   const fd = fs.openSync(file, 'w');
@@ -105,7 +105,7 @@ function damage(file: string, change: (bytes: Buffer) => Buffer): void {
   fs.writeFileSync(file, change(fs.readFileSync(file)));
 }
 
-test('a log is printed in Apache’s words, an entry a line, or as JSON with ids as hex', async () => {
+test('prints a log in Apache’s format, or as JSON with hexadecimal ids', async () => {
   const [first] = logFiles(source);
   const complaints: string[] = [];
   const complain = (sentence: string) => complaints.push(sentence);
@@ -137,7 +137,7 @@ test('a log is printed in Apache’s words, an entry a line, or as JSON with ids
   expect(complaints).toEqual([]);
 });
 
-test('a log that is damaged is printed up to there, and the sentence says where', async () => {
+test('prints a damaged log up to the damage, and reports its offset', async () => {
   const folder = copy();
   const [first] = logFiles(folder);
   damage(first!, (bytes) => bytes.fill(bytes[120]! ^ 1, 120, 121));
@@ -156,7 +156,7 @@ test('a log that is damaged is printed up to there, and the sentence says where'
   ]);
 });
 
-test('a snapshot is printed in Apache’s words with its sessions, or as JSON with ACLs and data', async () => {
+test('prints a snapshot in Apache’s format with its sessions, or as JSON with ACLs and data', async () => {
   const file = snapshotFile(source);
   const lines = await printed((out) => printSnapshot(file, { isJson: false, hasData: false }, out));
   const nodes = lines.filter((line) => line.startsWith('/'));
@@ -192,7 +192,7 @@ test('a snapshot is printed in Apache’s words with its sessions, or as JSON wi
   expect(objects.at(-1)).toMatchObject({ kind: 'end', nodes: nodes.length });
 });
 
-test('a directory in order has no findings, and its digest is what the server would have', async () => {
+test('a healthy directory has no findings, and its digest matches the server’s', async () => {
   const whole = await verified(source);
   expect(whole.findings).toEqual([]);
   expect(whole.snapshots).toBeGreaterThan(3);
@@ -208,7 +208,7 @@ test('a directory in order has no findings, and its digest is what the server wo
   });
 });
 
-test('what is wrong with a directory is told, a line each: flipped bits, cut ends, lost files, names, epochs, myid', async () => {
+test('verify reports flipped bits, torn tails, lost files, and invalid names, epochs and myid', async () => {
   const cases: [string, (folder: string) => void, RegExp[]][] = [
     [
       'a flipped bit in a log',
@@ -299,7 +299,7 @@ test('what is wrong with a directory is told, a line each: flipped bits, cut end
   }
 });
 
-test('a transaction changed with its checksum made right again is found by the digest', async () => {
+test('the digest detects a modified transaction whose checksum was recomputed', async () => {
   const folder = copy();
   const { adler32 } = await import('@/server/storage/adler32');
   damage(filesOf(folder, 'log')[0]!, (bytes) => {
@@ -323,7 +323,7 @@ test('a transaction changed with its checksum made right again is found by the d
   ]);
 });
 
-test('two directories are compared znode by znode, at their ends or at one transaction', async () => {
+test('compares two directories znode by znode, at their last or at a given transaction', async () => {
   const other = copy();
   const server = await startInProcess(other, { forceSync: 'no' });
   const client = connect(server);
@@ -358,7 +358,7 @@ test('two directories are compared znode by znode, at their ends or at one trans
   expect(early.at(-1)).toMatch(/^Nothing differs in \d+ znodes\.$/);
 });
 
-test('a directory and the running server that has it are the same, until something is written', async () => {
+test('a directory equals the server that runs on a copy of it, until something is written', async () => {
   const folder = copy();
   const server = await startInProcess(folder, { forceSync: 'no' });
   const live = `127.0.0.1:${server.port}`;
@@ -378,7 +378,7 @@ test('a directory and the running server that has it are the same, until somethi
     { kind: 'onlyA', path: '/new' },
     { kind: 'end', differences: 2, compared: expect.any(Number) as number },
   ]);
-  // What may not be read is not taken for missing.
+  // An unreadable znode must not be reported as missing.
   await client.setACL('/a', [{ perms: 31, scheme: 'digest', id: 'ann:secret' }], -1);
   const complaints: string[] = [];
   const lines = await printed((out) =>
@@ -415,7 +415,7 @@ test('purging counts only readable snapshots, keeps the logs they need, and a st
   ]);
 });
 
-test('folders are named as a dataDir, its version-2, or through a zoo.cfg, with logs apart or not', () => {
+test('accepts a dataDir, its version-2 folder or a zoo.cfg, with or without a separate log folder', () => {
   const root = temporaryFolder();
   const [data, logs] = [path.join(root, 'data'), path.join(root, 'logs')];
   for (const folder of [data, logs]) fs.mkdirSync(path.join(folder, 'version-2'), { recursive: true });

@@ -8,7 +8,7 @@ import { startInProcess } from '@/tests/support/in-process';
 import { Lines } from '@/tests/support/lines';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
-/** Who changed a znode, told from the files of a server that has ended. */
+/** Reports which session changed a znode, from the files of a stopped server. */
 
 const zxidMax = (1n << 63n) - 1n;
 let folder: string;
@@ -50,7 +50,7 @@ async function history(path: string, isJson: boolean): Promise<string[]> {
   return out.all;
 }
 
-test('each change of a znode and of those below it has its session, and what was there before', async () => {
+test('lists each change of a znode and its descendants with the session and previous value', async () => {
   const lines = (await history('/config', false)).map((line) => line.replace(/^\S+Z 0x\w+ session /, ''));
   expect(lines).toEqual([
     `${sessions.ann} created /config: no data`,
@@ -63,7 +63,7 @@ test('each change of a znode and of those below it has its session, and what was
   ]);
 });
 
-test('as JSON it has the values as base64 and the ACLs', async () => {
+test('the JSON output has base64 values and ACLs', async () => {
   const rows = (await history('/config/db', true)).map((line) => JSON.parse(line));
   expect(rows.map(({ kind }) => kind)).toEqual(['create', 'set', 'acl', 'delete']);
   expect(rows[3]).toMatchObject({

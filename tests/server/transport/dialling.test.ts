@@ -29,7 +29,7 @@ test('an address that Node rejects fails the attempt instead of throwing', async
   expect(reason).toMatch(/70000/);
 });
 
-test('a connection that is reset before its owner listens only closes', async () => {
+test('a connection that is reset before it has an error listener closes without throwing', async () => {
   const relay = await startRelay(0, (socket) => socket.once('data', () => socket.resetAndDestroy()));
   onTestFinished(() => relay.stop());
   const hadError = await new Promise((resolve) => {
@@ -39,7 +39,7 @@ test('a connection that is reset before its owner listens only closes', async ()
   expect(hadError).toBe(true);
 });
 
-test('a forwarder that closes during the authentication is followed by the next address', async () => {
+test('tries the next address if a forwarder closes during authentication', async () => {
   const forwarder = await startRelay(await freePort(), (socket, open) => socket.pipe(open()));
   let reached: (name: string) => void;
   const next = await startRelay(0, (socket) => (socket.destroy(), reached('the next address')));

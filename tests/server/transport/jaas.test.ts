@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findAccepted, loginOf } from '@/server/transport/jaas';
 import { removeDir, tempDir } from '../../support/temp';
 
-/** Passwords in a JAAS file are those that Java reads there, or none. */
+/** A password in a JAAS file is read exactly as Java reads it, or rejected. */
 
 const digest = 'org.apache.zookeeper.server.auth.DigestLoginModule required';
 const properties = new Map([
@@ -39,7 +39,7 @@ test.each([
   ['plain', 'plain'],
   ['"// no comment /* at all */"', '// no comment /* at all */'],
   ['""', ''],
-])('%s is the password %j', (value, password) => {
+])('reads %s as the password %j', (value, password) => {
   expect(passwordOf(value)).toBe(password);
 });
 
@@ -52,11 +52,11 @@ test.each([
   ["'single'", /line 1: a value must be in double quotes/],
   ['', /line 1: a value of user_ann is expected before ;/],
   ['"a" # mine', /line 1: a comment begins with \/\/, not with #/],
-])('%s is refused, not taken for a password', (value, reason) => {
+])('rejects %s instead of using it as a password', (value, reason) => {
   expect(() => passwordOf(value)).toThrow(reason);
 });
 
-test('comments, sections of others and several modules are read as Java reads them', () => {
+test('parses comments, unrelated sections and multiple modules as Java does', () => {
   expect(
     usersOf(`/* Server { ${digest} user_ann="old"; }; */
 Client {
@@ -76,7 +76,7 @@ Server {\r
   );
 });
 
-test('the file may be named as Java lets one name it, and a client’s password may be a property, too', () => {
+test('accepts Java’s forms of the file name, and a system property as a client’s password', () => {
   const file = path.join(home, 'client file.conf');
   fs.writeFileSync(file, `Client { ${digest} username="ann" password="\${orders.password}"; };`);
   for (const name of [file, `=${file}`, pathToFileURL(file).href])
@@ -96,14 +96,14 @@ test.each([
     'com.ibm.security.auth.module.Krb5LoginModule required useKeytab="file:///k" credsType=both principal=p;',
     { principal: 'p', secret: { kind: 'keytab', path: '/k' } },
   ],
-])('%s logs in by Kerberos', (module, expected) => {
+])('%s logs in with Kerberos', (module, expected) => {
   const file = path.join(home, 'krb5.conf');
   fs.writeFileSync(file, `Client { ${module} };`);
   const krb5 = new Map([['java.security.krb5.conf', '/own/krb5.conf']]);
   expect(loginOf({ file, properties: krb5 }, 'Client')).toEqual({ ...expected, krb5Conf: '/own/krb5.conf' });
 });
 
-test('a Krb5LoginModule that asks people for a password is refused', () => {
+test('rejects a Krb5LoginModule that would prompt for a password', () => {
   const file = path.join(home, 'krb5.conf');
   fs.writeFileSync(file, 'Client { com.sun.security.auth.module.Krb5LoginModule required; };');
   expect(() => loginOf({ file, properties }, 'Client')).toThrow(/section Client needs useKeyTab=true/);

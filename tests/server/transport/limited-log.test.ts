@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createLog } from '@/server/runtime/log';
 import { LimitedLog } from '@/server/transport/limited-log';
 
-/** Strangers cause lines; how many there are is not theirs to say. */
+/** Unknown peers can cause log lines, but must not control how many. */
 
 function limitedLog() {
   const lines: string[] = [];
@@ -14,7 +14,7 @@ function limitedLog() {
   return { log, lines, clock };
 }
 
-test('one line a kind and minute, and then how many were held back', () => {
+test('logs one line per kind and minute, then the number of suppressed lines', () => {
   const { log, lines, clock } = limitedLog();
   for (let port = 40_000; port < 40_100; port += 1) log.warn(`From 10.0.0.7:${port}: ${port * 7} bytes.`);
   expect(lines).toEqual(['WARN From 10.0.0.7:40000: 280000 bytes.']);
@@ -23,7 +23,7 @@ test('one line a kind and minute, and then how many were held back', () => {
   expect(lines[1]).toBe('WARN From 10.0.0.7:1: 99999 bytes. (99 more like it since the last line.)');
 });
 
-test('another machine and another server are another kind, in the sentence or in a field', () => {
+test('treats another host or server id as another kind, in the message or in a field', () => {
   const { log, lines } = limitedLog();
   for (const client of ['10.0.0.7:1', '10.0.0.7:2', '10.0.0.8:1']) log.info('One came.', { client });
   expect(lines.splice(0)).toEqual(['INFO One came. client=10.0.0.7:1', 'INFO One came. client=10.0.0.8:1']);
@@ -33,7 +33,7 @@ test('another machine and another server are another kind, in the sentence or in
   expect(lines).toHaveLength(3);
 });
 
-test('kinds without end share a line, and are forgotten', () => {
+test('limits the number of tracked kinds, and forgets them later', () => {
   const { log, lines, clock } = limitedLog();
   for (let count = 0; count < 10_000; count += 1) log.warn(`From ${count.toString(36).replace(/\d/g, '-')}.`);
   expect(lines.length).toBeLessThanOrEqual(201);

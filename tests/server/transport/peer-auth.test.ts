@@ -10,7 +10,7 @@ import { jaasText } from '../../support/jaas';
 import { removeDir, tempDir } from '../../support/temp';
 import { transportWith } from '../../support/transport';
 
-/** DIGEST-MD5 between members: who gets in with which password, and what bytes on the way do not matter. */
+/** DIGEST-MD5 between members: which passwords are accepted, and that fragmented or invalid input is handled. */
 
 let home: string;
 const open: { close?(): void; destroy?(): void }[] = [];
@@ -43,7 +43,7 @@ const sasl = (file: string, more: Partial<QuorumSaslConfig> = {}): QuorumSaslCon
   ...more,
 });
 
-/** A server that answers what it hears once its guest has passed; says why it has not otherwise. */
+/** Starts a server that echoes data once a peer has authenticated, and records why others failed. */
 async function serve(config: QuorumSaslConfig | null): Promise<{ port: number; refused: string[] }> {
   const transport = transportWith({}, [], config);
   const refused: string[] = [];
@@ -70,7 +70,7 @@ async function serve(config: QuorumSaslConfig | null): Promise<{ port: number; r
   return { port, refused };
 }
 
-/** What comes back for a word, or why nothing does. */
+/** Sends a message and returns the echo, or the reason for the failure. */
 function say(config: QuorumSaslConfig | null, port: number): Promise<string> {
   const transport = transportWith({}, [], config);
   return new Promise((resolve) => {
@@ -91,7 +91,7 @@ function say(config: QuorumSaslConfig | null, port: number): Promise<string> {
   });
 }
 
-test('who knows the password is let in, and what it says next is heard', async () => {
+test('accepts a peer with the correct password and receives its next message', async () => {
   const { port, refused } = await serve(sasl('good'));
   expect(await say(sasl('good'), port)).toBe('hello, server');
   expect(refused).toEqual([]);
@@ -100,13 +100,13 @@ test('who knows the password is let in, and what it says next is heard', async (
 test.each([
   ['wrong', 'the password of user "bob" is wrong'],
   ['unknown', '"eve" is not a known user'],
-])('who comes with a %s name or password is refused', async (file, reason) => {
+])('rejects a peer whose user name or password is %s', async (file, reason) => {
   const { port, refused } = await serve(sasl('good'));
   expect(await say(sasl(file), port)).toBe('it rejected the user name or password');
   expect(refused).toEqual([reason]);
 });
 
-test('who does not authenticate is refused where that is required, and let in where it is not', async () => {
+test('rejects an unauthenticated peer only if serverRequireSasl is set', async () => {
   const strict = await serve(sasl('good'));
   expect(await say(null, strict.port)).toBe('closed');
   expect(strict.refused).toEqual(['it does not authenticate, which serverRequireSasl requires']);
@@ -116,7 +116,7 @@ test('who does not authenticate is refused where that is required, and let in wh
   expect(await say(sasl('good', { learnerRequireSasl: false }), lenient.port)).toBe('hello, server');
 });
 
-test('the exchange is understood byte by byte, with the next words in the same breath', async () => {
+test('handles the exchange byte by byte, with application data directly after it', async () => {
   const { port } = await serve(sasl('good'));
   const client = new DigestClient({ username: 'bob', password: 'se"cret' }, quorumService);
   const socket = net.connect({ port, host: '127.0.0.1', noDelay: true });
@@ -148,7 +148,7 @@ test.each([
     'it sent something other than an authentication packet',
   ],
   ['5f2435013501edcc00000000000000005f2435013501edcc0000000000000001ff', 'its response cannot be read'],
-])('%s is refused', async (hex, reason) => {
+])('rejects the malformed packet %s', async (hex, reason) => {
   const { port, refused } = await serve(sasl('good'));
   const socket = net.connect(port, '127.0.0.1');
   open.push(socket);
@@ -158,7 +158,7 @@ test.each([
   expect(refused).toEqual([reason]);
 });
 
-test('a response is worth nothing on another connection', () => {
+test('a response cannot be replayed on another connection', () => {
   const users = new Map([['bob', 'secret']]);
   const [first, second] = [new DigestServer(users, quorumService), new DigestServer(users, quorumService)];
   const response = new DigestClient({ username: 'bob', password: 'secret' }, quorumService).respond(
@@ -168,7 +168,7 @@ test('a response is worth nothing on another connection', () => {
   expect(second.verify(response)).toEqual({ fault: 'its response is to another challenge' });
 });
 
-test('a server that does not know the password is not believed', () => {
+test('the client rejects a server that does not know the password', () => {
   const client = new DigestClient({ username: 'bob', password: 'secret' }, quorumService);
   const server = new DigestServer(new Map([['bob', 'secret']]), quorumService);
   const judged = server.verify(client.respond(server.challenge())!);
@@ -181,6 +181,6 @@ test.each([
   ['absent', /^java\.security\.auth\.login\.config=.*absent cannot be read: ENOENT/],
   ['empty', /has no section QuorumServer\.$/],
   ['kerberos', /Section QuorumServer of the JAAS file: the keytab \/etc\/krb5.keytab cannot be read/],
-])('a JAAS file that is %s is refused with a sentence', (file, sentence) => {
+])('rejects the JAAS file "%s" with a clear error', (file, sentence) => {
   expect(() => transportWith({}, [], sasl(file))).toThrow(sentence);
 });

@@ -11,7 +11,7 @@ import { removeDir, tempDir } from '../../support/temp';
 import { transportWith } from '../../support/transport';
 import { until } from '../../support/wait';
 
-/** Real sockets with real certificates: who gets through to whom, and what the others are told. */
+/** Real sockets with real certificates: which peers can connect, and which errors the others get. */
 
 let home: string;
 const stores: Record<string, StoreConfig> = {};
@@ -61,7 +61,7 @@ interface Server {
   readonly lines: string[];
 }
 
-/** Answers each connection with what it said. */
+/** Starts an echo server. */
 async function serve(settings: Partial<QuorumTlsConfig>): Promise<Server> {
   const lines: string[] = [];
   const transport = transportWith(settings, lines);
@@ -78,7 +78,7 @@ async function serve(settings: Partial<QuorumTlsConfig>): Promise<Server> {
   return { port, lines };
 }
 
-/** What comes back for `hello`, or why nothing does. */
+/** Returns the echo of `hello`, or the reason for the failure. */
 function say(transport: SocketTransport, port: number, text = 'hello', host = '127.0.0.1'): Promise<string> {
   open.push(transport);
   return new Promise((resolve) => {
@@ -101,7 +101,7 @@ function say(transport: SocketTransport, port: number, text = 'hello', host = '1
   });
 }
 
-/** During the handshake or right behind it: the two race. */
+/** The rejection can come during the handshake or just after it, because of a race. */
 const refused = /^closed$|^the TLS handshake failed|^it closed the connection during the TLS/;
 
 test.each([
@@ -112,7 +112,7 @@ test.each([
   ['pkcs12', 'trustPkcs12'],
   ['java8', 'trustPkcs12'],
   ['jks', 'trustJks'],
-])('two members with key store %s and trust store %s talk', async (name, trust) => {
+])('two members with key store %s and trust store %s can communicate', async (name, trust) => {
   const { port, lines } = await serve(tlsOf(name, { trustStore: stores[trust]! }));
   const long = 'x'.repeat(300_000);
   expect(await say(transportWith(tlsOf(name)), port, long)).toBe(long);
@@ -120,7 +120,7 @@ test.each([
   expect(lines).toEqual([]);
 });
 
-test('two members that speak no version in common do not talk, and the one that dialled says so', async () => {
+test('members without a common TLS version cannot connect, and the dialling one logs why', async () => {
   const { port } = await serve(tlsOf('member', { protocols: ['TLSv1.3'] }));
   expect(await say(transportWith(tlsOf('member')), port)).toBe('hello');
   const lines: string[] = [];
@@ -131,7 +131,7 @@ test('two members that speak no version in common do not talk, and the one that 
   );
 });
 
-test('a chosen cipher suite is the one that is used', async () => {
+test('uses only the configured cipher suite', async () => {
   const protocols = ['TLSv1.2'] as const;
   const { port } = await serve(tlsOf('member', { protocols, ciphers: ['ECDHE-ECDSA-AES256-GCM-SHA384'] }));
   expect(await say(transportWith(tlsOf('member')), port)).toBe('hello');
@@ -142,7 +142,7 @@ test('a chosen cipher suite is the one that is used', async () => {
 test.each([
   ['stranger', 'its certificate (CN=stranger) is not trusted: '],
   ['elsewhere', 'its certificate (CN=elsewhere) names DNS:elsewhere.example, not 127.0.0.1 or '],
-])('a member with the certificate of %s is refused, and its address told', async (name, reason) => {
+])('rejects a member with the certificate of %s, and logs its address', async (name, reason) => {
   const { port, lines } = await serve(tlsOf('member'));
   expect(await say(transportWith(tlsOf(name)), port)).toMatch(refused);
   expect(lines).toHaveLength(1);
@@ -150,26 +150,26 @@ test.each([
   expect(lines[0]).toContain(reason);
 });
 
-test.each(['stranger', 'elsewhere'])('a server with the certificate of %s is not believed', async (name) => {
+test.each(['stranger', 'elsewhere'])('does not trust a server with the certificate of %s', async (name) => {
   const { port } = await serve(tlsOf(name));
   const lines: string[] = [];
   expect(await say(transportWith(tlsOf('member'), lines), port)).toContain(`(CN=${name})`);
   expect(lines).toHaveLength(1);
 });
 
-test('without name checks a certificate of another machine will do, a stranger’s will not', async () => {
+test('without host name checks, accepts another host’s certificate but not an untrusted one', async () => {
   const lax = { hostnameVerification: false, clientHostnameVerification: false };
   const { port } = await serve(tlsOf('elsewhere', lax));
   expect(await say(transportWith(tlsOf('elsewhere', lax)), port)).toBe('hello');
   expect(await say(transportWith(tlsOf('stranger', lax)), port)).toMatch(refused);
 });
 
-test('a member dials with client.keyStore, and checks who dials against server.trustStore, where it has them', async () => {
+test('dials with client.keyStore and verifies incoming peers with server.trustStore, if set', async () => {
   const apart = { clientKeyStore: stores.member! };
   const { port } = await serve(tlsOf('member'));
   expect(await say(transportWith(tlsOf('stranger')), port)).toMatch(refused);
   expect(await say(transportWith(tlsOf('stranger', apart)), port)).toBe('hello');
-  // Who is dialled still shows the other certificate.
+  // As a server, it still presents the other certificate.
   const strange = await serve(tlsOf('stranger', apart));
   expect(await say(transportWith(tlsOf('member')), strange.port)).toContain('(CN=stranger)');
   const trusting = await serve(
@@ -178,7 +178,7 @@ test('a member dials with client.keyStore, and checks who dials against server.t
   expect(await say(transportWith(tlsOf('member')), trusting.port)).toBe('hello');
 });
 
-test('clientAuth says what a member without a good certificate may do', async () => {
+test('clientAuth decides whether a member without a valid certificate may connect', async () => {
   const noKey = transportWith({ sslQuorum: true, trustStore: stores.ca! });
   const need = await serve(tlsOf('member'));
   expect(await say(noKey, need.port)).toMatch(refused);
@@ -190,7 +190,7 @@ test('clientAuth says what a member without a good certificate may do', async ()
   expect(await say(transportWith(tlsOf('stranger')), none.port)).toBe('hello');
 });
 
-test('a plain member is refused where TLS is asked for, and let in with port unification', async () => {
+test('rejects a plaintext member if TLS is required, and accepts it with port unification', async () => {
   const strict = await serve(tlsOf('member'));
   expect(await say(transportWith({}), strict.port)).toMatch(refused);
   expect(strict.lines).toEqual([expect.stringContaining('it does not speak TLS, which sslQuorum requires')]);
@@ -202,7 +202,7 @@ test('a plain member is refused where TLS is asked for, and let in with port uni
   expect(both.lines).toEqual([]);
 });
 
-test('a TLS handshake is understood at whatever byte its first chunk ends', async () => {
+test('handles a TLS handshake that arrives byte by byte', async () => {
   const { port } = await serve(tlsOf('member'));
   const proxy = net.createServer((socket) => {
     const out = net.connect(port, '127.0.0.1', () => {
@@ -219,7 +219,7 @@ test('a TLS handshake is understood at whatever byte its first chunk ends', asyn
   expect(await say(transportWith(tlsOf('member')), proxyPort)).toBe('hello');
 });
 
-test('who says nothing, or stops in the handshake, is let go after a while', async () => {
+test('closes idle connections and stalled handshakes', async () => {
   const { port, lines } = await serve(tlsOf('member', { handshakeDetectionTimeoutMs: 200 }));
   for (const first of ['', '160301']) {
     const socket = net.connect(port, '127.0.0.1');
@@ -232,7 +232,7 @@ test('who says nothing, or stops in the handshake, is let go after a while', asy
   expect(lines[1]).toContain('200 ms');
 });
 
-test('of several addresses one that does not answer is passed over for the next, with a limit of its own or without', async () => {
+test('skips an unresponsive address for the next one, with or without a per-address timeout', async () => {
   const { port } = await serve(tlsOf('member'));
   const silent = net.createServer((socket) => void open.push(socket));
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
@@ -259,7 +259,7 @@ test('of several addresses one that does not answer is passed over for the next,
   }
 });
 
-test('of too many that say nothing the oldest go, and who speaks gets through', async () => {
+test('closes the oldest idle connections over the limit, and an active peer still connects', async () => {
   const { port, lines } = await serve(tlsOf('member'));
   const idle = Array.from({ length: 200 }, () => net.connect(port, '127.0.0.1'));
   let closed = 0;
@@ -276,7 +276,7 @@ test('of too many that say nothing the oldest go, and who speaks gets through', 
   ).toBe(true);
 });
 
-test('certificates are read anew when their file changes, where that is asked for', async () => {
+test('with reloadCertFiles, reloads certificates when their file changes', async () => {
   await keep('changing', certificates.strangerStore);
   const { port, lines } = await serve(tlsOf('changing', { reloadCertFiles: true }));
   expect(await say(transportWith(tlsOf('member')), port)).toContain('CN=stranger');
@@ -289,27 +289,27 @@ test('certificates are read anew when their file changes, where that is asked fo
 
 test.each([
   [{ keyStore: 'jceks' }, / is a JCEKS file, which is not read; convert it with "keytool -importkeystore /],
-  // As in Java, the certificates of a key are nobody's authority.
+  // As in Java, the certificates of a key entry are not trusted as CAs.
   [{ trustStore: 'jks' }, /^ssl\.quorum\.trustStore\.location=.* holds no certificate of an authority/],
   [{ trustStore: 'pkcs12' }, /holds no certificate of an authority; add one with "keytool -importcert /],
   [{ trustStore: 'empty' }, /holds no certificate of an authority/],
   [{ keyStore: 'empty' }, /^ssl\.quorum\.keyStore\.location=.* holds no private key with its certificate/],
   [{ keyStore: 'trustJks' }, /holds no private key with its certificate/],
   [{ keyStore: 'absent' }, /cannot be read: ENOENT/],
-])('stores %j are refused with a sentence', (names, sentence) => {
+])('rejects the stores %j with a clear error', (names, sentence) => {
   const absent: StoreConfig = { location: path.join(home, 'absent'), password: '', type: 'PEM' };
   const named = Object.entries(names).map(([key, name]) => [key, stores[name] ?? absent]);
   expect(() => transportWith({ ...tlsOf('member'), ...Object.fromEntries(named) })).toThrow(sentence);
 });
 
-test.each(['encrypted', 'pkcs12', 'java8', 'jks'])('a wrong password of the store %s is told', (name) => {
+test.each(['encrypted', 'pkcs12', 'java8', 'jks'])('reports a wrong password for the store %s', (name) => {
   const keyStore = { ...stores[name]!, password: 'wrong' };
   expect(() => transportWith({ ...tlsOf('member'), keyStore })).toThrow(
     /does not open with its password \(ssl\.quorum\.keyStore\.password\)/,
   );
 });
 
-test('a connection that is cancelled is heard of no more', async () => {
+test('a cancelled connection attempt calls no callback', async () => {
   const { port } = await serve(tlsOf('member'));
   const heard: string[] = [];
   const attempt = transportWith(tlsOf('member')).connect(

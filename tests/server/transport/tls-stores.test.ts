@@ -7,7 +7,7 @@ import * as java from '../../support/java-stores';
 import { removeDir, tempDir } from '../../support/temp';
 import { clientKey, memberKey, memberPem } from '../../support/tls-certificates';
 
-/** Stores open with the password that their maker typed, however the file that has it was saved. */
+/** Stores open with the password that their creator typed, whatever the encoding of the password file. */
 
 let home: string;
 beforeAll(async () => void (home = await tempDir('stores')));
@@ -26,7 +26,7 @@ test.each([
   ['JKS', java.umlautJks],
   ['PKCS12', java.umlautPkcs12],
   ['PKCS12 in the older encryption', java.umlautPkcs12Old],
-])('%s opens with a password beyond ASCII, and with no other', (_name, store) => {
+])('%s opens with its non-ASCII password and rejects wrong ones', (_name, store) => {
   expect(keysOf(store, password)).toBe(1);
   expect(keysOf(store, `${password} `)).toBe(1);
   for (const other of ['schlussel', 'schl', asJavaReads])
@@ -39,13 +39,13 @@ test.each([
   ['UTF-8 of Windows', Buffer.from(`\ufeff${password}\r\n`)],
   ['ISO-8859-1', Buffer.from(`${password}\n`, 'latin1')],
   ['UTF-16', Buffer.from(`\ufeff${password}\r\n`, 'utf16le')],
-])('a password file in %s holds the password', (_name, content) => {
+])('reads a password file in %s', (_name, content) => {
   const file = path.join(home, 'password');
   fs.writeFileSync(file, content);
   expect(readPassword(file)).toBe(password);
 });
 
-test('blanks around a password in its file belong to it', () => {
+test('keeps spaces around the password in a password file', () => {
   const file = path.join(home, 'password');
   fs.writeFileSync(file, ' two words \n\n');
   expect(readPassword(file)).toBe(' two words \n');

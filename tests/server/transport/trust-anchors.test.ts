@@ -9,7 +9,7 @@ import { app, issuing, issuingJks, issuingPkcs12, keyStores } from '../../suppor
 import { removeDir, tempDir } from '../../support/temp';
 import { noTls } from '../../support/transport';
 
-/** Every certificate of a trust store is a trust anchor. All ports of the server, and the recorder, use PeerTls. */
+/** Every certificate in a trust store is a trust anchor. All server ports and the recorder use PeerTls. */
 
 type Name = keyof typeof keyStores;
 const names = Object.keys(keyStores) as Name[];
@@ -74,7 +74,7 @@ test.each([
   ['the issuing CA in JKS', Buffer.from(issuingJks, 'base64'), ['app', 'other']],
   ['the issuing CA in PKCS12', Buffer.from(issuingPkcs12, 'base64'), ['app', 'other']],
   ['one peer’s certificate', app, ['app']],
-])('a trust store with only %s admits exactly its peers, in both directions', async (_, trust, trusted) => {
+])('a trust store with only %s accepts exactly its peers, in both directions', async (_, trust, trusted) => {
   const own = await peer('app', trust);
   for (const name of names) {
     const other = await peer(name, everyone);
@@ -83,7 +83,7 @@ test.each([
   }
 });
 
-test('a reloaded trust store needs no root either', async () => {
+test('a reloaded trust store also works without a root CA', async () => {
   let reloads = 0;
   const own = await peer('app', app, () => (reloads += 1));
   const other = await peer('other', everyone);
@@ -97,7 +97,7 @@ test('a reloaded trust store needs no root either', async () => {
 test.each([
   ['the issuing CA', issuing, ['app', 'other']],
   ['one member’s certificate', app, ['app']],
-])('the client, zkCli and the console trust only %s', async (_, ca, trusted) => {
+])('the client, zkCli and the console can use only %s as their trust anchor', async (_, ca, trusted) => {
   for (const name of names) {
     const socket = await (await peer(name, everyone)).connect();
     const settings = { ca, cert: keyStores.app, key: keyStores.app, servername: null };

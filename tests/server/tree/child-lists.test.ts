@@ -5,7 +5,7 @@ import { JuteWriter } from '@/lib/jute/writer';
 import { ChildLists } from '@/server/tree/child-lists';
 import { column, NodeStore, noSlot } from '@/server/tree/node-store';
 
-/** The names that a list on the wire holds. */
+/** The child names in the serialized list. */
 function listed(nodes: NodeStore, slot: number): (string | null)[] {
   const writer = new JuteWriter();
   nodes.writeChildren(writer, slot);
@@ -23,12 +23,12 @@ function walked(nodes: NodeStore, slot: number): string[] {
   return names;
 }
 
-/** Around the number of children from which lists are kept, so that they are kept and dropped all the time. */
+/** Close to the number of children at which lists are cached, so that lists are cached and evicted constantly. */
 const childrenAtFirst = 15;
 
 type Step = readonly ['add' | 'remove' | 'list' | 'clear', parent: number, pick: number];
 
-test('a list is the one of this moment, whatever was read and changed before', () => {
+test('a child list is always current, whatever was read or changed before', () => {
   const act = fc.oneof(
     { weight: 8, arbitrary: fc.constantFrom('add' as const, 'remove' as const) },
     { weight: 8, arbitrary: fc.constant('list' as const) },
@@ -68,7 +68,7 @@ test('a list is the one of this moment, whatever was read and changed before', (
   fc.assert(property, { numRuns: 200 });
 });
 
-test('what is kept is as it was put, and never more than the bound; the one read last stays', () => {
+test('the cache returns lists unchanged, stays within its limit, and keeps the last one read', () => {
   const bytesMax = 100;
   const steps = fc.array(fc.tuple(fc.constantFrom('keep', 'drop', 'read'), fc.nat(7), fc.nat(120)), {
     maxLength: 80,
@@ -93,7 +93,7 @@ test('what is kept is as it was put, and never more than the bound; the one read
         expect(found(lists, slot)).toBeNull();
       }
       const last = kind === 'read' ? found(lists, slot) : null;
-      // Whatever comes next that fits beside it, it stays.
+      // It is not evicted by a new list that fits next to it.
       if (last !== null && last.length <= bytesMax / 2) {
         lists.keep(99, Buffer.alloc(bytesMax / 2));
         expect(found(lists, slot)).toEqual(last);

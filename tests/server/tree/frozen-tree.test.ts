@@ -10,7 +10,7 @@ import { TreeCursor } from '@/server/tree/tree-cursor';
 import { Random } from '../../sim/random';
 import { create, endSession, multi, newDatabase, remove, set, txn, type TxnFacts } from '../recorder/stage';
 
-/** A walk shows the tree of one zxid, whatever is written between its batches. */
+/** A walk sees the tree at one zxid, whatever is written between its batches. */
 
 class Stage {
   readonly database = newDatabase();
@@ -104,7 +104,7 @@ const lines = (znodes: Iterable<[string, unknown]>): string[] =>
     )
     .sort();
 
-test('a walk under concurrent writes equals the tree at the zxid of its opening', () => {
+test('a walk during concurrent writes returns the tree at the zxid when it was frozen', () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const stage = new Stage(new Random(seed));
     const opened = [150, 20].map((writes) => {
@@ -124,7 +124,7 @@ test('a walk under concurrent writes equals the tree at the zxid of its opening'
   }
 });
 
-test('a frozen tree fails when it would keep too much, or when the tree is replaced', () => {
+test('a frozen tree fails when it would retain too much, or when the tree is replaced', () => {
   const stage = new Stage(new Random(1));
   stage.apply(create('/large', 'x'.repeat(2 << 20)));
   const [small, other] = [new FrozenTree(stage.tree, 1 << 20), new FrozenTree(stage.tree)];

@@ -30,7 +30,7 @@ test.each([
   expect(database.hasDigest(digestWith(Buffer.from(path).toString('hex')))).toBe(true);
 });
 
-test('a digest of other data matches in no charset, and changes nothing', () => {
+test('a digest of different data matches in no charset, and leaves the tree’s digest unchanged', () => {
   const { database, digestWith } = planted('/ä');
   const before = database.tree.digest.value;
   expect(database.hasDigest(digestWith('2f3f') + 1n)).toBe(false);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { PathIndex } from '@/server/tree/path-index';
 
-/** As a node store keeps it: a slot per path, given out again when it is free. */
+/** Uses the index as a node store does: one slot per path, reused once it is free. */
 class Indexed {
   readonly paths: (string | undefined)[] = [];
   readonly index: PathIndex;
@@ -37,13 +37,13 @@ class Indexed {
   }
 }
 
-/** All hashes in few places of one table, at its end among others: every entry is in the way of others. */
+/** Maps all hashes to a few positions of one table, including its end, so that every entry collides with others. */
 const crowded = (path: string): number => [-1, -2, 0x0fff_ffff | 0xf000_0000, -33][path.length % 4]! | 0;
 
 test.each([
   ['as they are', undefined],
-  ['that meet in few places', crowded],
-])('paths with hashes %s are found as long as they are there, and no others', (_, hashOf) => {
+  ['that collide', crowded],
+])('finds exactly the paths that are present, with hashes %s', (_, hashOf) => {
   const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(60)), { maxLength: 300, size: 'max' });
   const property = fc.property(fc.integer(), steps, (seed, all) => {
     const indexed = new Indexed(seed, hashOf);
@@ -69,7 +69,7 @@ test.each([
   fc.assert(property, { numRuns: 300 });
 });
 
-test('a hundred thousand paths are found through all growing, and again after half of them went', () => {
+test('finds the remaining paths after growing to 100,000 and removing half of them', () => {
   const indexed = new Indexed(7);
   const path = (number: number): string => `/bench/c${number % 16}/é${number}`;
   const count = 100_000;
@@ -86,7 +86,7 @@ test('a hundred thousand paths are found through all growing, and again after ha
   expect([indexed.index.size, indexed.find(path(1))]).toEqual([0, -1]);
 });
 
-test('hashes are spread, differ by the seed, and do not take a two-byte unit for two', () => {
+test('hashes are evenly spread, depend on the seed, and distinguish a two-byte unit from two units', () => {
   const index = new PathIndex([], 1);
   const hashes = new Set<number>();
   const places = new Int32Array(64);
@@ -95,15 +95,16 @@ test('hashes are spread, differ by the seed, and do not take a two-byte unit for
     hashes.add(hash);
     places[hash >>> 26] = places[hash >>> 26]! + 1;
   }
-  // Of 100,000 drawn by chance out of 2^32 about one pair would be alike.
+  // Among 100,000 random 32-bit values, about one pair would collide.
   expect(hashes.size).toBeGreaterThan(99_980);
   for (const place of places) expect(Math.abs(place - 100_000 / 64)).toBeLessThan(250);
   expect(index.hash('/a')).not.toBe(new PathIndex([], 2).hash('/a'));
   expect(index.hash('/\u0141')).not.toBe(index.hash('/A\u0001'));
 });
 
-test('units that differ in one bit each hash alike with no seed, wherever in the path they are', () => {
-  // Where a unit reaches the upper bits of a number, a second one with that bit takes its trace away again.
+test('paths whose code units differ in one bit do not collide, for any position or tested seed', () => {
+  // If a code unit affects only the upper bits of the hash, a second unit with the same bit flipped could cancel it
+  // out.
   const flips = [1, 0x80, 0x4000, 0x8000];
   const path = (at: number, flip: number): string => {
     const units = Array.from({ length: 12 }, () => 0x4e00);

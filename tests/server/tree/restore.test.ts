@@ -8,7 +8,7 @@ import { DataTree } from '@/server/tree/data-tree';
 import { chunkSlots, column } from '@/server/tree/node-store';
 import { NodeCrcs, TreeRestore } from '@/server/tree/tree-snapshot';
 
-test('the CRC is zlib’s, over any text, bytes and int', () => {
+test('the CRC matches zlib’s for any text, bytes and int', () => {
   const texts = fc.oneof(fc.string({ maxLength: 300, size: 'max' }), fc.string({ unit: 'binary' }));
   fc.assert(
     fc.property(
@@ -39,7 +39,7 @@ function feed(sink: Pick<TreeRestore, 'node'>, all: readonly string[]): void {
     const writer = new JuteWriter();
     writer.buffer(dataOf(index));
     writer.long(-1n);
-    // Most say that they never had a child, some of them wrongly.
+    // Most claim that they never had a child, some of them wrongly.
     writer.raw(Buffer.alloc(60, index).fill(index % 3 === 0 ? 1 : 0, 36, 40));
     sink.node(path, new JuteReader(writer.view()));
   }
@@ -61,7 +61,7 @@ function preparedRows(): Int32Array[] {
   return chunks;
 }
 
-test('a tree is the same without a helper, with one, with one that is late, and with one that fails', () => {
+test('restores the same tree without a helper thread, or with one that works, is late or fails', () => {
   const all = preparedRows();
   const [alone, ...others] = [[], all, [null, null, all[2]!], all.slice(0, 2)].map((prepared) => {
     const { nodes, digest } = restored(paths, prepared);
@@ -74,13 +74,13 @@ test('a tree is the same without a helper, with one, with one that is late, and 
   expect(others).toEqual([alone, alone, alone]);
 });
 
-test('a tree does not compute again what a helper has computed', () => {
+test('does not recompute CRCs that the helper has computed', () => {
   const all = preparedRows();
   all[1]![column.crc] = 7;
   expect(restored(paths, all).nodes.get(chunkSlots, column.crc)).toBe(7);
 });
 
-test('a znode that is there twice, or lacks its parent, is found wherever it stands', () => {
+test('detects a duplicate znode or a missing parent at any position', () => {
   for (const at of [4, 128, 129, paths.length]) {
     for (const twice of paths.slice(1, 4))
       expect(() => restored(paths.toSpliced(at, 0, twice))).toThrow(`${twice} appears twice`);

@@ -17,7 +17,7 @@ test('a new tree has the digest and the counts of a new Apache tree', () => {
   expect(tree.nodes.approximateBytes).toBe(44);
 });
 
-test('the digest wraps like a long, both ways', () => {
+test('the digest wraps like a Java long in both directions', () => {
   const digest = new TreeDigest();
   digest.remove(1);
   expect(digest.value).toBe(-1n);
@@ -37,7 +37,7 @@ test.each([
   [(-1n << 56n) | (1n << 40n), 'session', 'session', 'ttl'],
   [0x0100_0000_0000_0001n, 'session', 'session', 'session'],
   [-(1n << 63n) | 5_000n, 'session', 'session', 'ttl'],
-])('an owner of %s is %s without extended types, %s with them, %s as of 3.5.3', (owner, ...kinds) => {
+])('an owner of %s is %s without extended types, %s with them, %s in 3.5.3 emulation', (owner, ...kinds) => {
   const types = ['off', 'on', 'emulate353'] as const;
   expect(types.map((type) => ownerKind(highHalf(owner), lowHalf(owner), type))).toEqual(kinds);
 });
@@ -57,7 +57,7 @@ describe('values', () => {
     fc.nat(6_000),
   );
 
-  test('are found as they were put, through any replacing and freeing', () => {
+  test('are returned unchanged after any sequence of replacing and freeing', () => {
     const steps = fc.array(fc.tuple(fc.nat(9), lengths, fc.constantFrom('put', 'free')), {
       maxLength: 80,
     });
@@ -87,7 +87,7 @@ describe('values', () => {
   });
 });
 
-/** Each node once, and behind its parent. */
+/** Expects each node exactly once, and after its parent. */
 function expectWalk(nodes: NodeStore, model: ReadonlySet<string>): void {
   const walked = [...nodes.walk()].map((slot) => nodes.path(slot));
   expect(walked.toSorted()).toEqual(['', ...model].toSorted());
@@ -96,7 +96,7 @@ function expectWalk(nodes: NodeStore, model: ReadonlySet<string>): void {
 }
 
 describe('nodes', () => {
-  test('that stay are walked once and behind their parents, whatever comes and goes meanwhile', () => {
+  test('that remain are walked once and after their parents, despite concurrent changes', () => {
     const paths = fc.uniqueArray(fc.array(fc.nat(3), { minLength: 1, maxLength: 5 }), { maxLength: 60 });
     const steps = fc.array(fc.tuple(fc.nat(3), fc.nat(99)), { maxLength: 60 });
     const property = fc.property(paths, steps, (deep, changes) => {
@@ -119,7 +119,7 @@ describe('nodes', () => {
         nodes.remove(nodes.find(path));
         byAge.delete(path);
       };
-      // Slots are given out anew in another order, so that children may lie before their parents.
+      // Slots are reused in a different order, so children may be stored before their parents.
       for (const names of deep) add(`/${names.join('/')}`);
       for (const [, pick] of changes) remove(leaf(pick));
       for (const names of deep.toReversed()) add(`/${names.join('/')}`);
@@ -147,7 +147,7 @@ describe('nodes', () => {
     fc.assert(property, { numRuns: 300 });
   });
 
-  test('of a walk are none that the store has let go of', () => {
+  test('are not returned by a walk after the store is cleared', () => {
     const nodes = new NodeStore();
     const parent = nodes.add('/a', nodes.find(''));
     nodes.add('/a/b', parent);
@@ -157,7 +157,7 @@ describe('nodes', () => {
     expect([...walk]).toEqual([]);
   });
 
-  test('are children of their parents through any adding and removing', () => {
+  test('stay linked to their parents after any sequence of adding and removing', () => {
     const steps = fc.array(fc.tuple(fc.boolean(), fc.nat(30)), { maxLength: 120 });
     const property = fc.property(steps, (all) => {
       const nodes = new NodeStore();
@@ -198,7 +198,7 @@ describe('ACLs', () => {
   const mine: Acl[] = [{ perms: 31, scheme: 'digest', id: 'u:h' }];
   const read: Acl[] = [{ perms: 1, scheme: 'world', id: 'anyone' }];
 
-  test('are kept once, and for as long as a node uses them', () => {
+  test('are stored once, and only while a node uses them', () => {
     const cache = new AclCache();
     expect(cache.retain([...openAcl])).toBe(openAclId);
     expect([cache.retain(mine), cache.retain([...mine]), cache.retain(read)]).toEqual([1, 1, 2]);
@@ -209,7 +209,7 @@ describe('ACLs', () => {
     expect(cache.retain(mine)).toBe(3);
   });
 
-  test('of a snapshot keep their numbers; those no node names are dropped', () => {
+  test('from a snapshot keep their ids, and unused ones are dropped', () => {
     const cache = new AclCache();
     cache.restore(5, mine);
     cache.restore(9, read);
@@ -219,14 +219,14 @@ describe('ACLs', () => {
     expect(cache.retain(read)).toBe(10);
   });
 
-  test('that a snapshot names and does not hold allow nobody until they are set', () => {
+  test('that a snapshot references but does not contain deny all access until they are set', () => {
     const cache = new AclCache();
     cache.restore(5, mine);
     const unknown = [cache.retainId(7), cache.retainId(6), cache.retainId(3)];
     expect(new Set(unknown).size).toBe(1);
     expect(cache.get(unknown[0]!)).toEqual([{ perms: 0, scheme: 'world', id: 'anyone' }]);
     expect(cache.unknownCount).toBe(3);
-    // The same ACL, set by somebody, is a known one.
+    // The same ACL counts as known if a client sets it.
     expect(cache.retain(cache.get(unknown[0]!))).not.toBe(unknown[0]);
     for (const aclId of unknown) cache.release(aclId);
     expect(cache.unknownCount).toBe(0);

@@ -14,7 +14,7 @@ class Recorder implements Watcher {
   }
 }
 
-test('a standard watch is told once, however often it was set', () => {
+test('a standard watch fires once, however often it was set', () => {
   const table = new WatchTable();
   const watcher = new Recorder();
   table.add('/a', watcher);
@@ -26,7 +26,7 @@ test('a standard watch is told once, however often it was set', () => {
   expect([table.size, table.pathCount, table.watcherCount]).toEqual([0, 0, 0]);
 });
 
-test('every watcher of a path is told, and watchers of other paths are not', () => {
+test('notifies every watcher of a path, and no watchers of other paths', () => {
   const table = new WatchTable();
   const [one, two, other] = [new Recorder(), new Recorder(), new Recorder()];
   table.add('/a', one);
@@ -36,7 +36,7 @@ test('every watcher of a path is told, and watchers of other paths are not', () 
   expect([one.seen.length, two.seen.length, other.seen.length]).toEqual([1, 1, 0]);
 });
 
-test('a persistent watch stays, at its own path only', () => {
+test('a persistent watch keeps firing, only for its own path', () => {
   const table = new WatchTable();
   const watcher = new Recorder();
   table.add('/a', watcher, 'persistent');
@@ -46,7 +46,7 @@ test('a persistent watch stays, at its own path only', () => {
   expect(watcher.seen).toEqual([`${NodeCreated} /a`, `${NodeChildrenChanged} /a`]);
 });
 
-test('a recursive watch hears of every descendant, from the root too', () => {
+test('a recursive watch fires for every descendant, also when set on the root', () => {
   const table = new WatchTable();
   const [below, all] = [new Recorder(), new Recorder()];
   table.add('/a', below, 'persistentRecursive');
@@ -58,7 +58,7 @@ test('a recursive watch hears of every descendant, from the root too', () => {
   expect(all.seen).toEqual([`${NodeCreated} /a`, `${NodeDataChanged} /a/b/c`, `${NodeCreated} /ab`]);
 });
 
-test('watches of several modes on one path do not disturb each other, and one event tells a watcher once', () => {
+test('watch modes on one path are independent, and one event notifies a watcher once', () => {
   const table = new WatchTable();
   const watcher = new Recorder();
   table.add('/a', watcher, 'persistentRecursive');
@@ -80,7 +80,7 @@ test('watches of several modes on one path do not disturb each other, and one ev
   expect([table.size, table.pathCount, table.watcherCount]).toEqual([0, 0, 0]);
 });
 
-test('who was already told is passed over, and its standard watch used up', () => {
+test('skips a notified watcher and removes its one-time watch', () => {
   const table = new WatchTable();
   const watcher = new Recorder();
   table.add('/a', watcher);
@@ -89,7 +89,7 @@ test('who was already told is passed over, and its standard watch used up', () =
   expect(table.size).toBe(0);
 });
 
-test('nothing is left of a watcher that went', () => {
+test('removing a watcher removes all its watches', () => {
   const table = new WatchTable();
   const [gone, stays] = [new Recorder(), new Recorder()];
   for (const path of ['/a', '/b', '/c'])
@@ -102,7 +102,7 @@ test('nothing is left of a watcher that went', () => {
   expect(gone.seen).toEqual([]);
 });
 
-test('a watch can be looked for and taken off by its watcher alone', () => {
+test('only its own watcher can find and remove a watch', () => {
   const table = new WatchTable();
   const [owner, other] = [new Recorder(), new Recorder()];
   table.add('/a', owner);
@@ -113,7 +113,7 @@ test('a watch can be looked for and taken off by its watcher alone', () => {
 });
 
 test.each(['none', 'persistent', 'persistentRecursive'] as const)(
-  'standard watches are used up by one event, with a watch that lasts elsewhere: %s',
+  'one event removes standard watches, with a persistent watch elsewhere: %s',
   (lasting) => {
     const table = new WatchTable();
     const fired: number[] = [];

@@ -18,7 +18,7 @@ import {
 } from '@/server/zab/quorum-packet';
 import { MemoryLog } from '@/tests/support/memory-log';
 
-/** A leader without sockets, files or clocks, and learners that say what a test has them say. */
+/** A leader without sockets, files or clocks, and learners whose messages the test scripts. */
 
 const names = new Map<number, string>(Object.entries(packetTypes).map(([name, type]) => [type, name]));
 
@@ -34,7 +34,7 @@ export const settings = {
   maxConcurrentDiffSyncs: 100,
 };
 
-/** `members`: ids, `o` behind those that observe. Every server has its id in its ports. */
+/** `members`: server ids, with an `o` suffix for observers. Every server has its id in its address. */
 export function configOf(members: string, version = 0n, quorumPort = 1): QuorumConfig {
   const lines = members.split(' ').map((member) => {
     const id = Number.parseInt(member, 10);
@@ -61,7 +61,7 @@ export class TestLearner implements PeerLink {
     this.say(isObserver ? OBSERVERINFO : FOLLOWERINFO, 0n, learnerInfoBytes(serverId, 0n));
   }
 
-  /** Acknowledges the epoch, where it was offered one. */
+  /** Acknowledges the epoch, if one was offered. */
   join(): void {
     if (this.handler.phase === 'discovery') this.say(packetTypes.ACKEPOCH, 0n, intBytes(0));
   }
@@ -91,7 +91,7 @@ export class TestLearner implements PeerLink {
     this.say(packetTypes.ACK, zxid);
   }
 
-  /** What came since the last time. */
+  /** The packets received since the last call. */
   read(): QuorumPacket[] {
     const packets: QuorumPacket[] = [];
     for (let packet = this.packets.next(); packet !== null; packet = this.packets.next())
@@ -99,7 +99,7 @@ export class TestLearner implements PeerLink {
     return packets;
   }
 
-  /** The same, as `COMMIT 2`: type and counter. */
+  /** Like `read`, but formatted as type and counter: `COMMIT 2`. */
   heard(): string[] {
     return this.read().map(({ type, zxid }) => `${names.get(type)} ${zxid & 0xffff_ffffn}`);
   }
@@ -110,7 +110,7 @@ export class LeaderStage implements LeaderHost {
   readonly history: History;
   readonly log = new MemoryLog();
   nowMs = 0;
-  /** What the leader told its member, in order. */
+  /** The leader's callbacks to its host member, in order. */
   readonly told: string[] = [];
   private zxid = makeZxid(1n, 0n);
   private readonly epochs = { accepted: 0, current: 0 };
@@ -151,7 +151,7 @@ export class LeaderStage implements LeaderHost {
     this.leader.start();
   }
 
-  /** Connects and acknowledges what it is offered: the epoch, and with `answers` NEWLEADER. */
+  /** Connects a learner that acknowledges the epoch, and also NEWLEADER if `answers` is set. */
   learner(serverId: ServerId, { isObserver = false, answers = true } = {}): TestLearner {
     const learner = new TestLearner(this, serverId, isObserver);
     learner.join();
@@ -180,7 +180,7 @@ export class LeaderStage implements LeaderHost {
     return this.zxid;
   }
 
-  /** The leader's own disk has everything. */
+  /** Syncs all pending entries to the leader's own disk. */
   sync(): void {
     const count = this.log.pending;
     this.log.sync();
@@ -189,7 +189,7 @@ export class LeaderStage implements LeaderHost {
     this.leader.flush();
   }
 
-  /** Half a tick passes, and everybody but `silent` is heard. */
+  /** Advances half a tick, `count` times. Only the learners in `heard` send a ping. */
   tick(heard: readonly TestLearner[] = [], count = 1): void {
     for (let done = 0; done < count; done += 1) {
       this.nowMs += settings.tickTimeMs / 2;
@@ -198,7 +198,7 @@ export class LeaderStage implements LeaderHost {
     }
   }
 
-  /** What was told since the last time. */
+  /** The callbacks since the last call. */
   takeTold(): string[] {
     return this.told.splice(0);
   }

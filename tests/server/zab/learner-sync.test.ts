@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { configOf, LeaderStage } from './leader-stage';
 
-test('a follower that joins hears of what is not committed yet behind NEWLEADER', () => {
+test('a joining follower receives uncommitted proposals after NEWLEADER', () => {
   const stage = new LeaderStage(configOf('1 2 3', 1n));
   stage.learner(2);
   stage.propose();

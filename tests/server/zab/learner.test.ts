@@ -11,7 +11,7 @@ import { intBytes, packetBytes, packetTypes } from '@/server/zab/quorum-packet';
 import { MemoryLog } from '@/tests/support/memory-log';
 import { settings } from './leader-stage';
 
-/** A follower without sockets, files or clocks, and a leader that says what a test has it say. */
+/** A follower without sockets, files or clocks, and a leader whose messages the test scripts. */
 
 const { ACK, ACKEPOCH, COMMIT, DIFF, LEADERINFO, NEWLEADER, PROPOSAL, SNAP, UPTODATE } = packetTypes;
 const at = (counter: number): bigint => makeZxid(1n, BigInt(counter));
@@ -28,7 +28,7 @@ class Follower implements PeerLink {
   readonly remote = 'nowhere:1';
   readonly queuedBytes = 0;
   readonly warnings: string[] = [];
-  /** Counters of what was applied, and how the role ended. */
+  /** The counters of the applied transactions, and when the role started serving or ended. */
   readonly told: (number | string)[] = [];
   private readonly log = new MemoryLog();
   private readonly packets = new PacketReader(1 << 20);
@@ -112,7 +112,7 @@ class Follower implements PeerLink {
     this.learner?.flush();
   }
 
-  /** Zxids that packets of this type had, sent since the last time. */
+  /** The zxids of the packets of this type that were sent since the last call. */
   sent(type: number): bigint[] {
     const zxids: bigint[] = [];
     for (let packet = this.packets.next(); packet !== null; packet = this.packets.next())
@@ -120,7 +120,7 @@ class Follower implements PeerLink {
     return zxids;
   }
 
-  /** Up to NEWLEADER's place. */
+  /** Receives LEADERINFO, so that the sync up to NEWLEADER can follow. */
   meet(): this {
     this.hear(LEADERINFO, at(0), intBytes(0x10000));
     return this;
@@ -135,7 +135,7 @@ class Follower implements PeerLink {
   }
 }
 
-test('a follower goes on where its leader skips a zxid, and acknowledges only what was proposed', () => {
+test('a follower continues if its leader skips a zxid, and acknowledges only what was proposed', () => {
   const follower = new Follower(0n).meet().serve();
   for (const counter of [1, 2, 5, 6]) follower.propose(at(counter));
   follower.sync();
@@ -147,7 +147,7 @@ test('a follower goes on where its leader skips a zxid, and acknowledges only wh
   ]);
 });
 
-test('transactions that the snapshot has already are passed over', () => {
+test('skips transactions that the snapshot already contains', () => {
   const follower = new Follower(0n).meet();
   const snapshot = new JuteWriter();
   for (const count of [0, 0]) snapshot.int(count);
@@ -164,7 +164,7 @@ test('transactions that the snapshot has already are passed over', () => {
   expect(follower.sent(ACK)).toEqual([at(0), at(6), at(0)]);
 });
 
-test('a history with a number left out counts once the disk has shown that nothing is missing', () => {
+test('accepts a history with a skipped zxid once a reload shows that nothing is missing', () => {
   const follower = new Follower(at(2)).meet();
   follower.hear(DIFF, at(5));
   follower.propose(at(3));
@@ -181,7 +181,7 @@ test('a history with a number left out counts once the disk has shown that nothi
   expect(follower.told).toEqual(['serves', 7]);
 });
 
-test('a history with a lost transaction counts for nothing, and the whole tree is asked for', () => {
+test('discards a history with a lost transaction, and requests a full snapshot', () => {
   const first = new Follower(at(2)).meet();
   expect(first.sent(ACKEPOCH)).toEqual([at(2)]);
   first.isHoled = true;
@@ -192,7 +192,7 @@ test('a history with a lost transaction counts for nothing, and the whole tree i
   expect(new Follower(at(2), first.history).meet().sent(ACKEPOCH)).toEqual([zxidNone]);
 });
 
-test('a follower takes the end of a session whose ephemerals are longer than jute.maxbuffer together', () => {
+test('a follower accepts a closeSession whose ephemeral paths together exceed jute.maxbuffer', () => {
   const follower = new Follower(0n).meet().serve();
   follower.propose(
     at(1),

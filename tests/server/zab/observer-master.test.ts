@@ -14,7 +14,10 @@ import { Upstream } from '@/server/zab/upstream';
 import { MemoryLog } from '@/tests/support/memory-log';
 import { configOf, settings } from './leader-stage';
 
-/** A follower as an observer master, without sockets, files or clocks: what observers hear, and what the leader is asked. */
+/**
+ * A follower as an observer master, without sockets, files or clocks. Checks what observers receive and what is
+ * forwarded to the leader.
+ */
 
 const { ACK, ACKEPOCH, FOLLOWERINFO, OBSERVERINFO, PING, REQUEST, REVALIDATE } = packetTypes;
 const names = new Map<number, string>(Object.entries(packetTypes).map(([name, type]) => [type, name]));
@@ -45,7 +48,7 @@ class Observer extends Ear implements PeerLink {
   readonly queuedBytes = 0;
   readonly handler: LearnerHandler;
   closed: string | null = null;
-  /** A snapshot's next slice, where `isSlow`. */
+  /** Sends the next slice of a snapshot, if `isSlow` is set. */
   next: (() => void) | null = null;
 
   constructor(
@@ -111,13 +114,13 @@ class MasterStage {
     });
   }
 
-  /** What the leader is asked. */
+  /** The packets sent to the leader. */
   get leader(): Ear {
     for (const piece of this.out.take()) this.ear.hear(piece);
     return this.ear;
   }
 
-  /** The follower logs a transaction and hears of its commit. */
+  /** The follower logs a transaction and receives its commit. */
   commit(counter: number, bytes = 40): void {
     this.history.append({ zxid: at(counter), payload: Buffer.alloc(bytes) });
     this.master.committed(this.history.commit());
@@ -128,7 +131,7 @@ class MasterStage {
     return new Observer(this, serverId, isSlow);
   }
 
-  /** One that is served. */
+  /** An observer that is synced and being served. */
   served(serverId = 9): Observer {
     const observer = this.observer(serverId).join(at(0));
     observer.say(ACK, at(0));
@@ -137,7 +140,7 @@ class MasterStage {
   }
 }
 
-test('an observer hears the epoch, what it missed, and from then on every commit', () => {
+test('an observer receives the epoch, the missed transactions, and then every commit', () => {
   const stage = new MasterStage();
   stage.commit(1);
   stage.commit(2);
@@ -156,7 +159,7 @@ test('an observer hears the epoch, what it missed, and from then on every commit
   expect(observer.heard()).toEqual(['PING 3']);
 });
 
-test('an observer that is ahead in this epoch loses nothing: it is let go, and taken once the follower has as much', () => {
+test('disconnects an observer that is ahead in this epoch, and accepts it after catching up', () => {
   const stage = new MasterStage();
   stage.commit(1);
   const ahead = stage.observer().join(at(2));
@@ -165,14 +168,14 @@ test('an observer that is ahead in this epoch loses nothing: it is let go, and t
   expect(stage.observer().join(at(2)).heard()).toEqual(['LEADERINFO 0', 'DIFF 2', 'NEWLEADER 0']);
 });
 
-test('what an observer has of an earlier epoch and the ensemble has not is replaced', () => {
+test('sends a SNAP to an observer with transactions of an earlier epoch that the ensemble lacks', () => {
   const stage = new MasterStage();
   stage.commit(1);
   const lost = stage.observer().join(makeZxid(2n, 9n));
   expect([lost.handler.syncMode, lost.closed]).toEqual(['SNAP', null]);
 });
 
-test('one that wants to follow is refused, and nobody else', () => {
+test('rejects a follower without affecting the connected observers', () => {
   const stage = new MasterStage();
   const other = stage.served();
   const follower = stage.observer(8);
@@ -181,7 +184,7 @@ test('one that wants to follow is refused, and nobody else', () => {
   expect(other.closed).toBeNull();
 });
 
-test('the commit of a reconfig says who leads from then on', () => {
+test('the commit of a reconfig includes the designated leader', () => {
   const stage = new MasterStage();
   const observer = stage.served();
   stage.master.activated({ zxid: at(1), payload: Buffer.from('reconfig') }, 2);
@@ -201,7 +204,7 @@ function request(type: number, body: string): Buffer {
   return writer.view();
 }
 
-test('requests go to the leader as they are; syncs come back to who asked, in order, behind what was committed', () => {
+test('forwards requests unchanged, and returns each sync to its sender after earlier commits', () => {
   const stage = new MasterStage();
   const [first, second] = [stage.served(8), stage.served(9)];
   const write = request(ops.setData.code, 'body');
@@ -221,7 +224,7 @@ test('requests go to the leader as they are; syncs come back to who asked, in or
   expect(first.heard()).toEqual(['SYNC 0']);
 });
 
-test('a session that comes back is asked of the leader, and the answer goes to the observer that asked', () => {
+test('forwards a session revalidation to the leader and returns the result to the right observer', () => {
   const stage = new MasterStage();
   const [first, second] = [stage.served(8), stage.served(9)];
   const asked = Buffer.concat([longBytes(7n), intBytes(4_000)]);
@@ -233,7 +236,7 @@ test('a session that comes back is asked of the leader, and the answer goes to t
   expect(first.take()).toEqual([]);
 });
 
-test('the leader hears of the sessions of observers with those of the follower', () => {
+test('reports the observers’ sessions to the leader together with the follower’s own', () => {
   const stage = new MasterStage();
   const observer = stage.served();
   observer.say(PING, at(0), Buffer.concat([longBytes(7n), intBytes(4_000)]));
@@ -245,7 +248,7 @@ test('the leader hears of the sessions of observers with those of the follower',
   expect(second!.data).toHaveLength(0);
 });
 
-test('what is malformed ends the observer that said it, and never reaches the leader', () => {
+test('disconnects an observer that sends a malformed packet, and does not forward it', () => {
   const stage = new MasterStage();
   const other = stage.served(8);
   const observer = stage.served(9);
@@ -258,7 +261,7 @@ test('what is malformed ends the observer that said it, and never reaches the le
   expect(third.closed).toBe('observers acknowledge no transactions');
 });
 
-test('an observer that takes too long with its snapshot is given up at the size limit', () => {
+test('disconnects an observer whose backlog exceeds the limit during a slow snapshot', () => {
   const stage = new MasterStage({ alwaysSnapshot: true, heldBackBytesMax: 200 });
   const observer = stage.observer(9, true).join(at(0));
   stage.commit(1, 100);
@@ -267,7 +270,7 @@ test('an observer that takes too long with its snapshot is given up at the size 
   expect(observer.closed).toMatch(/^it is \d+ bytes behind, more than 200$/);
 });
 
-test('observers beyond the limit of concurrent syncs are let go, and taken when others are level', () => {
+test('rejects observers over the concurrent sync limit until another finishes syncing', () => {
   const stage = new MasterStage({ maxConcurrentDiffSyncs: 1 });
   const first = stage.observer(8).join(at(0));
   const second = stage.observer(9).join(at(0));
@@ -279,7 +282,7 @@ test('observers beyond the limit of concurrent syncs are let go, and taken when 
   expect(stage.observer(9).join(at(0)).closed).toBeNull();
 });
 
-test('with the master go its observers', () => {
+test('closing the master disconnects its observers', () => {
   const stage = new MasterStage();
   const observer = stage.served();
   stage.commit(1);

@@ -11,7 +11,7 @@ import {
   type QuorumPacket,
 } from '@/server/zab/quorum-packet';
 
-/** Packets have no length of their own; whatever the chunks, the same packets come out, and lies are found at once. */
+/** Packets have no length prefix. Any chunking must yield the same packets, and invalid lengths must be detected at once. */
 
 const ids = [
   { scheme: 'digest', id: 'bob:hash' },
@@ -37,7 +37,7 @@ const whole = (() => {
   return all(reader);
 })();
 
-test('a stream in one chunk is four packets', () => {
+test('parses four packets from a single chunk', () => {
   expect(whole.map(({ type, zxid }) => [type, zxid])).toEqual([
     [11, 5n],
     [3, 0x1_0000_0001n],
@@ -47,7 +47,7 @@ test('a stream in one chunk is four packets', () => {
   expect(whole[2]!.authInfo).toEqual(ids);
 });
 
-test('the same packets come out at every split, and byte by byte', () => {
+test('reads the same packets at every split point and byte by byte', () => {
   for (let split = 1; split < stream.length; split += 1) {
     const reader = new PacketReader(1 << 20);
     reader.push(stream.subarray(0, split));
@@ -72,13 +72,13 @@ test.each([
   ['data beyond the limit', head(5, 1025), 'data of 1025 bytes exceeds the limit of 1024'],
   ['a negative length', head(5, -2), 'data of -2 bytes'],
   ['too many ids', Buffer.concat([head(5, -1), intBytes(10_001)]), '10001 is not a valid number of ids'],
-  ['fewer ids than none', Buffer.concat([head(5, -1), intBytes(-2)]), '-2 is not a valid number of ids'],
+  ['a negative id count', Buffer.concat([head(5, -1), intBytes(-2)]), '-2 is not a valid number of ids'],
   [
     'an id that claims 2 GiB',
     Buffer.concat([head(5, -1), intBytes(1), intBytes(0x7fff_ffff), Buffer.alloc(1100)]),
     'bytes',
   ],
-])('%s ends the stream before more is read', (_what, bytes, reason) => {
+])('rejects %s before reading further', (_what, bytes, reason) => {
   const reader = new PacketReader(1024);
   reader.push(bytes);
   expect(() => reader.next()).toThrow(JuteError);
@@ -87,7 +87,7 @@ test.each([
   expect(() => again.next()).toThrow(reason);
 });
 
-test('what has not come whole is waited for, up to the limit', () => {
+test('waits for the rest of an incomplete packet, up to the size limit', () => {
   const reader = new PacketReader(1024);
   for (const byte of Buffer.concat([head(5, 1024), Buffer.alloc(1024), intBytes(-1)]).subarray(0, -1)) {
     reader.push(Buffer.of(byte));
@@ -97,7 +97,7 @@ test('what has not come whole is waited for, up to the limit', () => {
   expect(reader.next()?.data).toHaveLength(1024);
 });
 
-test('packets of any size pass through an outbox and chunks of any size', () => {
+test('packets of any size round-trip through an outbox and chunks of any size', () => {
   const packet = fc.record({
     type: fc.constant(packetTypes.REQUEST),
     zxid: fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }),

@@ -4,12 +4,15 @@ import type { QuorumConfig } from '@/server/quorum/contract';
 import { Proposals } from '@/server/zab/proposals';
 import { configOf, LeaderStage } from './leader-stage';
 
-/** A leader with a reconfig under way: who has to acknowledge it, who hears of its commit, and who leads after it. */
+/**
+ * A leader with a reconfig in progress: which servers must acknowledge it, which receive its commit, and which leads
+ * afterwards.
+ */
 
 const at = (counter: number): bigint => makeZxid(1n, BigInt(counter));
 const version = at(0);
 
-/** Server 1 leads 2 and 3, established, and nothing of it is left to read. */
+/** Server 1 is the established leader of 2 and 3, and no packets are left unread. */
 function established(members = '1 2 3', lastSeen: QuorumConfig | null = null) {
   const stage = new LeaderStage(configOf(members, 1n), 1, lastSeen);
   const [two, three] = [stage.learner(2), stage.learner(3)];
@@ -23,7 +26,7 @@ function established(members = '1 2 3', lastSeen: QuorumConfig | null = null) {
   return { stage, two, three };
 }
 
-test('a config without a version gets one with the first leader, and learners hear it with NEWLEADER', () => {
+test('the first leader assigns a version to an unversioned config, and sends it with NEWLEADER', () => {
   const stage = new LeaderStage(configOf('1 2 3'));
   const two = stage.learner(2, { answers: false });
   expect(stage.takeTold()).toEqual(['proposed 1 2 3']);
@@ -34,7 +37,7 @@ test('a config without a version gets one with the first leader, and learners he
   expect(stage.leader.config.version).toBe(version);
 });
 
-test('a reconfig, and what is behind it, waits for quorums of both configs', () => {
+test('a reconfig and later proposals wait for quorums of both configs', () => {
   const { stage, two, three } = established();
   const [four, five] = [stage.learner(4), stage.learner(5)];
   stage.propose();
@@ -46,7 +49,7 @@ test('a reconfig, and what is behind it, waits for quorums of both configs', () 
   expect(stage.takeTold()).toEqual(['commit 1']);
   four.ack(at(2));
   expect(stage.takeTold()).toEqual(['commit 2', 'committed 1 4 5, led by 1']);
-  // From here on the new config alone counts: 1 and 2 are no quorum of it.
+  // From here on only the new config counts: 1 and 2 are not a quorum of it.
   three.ack(at(3));
   expect(stage.takeTold()).toEqual([]);
   five.ack(at(3));
@@ -54,7 +57,7 @@ test('a reconfig, and what is behind it, waits for quorums of both configs', () 
   expect(four.heard().slice(-3)).toEqual(['COMMIT 1', 'COMMITANDACTIVATE 2', 'COMMIT 3']);
 });
 
-test('followers hear who leads with the commit, observers the transaction as well', () => {
+test('the reconfig commit names the leader, and observers also receive the transaction', () => {
   const { stage, two } = established();
   const four = stage.learner(4, { isObserver: true });
   two.heard();
@@ -70,18 +73,18 @@ test('followers hear who leads with the commit, observers the transaction as wel
   expect(inform!.data!.subarray(8)).toEqual(proposal!.data);
 });
 
-test('a quorum of the new config has to follow; observers do not count for it', () => {
+test('a quorum of the new config must be following, and observers do not count', () => {
   const { stage } = established();
   stage.learner(4, { isObserver: true });
   stage.learner(5, { answers: false });
   expect(stage.leader.followersAreQuorumOf(configOf('1 4 5'))).toBe(false);
   expect(stage.leader.followersAreQuorumOf(configOf('4 5 6'))).toBe(false);
   expect(stage.leader.followersAreQuorumOf(configOf('1 2 4'))).toBe(true);
-  // Without itself, only who follows counts.
+  // If the leader is not in the new config, only its followers count.
   expect(stage.leader.followersAreQuorumOf(configOf('2 3 4'))).toBe(true);
 });
 
-test('a leader that leaves hands over to the voter that has most, and commits nothing more', () => {
+test('a removed leader hands over to the most up-to-date voter, and commits nothing more', () => {
   const { stage, two, three } = established();
   stage.propose(configOf('2 3'));
   stage.propose();
@@ -102,9 +105,9 @@ test('a leader that leaves hands over to the voter that has most, and commits no
 });
 
 test.each([
-  ['observes', configOf('1o 2 3')],
-  ['is to be reached elsewhere', configOf('1 2 3', 0n, 9)],
-])('a leader that %s from now on hands over', (_what, config) => {
+  ['becomes an observer', configOf('1o 2 3')],
+  ['gets a new address', configOf('1 2 3', 0n, 9)],
+])('a leader that %s hands over', (_what, config) => {
   const { stage, two, three } = established();
   stage.propose(config);
   stage.sync();
@@ -115,7 +118,7 @@ test.each([
   expect(stage.takeTold()).toEqual(['ended: server 2 leads the new ensemble']);
 });
 
-test('a learner that comes meanwhile gets the committed config, and the reconfig behind it', () => {
+test('a learner that joins during a reconfig gets the committed config, then the reconfig', () => {
   const { stage, two } = established();
   stage.propose();
   stage.propose(configOf('1 2 3 4'));
@@ -131,7 +134,7 @@ test('a learner that comes meanwhile gets the committed config, and the reconfig
   expect(four.heard()).toEqual(['COMMIT 1', 'UPTODATE 4294967295', 'COMMITANDACTIVATE 2']);
 });
 
-test('a new leader completes the config it has seen, with quorums of both', () => {
+test('a new leader completes a pending config with quorums of both configs', () => {
   const stage = new LeaderStage(configOf('1 2 3', 1n), 1, configOf('1 4 5', 2n));
   const two = stage.learner(2);
   expect(stage.leader.epoch).toBeNull();
@@ -146,13 +149,13 @@ test('a new leader completes the config it has seen, with quorums of both', () =
   expect(stage.takeTold()).toEqual(['established 1', 'committed 1 4 5, led by 1']);
 });
 
-test('a leader that its completed config has no place for hands over at once', () => {
+test('a leader that is not in the config that it completes hands over at once', () => {
   const { stage } = established('1 2 3', configOf('2 3', 2n));
   stage.tick();
   expect(stage.takeTold()).toEqual(['ended: server 2 leads the new ensemble']);
 });
 
-test('a leader gives up when it has lost the quorum of the config to come', () => {
+test('a leader steps down when it loses the quorum of the pending config', () => {
   const { stage, two, three } = established();
   const [four, five] = [stage.learner(4), stage.learner(5)];
   const all = [two, three, four, five];
@@ -173,7 +176,7 @@ test.each<[string, Record<number, number>, number | null]>([
   ['the old one farther than the new one', { 1: 9, 2: 9, 4: 6, 5: 5 }, 6],
   ['the new one not up to the reconfig', { 1: 9, 2: 9, 4: 3 }, 4],
   ['one ahead of all', { 1: 9, 2: 2 }, 2],
-])('what can be committed before and behind reconfig 5, acknowledged by %s', (_whom, acked, expected) => {
+])('computes the committable zxid around reconfig 5, acknowledged by %s', (_whom, acked, expected) => {
   const proposals = new Proposals(configOf('1 2 3'));
   proposals.pending = { zxid: 5n, config: configOf('1 4 5') };
   for (const [serverId, zxid] of Object.entries(acked)) proposals.acknowledge(Number(serverId), BigInt(zxid));
@@ -181,7 +184,7 @@ test.each<[string, Record<number, number>, number | null]>([
   expect(reached === null ? null : Number(reached)).toBe(expected);
 });
 
-test('a follower that was made an observer counts for no further config, though it is still connected', () => {
+test('a follower that became an observer does not count for later configs, even while connected', () => {
   const { stage, two } = established();
   expect(stage.leader.followersAreQuorumOf(configOf('2 3'))).toBe(true);
   stage.propose(configOf('1 2 3o'));

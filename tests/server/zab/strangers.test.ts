@@ -4,7 +4,7 @@ import { intBytes, learnerInfoBytes, packetTypes } from '@/server/zab/quorum-pac
 import { readRegistration } from '@/server/zab/registration';
 import { configOf, LeaderStage, settings, type TestLearner } from './leader-stage';
 
-/** What a leader takes from whom: strangers, impostors and servers that come back. */
+/** How a leader handles unknown servers, impostors and servers that reconnect. */
 
 const { REQUEST } = packetTypes;
 
@@ -17,7 +17,7 @@ function established(): { stage: LeaderStage; two: TestLearner; three: TestLearn
   return { stage, two, three };
 }
 
-test('while a server is heard of, nobody else gets in under its id', () => {
+test('rejects a second connection with the id of an active server', () => {
   const { stage, two, three } = established();
   stage.tick([two, three], 4);
   const impostor = stage.learner(2);
@@ -27,7 +27,7 @@ test('while a server is heard of, nobody else gets in under its id', () => {
   expect(two.handler.phase).toBe('synced');
 });
 
-test('a server whose old connection fell silent takes its place', () => {
+test('a reconnecting server replaces its old connection if that has gone silent', () => {
   const { stage, two, three } = established();
   stage.tick([two, three], 4);
   stage.tick([three], 3);
@@ -38,7 +38,7 @@ test('a server whose old connection fell silent takes its place', () => {
   expect(again.handler.phase).toBe('synced');
 });
 
-test('before a learner is synced its packets are small, afterwards as large as requests may be', () => {
+test('limits a learner to small packets until it is synced, then to the request size limit', () => {
   const { stage, three } = established();
   const stranger = stage.learner(9, { answers: false });
   stranger.say(REQUEST, -1n, Buffer.alloc(257));
@@ -51,7 +51,7 @@ test('before a learner is synced its packets are small, afterwards as large as r
   expect(three.closed).toBeNull();
 });
 
-test.each([-2n, 2n ** 31n - 1n])('%d is no epoch that a server may have accepted', (epoch) => {
+test.each([-2n, 2n ** 31n - 1n])('rejects %d as an accepted epoch', (epoch) => {
   const data = learnerInfoBytes(2, 0n);
   const packet = { type: packetTypes.FOLLOWERINFO, zxid: makeZxid(epoch, 0n), data, authInfo: null };
   expect(readRegistration(packet, { serverId: 1, configVersion: null })).toBe(

@@ -1,4 +1,5 @@
-// Bugs that the client and the recipes had, or could have: text of the source, and what takes its place in a bundle.
+// Bugs that the client and the recipes had or could have. Each is a piece of source text and its replacement in the
+// bundle.
 import { readFileSync } from 'node:fs';
 
 /**
@@ -21,7 +22,7 @@ export const bugs = {
     file: 'lib/recipes/place.ts',
     from: 'if (isOwn(place)) return place;',
     to: 'return { ...place, guard: new SessionGuard(client) };',
-    // A holder would hear soon enough that its znode goes with the earlier session.
+    // Otherwise a holder would notice in time that its znode is deleted with the earlier session.
     also: {
       file: 'lib/recipes/held.ts',
       from: 'guard.lose(`${path} was removed`)',

@@ -2,7 +2,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import { installClock } from './process';
 import { runSeed, storyNames } from './run-seed';
 
-/** `npm run sim:clients`: the client and its recipes on virtual time, a seed each. Exit code 1 where one failed. */
+/** `npm run sim:clients`: runs the client and its recipes on virtual time, once per seed. Exits with 1 if a seed failed. */
 
 function range(text: string): readonly [number, number] {
   const [, from, to] = /^(\d+)(?:\.\.(\d+))?$/.exec(text) ?? [];

@@ -7,18 +7,18 @@ import type { World } from '../world';
 import type { MemberConnection } from './member-connection';
 import { Tree, type Change, type Txn } from './tree';
 
-/** A model of ZooKeeper: one order of writes, members that hear of them sooner or later, and sessions. */
+/** A model of ZooKeeper: a total order of writes, members that apply them with a delay, and sessions. */
 
 export interface Session {
   readonly id: bigint;
   readonly timeoutMs: number;
   heardAtMs: number;
   isOver: boolean;
-  /** Where its client is now: what older connections still bring is refused. */
+  /** The client's current connection. Requests on older connections are rejected. */
   connection: MemberConnection | null;
 }
 
-/** One member: it has all writes up to some moment. */
+/** One member. It has all writes up to some point. */
 export class Member {
   readonly tree = new Tree();
   readonly connections = new Set<MemberConnection>();
@@ -49,13 +49,13 @@ const ephemeral = [createFlags.ephemeral, createFlags.ephemeralSequential];
 
 export class Ensemble {
   isDown = false;
-  /** What the leader has. */
+  /** The leader's tree. */
   readonly tree = new Tree();
   readonly members: readonly Member[];
   readonly sessions = new Map<bigint, Session>();
   requests = 0;
   hasEndedSessions = false;
-  /** Told of each write as it happens. */
+  /** Called for each write as it happens. */
   onWrite: (change: Change) => void = () => undefined;
   private readonly log: Txn[] = [];
 
@@ -76,7 +76,7 @@ export class Ensemble {
     });
   }
 
-  /** All members stop; whoever leads afterwards gives each session its whole time again. */
+  /** Stops all members. The next leader gives each session its full timeout again. */
   outage(forMs: number): void {
     if (this.isDown) return;
     this.world.log(() => `the ensemble is down for ${forMs} ms`);
@@ -100,7 +100,7 @@ export class Ensemble {
     if (session.isOver) return;
     session.isOver = this.hasEndedSessions = true;
     this.world.log(() => `session ${session.id.toString(16)} ends`);
-    // Clients are refused at once, and what the session held goes when the leader comes to it.
+    // Its client is rejected at once, but its ephemerals are deleted only when the leader processes the close.
     this.world.after(this.world.random.int(0, closingMaxMs), () => {
       const own = [...this.tree.nodes].filter(([, { owner }]) => owner === session.id);
       this.commit(
@@ -122,12 +122,12 @@ export class Ensemble {
       this.world.after(this.world.random.int(0, lagMaxMs), () => member.catchUp());
   }
 
-  /** Somebody else's change; where it cannot be made, nothing happens. */
+  /** Makes a change as another client. Does nothing if the change fails. */
   intervene(...operations: MultiOp[]): void {
     this.write(operations, 0n);
   }
 
-  /** All operations or none, in the order of the leader; a code where one fails, with its index. */
+  /** Applies all operations or none, in the leader's order. On failure, returns the error code and the operation's index. */
   write(
     operations: readonly MultiOp[],
     owner: bigint,
@@ -152,7 +152,7 @@ export class Ensemble {
   }
 }
 
-/** What a transaction would do, checked against the tree and against its own earlier parts. */
+/** The changes that a transaction would make, validated against the tree and its own earlier operations. */
 class Plan {
   readonly changes: Change[] = [];
 
@@ -167,7 +167,7 @@ class Plan {
     return last === undefined ? this.tree.nodes.has(path) : last.kind !== 'delete';
   }
 
-  /** The path it is about, or the code of what is wrong. */
+  /** Returns the affected path, or an error code. */
   add(operation: MultiOp): string | number {
     const { path } = operation;
     if ('flags' in operation) return this.create(operation);
@@ -181,7 +181,7 @@ class Plan {
     return path;
   }
 
-  /** As Java's %010d writes it. Behind the last one, creates that come close together have numbers below 0. */
+  /** Formats like Java's %010d. After the maximum, creates in quick succession get negative numbers. */
   private numberOf(created: number): string {
     if (created === sequenceMax && this.random.chance(0.3)) return String(this.random.int(0, 9) - 2 ** 31);
     return String(created).padStart(10, '0');

@@ -4,8 +4,8 @@ import { MemberConnection } from './member-connection';
 import type { SimProcess } from './process';
 
 /**
- * The network between one process and the ensemble. What is sent while it is silent waits, as TCP keeps trying, and may arrive
- * long after its sender gave up.
+ * The network between one process and the ensemble. Data sent during an outage is queued, because TCP retransmits, and
+ * may arrive long after its sender gave up.
  */
 export class Line {
   isSilent = false;
@@ -45,7 +45,7 @@ export class Line {
     this.process.world.after(forMs, () => (this.latencyMaxMs = 5));
   }
 
-  /** Breaks every connection. What was on its way to a member may have arrived, and no answer does. */
+  /** Breaks every connection. Requests in flight may still have reached the member, but no response arrives. */
   cut(): void {
     this.process.world.log(() => `connections of ${this.process.name} break`);
     for (const socket of [...this.sockets]) socket.break();
@@ -58,7 +58,7 @@ export class Line {
 
 type Piece = Buffer | 'end';
 
-/** One way of a connection: in order, each piece some time after the last. */
+/** One direction of a connection. Pieces arrive in order, each with a delay. */
 class Way {
   private pieces: Piece[] = [];
   private isMoving = false;
@@ -91,7 +91,7 @@ class Way {
   }
 }
 
-/** What the client holds of a connection, in place of Node's socket. */
+/** The client's end of a connection, which replaces Node's socket. */
 export class SimSocket extends EventEmitter {
   readonly localAddress = '127.0.0.1';
   private readonly up: Way;
@@ -172,7 +172,7 @@ export class SimSocket extends EventEmitter {
     if (this.isClosed && pieces.includes('end')) this.line.left(this);
   }
 
-  /** What arrived together is read together. */
+  /** Pieces that arrive together are delivered as one chunk. */
   private toClient(pieces: readonly Piece[]): void {
     const bytes = pieces.filter((piece) => piece !== 'end');
     if (!this.isClosed && bytes.length > 0) this.emit('data', Buffer.concat(bytes));

@@ -7,7 +7,7 @@ import { ops } from '@/lib/protocol/ops';
 import * as proto from '@/lib/protocol/proto';
 import type { Ensemble, Member, Session } from './ensemble';
 
-/** A member's side of a connection: ZooKeeper's protocol as the recipes use it. */
+/** A member's side of a connection: the part of ZooKeeper's protocol that the recipes use. */
 
 type Write = (writer: JuteWriter) => void;
 type Kind = 'data' | 'child';
@@ -40,7 +40,7 @@ export class MemberConnection {
     this.ended();
   }
 
-  /** Frames as they arrive; each chunk of a client holds whole ones. */
+  /** Handles incoming frames. Each chunk from a client contains only whole frames. */
   receive(chunk: Buffer): void {
     for (let at = 0; this.isOpen && at < chunk.length;) {
       const length = chunk.readInt32BE(at);
@@ -66,7 +66,7 @@ export class MemberConnection {
   }
 
   private hello({ sessionId, timeOut, lastZxidSeen }: proto.ConnectRequest): void {
-    // As members do with clients that have seen more than they have.
+    // Real members also reject clients that have seen a later zxid.
     if (lastZxidSeen > this.member.tree.zxid) return this.close();
     const known = this.ensemble.sessions.get(sessionId);
     if (sessionId !== 0n && (known === undefined || known.isOver)) {
@@ -178,7 +178,7 @@ export class MemberConnection {
     );
   }
 
-  /** What changed since the client saw it is told at once; the rest is watched again. */
+  /** Sends events at once for changes that the client missed, and registers the other watches again. */
   private setWatches(asked: {
     readonly relativeZxid: bigint;
     readonly dataWatches: readonly (string | null)[] | null;
@@ -212,7 +212,7 @@ export class MemberConnection {
     this.reply(xids.setWatches, 0);
   }
 
-  // What goes out.
+  // Output.
 
   private reply(xid: number, err: number, body: Write = () => undefined): void {
     this.frameOut((writer) => {

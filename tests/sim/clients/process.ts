@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { World } from '../world';
 
-/** What runs in a simulated process has the world's clock, timers and chance. All else has the real ones. */
+/** Code in a simulated process uses the simulation's clock, timers and random numbers. All other code uses the real ones. */
 const present = new AsyncLocalStorage<SimProcess>();
 const real = {
   setTimeout: globalThis.setTimeout,
@@ -14,7 +14,7 @@ const real = {
 const epochMs = 1_700_000_000_000;
 
 export class SimProcess {
-  /** It is frozen, or has not yet done what it missed. */
+  /** The process is frozen, or has not yet handled the events that it missed. */
   isBehind = false;
   private isFrozen = false;
   private waiting: (() => void)[] = [];
@@ -28,7 +28,7 @@ export class SimProcess {
     return present.run(this, work);
   }
 
-  /** An event of this process. While it is frozen its events wait. */
+  /** Runs an event in this process, or queues it while the process is frozen. */
   handle(event: () => void): void {
     if (this.isFrozen) this.waiting.push(event);
     else this.run(event);
@@ -48,7 +48,7 @@ export class SimProcess {
   }
 }
 
-/** As `setTimeout` returns it. */
+/** The timer object that the simulated `setTimeout` returns. */
 class SimTimer {
   private isOver = false;
 
@@ -120,5 +120,5 @@ export function installClock(): void {
   Math.random = () => present.getStore()?.world.random.next() ?? real.random();
 }
 
-/** Lets all promises run that can. */
+/** Lets all pending promise callbacks run. */
 export const settle = (): Promise<void> => new Promise((resolve) => real.setImmediate(resolve));

@@ -5,12 +5,12 @@ import { faultOfListener, Party, type Stage } from './stage';
 import { stories } from './stories';
 import { World } from '../world';
 
-/** One story under the faults of its seed. */
+/** Runs one scenario ("story") under the faults of its seed. */
 
 export interface Outcome {
   readonly seed: number;
   readonly story: string;
-  /** Null where all went right. */
+  /** Null if the run passed. */
   readonly fault: string | null;
   readonly trace: readonly string[];
   readonly requests: number;
@@ -18,13 +18,13 @@ export interface Outcome {
 
 const sessionTimeoutMs = 4_000;
 const healedAtMs = 60_000;
-/** Enough for everybody to do what is left once nothing fails any more. */
+/** Enough time for all processes to finish after the faults have stopped. */
 const endsAtMs = healedAtMs + 240_000;
-/** How far the counter of sequential znodes is from its end: where it is there, and where the recipes stop in time. */
+/** The distance of the sequence counter from its maximum: at the maximum, and where the recipes stop in time. */
 const numbersLeft = [0, 2_000_000];
-/** Stories whose programs go on watching. */
+/** Stories whose programs keep their watches. */
 const watching = ['group', 'memory'];
-/** Many times what the recipes ask in a run. */
+/** Far more requests than the recipes send in a normal run. */
 const requestsMax = 60_000;
 
 export const storyNames = Object.keys(stories);
@@ -74,7 +74,7 @@ export async function runSeed(
   return { seed, story, fault, trace: world.trace, requests: ensemble.requests };
 }
 
-/** Runs the world's events, and after each one what it makes promises do. */
+/** Runs the simulation's events, and lets promises settle after each one. */
 async function run(world: World, isOver: () => boolean): Promise<void> {
   while (world.nowMs < endsAtMs) {
     await settle();
@@ -83,7 +83,7 @@ async function run(world: World, isOver: () => boolean): Promise<void> {
   }
 }
 
-/** Nothing may be left of what the recipes watched, and a client that is closed ends its session. */
+/** The recipes must leave no watches behind, and closing a client must end its session. */
 async function close({ world, parties, wrong }: Stage, story: string): Promise<void> {
   const standing = (): number => parties.reduce((sum, { client }) => sum + client.watchCount, 0);
   const untilMs = world.nowMs + 5_000;
@@ -96,7 +96,7 @@ async function close({ world, parties, wrong }: Stage, story: string): Promise<v
   if (closed < parties.length) wrong('a client does not close');
 }
 
-/** Until the run heals, something fails every few seconds. */
+/** Injects a fault every few seconds until the healing phase. */
 function disturb(stage: Stage): void {
   const { world, parties, ensemble } = stage;
   const { random } = world;

@@ -2,9 +2,12 @@ import { expect, test } from 'vitest';
 import { simulateClients } from '../simulate';
 import { bugs } from './bugs.mjs';
 
-/** The client and each recipe under faults, against a model of ZooKeeper, in the bundle that `npm run sim:clients` runs. */
+/**
+ * Runs the client and each recipe under faults against a model of ZooKeeper, using the same bundle as `npm run
+ * sim:clients`.
+ */
 
-test('40 seeds: nobody holds what another holds, nobody waits for ever, and nothing is left behind', async () => {
+test('40 seeds run without a mutual exclusion violation, a deadlock or leaked znodes and watches', async () => {
   const { code, output } = await simulateClients(['--seeds', '1..40']);
   expect(output).toContain('40 seeds, 0 failed');
   expect(code).toBe(0);
@@ -16,7 +19,7 @@ const beginAt: Readonly<Record<string, number>> = {
   'sends a write in the session after the one it was made in': 44,
 };
 
-test.each(Object.entries(bugs))('finds a client that %s', async (name, { story }) => {
+test.each(Object.entries(bugs))('detects a client that %s', async (name, { story }) => {
   const seeds = `${beginAt[name] ?? 1}..600`;
   const { code, output } = await simulateClients([
     '--bug',

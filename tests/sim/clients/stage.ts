@@ -5,7 +5,7 @@ import type { Ensemble } from './ensemble';
 import { Line } from './line';
 import { SimProcess } from './process';
 
-/** A process with its client, as the stories have it. */
+/** A simulated process with its client, as the stories use it. */
 export class Party {
   readonly process: SimProcess;
   readonly line: Line;
@@ -30,7 +30,7 @@ export class Party {
         dial: ({ port }) => this.line.dial(port - 1) as unknown as Socket,
         onListenerFault: report,
       });
-      // Whatever a listener throws, nothing else may notice.
+      // An exception in a listener must not affect anything else.
       client.onWatch(() => {
         if (world.random.chance(0.2)) throw new Error(faultOfListener);
       });
@@ -39,7 +39,7 @@ export class Party {
     });
   }
 
-  /** In the process's own time. */
+  /** Sleeps on the process's own clock. */
   sleep(ms: number): Promise<void> {
     return new Promise((resolve) => setTimeout(resolve, ms));
   }
@@ -51,11 +51,11 @@ export interface Stage {
   readonly world: World;
   readonly ensemble: Ensemble;
   readonly parties: readonly Party[];
-  /** The faults are over: what is awaited must come now. */
+  /** The faults are over, so every pending wait must now complete. */
   readonly healed: () => boolean;
-  /** The run has found something. */
+  /** Reports a failure of the run. */
   wrong(what: string): void;
 }
 
-/** What the parties do. It resolves when all have done it, and they have left nothing behind. */
+/** A scenario for the parties. It resolves when all have finished and left nothing behind. */
 export type Story = (stage: Stage) => Promise<void>;

@@ -16,7 +16,7 @@ import type { Party, Stage, Story } from './stage';
 const isLost = (error: unknown): boolean => error instanceof Error && error.name === 'SessionLost';
 const bytes = (text: string): Buffer => Buffer.from(text);
 
-/** Who holds something now, and that nobody holds it who must not. */
+/** Tracks the current holders, and checks that there are never too many. */
 class Holders {
   private readonly inside = new Map<Party, { readonly held: Held; readonly mode: LockMode }>();
 
@@ -33,7 +33,7 @@ class Holders {
       this.stage.wrong(`${party.name} holds it, and ${untold[0]!.name} was not told that it may be lost`);
   }
 
-  /** What a holder does: nothing where it is not certain. */
+  /** One step of a holder's work. Does nothing if the holder is not certain that it still holds. */
   use(party: Party): boolean {
     const own = this.inside.get(party)!;
     if (own.held.certainForMs <= 0 || own.held.lost.aborted) return false;
@@ -57,7 +57,7 @@ class Holders {
       .map(([other]) => other);
   }
 
-  /** Uses it for a while, and says whether it was held to the end. */
+  /** Uses the resource for a random time, or until it is lost. */
   async work(
     party: Party,
     held: Held,
@@ -66,7 +66,7 @@ class Holders {
   ): Promise<void> {
     const { random } = this.stage.world;
     this.enter(party, held, mode);
-    // Faults matter most to whoever holds.
+    // Faults matter most for the current holder.
     if (random.chance(0.1)) isolate(this.stage, party);
     for (let steps = random.int(1, random.pick([10, 100])); steps > 0 && this.use(party); steps -= 1) {
       act();
@@ -81,7 +81,7 @@ const all = (stage: Stage, part: (party: Party, index: number) => Promise<void>)
     () => undefined,
   );
 
-/** A signal that gives up after a while, sometimes. */
+/** Sometimes returns a signal that aborts after a random time. */
 function patience(stage: Stage): { readonly signal?: AbortSignal; readonly end: () => void } {
   const { random } = stage.world;
   if (!random.chance(0.3) || stage.healed()) return { end: () => undefined };
@@ -90,12 +90,12 @@ function patience(stage: Stage): { readonly signal?: AbortSignal; readonly end: 
   return { signal: giving.signal, end: () => clearTimeout(timer) };
 }
 
-/** Takes the network away for about as long as a session lasts. */
+/** Cuts the network for about one session timeout. */
 function isolate({ world, healed }: Stage, { line }: Party): void {
   if (!healed()) world.after(world.random.int(1, 10), () => line.silence(world.random.int(3_500, 6_500)));
 }
 
-/** Repeats until it succeeds: a lost session and an end of patience are no faults. */
+/** Retries until it succeeds. A lost session or an abort is not a failure. */
 async function insist<Result>(
   stage: Stage,
   work: (signal?: AbortSignal) => Promise<Result>,
@@ -112,7 +112,7 @@ async function insist<Result>(
   }
 }
 
-/** No znode below `path` is left, though all clients are still there. */
+/** Checks that no znode is left below `path` while all clients are still connected. */
 async function noneLeft({ ensemble, wrong }: Stage, party: Party, path: string): Promise<void> {
   for (let looks = 0; looks < 100; looks += 1) {
     if ((ensemble.tree.nodes.get(path)?.children.size ?? 0) === 0) return;
@@ -132,7 +132,7 @@ const lock: Story = async (stage) => {
     last = fence;
   };
   ensemble.intervene({ op: 'create', path: '/resource', data: null, flags: 0, acl: [] });
-  // Somebody tidies up, and takes the znode of one who waits.
+  // Simulates an external cleanup that deletes a waiter's znode.
   const tidy = (): void => {
     const names = [...(ensemble.tree.nodes.get('/lock')?.children ?? [])];
     const waiting = names.filter((name) => blockerOf(name, names) !== undefined);
@@ -295,7 +295,7 @@ const barrier: Story = async (stage) => {
   const { parties, ensemble } = stage;
   const rounds = new Map(parties.map((party) => [party, 0]));
   const sinceHealed = new Map(parties.map((party) => [party, 0]));
-  // Whoever loses its session misses a round, so some wait for others that are done.
+  // A party that loses its session misses a round, so some wait for others that have finished.
   const over = new AbortController();
   await all(stage, async (party) => {
     const together = new DoubleBarrier(party.client, '/barrier', party.name, parties.length);
@@ -357,7 +357,7 @@ const cache: Story = async (stage) => {
   });
 };
 
-/** What a program does itself: it keeps what it read until an event says that it changed. */
+/** A hand-written cache: the program keeps the value that it read until a watch event invalidates it. */
 const memory: Story = async (stage) => {
   const { ensemble, world } = stage;
   let latest = '';
@@ -379,13 +379,13 @@ const memory: Story = async (stage) => {
       await read().catch(() => undefined);
       await sleep(world.random.int(1, 100));
     }
-    // All events have come by then.
+    // All events have arrived by then.
     await sleep(20_000);
     if ((await read()) !== latest) stage.wrong(`${name} keeps an old value`);
   });
 };
 
-/** A program closes its client while parts of it hold something, and others wait. */
+/** A program closes its client while some of its tasks hold a resource and others are waiting. */
 const closing: Story = async (stage) => {
   const { random } = stage.world;
   const holders = new Holders(stage);
@@ -411,7 +411,7 @@ const closing: Story = async (stage) => {
       }),
     ];
     await party.sleep(random.int(1_000, 15_000));
-    // The members hear of it some time before the client has their answer.
+    // The members receive the close some time before the client gets their response.
     party.line.slow(5_000, 800);
     void client.close();
     await Promise.all(parts);

@@ -3,7 +3,7 @@ import { nodeName, parentPath } from '@/lib/protocol/path';
 import { eventTypes } from '@/lib/protocol/proto';
 import { sequenceMax } from '@/lib/base/sequence-numbers';
 
-/** Znodes as one member has them. */
+/** The znodes of one member. */
 
 export interface Znode {
   data: Buffer | null;
@@ -12,7 +12,7 @@ export interface Znode {
   mzxid: bigint;
   pzxid: bigint;
   version: number;
-  /** Counts creates of children; a sequential child is named by it. */
+  /** The number of children ever created. It provides the suffix of a sequential child. */
   created: number;
   removed: number;
   readonly children: Set<string>;
@@ -26,11 +26,11 @@ export type Change =
 export interface Txn {
   readonly zxid: bigint;
   readonly changes: readonly Change[];
-  /** The session that ends with it. */
+  /** The session that this transaction closes. */
   readonly ended: bigint | null;
 }
 
-/** Which watches a change sets off. */
+/** Reports which watches a change triggers. */
 export type Heard = (type: number, path: string, watched: 'data' | 'child' | 'both') => void;
 
 export class Tree {
@@ -39,7 +39,7 @@ export class Tree {
 
   constructor() {
     this.nodes.set('/', newNode(null, 0n, 0n));
-    // By this one a client sees that the member is no older than 3.5.
+    // The client uses this znode to detect that the member is version 3.5 or later.
     this.nodes.set('/zookeeper/config', newNode(null, 0n, 0n));
   }
 
@@ -62,7 +62,7 @@ export class Tree {
     if (change.kind === 'create') {
       this.nodes.set(path, newNode(change.data, change.owner, zxid));
       parent.children.add(nodeName(path));
-      // At its end the counter stays.
+      // The counter stays at its maximum.
       parent.created = Math.min(parent.created + 1, sequenceMax);
       heard(eventTypes.NodeCreated, path, 'data');
     } else {

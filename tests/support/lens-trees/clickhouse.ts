@@ -69,7 +69,7 @@ export const mutation = (command: string, replica = 'r1'): string =>
     '',
   ].join('\n');
 
-/** An `ON CLUSTER` query, by DDLTask.cpp (DDLLogEntry::toString). */
+/** An `ON CLUSTER` query, based on DDLTask.cpp (DDLLogEntry::toString). */
 export function ddlOf(
   root: string,
   number: number,

@@ -5,7 +5,7 @@ import { recordedTree, type Health } from './recorded';
 export interface Example {
   readonly system: System;
   readonly root: string;
-  /** Parts of what the broken tree must show. */
+  /** Text fragments that the report for the broken tree must contain. */
   readonly en: string;
   readonly zh: string;
   readonly command: string | null;

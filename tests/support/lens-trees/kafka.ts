@@ -1,6 +1,9 @@
 import type { Planted, Tree } from '../lens-tree';
 
-/** Kafka's znodes by core/src/main/scala/kafka/zk/ZkData.scala (3.9): BrokerIdZNode, TopicZNode, TopicPartitionStateZNode, ControllerZNode. */
+/**
+ * Kafka's znodes, based on core/src/main/scala/kafka/zk/ZkData.scala (3.9): BrokerIdZNode, TopicZNode,
+ * TopicPartitionStateZNode, ControllerZNode.
+ */
 
 export const broker = (id: number, owner = BigInt(100 + id)): Planted => ({
   owner,
@@ -20,7 +23,7 @@ export const broker = (id: number, owner = BigInt(100 + id)): Planted => ({
 export interface TopicOptions {
   /** Replicas by partition. */
   readonly partitions: readonly (readonly number[])[];
-  /** By partition: leader and in-sync replicas; all replicas unless given. */
+  /** The leader and in-sync replicas by partition. By default all replicas are in sync. */
   readonly states?: Readonly<Record<number, { leader: number; isr: readonly number[]; at?: number }>>;
   readonly adding?: Readonly<Record<string, readonly number[]>>;
   readonly config?: Readonly<Record<string, string>>;

@@ -1,4 +1,4 @@
-/** Bytes of a protobuf message by field numbers: texts, numbers and messages inside. */
+/** Encodes a protobuf message from values by field number: strings, numbers and nested messages. */
 export type Part = string | number | boolean | Uint8Array;
 
 function varint(value: number): number[] {
@@ -21,7 +21,7 @@ export function proto(fields: Readonly<Record<number, Part>>): Uint8Array {
   return new Uint8Array(bytes);
 }
 
-/** As ZKMetadata.java writes a value of HBase: who wrote it, `PBUF`, the message. */
+/** An HBase value as ZKMetadata.java writes it: the writer's id, `PBUF`, then the message. */
 export function hbaseValue(fields: Readonly<Record<number, Part>>): Uint8Array {
   const writer = new TextEncoder().encode('regionserver:16020\u0000abcdefg');
   const length = [0, 0, 0, writer.length];

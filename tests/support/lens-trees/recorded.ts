@@ -12,7 +12,7 @@ export type Health = 'healthy' | 'broken';
 const fileOf = (system: System, health: Health): string =>
   path.join(import.meta.dirname, 'recorded', `${system}-${health}.tsv`);
 
-/** Of a tree from `plantedTree`. */
+/** Serializes a tree from `plantedTree`. */
 export function linesOf(tree: Tree): string {
   const lines = Object.entries(tree as Record<string, Planted>).map(([at, { data, owner }]) => {
     const bytes = Buffer.from((data as Uint8Array | null) ?? []);

@@ -19,7 +19,7 @@ const entry = (more: Partial<AuditEntry> = {}): AuditEntry => ({
 });
 const all = (audit: Audit, filter = {}) => audit.between(...audit.range(), filter);
 
-test('lines are read as they were written, the oldest first', () => {
+test('returns entries as they were written, oldest first', () => {
   const audit = new Audit(open(), bounds);
   const first = audit.note(entry({ details: { change: 7 }, reason: '每周清理' }));
   const second = audit.note(entry({ at: 900, who: null, path: null }));
@@ -29,7 +29,7 @@ test('lines are read as they were written, the oldest first', () => {
   expect(audit.find('x-y')).toBeNull();
 });
 
-test('filters have what they say, and a path has what is below it', () => {
+test('filters by user, action, text, time and path, including descendants', () => {
   const audit = new Audit(open(), bounds);
   audit.note(entry({ path: '/应用/a' }));
   audit.note(entry({ path: '/应用' }));
@@ -47,14 +47,14 @@ test('filters have what they say, and a path has what is below it', () => {
   expect(paths({ to: 2_000 })).toHaveLength(3);
 });
 
-test('no statement changes or removes a line', () => {
+test('rejects SQL statements that update or delete an entry', () => {
   const db = open();
   new Audit(db, bounds).note(entry());
   expect(() => db.exec(`UPDATE audit SET who = 'user:bob'`)).toThrow('only added to');
   expect(() => db.exec('DELETE FROM audit')).toThrow('only added to');
 });
 
-test('the check finds lines that somebody changed or removed in the file', () => {
+test('the integrity check detects entries that were changed or deleted in the database', () => {
   const scene = () => {
     const db = open();
     const audit = new Audit(db, bounds);
@@ -85,7 +85,7 @@ test('the check finds lines that somebody changed or removed in the file', () =>
   expect(faultAfter(rewritten, [whole.ids[3]!])).toBe(`There is no line ${whole.ids[3]}`);
 });
 
-test('the oldest lines go by age and by number, and the chain stays whole', () => {
+test('prunes the oldest entries by age and count without breaking the chain', () => {
   const audit = new Audit(open(), { ageMs: 1_000, lines: 5 });
   for (let at = 1; at <= 4; at += 1) audit.note(entry({ at }));
   audit.prune(1_003);

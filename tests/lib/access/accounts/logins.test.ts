@@ -14,7 +14,7 @@ afterAll(async () => {
 });
 const ann = { name: 'ann', groups: ['sre'], way: 'oidc', facts: {}, address: null } as const;
 
-test('only the id of a login opens its ID token', () => {
+test('stores an ID token encrypted and returns it only for its login ID', () => {
   const idToken = 'header.claims-of-ann.signature';
   const id = logins.begin({ ...ann, idToken });
   const other = logins.begin(ann);

@@ -8,7 +8,7 @@ let dir: string;
 beforeEach(async () => void (dir = await tempDir('wal')));
 afterEach(() => removeDir(dir));
 
-test('the accounts are checkpointed only while nobody else can write, and their log stays small', () => {
+test('checkpoints the accounts only when no other writer is active, and keeps the WAL small', () => {
   const file = accountsFile(dir);
   const [ofConsole, ofCommand] = [openAccounts(dir), openAccounts(dir)];
   const wal = new SharedWal(ofConsole, file);

@@ -23,14 +23,14 @@ function route(text: string | Buffer, ...jump: string[]) {
 const labels = async (...args: Parameters<typeof route>) =>
   (await route(...args)).jumps.map(({ label }) => label);
 
-test('a target has a user and a port if it names them', () => {
+test('parses an SSH target with an optional user and port', () => {
   expect(parseSshTarget(' ann@corp@gate:2222 ')).toEqual({ user: 'ann@corp', host: 'gate', port: 2222 });
   expect(parseSshTarget('ssh://[::1]')).toEqual({ user: null, host: '::1', port: null });
   for (const text of ['', 'a b', 'gate:0', 'gate:70000', '-oX', 'ops:secret@gate'])
     expect(parseSshTarget(text)).toBeNull();
 });
 
-test('the console’s settings come before the SSH configuration', async () => {
+test('the console’s settings override the SSH configuration', async () => {
   const text = 'Host zk*\nProxyJump other\nHost gate\nHostName %h.example\nPort 2200\nUser ann';
   expect(await labels(text, 'gate')).toEqual(['gate (ann@gate.example:2200)']);
   expect(await labels(text, 'ops@gate:22')).toEqual(['gate (ops@gate.example:22)']);
@@ -46,21 +46,21 @@ test('ProxyJump none does not turn off a later ProxyCommand', async () => {
   expect(await labels('Host zk1\nProxyJump none\nProxyCommand ssh -F none -W %h:%p u@a')).toEqual(['u@a:22']);
 });
 
-test('included files count where their section applies', async () => {
+test('an included file applies only if its enclosing section matches', async () => {
   writeFileSync(`${home}/1.conf`, 'Host gate\nPort 2201\nHost nobody');
   writeFileSync(`${home}/wrong`, 'Host gate\nPort 1');
   const text = `Host other\nInclude ${home}/wrong\nHost gate\nInclude ${home}/*.conf ${home}/missing\nUser ann`;
   expect(await labels(text, 'gate')).toEqual(['ann@gate:2201']);
 });
 
-test('encoding, line ends, letter case, blanks and comments change nothing', async () => {
+test('ignores encoding, line endings, letter case, whitespace and comments', async () => {
   const text =
     '\ufeff# Büro\r\nHOST = zk1 \r\n\tproxyjump=gate # the gate\r\n\r\nhost "gate"\r\n  USER  ann \r\n';
   for (const encoding of ['utf8', 'utf16le'] as const)
     expect(await labels(Buffer.from(text, encoding))).toEqual(['ann@gate:22']);
 });
 
-test('the console runs no command of the configuration', async () => {
+test('never runs a command from the SSH configuration', async () => {
   const exec = `Match exec "touch ${home}/ran"`;
   await expect(route(`${exec}\nProxyJump gate`)).rejects.toThrow(
     `Match exec at ${home}/config:1 is not supported, and ProxyJump at ${home}/config:2 depends on it`,
@@ -69,7 +69,7 @@ test('the console runs no command of the configuration', async () => {
   expect(existsSync(`${home}/ran`)).toBe(false);
 });
 
-test('Match exec is no obstacle where it cannot change the result', async () => {
+test('tolerates Match exec where it cannot change the result', async () => {
   const text = 'Match exec x host other\nPort 1\nHost zk1\nProxyJump u@gate\nMatch exec x\nForwardAgent yes';
   expect(await labels(text)).toEqual(['u@gate:22']);
   expect(await labels('Match originalhost zk1 exec x\nProxyJump other', 'u@gate')).toEqual(['u@gate:22']);
@@ -106,7 +106,7 @@ test.each([
   );
 });
 
-test('circles and wrong ports are named', async () => {
+test('reports ProxyJump loops, Include loops and invalid ports', async () => {
   await expect(route('Host *\nProxyJump gate')).rejects.toThrow('forms a loop');
   await expect(route(`Include ${home}/config`)).rejects.toThrow('more than 16 levels');
   await expect(route('Port 0', 'gate')).rejects.toThrow(`Port at ${home}/config:1 must be 1 to 65535, not 0`);
@@ -136,7 +136,7 @@ test('a canonical name selects further sections', async () => {
   await expect(route(text('a.example'))).rejects.toThrow('zk1 is in none of the CanonicalDomains');
 });
 
-test('only the default configuration is followed by the system-wide file', () => {
+test('reads the system-wide file only after the default configuration', () => {
   expect(configFiles(defaultSshSettings.config).at(-1)).toEqual({
     file: '/etc/ssh/ssh_config',
     folder: '/etc/ssh',
@@ -144,7 +144,7 @@ test('only the default configuration is followed by the system-wide file', () =>
   expect(configFiles(`${home}/config`)).toHaveLength(1);
 });
 
-test('known_hosts has patterns with exceptions, and authorities are no keys', () => {
+test('known_hosts supports negated patterns, and @cert-authority lines are not host keys', () => {
   const text =
     '*.EXAMPLE,!b.example t AAAA\r\n#a.example t AAAA\r\n@cert-authority * t AAAA\r\n  ?.example\tt AAAA note';
   const places = (name: string) =>
@@ -158,7 +158,7 @@ test('known_hosts has patterns with exceptions, and authorities are no keys', ()
   ]);
 });
 
-test('damaged lines of known_hosts hide no other line', () => {
+test('a damaged line in known_hosts does not affect other lines', () => {
   const unit = fc.constantFrom(...'|1|,!*?[]()\\@# \n=+a', '|1|', '@revoked ');
   fc.assert(
     fc.property(fc.string({ unit, maxLength: 60 }), (noise) => {

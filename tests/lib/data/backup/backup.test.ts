@@ -40,7 +40,7 @@ async function read(file: string | Buffer) {
 }
 
 describe('a backup', () => {
-  test('says of each znode what it was, and what could not be read', async () => {
+  test('records each znode’s value, versions and type, and the unreadable paths', async () => {
     const text = await written([
       node('/kafka', { data: null }),
       node('/kafka/a', { stat: { ...stat, ephemeralOwner: 77n } }),
@@ -63,7 +63,7 @@ describe('a backup', () => {
     expect(unread).toEqual(['/d']);
   });
 
-  test('is refused where a byte of it differs, a line is missing or its end is', async () => {
+  test('is rejected if a byte is changed, a line is missing or it is truncated', async () => {
     const text = await written([node('/kafka/a'), node('/kafka/b')]);
     const lines = text.split('\n');
     await expect(read(text.replace('aGk=', 'aGo='))).rejects.toThrow('its checksum differs');
@@ -75,7 +75,7 @@ describe('a backup', () => {
     await expect(read(packed)).rejects.toThrow(/damaged|differs|JSON|neither/);
   });
 
-  test('that a person changed is read without its checksum, in any encoding and with any line ends', async () => {
+  test('can be edited by hand if its checksum is removed, with any encoding and line endings', async () => {
     const text = await written([node('/kafka/é')]);
     const changed = text.replace(/,"sha256":"[0-9a-f]+"/, '').replace('aGk=', 'aGo=');
     for (const file of [
@@ -90,7 +90,7 @@ describe('a backup', () => {
     expect((await read(text.replaceAll('\n', '\r\n'))).nodes).toHaveLength(1);
   });
 
-  test('that could not be finished says why', async () => {
+  test('reports why it could not be completed', async () => {
     async function* broken() {
       yield [node('/kafka/a')];
       throw new Error('the member went away');
@@ -100,7 +100,7 @@ describe('a backup', () => {
     await expect(written([], { nodes: broken() })).rejects.toThrow('the member went away');
   });
 
-  test('of version 1 is read, and says whether all that is not in it is known', async () => {
+  test('in format version 1 is read, and reports whether all unreadable paths are listed', async () => {
     const lines = [
       { format: 'zoodeck', version: 1, cluster: 'prod', root: '/a', at: '2026-01-01T00:00:00.000Z' },
       { path: '/b', data: 'aGk=', acl: null, ephemeral: true },
@@ -115,7 +115,7 @@ describe('a backup', () => {
     expect((await read(file({ end: true, nodes: 1, unreadable: 5 }))).isUnreadKnown).toBe(false);
   });
 
-  test('names its zxid only if it is consistent, and keeps its version', async () => {
+  test('records a zxid only if it is consistent, and keeps format version 2', async () => {
     expect((await read(await written([node('/kafka')], { zxid: '0x1a' }))).head).toMatchObject({
       version: 2,
       zxid: '0x1a',
@@ -123,7 +123,7 @@ describe('a backup', () => {
     expect(await written([node('/kafka')], { zxid: null })).not.toContain('zxid');
   });
 
-  test('has exactly the znodes that its schema accepts', async () => {
+  test('accepts exactly the znodes that the schema accepts', async () => {
     const entry = { scheme: 'world', id: 'anyone', permissions: ['READ'] };
     const ordinary = { path: '/a', data: 'aGk=', acl: [entry], version: 1, cversion: 2, mtime: 3 };
     const entries = [
@@ -179,7 +179,7 @@ describe('a backup', () => {
       }
   });
 
-  test('is decoded alike where ASCII and other characters alternate between its chunks', async () => {
+  test('is decoded correctly when ASCII and non-ASCII chunks alternate', async () => {
     const paths = Array.from({ length: 60 }, (_, index) => (index % 7 === 0 ? `/树${index}` : `/n${index}`));
     const file = Buffer.from(await written(paths.map((path) => node(`/kafka${path}`))));
     const { batches } = await openBackup(Array.from(file, (_, at) => file.subarray(at, at + 1)));
@@ -188,13 +188,13 @@ describe('a backup', () => {
     expect(found).toEqual(paths);
   });
 
-  test('of a later version is refused with its number', async () => {
+  test('in a newer format version is rejected with that version number', async () => {
     await expect(read('{"format":"zoodeck","version":3}')).rejects.toThrow(
       'it has version 3, and this console reads up to 2',
     );
   });
 
-  test('is read alike however its bytes arrive', async () => {
+  test('is read correctly regardless of chunk boundaries', async () => {
     const text = await written([node('/kafka/é'), node('/kafka/b')]);
     const plain = Buffer.from(text.replaceAll('\n', '\r\n'));
     await fc.assert(

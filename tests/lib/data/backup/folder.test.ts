@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { backupFileName, surplusBackupsOf } from '@/lib/data/backup/folder';
 import { Random } from '../../../sim/random';
 
-/** Names of backups in a folder, and which of them go. */
+/** File names of backups in a folder, and which backups retention deletes. */
 
 const owner = { cluster: 'prod', paths: ['/'], mark: '0a1b2c3d' };
 
@@ -16,7 +16,7 @@ test('names sort by time and are plain ASCII, whatever the paths', () => {
   expect(backupFileName(owner, at, false)).toMatch(/_incomplete\.jsonl\.gz$/);
 });
 
-test('whatever came when, the newest stay and with them the newest that is complete', () => {
+test('retention always keeps the newest backups and the newest complete one', () => {
   const random = new Random(7);
   for (let round = 0; round < 2_000; round += 1) {
     const files = Array.from({ length: random.int(0, 12) }, (_, at) => ({

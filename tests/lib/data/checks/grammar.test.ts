@@ -19,7 +19,7 @@ test.each([
   expect([0, 1, 2, 3].filter(parseCount(text)!).join('')).toBe(allowed),
 );
 
-test('ages and JSON paths are read whole or not at all', () => {
+test('parses valid ages and JSON paths, and returns null for invalid ones', () => {
   expect(['5m', '1H 30m', '1.5s', '5', '5ms', '0s', '-1m'].map(parseAge)).toEqual([
     300_000,
     5_400_000,
@@ -39,13 +39,13 @@ test('ages and JSON paths are read whole or not at all', () => {
   ]);
 });
 
-test('the other place stands for the root, or takes the matched names', () => {
+test('a counterpart path replaces the pattern’s root or reuses the matched names', () => {
   expect(counterpart('/app/x/leader', '/app/*/leader', '/')).toBe('/x/leader');
   expect(counterpart('/app/$&/leader', '/app/*/leader', '/v2/*/master')).toBe('/v2/$&/master');
   expect(counterpart('/', '/', '/copy')).toBe('/copy');
 });
 
-test('JSON that is nested too deeply is no JSON', () => {
+test('treats JSON that is nested too deeply as invalid', () => {
   expect(valueMismatch('/a', '['.repeat(500_000), { json: '$.a' })?.en).toBe('The value of /a is not JSON');
 });
 

@@ -3,7 +3,7 @@ import { differenceOf, isRuntimeState, looksSequential, type Content } from '@/l
 import { fieldDifferences } from '@/lib/data/compare/field-differences';
 import { compareRules, RuleError } from '@/lib/data/compare/rules';
 
-/** What two values say, and what differs on purpose. */
+/** Comparison of two values by meaning, and the ignore and substitution rules. */
 
 const content = (text: string | null, more: Partial<Content> = {}): Content => ({
   path: '/app/db',
@@ -17,27 +17,27 @@ const isEqual = (left: string | null, right: string | null, rules = none) =>
   differenceOf(content(left), content(right), rules) === null;
 
 test.each([
-  ['blanks and the order of keys', '{"a":1,"b":[1,2]}', '{\n  "b": [1, 2],\n  "a": 1\n}'],
-  ['comments of YAML', 'a: 1 # one\nb: x\n', 'b: x\na: 1\n'],
+  ['whitespace and the order of keys', '{"a":1,"b":[1,2]}', '{\n  "b": [1, 2],\n  "a": 1\n}'],
+  ['YAML comments', 'a: 1 # one\nb: x\n', 'b: x\na: 1\n'],
   ['the order of properties', '# old\na=1\nb = 2\n', 'b=2\na=1'],
   [
-    'blanks, comments and attributes of XML',
+    'whitespace, comments and attribute order in XML',
     '<a y="2" x="1"><!-- old --><b>1</b>\n</a>',
     '<a x="1" y=\'2\'><b>1</b></a>',
   ],
   ['quotes around a YAML word', 'a: x', 'a: "x"'],
-])('%s do not count', (_, left, right) => expect(isEqual(left, right)).toBe(true));
+])('ignores %s', (_, left, right) => expect(isEqual(left, right)).toBe(true));
 
 test.each([
   ['the order of a list', '[1,2]', '[2,1]'],
   ['64-bit numbers', '{"id":9007199254740993}', '{"id":9007199254740992}'],
   ['a number and its text', '{"a":1}', '{"a":"1"}'],
-  ['blanks in plain text', 'one  two', 'one two'],
+  ['whitespace in plain text', 'one  two', 'one two'],
   ['lines of plain text', 'one\ntwo', 'one two'],
   ['a key that one side lacks', 'a=1', 'a=1\nb=2'],
   ['the order of XML elements of one name', '<a><b>1</b><b>2</b></a>', '<a><b>2</b><b>1</b></a>'],
   ['XML that is not closed', '<a><b></a>', '<a><b ></a>'],
-  ['JSON and YAML of the same', '{"a":{"b":true}}', 'a:\n  b: true\n'],
+  ['the same data as JSON and as YAML', '{"a":{"b":true}}', 'a:\n  b: true\n'],
   ['null data and empty data', '', null],
   ['a trailing comma', '{"a":1}', '{"a":1,}'],
   ['comments that make JSON invalid', '{"a":1}', '{"a":1} // one'],
@@ -48,20 +48,20 @@ test.each([
   ['colors that YAML takes for comments', 'a: #fff', 'a: #000'],
   ['duplicate keys', '{"a":1,"a":2}', '{"a":2}'],
   ['backslashes that only Java drops', 'dir=C:\\data', 'dir=C:data'],
-  ['blanks in the text of an element', '<a><b>1</b></a>', '<a><b> 1</b></a>'],
+  ['whitespace in the text of an element', '<a><b>1</b></a>', '<a><b> 1</b></a>'],
   ['the position of text among elements', '<p>a<b/>c</p>', '<p>ac<b/></p>'],
   ['an ampersand that is not escaped', '<a>x&amp;y</a>', '<a>x&y</a>'],
   ['processing instructions', '<?use a?><a/>', '<?use b?><a/>'],
-])('%s count', (_, left, right) => expect(isEqual(left, right)).toBe(false));
+])('detects a difference in %s', (_, left, right) => expect(isEqual(left, right)).toBe(false));
 
-test('words that stand for each other, and places inside of values, differ on purpose', () => {
+test('substitution and ignore rules hide only the differences that they cover', () => {
   const rules = compareRules(['/app/*#$.host', '#$.nodes[*].port'], ['dev-db=prod-db']);
   const left = '{"host":"a","url":"jdbc:dev-db","nodes":[{"port":1,"id":7}]}';
   expect(isEqual(left, '{"host":"b","url":"jdbc:prod-db","nodes":[{"port":2,"id":7}]}', rules)).toBe(true);
   expect(isEqual(left, '{"host":"b","url":"jdbc:prod-db","nodes":[{"port":2,"id":8}]}', rules)).toBe(false);
 });
 
-test('a pattern is literal, but for a name and for all below', () => {
+test('a pattern is literal except for * and **, and invalid rules are rejected', () => {
   const matches = (pattern: string, ...paths: string[]) =>
     paths.map((path: string) => compareRules([pattern], []).ignores(path));
   expect(matches('/app/*/host', '/app/a/host', '/app/host', '/app/a/b/host')).toEqual([true, false, false]);
@@ -72,7 +72,7 @@ test('a pattern is literal, but for a name and for all below', () => {
   expect(() => compareRules([], ['/db#$.pool=5=20'])).toThrow('must be FIELD: LEFT=RIGHT');
 });
 
-test('ACLs are compared in any order, and kinds where both sides know them', () => {
+test('compares ACLs in any order, and znode types only if both sides have one', () => {
   const acl = (...ids: string[]) => ids.map((id) => ({ scheme: 'ip', id, perms: 1 }));
   const one = content('x', { acl: acl('1', '2'), kind: 'ttl' });
   expect(differenceOf(one, content('x', { acl: acl('2', '1') }), none)).toBe(null);
@@ -99,7 +99,7 @@ test('sequence numbers look sequential, and account ids and timestamps do not', 
 const rowsOf = (left: string, right: string, rules = none) =>
   fieldDifferences('/db', Buffer.from(left), Buffer.from(right), rules.forValue('/db'))!;
 
-test('a row has a rule for its field, and one for all values unless the word is common', () => {
+test('a row suggests a rule for its field, and a global rule unless the value is common', () => {
   expect(
     rowsOf(
       '{"db":{"url":"jdbc:dev-db:1","n":1},"list":[1,2]}',
@@ -118,7 +118,7 @@ test.each([
   ['a: !X\n  b: 1', 'a: !Y\n  b: 1', '$.a', '!X {…}', '!Y {…}'],
   ['<a><b/><c/></a>', '<a><c/><b/></a>', '$.a', '<b><c>', '<c><b>'],
   ['a: 1\n---\na: 1', 'a: 1\n---\na: 2', '2$.a', '1', '2'],
-])('the row of %j and %j shows what differs', (one, other, place, left, right) =>
+])('the row for %j and %j shows the differing field and values', (one, other, place, left, right) =>
   expect(rowsOf(one, other)).toMatchObject([{ place, left, right }]),
 );
 
@@ -128,7 +128,7 @@ test.each([
   ['{"*":1,"a: b=c":1}', '{"*":2,"a: b=c":2}'],
   ['x[0]=1\nx[1]=1', 'x[0]=2\nx[1]=2'],
   ['<a x:y="1"><b>1</b><b>1</b></a>', '<a x:y="2"><b>2</b><b>2</b></a>'],
-])('the rules of a row of %j apply to that row alone', (left, right) => {
+])('the rules suggested for a row of %j affect only that row', (left, right) => {
   const rows = rowsOf(left, right);
   expect(rows.length).toBeGreaterThan(1);
   for (const row of rows)

@@ -37,7 +37,8 @@ test(
         });
       }
     }
-    // Refusing everything would keep all promises too. A few seeds say nothing about shares.
+    // Rejecting every sync would also satisfy all invariants, so check how often each outcome occurs. A small range of
+    // seeds is too few for that.
     for (const format of last - first < 900 ? [] : formats) {
       const count = (outcome: Outcome): number => outcomes.get(`${format} ${outcome}`) ?? 0;
       expect(count('equal'), format).toBeGreaterThan((last - first) / 100);
@@ -51,7 +52,7 @@ const inBoth = (input: Input, change: (text: string) => string): Input => ({
   left: change(input.left),
   right: change(input.right),
 });
-/** The comparison does not see what `change` removes. */
+/** Simulates a comparison that ignores whatever `change` removes. */
 const overlooking = (change: (text: string) => string): Subject => ({
   // To save time, values that the bug does not touch are not parsed, and nothing is synced.
   isSame: (input) =>

@@ -22,16 +22,16 @@ test.each([
   ['%FOO bar\n---\na: b', 'a: b'],
   ['{"a":"//"// one\n}', '{"a":"//"// two\n}'],
   ['<a/>', '<a></a>'],
-])('%j and %j have other words, but are equal', (left, right) => {
+])('%j and %j are equal although their words differ', (left, right) => {
   expect([isSameForParsers(left, right), isPlainlyDifferentText(left, right)]).toEqual([true, false]);
 });
 
-test('URLs and encoded names need no parser', () => {
+test('detects different URLs and encoded names without a parser', () => {
   for (const text of ['{"url":"https://a/b?c=d&e=1#f"}', 'dubbo%3A%2F%2Fa:1', 'url=jdbc://db:1'])
     expect(isPlainlyDifferent(Buffer.from(text), Buffer.from(text.replace('1', '2'))), text).toBe(true);
 });
 
-test('values that differ without a parser differ with one too', () => {
+test('the parser confirms every difference that the fast check finds', () => {
   let decided = 0;
   for (let seed = 1; seed <= 400; seed += 1) {
     const { left, right } = exampleOf(seed);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareRules } from '@/lib/data/compare/rules';
 import { syncedValue } from '@/lib/data/compare/synced-value';
 
-/** The exact text that a sync writes, and the values that it refuses. */
+/** The exact text that a sync writes, and the values that it rejects. */
 
 function synced(
   left: string,
@@ -52,7 +52,7 @@ test.each([
   ['onPurpose', '<config><db><host>HOST</host></db><pool>POOL</pool></config>'],
   ['onPurpose', 'a: &a {host: HOST}\ndb: *a\npool: POOL'],
   ['onPurpose', 'db:\n  host: &h HOST\ncopy: *h\npool: POOL'],
-])('a sync is refused as %s for %j', (why, form) =>
+])('rejects a sync with reason %s for %j', (why, form) =>
   expect(synced(filled(form, 'staging', 20), filled(form, 'live', 10))).toBe(`refused: ${why}`),
 );
 
@@ -96,4 +96,6 @@ test.each([
   [['#$.pool: 5=20'], '[db]\npool=5', 'refused: substitution'],
   [['dev=a"b'], '{"x":"dev"}', 'refused: substitution'],
   [[`a=${'b'.repeat(9_000)}`], 'a'.repeat(200), 'refused: substitution'],
-])('substitutions %#', (rules, left, result) => expect(synced(left, null, rules)).toBe(result));
+])('applies or rejects substitutions (case %#)', (rules, left, result) =>
+  expect(synced(left, null, rules)).toBe(result),
+);

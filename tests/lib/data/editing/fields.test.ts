@@ -45,7 +45,7 @@ test.each<[FieldShape, string, string, string]>([
   ['properties', 'a=中', '中文', 'a=中文'],
   ['properties', 'a\nb=1', 'x', 'a=x\nb=1'],
   ['properties', 'a x', '=', 'a \\='],
-])('%s %j gets the value %j', async (shape, text, value, expected) => {
+])('in %s %j, sets the value to %j and keeps the formatting', async (shape, text, value, expected) => {
   const form = await open(shape, text);
   const row = at(form, 'a');
   const edited = setValue(form, row, value);
@@ -66,7 +66,7 @@ test.each<[FieldShape, string, string, string | undefined]>([
   ['yaml', 'a: &x 1\nb: *x', 'a', undefined],
   ['properties', 'a=1,\\\n 2\n# of b\nb=2', 'a', '# of b\nb=2'],
   ['properties', 'a=1\n', 'a', ''],
-])('%s %j loses %s', async (shape, text, name, expected) => {
+])('in %s %j, removes the field %s if that is safe', async (shape, text, name, expected) => {
   const form = await open(shape, text);
   expect(editTree(form, at(form, name), removeField)?.text).toBe(expected);
 });
@@ -83,16 +83,19 @@ test.each<[FieldShape, string, string, string | undefined]>([
   ['properties', 'a = 1\r\n', '', 'a = 1\r\nkey = x\r\n'],
   ['properties', '# c', '', '# c\nkey=x'],
   ['properties', 'a=1\\', '', undefined],
-])('%s %j gets a field in the style of its siblings', async (shape, text, name, expected) => {
-  const form = await open(shape, text);
-  const result = addTo(form, at(form, name));
-  const row = result && rowsOf(result.form.document).find(({ field }) => field === result.added);
-  expect((row?.field.kind === 'scalar' ? setValue(result!.form, row, 'x') : result?.form)?.text).toBe(
-    expected,
-  );
-});
+])(
+  'in %s %j, adds a field in the style of its siblings if that is safe',
+  async (shape, text, name, expected) => {
+    const form = await open(shape, text);
+    const result = addTo(form, at(form, name));
+    const row = result && rowsOf(result.form.document).find(({ field }) => field === result.added);
+    expect((row?.field.kind === 'scalar' ? setValue(result!.form, row, 'x') : result?.form)?.text).toBe(
+      expected,
+    );
+  },
+);
 
-test('a type changes only by choice or with a warning, which outlasts other edits', async () => {
+test('a type changes only on request or with a warning that survives other edits', async () => {
   const form = await open('json', '{"a":null,"b":1}');
   expect(setType(form, at(form, 'b'), 'text').text).toBe('{"a":null,"b":"1"}');
   expect(
@@ -104,7 +107,7 @@ test('a type changes only by choice or with a warning, which outlasts other edit
   expect(setValue(next, at(next, 'b'), '12').text).toBe('{"b":12}');
 });
 
-test('a duplicate key stays out of the text', async () => {
+test('does not write a duplicate key to the text', async () => {
   const form = await open('yaml', 'a: 1\nb: 2');
   const row = at(form, 'b');
   const taken = setKey(form, row, 'a');

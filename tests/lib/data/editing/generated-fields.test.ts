@@ -14,7 +14,7 @@ import { readers, type Reader } from '../compare/generated/readers';
 import { randomSettings } from '../compare/generated/settings';
 import { written } from '../compare/generated/writers';
 
-/** Parsers that the product does not use check random edits. `FIELD_SEEDS=1..20000` runs other seeds. */
+/** Checks random edits with parsers that the product does not use. `FIELD_SEEDS=1..20000` runs other seeds. */
 
 const [first = 1, last = first] = (process.env.FIELD_SEEDS ?? '1..200').split('..').map(Number);
 

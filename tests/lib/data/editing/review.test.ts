@@ -52,7 +52,7 @@ test.each([
   },
 );
 
-test('a diff leaves out no difference', () => {
+test('applying a diff always reproduces the new text', () => {
   for (let seed = 1; seed <= 500; seed += 1) {
     const random = new Random(seed);
     const text = () =>
@@ -83,6 +83,6 @@ test.each([
   ['[1]', '\ufeff[1]', false],
   ['[1]', '[\n  1\n]', false],
   ['[1]', '[1 2]', false],
-])('%j and %j are indented: %s', (before, after, expected) =>
+])('the diff of %j and %j is pretty-printed: %s', (before, after, expected) =>
   expect(indentedPair(before, after) !== null).toBe(expected),
 );

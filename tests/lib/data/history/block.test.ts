@@ -25,7 +25,7 @@ const keptOf = (random: Random, count: number): DraftWithId[] => {
 const seeds = fc.integer({ min: 0, max: 1e9 });
 
 describe('a block', () => {
-  test('gives back what was written into it, packed or not', () => {
+  test('round-trips its changes, compressed or not', () => {
     fc.assert(
       fc.property(seeds, fc.boolean(), fc.integer({ min: 1, max: 60 }), (seed, packed, count) => {
         const changes = keptOf(new Random(seed), count);
@@ -42,7 +42,7 @@ describe('a block', () => {
     );
   });
 
-  test('keeps a value once that several changes have, and tells null from empty and unknown', () => {
+  test('stores a shared value once, and distinguishes null, empty and unknown values', () => {
     const value = 'x'.repeat(10_000);
     const at = { path: '/a', atMs: 5, sinceMs: null, session: 1n, thinned: 0 };
     const acl = (before: ZnodeImage | null | undefined, id: number): DraftWithId => ({
@@ -56,7 +56,7 @@ describe('a block', () => {
     expect(readBody(empty.body, true).values).toEqual([Buffer.alloc(0), null]);
   });
 
-  test('that is damaged anywhere is read to its end or refused, and costs no time', () => {
+  test('with random damage is either read or rejected with DamagedBlockError', () => {
     const written = writeBlock(keptOf(new Random(1), 30), false);
     const packed = writeBlock(keptOf(new Random(1), 30), true);
     fc.assert(
@@ -81,7 +81,7 @@ describe('a block', () => {
   });
 });
 
-test('a filter never denies what a block has, and seldom claims what it has not', () => {
+test('the Bloom filter has no false negatives and under 1% false positives', () => {
   let wrong = 0;
   let asked = 0;
   fc.assert(
@@ -108,8 +108,8 @@ test('a filter never denies what a block has, and seldom claims what it has not'
   expect(wrong / asked).toBeLessThan(0.01);
 });
 
-describe('ids', () => {
-  test('grow whoever gives them out, whatever the clock does, and say who did', () => {
+describe('change IDs', () => {
+  test('always increase, whatever the clock does, and encode who assigned them', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(50), fc.boolean())), (steps) => {
         let last = 0;
@@ -137,11 +137,11 @@ describe('thinning', () => {
       [62, 0],
       [101, 38],
     ]);
-    // Again, with more of the same minute.
+    // Thinning the result again changes nothing.
     expect(thinned(kept)).toEqual(kept);
   });
 
-  test('leaves out writes only, and counts each that it left out', () => {
+  test('drops only value updates, and counts each one that it drops', () => {
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 400 }), (seed, count) => {
         const changes = keptOf(new Random(seed), count);

@@ -16,10 +16,10 @@ beforeEach(async () => {
 });
 afterEach(() => removeDir(folder));
 
-/** As a new process does. */
+/** Opens the budget as a new process would. */
 const open = (): RecorderBudget => openBudget(folder, () => nowMs);
 
-/** Returns the minutes that it had to wait. */
+/** Returns how many minutes the connection had to wait. */
 function connect(budget: RecorderBudget, epoch = 1): number {
   const waitMs = (budget.pause()?.untilMs ?? nowMs) - nowMs;
   nowMs += waitMs;
@@ -37,16 +37,16 @@ const waits = (count: number, then: (budget: RecorderBudget) => void = () => {})
     return waited;
   });
 
-test('processes that die during the snapshot wait twice as long each time', () => {
+test('the wait doubles each time a process dies during the snapshot', () => {
   expect(waits(9)).toEqual([0, 0, 1, 2, 4, 8, 16, 30, 30]);
   expect(open().mayDial()).toBe(false);
 });
 
-test('restarts that each need a snapshot are slowed down too, but later', () => {
+test('restarts that each complete a snapshot are also throttled, but later', () => {
   expect(waits(9, (budget) => budget.caughtUp(large))).toEqual([0, 0, 0, 0, 1, 1, 2, 2, 4]);
 });
 
-test('small snapshots are free', () => {
+test('small snapshots do not count against the budget', () => {
   expect(waits(9, (budget) => budget.caughtUp(50_000))).toEqual(Array(9).fill(0));
 });
 
@@ -68,7 +68,7 @@ function recovered(): RecorderBudget {
   return budget;
 }
 
-test('it follows each new leader at once, but does not return to the same one during a pause', () => {
+test('follows a new leader at once, but does not reconnect to the same one during a pause', () => {
   const budget = recovered();
   for (const epoch of [2, 3, 4]) {
     expect([budget.mayDial(), budget.admits(epoch)]).toEqual([true, true]);
@@ -78,7 +78,7 @@ test('it follows each new leader at once, but does not return to the same one du
   expect([budget.mayDial(), budget.admits(4), budget.mayDial()]).toEqual([true, false, false]);
 });
 
-test('elections add no debt', () => {
+test('elections do not count against the budget', () => {
   const budget = open();
   for (let epoch = 1; epoch <= 20; epoch += 1) {
     connect(budget, epoch);
@@ -88,7 +88,7 @@ test('elections add no debt', () => {
   expect(open().pause()).toBeNull();
 });
 
-test('five minutes of recording end the longest pause, and twenty clear the debt', () => {
+test('five minutes of recording end the longest pause, and twenty reset the budget', () => {
   const budget = recovered();
   const record = (minutes: number): void => {
     for (let minute = 0; minute < minutes; minute += 1) {
@@ -114,7 +114,7 @@ test('a clock that is set back does not lengthen a pause', () => {
 test.each([
   ['is reset', () => resetBudget(folder)],
   ['is damaged', () => writeFileSync(path.join(folder, 'budget.json'), '{"points":"many"')],
-])('a budget that %s starts again', (_name, change) => {
+])('a budget that %s starts from zero', (_name, change) => {
   waits(4);
   change();
   expect(waits(3)).toEqual([0, 0, 1]);

@@ -3,7 +3,7 @@ import type { ChangeDraft, ZnodeImage, RecordedKind } from '@/lib/data/history/c
 import type { Random } from '../../../sim/random';
 import { removeDir, tempDir } from '../../../support/temp';
 
-/** Changes as a recorder hands them to the history. */
+/** Change drafts as a recorder passes them to the history. */
 
 export const below = (random: Random, end: number): number => random.int(0, end - 1);
 
@@ -43,7 +43,7 @@ export function draft({ path, kind = 'set', atMs, zxid, session = 7n }: Facts): 
 
 const kinds = ['create', 'set', 'set', 'set', 'set', 'acl', 'delete', 'sessionEnd'] as const;
 
-/** One after the other, some at the same moment; a few paths are written much more than others. */
+/** Generates changes in order, some with the same timestamp. A few paths are written much more often than the others. */
 export function someDrafts(random: Random, count: number, startMs: number, first = 1n): ChangeDraft[] {
   let atMs = startMs;
   return Array.from({ length: count }, (_, index) => {

@@ -10,7 +10,7 @@ import { connectDatabase } from '@/lib/store/sqlite/driver';
 import { Random } from '../../../sim/random';
 import { below, draft, someDrafts, withTempDir } from './drafts';
 
-/** Writer and reader of one history, over the same files. */
+/** Tests the history writer and reader on the same files. */
 
 const startMs = Date.UTC(2026, 0, 5, 12);
 const dayMs = 86_400_000;
@@ -34,13 +34,13 @@ function read(folder: string, query: HistoryQuery = {}) {
 const zxids = (folder: string, query: HistoryQuery = {}) =>
   read(folder, query).map(({ zxid }) => Number(zxid));
 
-/** None is thinned: each writes another path. */
+/** Each change writes a different path, so none is thinned. */
 const rare = (count: number, first = 1): ChangeDraft[] =>
   Array.from({ length: count }, (_, index) =>
     draft({ path: `/app/${first + index}`, atMs: startMs + index, zxid: BigInt(first + index) }),
   );
 
-test('everything is found again by path, subtree, session, kind and time, newest first', () =>
+test('finds every change by path, subtree, session, kind and time, newest first', () =>
   withTempDir('history', async (folder) => {
     let runs = 0;
     await fc.assert(
@@ -50,7 +50,7 @@ test('everything is found again by path, subtree, session, kind and time, newest
         const clock = new Clock();
         const writer = new HistoryWriter(home, ample, clock.now);
         const changes = someDrafts(random, 300, startMs).map((one) =>
-          // Thinning is another test's.
+          // Unique paths avoid thinning, which another test covers.
           one.path.startsWith('/busy') ? { ...one, path: `${one.path}/${one.zxid}` } : one,
         );
         for (const change of changes) {
@@ -94,7 +94,7 @@ test('everything is found again by path, subtree, session, kind and time, newest
     );
   }));
 
-test('after a kill at any point, the history is what some flush returned from, and goes on there', () =>
+test('after a kill at any point, the history resumes from the last completed flush', () =>
   withTempDir('history', async (folder) => {
     let runs = 0;
     await fc.assert(
@@ -112,11 +112,11 @@ test('after a kill at any point, the history is what some flush returned from, a
           clock.ms += below(random, 3) === 0 ? 2 * 60 * minuteMs : 100;
           if (below(random, 4) === 0) writer.tidy();
           if (below(random, 5) > 0) continue;
-          // What is not flushed, or tentative, is not there afterwards.
+          // Changes that are unflushed or tentative are lost.
           if (below(random, 2) === 0) writer.beginTentative();
           for (const change of rare(5, 1_000_000)) writer.add(change);
           if (below(random, 2) === 0 && home.endsWith('x')) writer.spill();
-          // A killed process leaves its files as they are: they are copied while the writer has them open.
+          // Simulates a kill by copying the files while the writer still has them open.
           const after = `${home}x`;
           cpSync(home, after, { recursive: true });
           writer.close();
@@ -137,7 +137,7 @@ test('after a kill at any point, the history is what some flush returned from, a
     );
   }));
 
-test('what was begun tentatively is taken back by the next start, and kept by a flush', () =>
+test('a restart rolls back tentative changes, and a flush commits them', () =>
   withTempDir('history', async (folder) => {
     const home = path.join(folder, 'a');
     const killed = path.join(folder, 'b');
@@ -158,7 +158,7 @@ test('what was begun tentatively is taken back by the next start, and kept by a 
   }));
 
 describe('retention', () => {
-  test('deletes whole days that are too old, and no other', () =>
+  test('deletes only whole days that are older than the limit', () =>
     withTempDir('history', async (folder) => {
       const clock = new Clock();
       const writer = new HistoryWriter(folder, { days: 3, bytes: 1e9 }, clock.now);
@@ -180,7 +180,7 @@ describe('retention', () => {
       writer.close();
     }));
 
-  test('keeps the newest within the bytes', () =>
+  test('keeps the newest changes within the size limit', () =>
     withTempDir('history', async (folder) => {
       const clock = new Clock();
       const bytes = 2 << 20;
@@ -202,7 +202,7 @@ describe('retention', () => {
     }));
 });
 
-test('a reader meets every change once while the writer packs and goes on', () =>
+test('a reader sees every change once while the writer compacts and appends', () =>
   withTempDir('history', async (folder) => {
     const clock = new Clock();
     const writer = new HistoryWriter(folder, ample, clock.now);
@@ -230,8 +230,8 @@ test('a reader meets every change once while the writer packs and goes on', () =
     writer.close();
   }));
 
-describe('damage', () => {
-  test('of a block does not end the reader, nor keep the writer from going on', () =>
+describe('corruption', () => {
+  test('the reader skips a damaged block, and the writer reopens at the same position', () =>
     withTempDir('history', async (folder) => {
       const writer = new HistoryWriter(folder, ample);
       for (const change of rare(9_000)) writer.add(change);
@@ -260,7 +260,7 @@ describe('damage', () => {
       again.close();
     }));
 
-  test('of a whole file sets it aside, and the history goes on from the one before', () =>
+  test('a damaged file is renamed, and the history resumes from the previous file', () =>
     withTempDir('history', async (folder) => {
       const clock = new Clock();
       const writer = new HistoryWriter(folder, ample, clock.now);
@@ -284,7 +284,7 @@ describe('damage', () => {
     }));
 });
 
-test('the folder is its owner’s alone', () =>
+test('the folder is accessible only to its owner', () =>
   withTempDir('history', async (folder) => {
     const home = path.join(folder, 'secrets');
     new HistoryWriter(home, ample).close();

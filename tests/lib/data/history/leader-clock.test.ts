@@ -16,7 +16,7 @@ class Stage {
     this.dated.push({ trueMs: this.nowMs, atMs });
   }
 
-  /** By how much each time is wrong, and the margin that the history states for it. */
+  /** Returns the error of each timestamp and the margin that the history reports for it. */
   errors() {
     const periods = this.periods.take();
     return this.dated.map(({ trueMs, atMs }) => ({
@@ -26,7 +26,7 @@ class Stage {
   }
 }
 
-test('with equal clocks each transaction keeps its time, and stalls leave no doubt', () => {
+test('with equal clocks, timestamps are exact and stalls add no margin', () => {
   const stage = new Stage();
   for (const delayMs of [3_000, 2, 5, 15_000, 9_000, 1, 4_000]) {
     stage.commit(0, delayMs);
@@ -47,7 +47,7 @@ test.each([180_000, -180_000])(
   },
 );
 
-test('times never fall, and each is right or within the margin that the history states', () => {
+test('timestamps never decrease and stay within the reported margin', () => {
   for (let seed = 1; seed <= 300; seed += 1) {
     const [random, stage] = [new Random(seed), new Stage()];
     for (let leader = 0; leader < 4; leader += 1) {

@@ -6,7 +6,7 @@ import { ApiError } from '@/lib/api/errors';
 import { csvEnd, csvHead, csvRows } from '@/lib/services/bulk/transfer/export-csv';
 import { parseImport } from '@/lib/data/imports/parse';
 
-/** Whatever bytes a file has, it is read, or refused with a sentence. */
+/** Any file is either parsed or rejected with a clear message. */
 
 const tree = [
   { h: { path: '/a', data: 'aGk=', acl: [{ id: 'anyone', scheme: 'world', permissions: ['read'] }] }, t: [] },
@@ -27,7 +27,7 @@ samples.push(
 );
 
 const bytes = fc.uint8Array({ maxLength: 30 });
-/** A sample in which some bytes were replaced by others, or of which only a part is left. */
+/** A sample with some bytes replaced or removed. */
 const damaged = fc
   .record({
     sample: fc.constantFrom(...samples),
@@ -54,7 +54,7 @@ async function isClear(file: Buffer, name: string): Promise<void> {
   }
 }
 
-test('damaged files and any bytes are read or refused', async () => {
+test('parses damaged files and random bytes, or rejects them with a clear message', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.oneof(
@@ -68,7 +68,7 @@ test('damaged files and any bytes are read or refused', async () => {
   );
 });
 
-test('long files of one kind of character end soon', async () => {
+test('does not hang or crash on long files that repeat one token', async () => {
   const long = 10_000;
   const units = [
     '[',

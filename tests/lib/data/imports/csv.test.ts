@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { csvEnd, csvHead, csvRows } from '@/lib/services/bulk/transfer/export-csv';
 import { parseImport } from '@/lib/data/imports/parse';
 
-/** A znode as it was read, without what a table has no use for. */
+/** A walked znode without the fields that a CSV export does not use. */
 const walked = (path: string, data: Buffer | null, readable = true) => ({
   ...{ path, data, readable, stat: null },
 });
@@ -26,7 +26,7 @@ async function faultOf(text: string): Promise<string> {
   );
 }
 
-/** Cells of the exported text, by quotes alone. */
+/** Splits the exported text into cells, applying only the quoting rules. */
 function tableOf(text: string): string[][] {
   const rows: string[][] = [[]];
   for (const [, quoted, plain = '', end] of text
@@ -39,7 +39,7 @@ function tableOf(text: string): string[][] {
 }
 const quoted = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
 
-/** What Excel shows for a cell that it opens, and saves again. */
+/** Simulates how Excel displays a cell and then saves it. */
 function shown(cell: string): string {
   if (/^[=+\-@]/.test(cell)) return '#NAME?';
   if (/^(true|false)$/i.test(cell)) return cell.toUpperCase();
@@ -78,7 +78,7 @@ const plain = (values: Readonly<Record<string, Buffer | null>>) =>
   );
 const options = { seed: 16, numRuns: 200 };
 
-test('values come back from CSV as they were, byte by byte', async () => {
+test('values survive a CSV export and import byte for byte', async () => {
   await fc.assert(
     fc.asyncProperty(nodes, async (values) => {
       expect(await valuesOf(exported(values))).toEqual(plain(values));
@@ -87,7 +87,7 @@ test('values come back from CSV as they were, byte by byte', async () => {
   );
 });
 
-test('values come back after a spreadsheet saved them with its separator, quotes and encoding', async () => {
+test('values survive being saved by a spreadsheet with its own separator, quotes and encoding', async () => {
   await fc.assert(
     fc.asyncProperty(
       nodes,
@@ -123,7 +123,7 @@ test('a value that is longer than a cell takes several rows', async () => {
   expect(await faultOf(cut)).toMatch('part 2 of the value of /bytes is missing');
 });
 
-test('what could not be read, and an end that is missing, keep an import from deleting', async () => {
+test('reports unreadable znodes and a missing end marker, so that an import does not delete them', async () => {
   const rows = csvRows(walked('/app', Buffer.from('1'))) + csvRows(walked('/app/secret', null, false));
   const whole = await parseImport(Buffer.from(csvHead('/app') + rows + csvEnd));
   expect(whole).toMatchObject({ nodes: [{ path: '' }], unread: ['/secret'] });
@@ -133,7 +133,7 @@ test('what could not be read, and an end that is missing, keep an import from de
   ).toBeNull();
 });
 
-test('people’s own tables are read, with titles, empty rows and keys', async () => {
+test('reads hand-made tables with titles, empty rows and keys', async () => {
   const text = 'Our settings;\n;\nKey;Value\nretries;3\n;\napp/url;"http://x;y"\n';
   expect(await valuesOf(text)).toEqual({ '/retries': '3', '/app/url': 'http://x;y' });
   expect(await valuesOf('sep=;\npath;value\n/a;1\n')).toEqual({ '/a': '1' });
@@ -148,14 +148,14 @@ test('people’s own tables are read, with titles, empty rows and keys', async (
   );
 });
 
-test('a table that a program took for one column is read', async () => {
+test('reads a table that a program saved as a single column', async () => {
   expect(await valuesOf('path;value\n/a;1\n"/b;1,5"\n"/c;""x;y"""\n')).toEqual({
     ...{ '/a': '1', '/b': '1,5', '/c': 'x;y' },
   });
   expect(await valuesOf('"path,value"\n"/a,1"\n')).toEqual({ '/a': '1' });
 });
 
-test('a row that may be read in two ways is refused', async () => {
+test('rejects an ambiguous row', async () => {
   const reasons = {
     'path,value\n/a,1,5\n':
       'line 2: the row has 3 cells, and the table has 2 columns; put a value with a comma',
@@ -169,7 +169,7 @@ test('a row that may be read in two ways is refused', async () => {
   for (const [text, reason] of Object.entries(reasons)) expect(await faultOf(text), text).toMatch(reason);
 });
 
-test('a table that Excel saved in the encoding of Windows is read where its letters are certain', async () => {
+test('reads a table that Excel saved in a legacy encoding only if it is unambiguous', async () => {
   const read = async (hex: string) => {
     const file = Buffer.concat([Buffer.from('path;value\r\n/a;'), Buffer.from(hex, 'hex')]);
     const { nodes: found } = await parseImport(file, { name: 'shop.csv' });
@@ -195,7 +195,7 @@ test('a table that Excel saved in the encoding of Windows is read where its lett
   );
 });
 
-test('a refusal says what a spreadsheet did, and in which line', async () => {
+test('an error names the line and what the spreadsheet did to the value', async () => {
   const head = 'path,value,bytes\n/a,1,1\n';
   expect(await faultOf(`${head}/b,1.23457E+16,17\n`)).toMatch(
     /error in line 3: a spreadsheet shortened a number/,

@@ -26,7 +26,7 @@ test('YAML keeps numbers as they are written', async () => {
   expect(await read(text)).toEqual(['yaml', ...wanted]);
 });
 
-test('settings of Spring profiles get a znode for each profile', async () => {
+test('creates a znode for each Spring profile', async () => {
   const yaml = `spring.application.name: orders
 retries: 3
 ---
@@ -54,7 +54,7 @@ retries=1
   );
 });
 
-test('paths with values are read from YAML and JSON that people write', async () => {
+test('reads paths and values from hand-written YAML and JSON', async () => {
   const wanted = ['/app/a 1', '/app/b null'];
   expect(await read('- path: /app/a\n  value: 1\n- path: /app/b\n')).toEqual(['yaml', ...wanted]);
   expect(await read('/app/a: 1\n/app/b:\n')).toEqual(['yaml', ...wanted]);
@@ -68,7 +68,7 @@ test('a zk_shell backup of a znode without a value is read', async () => {
   ]);
 });
 
-test('a refusal names the line and the reason', async () => {
+test('an error names the line and the reason', async () => {
   expect(await faultOf('a:\n  b: 1\n\tc: 2\n')).toMatch(/error in line 3: it is indented with a tab/);
   expect(await faultOf('a:\u00a01\n')).toMatch('error in line 1: a no-break space');
   expect(await faultOf('a: 1\nb: [1\n')).toMatch(/error in line \d/);
@@ -84,7 +84,7 @@ test('a refusal names the line and the reason', async () => {
     );
 });
 
-test('a file’s name says what its text may not', async () => {
+test('the file extension decides the format of ambiguous text', async () => {
   expect(await read('{a: {b: 1}}', 'application.yml')).toEqual(['yaml', '/a.b 1']);
   expect(await read('a: 1\nb: c: d\n', 'a.properties')).toEqual(['properties', '/a 1', '/b c: d']);
   expect(await read('name value\n', 'some.properties')).toEqual(['properties', '/name value']);

@@ -11,7 +11,7 @@ const faultOf = async (file: Buffer): Promise<string> => {
   return 'none';
 };
 
-// Written after the shape that ZooNavigator's JSON formats declare (JsonCofree, JsonZNodeExport, JsonAcl).
+// Follows the structure that ZooNavigator's JSON formats declare (JsonCofree, JsonZNodeExport, JsonAcl).
 const navigator = [
   {
     h: {
@@ -28,7 +28,7 @@ const navigator = [
   },
 ];
 
-test('ZooNavigator’s export is read, packed or not; its trees keep their root’s name', async () => {
+test('reads a ZooNavigator export, gzipped or not, and keeps the name of each root', async () => {
   const text = Buffer.from(JSON.stringify(navigator));
   for (const file of [text, gzipSync(text)]) {
     const { format, nodes } = await parseImport(file);
@@ -44,7 +44,7 @@ test('ZooNavigator’s export is read, packed or not; its trees keep their root�
   expect(await faultOf(gzipSync(text).subarray(0, 40))).toMatch('its gzip is damaged');
 });
 
-test('zkui’s lines are read: values with =, line ends, deletes; what is no line is named', async () => {
+test('reads zkui values with = and line breaks and zkui deletes, and reports an invalid line', async () => {
   const { format, nodes, deletes } = await parseImport(
     Buffer.from('#Export\n/app=url=a=b\\nc\n/=top=\n\n-/app/old\n'),
   );
@@ -58,7 +58,7 @@ test('zkui’s lines are read: values with =, line ends, deletes; what is no lin
   expect(await faultOf(Buffer.from('/app=x=1\nnonsense\n'))).toMatch('in line 2');
 });
 
-test('zkui’s lines are applied in their order, and its mask is no value', async () => {
+test('applies zkui lines in order, and flags masked and damaged values', async () => {
   const { nodes, deletes } = await parseImport(
     Buffer.from('/a=b=old\n-/a\n/a=c=new\n/a=password=SOPA/PIPA BLACKLISTED VALUE\n/a=bytes=\ufffd\x01\n'),
   );
@@ -70,7 +70,7 @@ test('zkui’s lines are applied in their order, and its mask is no value', asyn
   ]);
 });
 
-test('a text is read in the encodings and with the line ends that editors write', async () => {
+test('reads text in the common encodings and line endings', async () => {
   const text = '  # comment\r\n/é=a=1\r\n/é=b=2';
   const swapped = Buffer.from(`\ufeff${text}`, 'utf16le').swap16();
   const files = [
@@ -88,7 +88,7 @@ test('a text is read in the encodings and with the line ends that editors write'
   }
 });
 
-test('a backup by zk_shell and configuration for Spring are read', async () => {
+test('reads a zk_shell backup and Spring configuration files', async () => {
   const shell = {
     '/app': { content: '', acls: [{ perms: 31, id: { scheme: 'world', id: 'anyone' } }] },
     '/app/retries': { content: 'Mw==', acls: [] },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseImport } from '@/lib/data/imports/parse';
 import { migratorRootOf } from '@/lib/data/imports/formats/nifi';
 
-/** What other programs wrote when they backed up znodes: the text is theirs, apart from its length. */
+/** Backups that other programs wrote. The samples are their real output, shortened. */
 
 const read = async (text: string) => {
   const { format, nodes, left } = await parseImport(Buffer.from(text));
@@ -115,7 +115,7 @@ test('a file by NiFi’s zk-migrator is read in any order, with Java’s bytes',
   );
 });
 
-test('ZooNavigator’s export of the root, and of znodes whose ACL it does not know', async () => {
+test('reads a ZooNavigator export of the root and of znodes without an ACL', async () => {
   const tree = (path: string, children: string[] = []): string =>
     `{"h": {"acl": [], "path": "${path}", "data": "MQ=="}, "t": [${children.join()}]}`;
   expect(await read(`[${tree('/', [tree('/app', [tree('/app/a')]), tree('/zookeeper')])}]`)).toEqual({

@@ -2,7 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseImport } from '@/lib/data/imports/parse';
 
-/** Settings files: each value arrives as it is written, and what a znode cannot keep is refused with its line. */
+/**
+ * Settings files. Each value is imported as written, and content that a znode cannot represent is rejected with its
+ * line number.
+ */
 
 const bytesOf = (file: string | Buffer, name?: string) =>
   parseImport(Buffer.from(file), { name }).then(({ nodes }) =>
@@ -35,7 +38,7 @@ test('numbers stay as they are written, in JSON and YAML, at any depth', async (
   );
 });
 
-test('any JSON settings are read as the same text in a YAML file', async () => {
+test('any JSON settings give the same result in a .json and a .yaml file', async () => {
   const text = fc.string({ unit: 'grapheme', maxLength: 8 }).map((some) => JSON.stringify(some));
   const number = fc.oneof(fc.integer(), fc.double({ noNaN: true, noDefaultInfinity: true })).map(String);
   const leaf = fc.oneof(text, number, fc.constantFrom('true', 'null', '1.10', '[]'));
@@ -55,7 +58,7 @@ test('any JSON settings are read as the same text in a YAML file', async () => {
   );
 });
 
-test('a key that is there twice is refused, in every format and also in its other spelling', async () => {
+test('rejects a duplicate key in every format, also if it is spelled differently', async () => {
   const twice = {
     'a.json': '{"a": 1,\n"b": 2,\n"a": 3}',
     'b.json': '{"a": {"b": 1},\n\n"a.b": 2}',
@@ -77,7 +80,7 @@ test('a key that is there twice is refused, in every format and also in its othe
   expect(await read('a: 1\nA: 2\n')).toEqual({ '/a': '1', '/A': '2' });
 });
 
-test('what a znode cannot keep is refused with its line, and storing the whole file is offered', async () => {
+test('rejects unsupported content with its line number and offers to store the whole file', async () => {
   const refused: [name: string, text: string, line: number, what: string][] = [
     ['a.yaml', 'a: 1\nrules:\n  - !MASK\n    x: 1\n', 3, 'the tag !MASK'],
     ['a.yaml', 'a: !vault |\n  x\n', 1, 'the tag !vault'],
@@ -119,7 +122,7 @@ test('what a znode cannot keep is refused with its line, and storing the whole f
     );
 });
 
-test('YAML keeps texts, bytes, anchors and empty values as Spring reads them', async () => {
+test('reads YAML strings, binary data, anchors and empty values as Spring does', async () => {
   const yaml = `%YAML 1.1
 ---
 base: &base {retries: 3, url: x}
@@ -153,7 +156,7 @@ paths: {"[/api/v1]": no}
   expect(await faultOf(`a0: &a0 x\n${bomb.join('')}`)).toMatch('more than 100000 znodes');
 });
 
-test('a file with the other format’s name is read by what is in it', async () => {
+test('detects the format from the content if the file extension is wrong', async () => {
   const wanted = { '/web.port': '80', '/db.url': 'jdbc:x?a=b' };
   const yaml = '# c\nweb:\n  port: 80\ndb:\n  url: jdbc:x?a=b\n';
   const properties = '# c\nweb.port=80\ndb.url=jdbc:x?a=b\n';
@@ -169,7 +172,7 @@ test('a file with the other format’s name is read by what is in it', async () 
   expect(await read('/a=b\n/c=d=e\n', 'a.properties')).toEqual({ '/a': 'b', '/c': 'd=e' });
 });
 
-test('a refusal of YAML or JSON says how to write what people often write', async () => {
+test('errors for common YAML and JSON mistakes suggest a fix', async () => {
   const advice: [file: string, reason: string][] = [
     ['a: 1\nb: @app.version@\n', 'line 2: .*character @; put the value in quotes'],
     ['a: 1\nb: *\n', 'line 2: .*put a value that begins with \\* in quotes'],
@@ -181,7 +184,7 @@ test('a refusal of YAML or JSON says how to write what people often write', asyn
   for (const [text, reason] of advice) expect(await faultOf(text), text).toMatch(new RegExp(reason));
 });
 
-test('.properties are read as Java reads them, in its encoding or UTF-8', async () => {
+test('reads .properties files as Java does, in Latin-1 or UTF-8', async () => {
   const text = 'größe=1\\\n   2\r\nk\\ e\\=y : v\\u00e9\\t\nname value\n! c\nempty\n';
   const wanted = { '/größe': '12', '/k e=y': 'vé\t', '/name': 'value', '/empty': '' };
   for (const encoding of ['utf8', 'latin1'] as const)
@@ -232,11 +235,11 @@ test.each([
   ['a.toml', '# c\n[[servers]]\nport = 1\n'],
   ['settings', 'title = "x"\n\n[db]\nhost = "a"\n[cache]\nhost = "b"\n'],
   ['a.txt', '[db."eu-1"] # comment\nports = [1, 2]\n'],
-])('TOML is refused by name: %s, %j', async (name, text) => {
+])('rejects TOML and names the format in the error: %s, %j', async (name, text) => {
   expect(await faultOf(text, name)).toMatch('it is TOML');
 });
 
-test('text that only contains TOML, or means the same as .properties, is imported', async () => {
+test('imports YAML with embedded TOML, and TOML that is also valid .properties', async () => {
   expect(await read('port = 1\n', 'a.toml')).toEqual(await read('port=1\n', 'a.properties'));
   const yaml = 'file: |\n  [db]\n  host = "a"\n';
   expect(await read(yaml, 'settings')).toEqual(await read(yaml, 'a.yaml'));

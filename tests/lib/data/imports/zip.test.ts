@@ -23,7 +23,7 @@ const configuration = file({
   '__MACOSX/conf/._solrconfig.xml': strToU8('x'),
 });
 
-test('a zip’s files become znodes, with or without the folder that holds them all', async () => {
+test('imports the files of a zip as znodes, with or without their top folder', async () => {
   const below = [
     '/solrconfig.xml <config/>',
     '/managed-schema <schema/>',
@@ -42,7 +42,7 @@ test('a zip’s files become znodes, with or without the folder that holds them 
   ]);
 });
 
-/** The same zip with each name written as other bytes of the same length, and without the sign for UTF-8. */
+/** Returns the zip with a file name replaced by other bytes of the same length, and with its UTF-8 flag cleared. */
 function renamed(zip: Buffer, from: Buffer, to: Buffer): Buffer {
   const copy = Buffer.from(zip);
   for (let at = copy.indexOf(from); at >= 0; at = copy.indexOf(from, at + 1)) {
@@ -53,7 +53,7 @@ function renamed(zip: Buffer, from: Buffer, to: Buffer): Buffer {
   return copy;
 }
 
-test('names are read in the encodings that Windows and macOS write', async () => {
+test('reads file names in the encodings that Windows and macOS use', async () => {
   const zip = (name: string) => file({ [name]: strToU8('1') });
   const placeholder = 'abcd.txt';
   const as = (bytes: Buffer) => pathsOf(renamed(zip(placeholder), Buffer.from(placeholder), bytes));
@@ -64,7 +64,7 @@ test('names are read in the encodings that Windows and macOS write', async () =>
   expect(await pathsOf(zip('a\\b.txt'))).toEqual(['/b.txt 1']);
 });
 
-test('a zip that cannot be imported is refused with the reason', async () => {
+test('rejects a zip that cannot be imported and gives the reason', async () => {
   expect(await faultOf(configuration.subarray(0, 200))).toMatch('it is not a readable zip file');
   const damaged = file({ 'a.txt': [strToU8('hello'), { level: 0 }] });
   damaged[damaged.indexOf('hello')] = 0;

@@ -31,7 +31,7 @@ const others = [
   ...['aced000574000464622d31', '10086162632903', '0d08616263190003', '0b00010000000464622d3100'].map(hex),
 ].map((bytes) => ({ path: '/x', bytes }));
 
-test('a value that is decoded without a parser has the text that the parser gives, and the filter passes every match', async () => {
+test('the fast path decodes values as the parser does, and the filter keeps every match', async () => {
   const random = new Random(49);
   const noise = (length: number) => Buffer.from(Array.from({ length }, () => random.int(0, 255)));
   const base64 = (bytes: Buffer) => Buffer.from(bytes.toString('base64'));

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { defaultPace, fastestPace, PaceControl, type Pace } from '@/lib/data/subtree/pace-control';
 
-/** A scan beside other clients, on one member whose counters include both. */
+/** Simulates a scan that shares one member with other clients. The member's counters include both. */
 
 interface Phase {
   readonly forMs: number;
@@ -57,7 +57,7 @@ function simulate(given: Member, phases: readonly Phase[]): Pace[][] {
 const after = (ms: number, paces: readonly Pace[]): number[] =>
   paces.slice(ms / stepMs).map(({ readsPerSecond }) => readsPerSecond);
 
-test('its own requests and the pings of idle sessions do not slow a scan down', () => {
+test('a scan is not slowed by its own requests or by pings of idle sessions', () => {
   fc.assert(
     fc.property(member, (given) => {
       const [idle] = simulate(given, [{ forMs: 10_000 }]);
@@ -97,7 +97,7 @@ test('a scan backs off within a second, never stops, and speeds up again', () =>
   );
 });
 
-test('a scan that starts on busy members is never fast, and neither are writes', () => {
+test('a scan that starts on busy members keeps a low read and write rate', () => {
   fc.assert(
     fc.property(member, (given) => {
       const [busy] = simulate(given, [{ forMs: 3_000, othersPerSecond: 3_000 }]);
@@ -108,7 +108,7 @@ test('a scan that starts on busy members is never fast, and neither are writes',
   );
 });
 
-test('without reports the pace is moderate', () => {
+test('uses the default pace when there are no load reports', () => {
   fc.assert(
     fc.property(member, (given) => {
       const silent = { forMs: 5_000, isSilent: true };

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { ReadWindow } from '@/lib/data/subtree/read-window';
 
-/** Reads over a link that carries so many bytes a second, one after the other. */
+/** Reads over a simulated link with limited bandwidth, which sends one response at a time. */
 
 beforeEach(() => {
   vi.useFakeTimers();
@@ -33,7 +33,7 @@ async function readAll(bytesPerMs: number, sizes: readonly number[]) {
   return { slowest: link.slowest(), took: performance.now() - beganAt };
 }
 
-test('200 values of 400 kB come in time over 100 Mbit/s, and small ones side by side', async () => {
+test('reads 200 values of 400 kB over 100 Mbit/s without a timeout, and small values quickly', async () => {
   const large = await readAll(
     12_500,
     Array.from({ length: 200 }, () => 400_000),
@@ -46,7 +46,7 @@ test('200 values of 400 kB come in time over 100 Mbit/s, and small ones side by 
   expect(small.slowest).toBeLessThan(100);
 });
 
-test('where a read fails, half as many are tried next', async () => {
+test('halves the number of concurrent reads after a failure', async () => {
   const window = new ReadWindow();
   const tried: number[] = [];
   const attempt = async () => {

@@ -17,7 +17,7 @@ for (const path of all)
   if (path.split('/').length < 4 || path === '/') all.push(...names.map((name) => joinPath(path, name)));
 const childrenOf = (path: string): string[] => names.filter((name) => all.includes(joinPath(path, name)));
 
-/** What is read of each path. */
+/** A fake reader that adds each path whose data or Stat is read to `asked`. */
 function readerOf(asked: Set<string>): TreeReader {
   const answer = async (path: string) => {
     if (!all.includes(path)) throw new KeeperError('NONODE', { path });
@@ -45,7 +45,7 @@ const pattern = fc
   .tuple(fc.array(fc.constantFrom(...names, 'none', '*'), { maxLength: 3 }), fc.boolean())
   .map(([parts, isDeep]) => pathPattern(`/${[...parts, ...(isDeep ? ['**'] : [])].join('/')}`));
 
-test('a walk for somebody has each znode that they see, once, and the children that they see', async () => {
+test('a restricted walk returns each visible znode once and counts only visible children', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(pattern, { minLength: 1, maxLength: 4 }), async (paths) => {
       const role = { name: '', who: [], clusters: null, paths, can: new Set(['read'] as const) };

@@ -3,7 +3,7 @@ import type { Stat } from '@/lib/protocol/data';
 import { containerOwner } from '@/lib/protocol/owners';
 import { isWithin, joinPath, parentPath } from '@/lib/protocol/path';
 
-/** A tree that changes at random, and knows when each znode or its list of children last changed. */
+/** A tree that changes at random and records when each znode or its list of children last changed. */
 
 export interface ModelZnode {
   readonly path: string;

@@ -49,7 +49,7 @@ test.each(seeds)('every subtree of a small tree has exact totals, also halfway (
 });
 
 test.each(seeds)(
-  'with little memory, the largest are kept and nothing is called absent (seed %i)',
+  'with tight limits, keeps the largest subtrees and reports no znode as absent (seed %i)',
   (seed) => {
     const model = modelOf(seed);
     const nodes = model.walk('/');

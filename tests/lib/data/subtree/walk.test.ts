@@ -122,7 +122,7 @@ const wishes = fc.record(
   { requiredKeys: ['acl', 'data'] },
 );
 
-test('a batched walk returns what single reads do, within jute.maxbuffer', async () => {
+test('a batched walk returns the same results as single reads, within jute.maxbuffer', async () => {
   let trees = 0;
   await fc.assert(
     fc.asyncProperty(znodes, fc.array(wishes, { minLength: 3, maxLength: 3 }), async (planned, all) => {

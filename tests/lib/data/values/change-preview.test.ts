@@ -17,7 +17,7 @@ test.each([
   ['# pool\na=1\nb=2\n', 'a=1\nb = 3\n', { field: 'b', before: '2', after: '3' }],
   ['jdbc:mysql://db.example/one', 'jdbc:mysql://db.example/two', { before: '…ple/one', after: '…ple/two' }],
   ['a: 1\nb: 2', 'a: 1\nb: 3', { before: 'a: 1↵b: 2', after: 'a: 1↵b: 3' }],
-])('%j to %j', (before, after, expected) => {
+])('previews the change from %j to %j', (before, after, expected) => {
   expect(preview(before, after)).toEqual(expected);
 });
 

@@ -10,10 +10,10 @@ import { encoderOf, readValue, textAs } from '@/lib/data/values/read';
 import { forms, isEncoding, unpackedBytesMax } from '@/lib/data/values/decoded-value';
 import { packerOf } from '@/lib/data/values/unpack';
 
-/** No value, however broken, hangs the reader or takes more than the bound; a test that hangs runs into its limit. */
+/** No malformed value may hang the reader or exceed the size limit. A hang fails the test by timeout. */
 
 const hex = (digits: string): Uint8Array => Uint8Array.from(Buffer.from(digits, 'hex'));
-/** The same bytes again and again, up to the size that ZooKeeper stores. */
+/** Repeats the same bytes up to the largest size that ZooKeeper stores. */
 const filled = (start: string, part: string): Uint8Array => {
   const bytes = new Uint8Array(1_000_000);
   const [first, next] = [hex(start), hex(part)];
@@ -31,7 +31,7 @@ async function withinBounds(bytes: Uint8Array, at = ''): Promise<void> {
   encoderOf(value, null, at);
 }
 
-/** Places at which values are read by what a product keeps there. */
+/** Paths at which values are decoded in a product-specific format. */
 const places = [
   ...[
     '/storm/storms/a',
@@ -70,7 +70,7 @@ const samples = [
   ),
 ].map((bytes) => new Uint8Array(bytes));
 
-test('bytes of any kind, and broken ones of every form, are read within the bound', async () => {
+test('reads random bytes and corrupted samples of every format within the size limit', async () => {
   const broken = fc
     .record({
       sample: fc.constantFrom(...samples),
@@ -87,7 +87,7 @@ test('bytes of any kind, and broken ones of every form, are read within the boun
   await fc.assert(fc.asyncProperty(bytes, at, withinBounds), { numRuns: 1_500, seed: 21 });
 });
 
-test('no text is taken for what a product keeps, wherever it is', async () => {
+test('never mistakes text for a product’s binary format, at any path', async () => {
   const letter = fc.constantFrom(
     ...'的一是在不了有和人这中大为上个国我以要他时来用们生到作地于出就分对成会可主发年动',
   );
@@ -109,7 +109,7 @@ test('no text is taken for what a product keeps, wherever it is', async () => {
   );
 });
 
-test('random bytes are taken for no binary form', async () => {
+test('never mistakes random bytes for a binary format', async () => {
   const bytes = fc.uint8Array({ minLength: 9, maxLength: 400 });
   await fc.assert(
     fc.asyncProperty(bytes, fc.constantFrom('', ...places), async (value, at) => {
@@ -120,7 +120,7 @@ test('random bytes are taken for no binary form', async () => {
   );
 });
 
-test('whatever form is chosen, reading ends', () => {
+test('decoding random bytes terminates in every format', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.constantFrom(...forms), (bytes, form) => {
       const text = textAs(bytes, form);
@@ -131,29 +131,29 @@ test('whatever form is chosen, reading ends', () => {
 });
 
 test.each([
-  ['gzip of far more than the bound', gzipSync(Buffer.alloc(300_000_000))],
+  ['gzip that expands far beyond the limit', gzipSync(Buffer.alloc(300_000_000))],
   ['gzip in gzip in gzip', gzipSync(gzipSync(gzipSync(Buffer.alloc(100_000_000))))],
   ['Zstandard, each block 128 KiB of one byte', filled('28b52ffd0058', '02001041')],
-  ['LZ4 of lengths without end', filled('04224d186440a700ffff00', 'ff')],
-  ['Snappy that goes back to where it was', filled('ff060000734e6150705900ffff0000000000', 'fcf8ffffff')],
+  ['LZ4 with endless length bytes', filled('04224d186440a700ffff00', 'ff')],
+  ['Snappy with a length that jumps backwards', filled('ff060000734e6150705900ffff0000000000', 'fcf8ffffff')],
   ['MessagePack of lists that claim to be long', filled('', 'dd000fffff')],
   ['lists in lists', filled('', '91')],
   ['protobuf of empty fields', filled('', '0a00')],
   ['messages in messages', filled('', '0a7f')],
-  ['objects of Java that name a long text', filled('aced00057a00000000', '71007e0000')],
+  ['Java objects with repeated back references', filled('aced00057a00000000', '71007e0000')],
   ['Thrift of empty structs', filled('0f00010c000fffff', '00')],
   ['Thrift of structs in structs', filled('', '0c0001')],
-  ['Java of small blocks', filled('aced0005', '770100')],
-  ['Java of lists in lists', filled('aced000575720013', '7571007e0000')],
-  ['NiFi of nothing', filled('0100ffffff', '00')],
-  ['ledgers of Pulsar that are empty', filled('', '0a020800')],
-  ['letters of Base64', new Uint8Array(1_000_000).fill(0x41)],
+  ['a Java stream of small blocks', filled('aced0005', '770100')],
+  ['a Java stream of nested arrays', filled('aced000575720013', '7571007e0000')],
+  ['NiFi state with empty entries', filled('0100ffffff', '00')],
+  ['empty Pulsar ledgers', filled('', '0a020800')],
+  ['Base64 characters', new Uint8Array(1_000_000).fill(0x41)],
   ['brackets', new Uint8Array(1_000_000).fill(0x5b)],
-])('%s ends', async (_, bytes) => {
+])('stays within the size limit: %s', async (_, bytes) => {
   await withinBounds(new Uint8Array(bytes));
 });
 
-test('Avro of records that take no room ends', () => {
+test('rejects Avro with a huge number of zero-size records', () => {
   const schema = '"null"';
   const about = [2, 22, ...encodeText('avro.schema'), 2 * schema.length, ...encodeText(schema), 0];
   const count = [0xfe, 0xff, 0xff, 0xff, 0xff, 0xff, 0x3f];

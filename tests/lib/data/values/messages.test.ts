@@ -7,7 +7,7 @@ import { openSchemas, schemaOf } from '@/lib/data/values/proto/schemas';
 import { encoderOf, readValue } from '@/lib/data/values/read';
 import { nodeBytes, orderBytes, shopFiles, textFile } from '../../../support/protobuf';
 
-/** Protobuf by the messages that users add. */
+/** Decoding protobuf with message definitions that users provide. */
 
 const registry = openSchemas(makePool(shopFiles).set);
 const order = schemaOf(registry, 'shop.v1.Order')!;
@@ -15,7 +15,7 @@ const node = schemaOf(registry, 'shop.next.Node')!;
 const hex = (digits: string): Uint8Array => new Uint8Array(Buffer.from(digits, 'hex'));
 const json = (text: string | null): unknown => JSON.parse(text ?? 'null');
 
-test('names, enumerations, maps, times and messages inside are shown, and all 64 bits of numbers', () => {
+test('shows field names, enums, maps, timestamps, nested messages and exact 64-bit numbers', () => {
   expect(json(order.read(orderBytes))).toEqual({
     order_id: 'A-17',
     customer: '9007199254740993',
@@ -31,12 +31,12 @@ test('names, enumerations, maps, times and messages inside are shown, and all 64
   });
 });
 
-test('editions keep zeros that were written, groups and single numbers of lists', () => {
+test('protobuf editions keep explicit zeros, groups and unpacked repeated numbers', () => {
   expect(json(node.read(nodeBytes))).toEqual({ id: 0, next: { id: 7, codes: [1, -2] } });
   expect(node.write(node.read(nodeBytes)!)).toEqual(nodeBytes);
 });
 
-test('fields that the message does not name stand under their numbers, and forbid editing', async () => {
+test('shows unknown fields by number and makes the value read-only', async () => {
   const newer = joinByteArrays([orderBytes, hex('a206036e6577')]);
   expect(json(order.read(newer))).toMatchObject({ order_id: 'A-17', 100: 'new' });
   const reading = await readValue(newer, { schema: order });
@@ -53,13 +53,13 @@ describe('a value that can be written back', () => {
     expect(json(order.read(edited))).toMatchObject({ customer: '9007199254740995' });
   });
 
-  test('says what is wrong', () => {
+  test('names an invalid enum value or unknown field in the error', () => {
     expect(() => order.write('{"state": "STOLEN"}')).toThrow(/STOLEN/);
     expect(() => order.write('{"colour": 1}')).toThrow(/colour/);
   });
 });
 
-test('text and other bytes at such a path are read as before', async () => {
+test('values that do not match the schema are read as usual', async () => {
   for (const [bytes, form] of [
     [encodeText('{"order_id": "A-17"}'), 'utf-8'],
     [encodeText('ready'), 'utf-8'],
@@ -68,7 +68,7 @@ test('text and other bytes at such a path are read as before', async () => {
     expect(await readValue(bytes, { schema: order })).toMatchObject({ form });
 });
 
-test('the path that names a value most closely decides', () => {
+test('the rule with the most specific path wins', () => {
   const rules = ['/', '/shop', '/*/orders', '/shop/orders', '/shop/orders/old'].map((path) => ({
     path,
     message: `for ${path}`,
@@ -82,7 +82,7 @@ test('the path that names a value most closely decides', () => {
   expect(ruleFor(rules.slice(1), '/other')).toBeNull();
 });
 
-test('no value, however broken, hangs the reader or makes it throw', () => {
+test('the reader never hangs or throws on a malformed value', () => {
   const broken = fc
     .record({
       sample: fc.constantFrom(orderBytes, nodeBytes),
@@ -110,15 +110,15 @@ test.each([
   ['messages in messages', '13'],
   ['unknown messages in messages', 'a2067f'],
   ['a list of small numbers', '52ffff3f01'],
-  ['entries of maps without anything', '2a00'],
-])('%s end within the bound', (_, part) => {
+  ['empty map entries', '2a00'],
+])('stays within the size limit: %s', (_, part) => {
   const one = hex(part);
   const bytes = new Uint8Array(1_000_000);
   for (let at = 0; at < bytes.length; at += one.length) bytes.set(one.subarray(0, bytes.length - at), at);
   for (const schema of [order, node]) expect(schema.read(bytes)?.length ?? 0).toBeLessThan(5_000_000);
 });
 
-test('names that JavaScript gives a meaning are fields like others', () => {
+test('names such as constructor and toString work as ordinary names', () => {
   const text = 'message constructor { optional int32 toString = 1; optional constructor valueOf = 2; }';
   const { set, faults } = makePool([textFile('odd.proto', text)]);
   expect(faults).toEqual([]);

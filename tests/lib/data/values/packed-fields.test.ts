@@ -20,7 +20,7 @@ test('a compressed field shows its text or its message, and names the compressio
   expect(await shown(entry(deflateSync('{"port": 80}')))).toMatchObject({ 3: { zlib: '{"port": 80}' } });
 });
 
-test('a damaged field, and fields beyond the limit, stay packed', async () => {
+test('a damaged field and fields beyond the size limit stay compressed', async () => {
   const damaged = gzipSync('some text of a field').subarray(0, -1);
   expect(await shown(entry(damaged))).toMatchObject({ 3: `0x${damaged.toString('hex')}` });
   const large = gzipSync('a'.repeat(1_500_000));

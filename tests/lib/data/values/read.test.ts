@@ -19,13 +19,13 @@ const lz4 = `04224d186440a738000000ff0c54686520717569636b2062726f776e20666f78206
   6761696e2c20616e6420742500006072657374732e00000000f520fdf7`;
 const zstd = `28b52ffd0458c50100e40254686520717569636b2062726f776e20666f78206a756d70732e2020616761696e2c
   20616e64207472657374732e020048257f5fe618560e019a`;
-/** `abcabcabcabcabcabc`: three letters, and twice a copy from three back. */
+/** Decodes to `abcabcabcabcabcabc`: three literal letters, then two copies with offset 3. */
 const snappyBlock = '12 08 616263 15 03 09 03';
 
-/** The end of an item of Curator's queues, from the last byte of its length on. */
+/** The end of a Curator queue item, starting at the last byte of its length. */
 const queued = (item: Buffer) => [Uint8Array.of(item.length), item, Uint8Array.of(2)];
 
-describe('what packs a value is taken off', () => {
+describe('unpacking values', () => {
   test.each([
     ['lz4', hex(lz4), fox],
     ['zstd', hex(zstd), fox],
@@ -38,7 +38,7 @@ describe('what packs a value is taken off', () => {
     ['gzip base64', plain(gzipSync(toBase64(encodeText(fox)))), fox],
     ['java', hex('aced0005 74000c 61c08062eda0bdedb880c3a9'), 'a\0b😀é'],
     ['queue gzip', Buffer.concat([hex('00010001 01 000000'), ...queued(gzipSync(fox))]), fox],
-  ])('%s', async (layers, bytes, text) => {
+  ])('unpacks %s', async (layers, bytes, text) => {
     expect(await readValue(bytes)).toMatchObject({
       layers: layers.split(' ').map((packing) => ({ packing })),
     });
@@ -46,7 +46,7 @@ describe('what packs a value is taken off', () => {
     expect(Buffer.from(inner).toString()).toBe(text);
   });
 
-  test('and put on again as it was, with the settings and the header of the value', async () => {
+  test('repacks a value byte for byte, with its original settings and header', async () => {
     const named = gzipSync(fox, { level: 9 });
     named.set([1, 2, 3, 4], 4);
     for (const packed of [
@@ -67,7 +67,7 @@ describe('what packs a value is taken off', () => {
     }
   });
 
-  test('what no packer here gives again is only read', async () => {
+  test('a value that cannot be repacked identically is read-only', async () => {
     expect(packerOf(await readValue(hex(lz4)))).toBeNull();
     // One stored block, where zlib would have used its own codes.
     const stored = deflateSync(fox, { level: 0 });
@@ -80,7 +80,7 @@ describe('what packs a value is taken off', () => {
     expect(value).toMatchObject({ layers: [], stuck: null, form: 'utf-8', text });
   });
 
-  test('words that are Base64 by their letters stay words', async () => {
+  test('plain words that happen to be valid Base64 are not decoded', async () => {
     expect(await read(encodeText('abcdefghijklmnop'))).toMatchObject({
       layers: '',
       text: 'abcdefghijklmnop',
@@ -103,7 +103,7 @@ describe('text', () => {
     ['utf-16be', 'name=orders'],
     ['utf-16le', '\ufeff系统维护'],
   ];
-  test.each(texts)('in %s is told: %s', async (encoding, text) => {
+  test.each(texts)('detects the encoding %s: %s', async (encoding, text) => {
     const bytes = encodeAs(text, encoding)!;
     const value = await readValue(bytes);
     expect(value).toMatchObject({ form: encoding, text });
@@ -111,12 +111,12 @@ describe('text', () => {
     expect(await readValue(bytes, { form: encoding })).toMatchObject({ text });
   });
 
-  test('a filling of one byte is no text', async () => {
+  test('one repeated byte is not treated as text', async () => {
     for (const byte of [0x80, 0xb5, 0xe4, 0xfe])
       expect((await readValue(new Uint8Array(70_000).fill(byte))).form).toBeNull();
   });
 
-  test('Chinese in GBK whose bytes are valid UTF-8 is Chinese, and other rare letters are not', async () => {
+  test('detects GBK Chinese that is also valid UTF-8, but keeps other rare letters as UTF-8', async () => {
     for (const [digits, text] of [
       ['cfb5cdb3', '系统'],
       ['6e616d653dcfb5cdb3', 'name=系统'],
@@ -126,12 +126,12 @@ describe('text', () => {
       expect(await readValue(encodeText(text)), text).toMatchObject({ form: 'utf-8', text });
   });
 
-  test('a character that the encoding lacks has no bytes', () => {
+  test('encoding returns null for a character that the encoding lacks', () => {
     expect(encodeAs('价格 😀', 'gb18030')).toBeNull();
     expect(encodeAs('€', 'windows-1252')).toEqual(Uint8Array.of(0x80));
   });
 
-  test('with a few raw bytes shows these by their codes, and returns the same bytes', async () => {
+  test('shows a few raw bytes as escapes and writes the same bytes back', async () => {
     const bytes = Uint8Array.of(...encodeText('hash of the part: '), 0x80, 0x00, 0xff, ...encodeText('\nüx'));
     const value = await readValue(bytes);
     expect(value).toMatchObject({ form: 'escaped', text: 'hash of the part: \\x80\\x00\\xff\nüx' });
@@ -152,7 +152,7 @@ describe('binary forms', () => {
     ['0000002a', '42'],
     ['fffffffffffffffe', '-2'],
     ['0000019b4af3a480', '1766489040000'],
-  ])('a number of Curator: %s', async (digits, text) => {
+  ])('decodes a Curator number: %s', async (digits, text) => {
     const value = await readValue(hex(digits));
     expect(value).toMatchObject({ form: 'number', text });
     const encode = encoderOf(value)!;
@@ -169,13 +169,13 @@ describe('binary forms', () => {
     ['/hbase-secure/table/t', '0801', { state: 'DISABLED' }],
     ['/hbase/running', '0a0474657374', { start_date: 'test' }],
     ['/elsewhere', '0a0474657374', { 1: 'test' }],
-  ])('HBase at %s', async (path, digits, wanted) => {
+  ])('decodes an HBase value at %s', async (path, digits, wanted) => {
     const { form, text } = await read(hex(`ff00000003 616263 50425546 ${digits}`), path);
     expect(form).toBe('hbase');
     expect(JSON.parse(text!)).toMatchObject(wanted);
   });
 
-  test('the active members of HDFS and YARN', async () => {
+  test('decodes the active node of HDFS and YARN', async () => {
     const name = '0a0263311 2036e6e311a026831 20d43e 28d33f';
     expect(JSON.parse((await read(hex(name))).text!)).toEqual({
       ...{ nameserviceId: 'c1', namenodeId: 'nn1', hostname: 'h1', port: 8020, zkfcPort: 8147 },
@@ -184,13 +184,13 @@ describe('binary forms', () => {
     expect(JSON.parse(manager.text!)).toEqual({ clusterId: 'c1', rmId: 'rm1' });
   });
 
-  test('protobuf of an unknown kind, by numbers of fields', async () => {
+  test('decodes unknown protobuf by field number', async () => {
     const { form, text } = await read(hex('08011207 6f7264657273 21 1a04 0a026869 1a04 0a026869'));
     expect(form).toBe('protobuf');
     expect(JSON.parse(text!)).toEqual({ 1: 1, 2: 'orders!', 3: [{ 1: 'hi' }, { 1: 'hi' }] });
   });
 
-  test('MessagePack', async () => {
+  test('decodes MessagePack', async () => {
     const { form, text } = await read(
       hex('84 a4686f7374 a161 a4706f7274 cd0850 a2696e 93 c0c3ff a26174 d6ff 694a7bd0'),
     );
@@ -203,7 +203,7 @@ describe('binary forms', () => {
     });
   });
 
-  test('Avro with its schema in the value, also deflated', async () => {
+  test('decodes Avro with an embedded schema, plain or deflated', async () => {
     const schema = {
       ...{ type: 'record', name: 'Job', namespace: 'a.b' },
       fields: [
@@ -216,7 +216,8 @@ describe('binary forms', () => {
     const short = (text: string) => [2 * text.length, ...encodeText(text)];
     const json = JSON.stringify(schema);
     const length = [((2 * json.length) & 127) | 128, (2 * json.length) >> 7];
-    // Id 21 with another one in it, id -1; then tags and states from the inner one outwards.
+    // A record with id 21 that contains a record with id -1, followed by the tags and state of the inner and then the
+    // outer record.
     const record = [42, 2, 1, 0, 0, 2, 2, ...short('x'), 0, 0];
     const mark = Array.from({ length: 16 }, (_, index) => index);
     for (const codec of ['null', 'deflate']) {
@@ -247,10 +248,10 @@ describe('binary forms', () => {
     node: 'aced00057372000647244e6f64650000000000000001020007490004706f72745a000275704c0004686f73747400124c6a6176612f6c616e672f537472696e673b4c00046d6f64657400084c47244d6f64653b4c000473656c667400084c47244e6f64653b4c0004746167737400104c6a6176612f7574696c2f4c6973743b5b000574696d65737400025b4a787000001f9001740009612e6578616d706c657e72000647244d6f646500000000000000001200007872000e6a6176612e6c616e672e456e756d00000000000000001200007870740004534c4f5771007e0006737200136a6176612e7574696c2e41727261794c6973747881d21d99c7619d03000149000473697a65787000000002770400000002740001787400017978757200025b4a782004b512b1759302000078700000000200000000000000010000000000000002',
     bytes:
       'aced0005737200136a6176612e7574696c2e41727261794c6973747881d21d99c7619d03000149000473697a65787000000002770400000002757200025b42acf317f8060854e002000078700000000201027400017878',
-    // A text stands behind a class, and is referred to once more by its number.
+    // A string follows a class, and a later item refers back to it by its handle.
     classes:
       'aced0005757200135b4c6a6176612e6c616e672e4f626a6563743b90ce589f1073296c020000787000000003767200106a6176612e6c616e672e537472696e67a0f0a4387a3bb34202000078707400017871007e0004',
-    // Its locks are left out, which Java writes for older releases and does not read.
+    // The segment locks are omitted. Java writes them only for older releases and does not read them.
     concurrent:
       'aced0005737200266a6176612e7574696c2e636f6e63757272656e742e436f6e63757272656e74486173684d61706499de129d87293d03000349000b7365676d656e744d61736b49000c7365676d656e7453686966745b00087365676d656e74737400315b4c6a6176612f7574696c2f636f6e63757272656e742f436f6e63757272656e74486173684d6170245365676d656e743b78700000000f0000001c707400016174000178707078',
   };
@@ -268,7 +269,7 @@ describe('binary forms', () => {
         ...{ self: '(the G$Node above)', tags: ['x', 'y'], times: [1, 2] },
       },
     ],
-  ] as const)('objects of Java: %s', async (name, wanted) => {
+  ] as const)('decodes a serialized Java object: %s', async (name, wanted) => {
     const { form, text } = await read(hex(objects[name]));
     expect(form).toBe('javaObject');
     expect(JSON.parse(text!)).toEqual(wanted);

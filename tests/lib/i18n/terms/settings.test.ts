@@ -15,11 +15,12 @@ import { parseConfig } from '@/server/config/parse';
 import { referenceKeys } from '@/tests/support/reference-keys';
 import { removeDir, tempDir } from '@/tests/support/temp';
 
-// What the explanations of settings say of names, defaults and the bundled server is what the server does.
+// Checks that the names, defaults and notes on the bundled server in the explanations of settings match the server's
+// behaviour.
 
 const folder = path.resolve(import.meta.dirname, '../../../../server/config');
 
-/** Names of all settings that the server's own tables have. */
+/** Returns the names of all settings in the server's own key tables. */
 async function servedKeys(): Promise<string[]> {
   const files = fs.readdirSync(folder).filter((file) => file.endsWith('-keys.ts'));
   const modules = await Promise.all(
@@ -39,14 +40,14 @@ function isTable(value: unknown): value is Record<string, unknown> {
 
 const nameOf = (pair: string): string => pair.slice(0, pair.indexOf('='));
 
-test('each key that the server or Apache’s reads is explained', async () => {
+test('every key that Zoodeck’s or Apache’s server reads has an explanation', async () => {
   const { fileKeys, properties, tls, plain, refused } = referenceKeys;
   const known = [...fileKeys, ...properties, ...plain, ...refused].map(nameOf);
   const stores = tls.flatMap((pair) => [`ssl.${nameOf(pair)}`, `ssl.quorum.${nameOf(pair)}`]);
   const served = await servedKeys();
   expect(served.length).toBeGreaterThan(100);
   const names = [...served, ...known, ...stores, 'server.1', 'group.1', 'weight.1', 'version'];
-  // Of the names of Kerberos users, a table has only the beginning.
+  // For the Kerberos settings, the table has only the prefix `kerberos.*`.
   const lacking = names.filter((name) => name !== 'kerberos.*' && settingOf(name) === null);
   expect([...new Set(lacking)]).toEqual([]);
 });
@@ -58,7 +59,7 @@ beforeEach(async () => {
 });
 afterEach(async () => removeDir(dataDir));
 
-/** What a member of three is configured to, without the text it comes from. */
+/** Returns the parsed configuration of one of three members, without the raw system properties. */
 function configOf(more: Record<string, string>, properties: Record<string, string> = {}): object {
   const members = { 'server.1': 'a:1:2', 'server.2': 'b:1:2', 'server.3': 'c:1:2' };
   const least = { dataDir, clientPort: '2181', initLimit: '10', syncLimit: '5' };
@@ -71,13 +72,13 @@ function configOf(more: Record<string, string>, properties: Record<string, strin
   return { ...config, systemProperties: null };
 }
 
-/** The configuration with one setting, set in the way that its explanation names. */
+/** Returns the configuration with one setting, given in zoo.cfg or as a Java property as its explanation says. */
 const configWith = (id: SettingId, value: string): object =>
   onlyProperties.has(id) ? configOf({}, { [id]: value }) : configOf({ [id]: value });
 
-test('each default is what the bundled server takes without the setting', () => {
+test('every documented default matches the bundled server’s default', () => {
   const defaults = Object.values(settings).flatMap((group) => Object.entries<string | null>(group));
-  // The explanation says that the AdminServer is off here. Any size below 0 is no limit.
+  // The explanation says that the AdminServer is off on the bundled server. Any negative log size means no limit.
   const elsewhere = new Set(['weight.N', 'admin.enableServer', 'txnLogSizeLimitInKb']);
   const plain = configOf({});
   const wrong = defaults.filter(
@@ -87,7 +88,7 @@ test('each default is what the bundled server takes without the setting', () => 
   expect(wrong).toEqual([]);
 });
 
-test('what the bundled server ignores changes nothing, and what it refuses stops it', () => {
+test('settings marked as ignored have no effect, and those marked as rejected cause an error', () => {
   const plain = configOf({});
   const used = [...unusedHere].filter((id) => !isDeepStrictEqual(configWith(id, '7'), plain));
   expect(used).toEqual([]);

@@ -9,7 +9,7 @@ import { texts as zhCN } from '@/lib/i18n/terms/zh-CN';
 
 const languages = { en, 'zh-CN': zhCN };
 
-test('both languages explain the same words', () => {
+test('both languages explain the same terms', () => {
   const ids = (texts: typeof en) => allTerms(texts).flatMap(({ terms }) => terms.map(({ id }) => id));
   expect(ids(zhCN)).toEqual(ids(en));
   expect(new Set(ids(en)).size).toBe(ids(en).length);
@@ -21,16 +21,16 @@ describe.each(locales)('in %s', (locale) => {
   const groups = allTerms(texts);
   const terms = groups.flatMap((group) => group.terms);
 
-  test('each word has one sentence and a longer explanation of two to six paragraphs', () => {
+  test('each term has a one-sentence summary and an explanation of two to six paragraphs', () => {
     const wrong = terms.filter(({ sentence, more, setting }) => {
-      // What holds for a setting stands in a list of its own.
+      // A setting's details appear in a separate list, which counts as one paragraph.
       const paragraphs = more.length + (setting === null ? 0 : 1);
       return !/[.。]$/.test(sentence) || sentence.length > 200 || paragraphs < 2 || paragraphs > 6;
     });
     expect(wrong.map(({ id }) => id)).toEqual([]);
   });
 
-  test('each link leads to a word that exists', () => {
+  test('each link points to an existing term', () => {
     const known = new Set(terms.map(({ id }) => id));
     const links = terms.flatMap(({ related, more }) => [
       ...related,
@@ -40,7 +40,7 @@ describe.each(locales)('in %s', (locale) => {
     expect(links.filter((id) => !known.has(id))).toEqual([]);
   });
 
-  test('backticks come in pairs, and no explanation is said twice', () => {
+  test('backticks are balanced, and every summary is non-empty plain text', () => {
     const paragraphs = terms.flatMap(({ sentence, more }) => [sentence, ...more]);
     expect(paragraphs.filter((text) => text.split('`').length % 2 === 0)).toEqual([]);
     const sentences = terms.map(({ id }) => termSummaryOf(texts, id));
@@ -55,7 +55,7 @@ test('no Chinese paragraph is left in English', () => {
   expect(paragraphs.filter((text) => !/[\u4e00-\u9fff]/.test(text))).toEqual([]);
 });
 
-test('the names in code become links, also with a value or a number', () => {
+test('setting and command names in code spans become links, also with a value or number', () => {
   const pieces = piecesOf(en, 'Set `tickTime=2000`, run `srvr`, and look at `server.3` in `myid`.');
   expect(pieces.filter(({ isCode }) => isCode).map(({ term }) => term)).toEqual([
     'cfg.tickTime',
@@ -65,7 +65,7 @@ test('the names in code become links, also with a value or a number', () => {
   ]);
 });
 
-test('a search finds names before texts, and everything where nothing is typed', () => {
+test('search ranks name matches first, and returns all terms for an empty query', () => {
   const groups = allTerms(en);
   const names = (typed: string) =>
     findTerms(groups, typed).flatMap(({ terms }) => terms.map(({ name }) => name));
@@ -86,6 +86,6 @@ test.each([
   ['dataDirSize', 'cfg.dataDir'],
   ['java.version', null],
   ['constructor', null],
-])('%s as members name it is explained by %s', (name, term) => {
+])('maps the setting %s to the term %s', (name, term) => {
   expect(termOfSetting(name)).toBe(term);
 });

@@ -7,7 +7,7 @@ import type { KeytabEntry } from '@/lib/sasl/kerberos/keytab';
 import { GssapiClient, GssapiServer } from '@/lib/sasl/gssapi';
 import { entryOf, principal, ticketOf } from '../../../support/kerberos-tickets';
 
-/** Which tickets a service takes, and what it says of the others. */
+/** Which tickets a service accepts, and its errors for the others. */
 
 const entry = entryOf('zookeeper/zk1');
 const acceptor = (entries: readonly KeytabEntry[] = [entry], now?: () => number): Acceptor =>
@@ -22,7 +22,7 @@ const acceptor = (entries: readonly KeytabEntry[] = [entry], now?: () => number)
   );
 const now = Math.floor(Date.now() / 1000);
 
-/** What the server says in the end: the client, or why it is refused. */
+/** Runs the exchange and returns the client's name or the reason for the rejection. */
 function outcome(server: GssapiServer, client: GssapiClient): string {
   let said: Buffer = client.start();
   for (;;) {
@@ -33,7 +33,7 @@ function outcome(server: GssapiServer, client: GssapiClient): string {
   }
 }
 
-test('a good ticket makes a client known', () => {
+test('a valid ticket authenticates the client', () => {
   expect(outcome(new GssapiServer(acceptor()), new GssapiClient(ticketOf({ entry })))).toBe('ann');
 });
 
@@ -47,7 +47,7 @@ test('as in Java, version 0 matches any ticket, and otherwise the newest key is 
   expect([accepts(1, 2), accepts(4, 3)]).not.toContain(true);
 });
 
-describe('one sentence says why a ticket is refused', () => {
+describe('rejects a ticket with a one-sentence reason', () => {
   test.each([
     [
       'for another service',
@@ -60,22 +60,22 @@ describe('one sentence says why a ticket is refused', () => {
       'its ticket is for zookeeper/zk1@ELSEWHERE, and this server is zookeeper/zk1@EXAMPLE.COM',
     ],
     [
-      'that ended',
+      'that has expired',
       () => ticketOf({ entry, endTime: now - 3720 }),
       /^the ticket of ann@EXAMPLE\.COM expired at 20.* UTC, 1 h 2 min ago$/,
     ],
     [
-      'that begins later',
+      'that is not yet valid',
       () => ticketOf({ entry, startTime: now + 900 }),
       /^the ticket of ann@EXAMPLE\.COM is valid from .* on, and it is .* here$/,
     ],
     [
-      'of a newer key',
+      'with a newer key version',
       () => ticketOf({ entry: entryOf('zookeeper/zk1', 3) }),
       'its ticket needs the key of zookeeper/zk1@EXAMPLE.COM in version 3 (aes256-cts-hmac-sha1-96), and zk.keytab has version 1 (aes256-cts-hmac-sha1-96)',
     ],
     [
-      'of another type',
+      'with another encryption type',
       () => ticketOf({ entry: entryOf('zookeeper/zk1', 1, randomKey(19)) }),
       'its ticket needs the key of zookeeper/zk1@EXAMPLE.COM in version 1 (aes128-cts-hmac-sha256-128), and zk.keytab has version 1 (aes256-cts-hmac-sha1-96)',
     ],
@@ -94,13 +94,13 @@ describe('one sentence says why a ticket is refused', () => {
       () => ({ ...ticketOf({ entry }), key: randomKey(18) }),
       'its proof was not encrypted with the key of its ticket',
     ],
-  ])('%s', (_name, credential, expected) => {
+  ])('a ticket %s', (_name, credential, expected) => {
     expect(outcome(new GssapiServer(acceptor()), new GssapiClient(credential()))).toEqual(
       typeof expected === 'string' ? expected : expect.stringMatching(expected),
     );
   });
 
-  test('a token that comes again', () => {
+  test('a replayed token', () => {
     const service = acceptor();
     const token = new GssapiClient(ticketOf({ entry })).start();
     expect(new GssapiServer(service).step(token)).toHaveProperty('answer');
@@ -109,7 +109,7 @@ describe('one sentence says why a ticket is refused', () => {
     });
   });
 
-  test('another clock', () => {
+  test('too much clock skew', () => {
     const late = acceptor([entry], () => now + 360);
     const fault = outcome(new GssapiServer(late), new GssapiClient(ticketOf({ entry, endTime: now + 9000 })));
     expect(fault).toMatch(
@@ -117,7 +117,7 @@ describe('one sentence says why a ticket is refused', () => {
     );
   });
 
-  test('tokens that are none', () => {
+  test('an empty or malformed token', () => {
     const server = () => new GssapiServer(acceptor());
     expect(server().step(Buffer.alloc(0))).toEqual({
       fault: expect.stringContaining('it has no Kerberos ticket'),
@@ -140,17 +140,17 @@ function actAsEve(server: GssapiServer) {
   return server.step(context.wrap(Buffer.from('\x01\0\0\0eve@EXAMPLE.COM')));
 }
 
-test('who knows the ticket alone cannot go on, and cannot act as somebody else', () => {
+test('rejects a client that asks to act as another principal', () => {
   expect(actAsEve(new GssapiServer(acceptor()))).toEqual({
     fault: 'ann@EXAMPLE.COM may not act as eve@EXAMPLE.COM',
   });
 });
 
-test('a client keeps its own principal where the name that it asks for is ignored', () => {
+test('a client keeps its own principal if the requested identity is ignored', () => {
   expect(actAsEve(new GssapiServer(acceptor(), false))).toMatchObject({ client: { names: ['ann'] } });
 });
 
-test('wrapped tokens are read whether sealed, turned or plain, once and in order', () => {
+test('unwraps plain, sealed and rotated tokens, and rejects replayed and reflected ones', () => {
   const key = randomKey(18);
   const keys = { key, isAcceptorKey: false, sendFrom: 7, receiveFrom: 9 };
   const one = new GssContext({ ...keys, isInitiator: true });
@@ -160,7 +160,7 @@ test('wrapped tokens are read whether sealed, turned or plain, once and in order
   expect(other.unwrap(first)).toEqual(text);
   expect(() => other.unwrap(first)).toThrow(GssError);
   expect(() => one.unwrap(first)).toThrow('it sent a token of ours back');
-  // As Windows does it: encrypted, with filler and turned to the right by 28 bytes.
+  // The format that Windows uses: encrypted, with filler, and rotated right by 28 bytes.
   const head = Buffer.from('050402ff0000000000000000000000' + '08', 'hex');
   head.writeUInt16BE(3, 4);
   const sealed = seal(key, 24, Buffer.concat([text, Buffer.alloc(3), head]));

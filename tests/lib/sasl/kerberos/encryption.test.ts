@@ -90,11 +90,14 @@ test.each([
     'd78c5c9cb872a8c9dad4697f0bb5b2d21496c82beb2caeda2112fceea057401b',
   ],
   [18, 50, '𝄞', 'EXAMPLE.COMpianist', '4b6d9839f84406df1f09cc166db4b83c571848b784a3d6bdc346589a3e393f9e'],
-])('type %i, %i rounds: the key of a password (RFC 3962, B)', (type, count, password, salt, expected) => {
-  expect(keyOfPassword(type, password, Buffer.from(salt), rounds(count)).value.toString('hex')).toBe(
-    expected,
-  );
-});
+])(
+  'derives a key from a password with type %i and %i rounds (RFC 3962, B)',
+  (type, count, password, salt, expected) => {
+    expect(keyOfPassword(type, password, Buffer.from(salt), rounds(count)).value.toString('hex')).toBe(
+      expected,
+    );
+  },
+);
 
 const salt = Buffer.concat([hex('10DF9DD783E5BC8ACEA1730E74355F61'), Buffer.from('ATHENA.MIT.EDUraeburn')]);
 const sha2 = [
@@ -154,14 +157,14 @@ const sha2 = [
 describe.each(sha2)('type $type (RFC 8009, A)', ({ type, ofPassword, key: value, derived, sum, texts }) => {
   const key = { type, value: hex(value) };
 
-  test('makes keys of passwords and for uses', () => {
+  test('derives keys from a password and for each usage', () => {
     expect(keyOfPassword(type, 'password', salt).value.toString('hex')).toBe(ofPassword);
     const purposes = ['checksum', 'encryption', 'integrity'] as const;
     expect(purposes.map((purpose) => derivedKey(key, 2, purpose).toString('hex'))).toEqual(derived);
     expect(checksum(key, 2, hex('000102030405060708090a0b0c0d0e0f1011121314')).toString('hex')).toBe(sum);
   });
 
-  test('seals texts', () => {
+  test('encrypts and decrypts the test vectors', () => {
     for (const [plain, confounder, expected] of texts) {
       expect(seal(key, 2, hex(plain), hex(confounder)).toString('hex')).toBe(expected);
       expect(unseal(key, 2, hex(expected))?.toString('hex')).toBe(plain);
@@ -169,7 +172,7 @@ describe.each(sha2)('type $type (RFC 8009, A)', ({ type, ofPassword, key: value,
   });
 });
 
-test('what was sealed is read with the same key and use alone, and not once a byte is another', () => {
+test('decryption succeeds only with the same key and usage and unchanged bytes', () => {
   const text = fc.uint8Array({ maxLength: 100 }).map((bytes) => Buffer.from(bytes));
   const type = fc.constantFrom(...encryptionTypes.map(({ id }) => id));
   fc.assert(

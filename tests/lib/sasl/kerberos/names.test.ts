@@ -15,7 +15,7 @@ import { Krb5ConfError } from '@/lib/sasl/kerberos/profile';
 
 const principal = (text: string) => parsePrincipal(text, 'HOME')!;
 
-test('a principal is read as it is written', () => {
+test('principals round-trip through formatting and parsing', () => {
   expect(parsePrincipal('zookeeper/zk1.example.com@EXAMPLE.COM', 'HOME')).toEqual({
     names: ['zookeeper', 'zk1.example.com'],
     realm: 'EXAMPLE.COM',
@@ -47,11 +47,11 @@ describe('auth_to_local', () => {
     ['rm/host@ELSEWHERE', 'rX'],
     ['hbase/host@HOME', 'hbase'],
     ['a/b/c@HOME', null],
-  ])('%s is %s', (name, expected) => {
+  ])('maps %s to %s', (name, expected) => {
     expect(shortNameOf(principal(name), parseNameRules(rules), 'HOME')).toBe(expected);
   });
 
-  test('refuses what is no rule', () => {
+  test('rejects invalid rules', () => {
     for (const text of ['RULE', 'RULE:[1:$2]', 'DEFAULT nonsense', 'RULE:[1:$1](*)'])
       expect(() => parseNameRules(text)).toThrow(NameRuleError);
   });
@@ -133,7 +133,7 @@ includedir /more/
     ['[libdefaults]\nnonsense', /line 2: name = value/],
     ['include missing', /missing cannot be read: no such file/],
     ['include broken', /included recursively/],
-  ])('refuses %j', (text, fault) => {
+  ])('rejects %j', (text, fault) => {
     files.broken = text;
     expect(() => readKrb5Conf(['broken'], disk)).toThrow(fault);
     expect(() => readKrb5Conf(['broken'], disk)).toThrow(Krb5ConfError);
@@ -148,7 +148,7 @@ includedir /more/
     expect(realmsBetween(config, 'CORP', 'Y.US.CORP')).toEqual(['US.CORP']);
   });
 
-  test('reads times and addresses', () => {
+  test('parses durations and KDC addresses', () => {
     expect(['600', '1d 12h', '36:00', '5m30s', 'soon'].map(secondsOf)).toEqual([
       600,
       129_600,
@@ -159,7 +159,7 @@ includedir /more/
     expect(kdcAddressOf('udp/10.0.0.1')).toEqual({ host: '10.0.0.1', port: 88, isTcpOnly: false });
   });
 
-  test('any text is read or refused', () => {
+  test('any text is either parsed or rejected with Krb5ConfError', () => {
     const piece = fc.constantFrom(
       '[a]',
       '{',

@@ -9,11 +9,11 @@ import * as records from '@/lib/sasl/kerberos/messages';
 import { readTicketCache } from '@/lib/sasl/kerberos/ticket-cache';
 import { entryOf, principal, ticketOf } from '../../../support/kerberos-tickets';
 
-/** What strangers and damaged files send is read or refused, and nothing else. */
+/** Untrusted input and damaged files are either parsed or rejected with an expected error. */
 
 const seed = 4120;
 
-test('values come back as they were written', () => {
+test('DER values round-trip', () => {
   const whole = fc.integer({ min: -(2 ** 31), max: 2 ** 32 - 1 });
   const bytes = fc.uint8Array({ maxLength: 300 }).map((value) => Buffer.from(value));
   fc.assert(
@@ -28,14 +28,14 @@ test('values come back as they were written', () => {
   );
 });
 
-test('numbers have their shortest form', () => {
+test('integers are encoded in their shortest form', () => {
   const written = [0, 127, 128, -1, -129, 2 ** 31].map((value) => integer(value).toString('hex'));
   expect(written).toEqual(['020100', '02017f', '02020080', '0201ff', '0202ff7f', '02050080000000']);
 });
 
 const entries = [entryOf('zookeeper/zk1', 300), entryOf('ann', 2, randomKey(19))];
 
-test('a keytab comes back as it was written, without what was removed', () => {
+test('a keytab round-trips, and deleted entries are skipped', () => {
   const bytes = keytabBytes(entries);
   expect(readKeytab(bytes)).toEqual(entries);
   const hole = Buffer.from('fffffffc01020304', 'hex');
@@ -64,7 +64,7 @@ const readers: readonly [Buffer, (bytes: Buffer) => unknown][] = [
   [ask, (bytes) => records.readKeyHints(bytes)],
 ];
 
-test('any bytes are read or refused with a fault of their own', () => {
+test('corrupted messages are either parsed or rejected with DerError or GssError', () => {
   const change = fc.record({ at: fc.nat(), to: fc.nat(255) });
   fc.assert(
     fc.property(
@@ -85,7 +85,7 @@ test('any bytes are read or refused with a fault of their own', () => {
   );
 });
 
-test('any file is read or refused with a sentence', () => {
+test('reading a corrupted keytab or ticket cache never throws', () => {
   const files = fc.constantFrom(
     keytabBytes(entries),
     Buffer.concat([Buffer.from('05040000', 'hex'), Buffer.alloc(200, 1)]),

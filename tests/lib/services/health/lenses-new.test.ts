@@ -32,7 +32,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('an added cluster costs nothing at rest, and its first application is found without a scan', async () => {
+test('an idle added cluster gets no lens reads, and its first application is found without a scan', async () => {
   startLenses();
   await setFormClusters([{ ...cluster('added', [server.port]), source: 'form' }]);
   const [added] = consoleHost().settings.clusters;

@@ -14,10 +14,10 @@ import { asUser, loginWith } from '../../../support/people';
 import { askRoute, routes } from '../../../support/routes';
 import { removeDir, tempDir } from '../../../support/temp';
 
-/** Lenses on a real server: the roots are found, read and shown to those who may read all of them. */
+/** Lenses on a real server. Roots are found, read, and shown only to users who may read their whole subtree. */
 
 const table = '/clickhouse/tables/01/hits';
-/** The console may not read its definition. */
+/** The console may not read this table's definition. */
 const closed = '/clickhouse/tables/01/closed';
 let dir: string;
 let server: InProcessServer;
@@ -71,7 +71,7 @@ afterAll(async () => {
 });
 
 test('lists all systems with findings, times and commands', async () => {
-  // The first answer waits for the second round, which confirms what is ordinary for a moment.
+  // The first response waits for the second round, which confirms findings that could be transient.
   const lenses = await lensesFor('operator');
   expect(lenses.map(({ system, root }) => [system, root])).toEqual([
     ['kafka', '/'],
@@ -91,7 +91,7 @@ test('lists all systems with findings, times and commands', async () => {
   expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
 });
 
-test('shows a system only to those who may read all of it', async () => {
+test('shows a system only to users who may read all of it', async () => {
   expect((await lensesFor('ann')).map(({ system }) => system)).toEqual(['clickhouse', 'clickhouse']);
   expect(await lensesFor('bob')).toEqual([]);
   expect(await ask('lenses/names', 'bob')).toEqual({ names: {} });
@@ -100,17 +100,17 @@ test('shows a system only to those who may read all of it', async () => {
   expect(warnings).toMatchObject([{ system: 'kafka', tone: 'danger' }]);
 });
 
-test('hides what Kafka keeps secret', async () => {
+test('masks Kafka credentials', async () => {
   await client.create('/config/users/ann', Buffer.from('quincunx'), openAcl, 'persistent');
   const node = await ask<{ dataOmitted: string }>('node', 'operator', 'path=/config/users/ann');
   expect(node.dataOmitted).toBe('masked');
 });
 
-test('reads the tree at a bounded rate', () => {
+test('reads the tree with fewer than 400 requests', () => {
   expect(clusterLenses(cluster('main', [server.port])).requests).toBeLessThan(400);
 });
 
-test('a requested scan finds a new application, which is not called healthy before it is judged', async () => {
+test('a requested scan finds a new application, which is not shown as healthy before it is checked', async () => {
   const before = await ask<LensesResponse>('lenses', 'operator');
   const states = { 0: { leader: -1, isr: [3] } };
   await plant(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ScanSchedule } from '@/lib/services/health/lenses/scan-schedule';
 
-/** A scan of 50,000 reads deserves a pause of 500 s. */
+/** A scan of 50,000 reads is followed by a pause of 500 s. */
 function afterLargeScan(): ScanSchedule {
   const scans = new ScanSchedule();
   scans.scanned(0, 50_000);
@@ -17,7 +17,7 @@ test('a large tree is scanned rarely, and a request shortens the pause without r
   expect([scans.begin(), scans.begin()]).toEqual([true, false]);
 });
 
-test('with a recorder, a new znode brings a scan forward, depending on how much changed', () => {
+test('with a recorder, a new znode triggers an earlier scan, depending on how much changed', () => {
   const scans = afterLargeScan();
   scans.noteChanges(20, false);
   expect(scans.dueAt).toBe(500_000);

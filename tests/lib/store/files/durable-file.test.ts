@@ -11,7 +11,7 @@ import {
 } from '@/lib/store/files/durable-file';
 import { removeDir, tempDir } from '../../../support/temp';
 
-/** What other systems answer to the same calls, as libuv maps it. */
+/** Simulates the errors that other operating systems return for the same calls, as libuv maps them. */
 const answer = (code: string) => Object.assign(new Error(`${code}: not here`), { code });
 
 let folder: string;
@@ -27,11 +27,11 @@ function syncLater(): Promise<Error | null> {
   return new Promise((resolve) => syncFolder(folder, resolve));
 }
 
-test('a folder that the system syncs is synced', async () => {
+test('syncs a folder where the system supports it', async () => {
   expect(await syncLater()).toBeNull();
 });
 
-test('a file is synced on Windows, which refuses that for one opened to be read', () => {
+test('syncs a file on Windows, which rejects fsync on a read-only handle', () => {
   const file = path.join(folder, 'log.1');
   fs.writeFileSync(file, 'x');
   const sync = fs.fsyncSync;
@@ -49,7 +49,7 @@ test('a file is synced on Windows, which refuses that for one opened to be read'
 });
 
 describe('a folder that the system cannot sync', () => {
-  test.each(['EPERM', 'EINVAL'])('is left to it (%s), also when a file is replaced', async (code) => {
+  test.each(['EPERM', 'EINVAL'])('is skipped (%s), also when a file is replaced', async (code) => {
     const sync = fs.fsyncSync;
     vi.spyOn(fs, 'fsyncSync').mockImplementation((fd) => {
       if (fs.fstatSync(fd).isDirectory()) throw answer(code);
@@ -65,7 +65,7 @@ describe('a folder that the system cannot sync', () => {
     expect(fs.readdirSync(folder)).toEqual(['acceptedEpoch']);
   });
 
-  test('is no excuse for a disk that fails', async () => {
+  test('does not hide a disk failure (EIO)', async () => {
     vi.spyOn(fs, 'fsyncSync').mockImplementation(() => {
       throw answer('EIO');
     });
@@ -75,8 +75,8 @@ describe('a folder that the system cannot sync', () => {
   });
 });
 
-describe('a rename over a file that somebody reads', () => {
-  test('is tried again on Windows', async () => {
+describe('a rename over a file that is open for reading', () => {
+  test('is retried on Windows', async () => {
     const names = ['first', 'second', 'one'].map((name) => path.join(folder, name)) as [
       string,
       string,
@@ -96,7 +96,7 @@ describe('a rename over a file that somebody reads', () => {
     expect(fs.readFileSync(names[2], 'utf8')).toBe('second');
   });
 
-  test('fails at once elsewhere, and on Windows for any other reason', async () => {
+  test('fails at once on other systems, and on Windows for any other error', async () => {
     const [from, to] = [path.join(folder, 'gone'), path.join(folder, 'one')];
     vi.spyOn(fs, 'renameSync').mockImplementationOnce(() => {
       throw answer('EPERM');

@@ -1,6 +1,6 @@
 import type { Planted, Tree } from '../../lens-tree';
 
-/** Healthy trees of any size, each with the ways in which one reference between its znodes can break. */
+/** Generates healthy trees of any size, each with the ways in which one reference between its znodes can break. */
 
 /** Returns a number below `count`. */
 export type Picker = (count: number) => number;

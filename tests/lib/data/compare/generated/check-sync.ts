@@ -5,7 +5,10 @@ import { readers, type Leaf, type Reader } from './readers';
 import { changed, hosts, inProduction, randomSettings } from './settings';
 import { damaged, formats, written, type Format } from './writers';
 
-/** Makes two values and rules from a seed, and checks the promises of comparison and sync against independent parsers. */
+/**
+ * Generates two values and rules from a seed, and checks the invariants of comparison and sync against independent
+ * parsers.
+ */
 
 export interface Input {
   readonly left: string;
@@ -23,7 +26,7 @@ export interface Subject {
 interface Example extends Input {
   readonly format: Format;
   readonly rightFormat: Format;
-  /** The ignore rules as names. */
+  /** The ignore rules as lists of field names. */
   readonly ignored: readonly (readonly string[])[];
   readonly isDamaged: boolean;
 }
@@ -78,7 +81,7 @@ const ignoredIn = (example: Example, leaves: readonly Leaf[] | null): string[] |
     .map(lineOf)
     .sort();
 
-/** What the substitution rules mean. */
+/** A reference implementation of the substitution rules. */
 function substituted({ substitute }: Example, leaves: readonly Leaf[] | null): Leaf[] | null {
   const hasPoolRule = substitute.some((rule) => rule !== everywhere);
   const textOf = ({ names, text }: Leaf): string => {
@@ -135,7 +138,7 @@ function checkSynced(example: Example, { data, substitutions }: SyncedValue, sub
 
 export type Outcome = 'equal' | 'synced' | 'refused';
 
-/** Throws if a promise is broken. */
+/** Throws if an invariant is violated. */
 export function checkExample(example: Example, subject: Subject): Outcome {
   if (subject.isSame(example)) {
     checkEqual(example);

@@ -4,12 +4,12 @@ import { CORE_SCHEMA, defineMappingTag, loadAll, mergeTag, YAML11_SCHEMA, type S
 import JSON5 from 'json5';
 import type { Format } from './writers';
 
-/** What parsers that the product does not use read in a text. */
+/** A value read from a text by parsers that the product does not use. */
 
 export interface Leaf {
-  /** Where it is, exactly. */
+  /** The exact location of the value. */
   readonly id: string;
-  /** Where it is, in the names of a rule. */
+  /** The location as the field names that a rule uses. */
   readonly names: readonly string[];
   readonly type: string;
   readonly text: string;
@@ -51,7 +51,7 @@ const yamlReader =
   (text) =>
     loadAll(text, { schema }).flatMap((document, index) => leavesOf(document, String(index)));
 
-/** Settings have these lists, which XML writes as repeated elements. */
+/** The lists in the generated settings. XML writes them as repeated elements. */
 const lists = ['nodes', 'brokers'];
 
 function xmlLeaves(element: Element, id: string, names: readonly string[]): Leaf[] {

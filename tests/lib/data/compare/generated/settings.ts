@@ -4,7 +4,7 @@ import type { Random } from '../../../../sim/random';
 
 export interface Scalar {
   readonly text: string;
-  /** Written without quotes where the format has them. */
+  /** Written without quotes, in formats that have quotes. */
   readonly isBare: boolean;
 }
 export interface Group {
@@ -21,7 +21,7 @@ export const isScalar = (setting: Setting): setting is Scalar => 'text' in setti
 const bare = (text: string): Scalar => ({ text, isBare: true });
 const quoted = (text: string): Scalar => ({ text, isBare: false });
 
-/** The scalars of a row are easily taken for each other. */
+/** The scalars in each row are easy to confuse with each other. */
 const lookalikes: readonly (readonly Scalar[])[] = [
   [bare('5'), quoted('5'), bare('15')],
   [bare('7'), bare('7.0')],

@@ -1,12 +1,12 @@
 import type { Random } from '../../../../sim/random';
 import { isGroup, isScalar, type Group, type Scalar, type Setting } from './settings';
 
-/** Writes settings in the styles that people use. The same `style` seed gives the same habits. */
+/** Writes settings in common styles. The same `style` seed gives the same conventions. */
 
 export const formats = ['json', 'yaml', 'xml', 'properties'] as const;
 export type Format = (typeof formats)[number];
 
-/** `{db: {host}}` as `{"db.host"}`. */
+/** Converts `{db: {host}}` to `{"db.host"}`. */
 function dotted({ entries }: Group): Group {
   return {
     entries: entries.flatMap(([key, value]): Group['entries'] =>
@@ -114,14 +114,17 @@ function properties([settings]: readonly Group[], _: Random, layout: Random): st
 
 const writers = { json, yaml, xml, properties };
 
-/** `style` decides what programs notice, and `layout` what they do not. Only YAML has more than the first document. */
+/**
+ * `style` controls choices that affect parsing, and `layout` those that do not. Only YAML writes more than the first
+ * document.
+ */
 export function written(format: Format, documents: readonly Group[], style: Random, layout: Random): string {
   const mark = style.chance(0.1) ? '\ufeff' : '';
   const text = mark + writers[format](documents, style, layout) + layout.pick(['\n', '\n', '']);
   return layout.chance(0.2) ? text.replaceAll('\n', '\r\n') : text;
 }
 
-/** Makes one of the mistakes that people make. */
+/** Adds a common typing mistake. */
 export function damaged(text: string, random: Random): string {
   return random.pick([
     () => text.replace(/\s*}\s*$/, ',}'),

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { encoderOf, encodingErrorOf, readValue } from '@/lib/data/values/read';
 
-/** Texts and numbers in objects of Java are replaced where they are. */
+/** Strings and numbers in serialized Java objects are replaced in place. */
 
 const lines = readFileSync(path.join(import.meta.dirname, 'samples.tsv'), 'utf8')
   .trimEnd()
@@ -32,13 +32,13 @@ test.each([
   else expect(now).toMatchObject(wanted);
 });
 
-test('what would need other bytes around it is refused with a reason', async () => {
+test('rejects structural edits with a reason', async () => {
   const { reading, encode } = await opened('ArrayList');
   for (const text of ['["b"]', '["b", "a", "c"]', '["b", 1]', '{"b": "a"}', '["b", "a"'])
     expect(encode(text), text).toBeNull();
   expect(encodingErrorOf('["b"]', reading, '')).toBe('only strings and numbers can be changed here');
 });
 
-test('an object whose order depends on its texts is only read', async () => {
+test('a collection whose order depends on its strings is read-only', async () => {
   expect((await opened('TreeSet')).encode).toBeNull();
 });

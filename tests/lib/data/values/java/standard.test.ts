@@ -3,7 +3,10 @@ import path from 'node:path';
 import { expect, test } from 'vitest';
 import { readValue } from '@/lib/data/values/read';
 
-/** Each line has a name, what Java prints or the JSON we show, and the bytes. JavaSamples.java wrote the first file. */
+/**
+ * Each line has a name, the expected output (what Java prints, or our JSON) and the bytes. JavaSamples.java generated
+ * the first file.
+ */
 const samples = ['samples.tsv', 'guava.tsv'].flatMap((file) =>
   readFileSync(path.join(import.meta.dirname, file), 'utf8')
     .trimEnd()

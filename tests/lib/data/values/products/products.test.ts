@@ -10,7 +10,10 @@ import { packerOf } from '@/lib/data/values/unpack';
 const hex = (digits: string): Uint8Array => new Uint8Array(Buffer.from(digits.replace(/\s/g, ''), 'hex'));
 const json = (text: string | null): unknown => JSON.parse(text ?? 'null');
 
-/** Written by the classes of Storm 2.6.2, Pulsar 3.0.0, BookKeeper 4.16.5, Flink 1.18.1 and Solr 8.11.2: path, form, what it says, bytes. */
+/**
+ * Written by the classes of Storm 2.6.2, Pulsar 3.0.0, BookKeeper 4.16.5, Flink 1.18.1 and Solr 8.11.2. The columns are
+ * path, form, expected JSON and bytes.
+ */
 const samples = readFileSync(path.join(import.meta.dirname, 'samples.tsv'), 'utf8')
   .trimEnd()
   .split('\n')
@@ -23,12 +26,12 @@ test.each(samples)('%s is read as %s', async (at, form, said, digits) => {
   expect(json(reading.text)).toEqual(json(said));
   const packed = await readValue(new Uint8Array(gzipSync(bytes)), { path: at });
   expect(packed).toMatchObject({ form, text: reading.text });
-  // This version of Storm writes a number there that is longer in the next. Solr's answers are only read.
+  // This Storm version writes a heartbeat number that is wider in the next version. Solr's responses are read-only.
   const isFixed = /workerbeats|overseer/.test(at);
   expect(encoderOf(reading, null, at)?.(reading.text!) ?? null).toEqual(isFixed ? null : bytes);
 });
 
-test('a copy elsewhere is known by its fields, if nothing else has such fields', async () => {
+test('recognises a value at another path if its fields are distinctive', async () => {
   const sample = (part: string): Uint8Array => hex(samples.find(([at]) => at.includes(part))![3]);
   for (const [part, form] of [
     ['/storms/', 'storm'],
@@ -36,7 +39,7 @@ test('a copy elsewhere is known by its fields, if nothing else has such fields',
     ['/persistent/orders', 'pulsar'],
     ['/ledgers/00', 'bookkeeper'],
     ['/available/', 'bookkeeper'],
-    // Thrift and protobuf with too few fields to name them.
+    // These have too few fields to identify the product.
     ['/credentials/', 'thrift'],
     ['/logconfigs/', 'thrift'],
   ] as const)
@@ -64,7 +67,7 @@ describe('the state of a NiFi component', () => {
       expect(encode(wrong), wrong.slice(0, 20)).toBeNull();
   });
 
-  test('is empty after it was cleared, which only its place tells', async () => {
+  test('is recognised only by its path after it was cleared', async () => {
     const cleared = hex('01 00000000');
     expect(await readValue(cleared, { path: '/nifi/components/5f2c' })).toMatchObject({
       form: 'nifi',
@@ -75,7 +78,7 @@ describe('the state of a NiFi component', () => {
   });
 });
 
-test('Flink names its leader', async () => {
+test('decodes Flink’s leader information', async () => {
   const id =
     '7372000e6a6176612e7574696c2e55554944bc9903f7986d852f0200024a000c6c65617374536967426974734a000b6d6f7374536967426974737870fffffffffffffffe0000000000000001';
   const bytes = hex(`aced0005 77 06 0004 68743a31 ${id}`);
@@ -98,12 +101,12 @@ test('the state of YARN, HBase and HDFS can be edited too', async () => {
   }
 });
 
-describe('packings of products', () => {
+describe('product-specific compression', () => {
   const ledger = hex('0a 0e 08e724 10d08603 2080eae0aaa433');
   const at = '/managed-ledgers/shop/eu/persistent/orders';
   const said = { ledgerInfo: [{ ledgerId: 4711, entries: 50_000, timestamp: 1_762_100_000_000 }] };
 
-  test('Pulsar packs what it keeps by LZ4, Snappy or zlib behind a header', async () => {
+  test('decompresses Pulsar metadata that uses LZ4 or Snappy after a header', async () => {
     const size = ledger.length.toString(16);
     for (const [method, packed] of [
       ['01', `f001 ${Buffer.from(ledger).toString('hex')}`],
@@ -115,7 +118,7 @@ describe('packings of products', () => {
     }
   });
 
-  test('a zip of several files lists them', async () => {
+  test('lists the files of a zip that has several', async () => {
     const files = { 'conf/a.xml': encodeText('<a/>'), 'b.bin': new Uint8Array(300) };
     const bytes = zipSync(files, { mtime: new Date(2025, 10, 3, 9, 30) });
     const { form, layers, text } = await readValue(bytes);

@@ -15,7 +15,7 @@ import { startInProcess, type InProcessServer } from '../../../../support/in-pro
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-/** Schedules of the configuration file and of the page, over a real server and a real folder. */
+/** Backup schedules from the configuration file and the UI, with a real server and a real folder. */
 let dir: string;
 let folder: string;
 let server: InProcessServer;
@@ -51,7 +51,7 @@ afterAll(async () => {
 
 const list = async () => (await callRoute(all.GET, 'GET', 'prod')).body as BackupsResponse;
 const runs = new Map<string, number>();
-/** The schedule once the next of its backups has ended. */
+/** Waits until the schedule's next backup has finished, and returns the schedule. */
 async function ended(name: string): Promise<BackupSchedule> {
   const schedule = await until(`a backup of ${name}`, async () => {
     const found = (await list()).schedules.find((each) => each.name === name)!;
@@ -67,7 +67,7 @@ const backUp = async (name: string): Promise<BackupSchedule> => {
   return ended(name);
 };
 
-test('the first backup of the configuration is made at once, also of a read-only cluster, and is whole', async () => {
+test('a configured schedule makes a complete first backup at once, even of a read-only cluster', async () => {
   const schedule = await ended('config');
   expect(schedule).toMatchObject({
     origin: 'file',
@@ -86,7 +86,7 @@ test('the first backup of the configuration is made at once, also of a read-only
   expect(refused.body.error.message).toContain("is set in the console's configuration file");
 });
 
-test('the oldest go once a new one is verified; files of others in the folder stay', async () => {
+test('deletes the oldest backups after verifying a new one, and leaves other files alone', async () => {
   writeFileSync(path.join(folder, '2020-01-01T000000Z_prod_app_00000000.jsonl.gz'), 'of another console');
   const [first] = (await list()).schedules[0]!.files;
   await until('another second', () => (Date.now() - first!.at > 1_000 ? true : undefined));
@@ -99,7 +99,7 @@ test('the oldest go once a new one is verified; files of others in the folder st
   expect(readdirSync(folder)).toHaveLength(3);
 });
 
-test('a failure is told with its reason, and nothing good is dropped', async () => {
+test('reports a failed backup with its reason and keeps the good backups', async () => {
   const { files } = (await list()).schedules[0]!;
   renameSync(folder, `${folder}-away`);
   const failed = await backUp('config');
@@ -110,7 +110,7 @@ test('a failure is told with its reason, and nothing good is dropped', async () 
   const [prod] = [configured(server.port)];
   expect(backupProblems(prod)).toEqual([failed.problem]);
   expect(backupFigures(prod)).toMatchObject([{ schedule: 'config', hasProblem: true, nodes: 31 }]);
-  // Tried again soon, not only tomorrow.
+  // The retry comes soon, not at the next scheduled time.
   expect(failed.nextAt! - failed.last!.endedAt).toBe(600_000);
   expect(existsSync(folder)).toBe(false);
   renameSync(`${folder}-away`, folder);

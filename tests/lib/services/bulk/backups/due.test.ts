@@ -8,7 +8,7 @@ import {
   type ScheduleSnapshot,
 } from '@/lib/services/bulk/backups/due';
 
-/** When a schedule's next backup is due, and when its absence is a problem. */
+/** When a schedule's next backup is due, and when a missing backup is a problem. */
 
 const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
@@ -26,17 +26,17 @@ const failed = (at: number, failures: number): BackupRunHistory => ({
 });
 const none: BackupRunHistory = { last: null, lastGood: null, failures: 0 };
 
-test('the first backup is made at once, the next at its time, and one that was missed as soon as possible', () => {
+test('the first backup is due at once, later ones on schedule, and a missed one immediately', () => {
   expect(dueAt(daily, none, day(1, 10))).toBe(day(1, 10));
   expect(dueAt(daily, good(day(1)), 0)).toBe(day(2));
-  // The console was down from the first to the fifth: it is due since the second, once.
+  // The console was down from the 1st to the 5th, so a single backup has been due since the 2nd.
   expect(dueAt(daily, good(day(1)), 0)).toBeLessThan(day(5));
   expect(dueAt(daily, good(day(5, 9)), 0)).toBe(day(6));
-  // What was changed at noon does not make up for the morning.
+  // A schedule that was changed at noon does not catch up on that morning's backup.
   expect(dueAt(daily, good(day(1)), day(4, 12))).toBe(day(5));
 });
 
-test('a failure is tried again after ten minutes, then less often, and at its time in any case', () => {
+test('retries a failure after ten minutes with backoff, and at the next scheduled time at the latest', () => {
   const waits = [1, 2, 3, 4, 5, 6, 7, 20].map((failures) => {
     const { last } = failed(day(2), failures);
     return (dueAt(daily, failed(day(2), failures), 0)! - last!.endedAt) / minuteMs;
@@ -45,16 +45,17 @@ test('a failure is tried again after ten minutes, then less often, and at its ti
   expect(dueAt(daily, failed(day(2, 1, 0), 20), 0)).toBe(day(2));
 });
 
-test('a schedule that was corrected after a failure is tried at once, and once', () => {
+test('retries at once, but only once, when a failed schedule is edited', () => {
   const corrected = day(2, 3);
   expect(dueAt(daily, failed(day(2), 20), corrected)).toBe(corrected);
   expect(dueAt(daily, failed(corrected, 21), corrected)! - corrected).toBeGreaterThan(5 * hourMs);
-  // The configuration file may have changed before the console started. A backup that went well is not repeated for that.
+  // The configuration file may have changed before the console started, so a failed backup is retried. A successful
+  // backup is not repeated.
   expect(dueAt(daily, failed(day(2), 20), 0, corrected)).toBe(corrected);
   expect(dueAt(daily, good(day(2)), 0, corrected)).toBe(day(3));
 });
 
-test('a problem is a failure, a backup that is late, or a file that has gone', () => {
+test('reports a failed backup, a late backup or a missing file as a problem', () => {
   const seen = (now: number, more: Partial<ScheduleSnapshot> = {}): ScheduleSnapshot => ({
     ...{ now, changedAt: 0, awakeSince: 0, files: [{ name: `file-${day(1)}` }], folderFault: null },
     ...more,
@@ -64,7 +65,7 @@ test('a problem is a failure, a backup that is late, or a file that has gone', (
     kind: 'late',
     since: day(2),
   });
-  // The console has only just started, and makes it.
+  // The console has just started and is about to make the backup.
   expect(problemOf(daily, good(day(1)), seen(day(5), { awakeSince: day(5) - minuteMs }))).toBeNull();
   expect(problemOf(daily, failed(day(2), 1), seen(day(2, 3)))).toMatchObject({
     ...{ kind: 'failed', message: 'The disk is full.', lastGoodAt: day(1) },

@@ -26,7 +26,7 @@ const withFiles = (count: number) =>
     return found?.files.length === count && found.running === null ? found : undefined;
   });
 
-test('a backup is for those who may have all that it has, also after its schedule has other paths', async () => {
+test('a backup needs permission for all paths in it, even after its schedule’s paths change', async () => {
   await scene.client.create('/orders', null, openAcl, 'persistent');
   const { folders } = (await callRoute(backups.GET, 'GET', 'a', { headers: olga })).body;
   const settings = { name: 'nightly', when: 'daily at 02:30', timeZone: 'UTC', keep: 9, folder: folders[0] };
@@ -53,7 +53,7 @@ test('a backup is for those who may have all that it has, also after its schedul
   };
   expect(await fetched(own!.files[0]!.name)).toBe(200);
   expect(await fetched(whole.files[0]!.name)).toBe(404);
-  // Nor can she make it one of everything.
+  // She cannot widen the schedule to the whole tree either.
   expect((await callRoute(schedule.PUT, 'PUT', 'a', { headers: ann, params, body: everything })).status).toBe(
     403,
   );

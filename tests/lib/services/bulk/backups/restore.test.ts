@@ -10,14 +10,14 @@ import { plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** A schedule made on the page, and one of its backups brought back. */
+/** Creates a schedule through the API and restores one of its backups. */
 const scene = serviceScene('restore', (port) => [cluster('c', [port])]);
 
 const schedules = async () => (await callRoute(all.GET, 'GET', 'c')).body.schedules as BackupSchedule[];
 
 const settings = { name: 'app', paths: ['/app'], when: 'every 6 hours', timeZone: 'Europe/Berlin', keep: 3 };
 
-test('a scheduled backup brings back what was deleted and changed, znode by znode', async () => {
+test('restoring a scheduled backup recreates deleted znodes and reverts changed ones', async () => {
   const { client } = scene;
   const readOnly = [{ ...openAcl[0]!, perms: permissions.READ | permissions.ADMIN | permissions.DELETE }];
   await client.create('/app', Buffer.from('root'), openAcl, 'persistent');
@@ -48,7 +48,7 @@ test('a scheduled backup brings back what was deleted and changed, znode by znod
   expect(await treeOf(client, '/app')).toEqual(before);
 });
 
-test('the page may write to allowed folders alone, name no other file, and finds its files again after an undo', async () => {
+test('rejects other folders, other files and duplicate names, and a recreated schedule finds its files', async () => {
   const [schedule] = await schedules();
   const { id, folder, files } = schedule!;
   const refused = await callRoute(all.POST, 'POST', 'c', {

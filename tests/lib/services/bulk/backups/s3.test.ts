@@ -6,7 +6,7 @@ import { listObjects, uploadObject } from '@/lib/services/bulk/backups/s3/object
 import { destinationWith } from '../../../../support/backup-destination';
 import { freePort } from '../../../../support/ports';
 
-/** The configuration of destinations, and responses that SeaweedFS cannot be made to give. */
+/** The configuration of destinations, and responses that SeaweedFS cannot produce. */
 const requests: { method: string; headers: IncomingHttpHeaders }[] = [];
 let respond: (response: ServerResponse) => void;
 const server = createServer((request, response) => {
@@ -20,14 +20,14 @@ beforeAll(async () => {
 });
 afterAll(() => void server.close().closeAllConnections());
 
-test('a destination has either style of URL, and never prints its keys', () => {
+test('a destination uses path-style or virtual-hosted URLs, and never prints its keys', () => {
   const entry = { endpoint: 'https://s3.invalid:9000/', prefix: '/a/b' };
   expect(destinationWith(entry)).toMatchObject({ url: 'https://s3.invalid:9000/backups', prefix: 'a/b/' });
   expect(destinationWith({ ...entry, pathStyle: false }).url).toBe('https://backups.s3.invalid:9000');
   expect(inspect(destinationWith(entry))).not.toMatch(/KEYID|secret-key/);
 });
 
-test('mistakes in a destination are reported with their key', () => {
+test('reports errors in a destination’s settings without showing its secret key', () => {
   const schedule = (more: object) => ({
     clusters: [{ id: 'a', connect: '127.0.0.1:1', backups: [{ when: 'manually', ...more }] }],
   });
@@ -73,7 +73,7 @@ test('failures are explained without quoting the server', async () => {
   await expect(listObjects(closed, 'c/')).rejects.toThrow('is unreachable (ECONNREFUSED)');
 });
 
-test('an upload signs its token and encryption, is retried, and is deleted if it reads back differently', async () => {
+test('an upload signs its token and encryption headers, retries, and is deleted if verification fails', async () => {
   const destination = destinationWith({
     endpoint,
     sessionToken: { secretEnv: 'TOKEN' },

@@ -37,7 +37,7 @@ test.each(['backup', 'jsonl', 'csv', 'zip'])('one subtree of a %s file is restor
   expect(await outside()).toEqual(before);
 });
 
-test('a subtree that the file lacks is refused, so that pruning deletes nothing', async () => {
+test('rejects a subtree that is not in the file, so that pruning deletes nothing', async () => {
   const nodes = [
     { path: '/app', data: null, acl },
     { path: '/secret', unread: true },
@@ -63,7 +63,7 @@ test('pruning keeps what the backup could not read within the subtree', async ()
   expect(planned).toMatchObject({ items: 0, left: [{ path: '/kept/secret', why: 'unread' }] });
 });
 
-test.each(['db', '/db/', '/../db', '//db'])('a line with the path %s is refused', async (path) => {
+test.each(['db', '/db/', '/../db', '//db'])('rejects a line with the path %s', async (path) => {
   const message = `line 2: "${path}" is not a valid path`;
   const planFile = lines(planHead, { op: 'create', path, text: 'x', acl }, { end: true });
   expect(await plan({ ...request, path: '/app', file: planFile })).toMatchObject({

@@ -10,7 +10,7 @@ import { plan, run, upload } from '../../../../support/import-jobs';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-/** What one side has is brought over to the other by a plan. */
+/** Syncing one side of a comparison to the other with a plan. */
 
 let dir: string;
 let server: InProcessServer;
@@ -36,7 +36,7 @@ const make = async (nodes: Readonly<Record<string, string>>): Promise<void> => {
 const textAt = async (path: string): Promise<string | undefined> =>
   (await client.getData(path)).value.data?.toString();
 
-test('single lines bring what they need, and a value keeps what differs on purpose', async () => {
+test('syncing selected rows includes needed parents and children, and keeps ignored fields', async () => {
   await make({
     ...{
       '/l': '',
@@ -112,7 +112,7 @@ test('a rule for a field changes that field, and the plan shows each substitutio
   expect(await listed(await compare(request))).toEqual([]);
 });
 
-test('a saved plan runs later, without what somebody changed meanwhile', async () => {
+test('a saved plan can run later and skips znodes that changed in the meantime', async () => {
   await make({
     '/s': '',
     '/s/a': '1',
@@ -169,7 +169,7 @@ test('a saved plan runs later, without what somebody changed meanwhile', async (
   expect(changed.counts?.different).toBe(1);
 });
 
-test('only a subtree as it is now can be the target', async () => {
+test('rejects a sync whose target is not the live right side of the comparison', async () => {
   const found = await compare({ left: tree('a', '/s'), right: tree('a', '/t') });
   const other = {
     kind: 'bringOver',

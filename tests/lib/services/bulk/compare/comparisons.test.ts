@@ -10,7 +10,7 @@ import { upload } from '../../../../support/import-jobs';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-/** Two clusters and files, compared through the routes. */
+/** Compares two clusters, or a file and a cluster, through the API routes. */
 
 let dirs: string[];
 let servers: InProcessServer[];
@@ -39,7 +39,7 @@ async function make(
     await clients[side]!.create(at, Buffer.from(text), acl, 'persistent');
 }
 
-test('subtrees with other roots have four lists, and rules change without reading them again', async () => {
+test('lists the differences of subtrees with different roots, and applies new rules without rereading', async () => {
   const readOnly = [{ scheme: 'world', id: 'anyone', perms: permissions.READ }];
   await make(0, {
     ...{ '/dev': '', '/dev/db': '{"url":"jdbc:dev-db:1","pool":5}', '/dev/same': 'x', '/dev/new': 'n' },
@@ -88,7 +88,7 @@ test('subtrees with other roots have four lists, and rules change without readin
   expect(readdirSync(path.join(host.dataDir, 'console', 'comparisons')).length).toBe(1);
 });
 
-test('a file of another program is a side, and says what it does not know', async () => {
+test('compares an uploaded .properties file and reports that it has no ACLs', async () => {
   await make(0, { '/conf': '', '/conf/app': '', '/conf/app/port': '80', '/conf/app/host': 'h' });
   const sent = await upload(Buffer.from('/app/port=81\n/app/host=h\n'), 'a');
   const run = await compare({
@@ -99,7 +99,7 @@ test('a file of another program is a side, and says what it does not know', asyn
   expect(linesOf(await listed(run))).toEqual(['different /app/port: value']);
 });
 
-test('bad rules, sides that do not exist and damaged files are refused with the reason', async () => {
+test('reports invalid rules, missing sides and damaged files with the reason', async () => {
   const both = { left: tree('a', '/'), right: tree('b', '/') };
   await expect(compare({ ...both, ignore: ['db'] })).rejects.toThrow('db must begin with /');
   await expect(compare({ ...both, substitute: ['x'] })).rejects.toThrow('x must be LEFT=RIGHT');

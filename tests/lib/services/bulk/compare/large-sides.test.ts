@@ -17,7 +17,7 @@ import { Lines } from '../../../../support/lines';
 import { serviceScene } from '../../../../support/service-scene';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-/** Sides that are sorted on disk, against a model that holds them in maps. */
+/** Checks comparison sides that are sorted on disk against an in-memory model. */
 
 serviceScene('large-sides', (port) => [cluster('a', [port])]);
 let dir: string;
@@ -44,7 +44,7 @@ function byPath(one: string, other: string): number {
 const names = ['a', 'a b', 'a-b', 'a.b', 'é', '树', 'Z'];
 
 test.each([1, 2, 3])(
-  'seed %i: the last record of each path comes back in order, however the chunks were cut',
+  'seed %i: returns the last record of each path in order, for any chunk boundaries',
   async (seed) => {
     const random = randomOf(seed);
     const file = new ScratchFile(path.join(dir, `scratch-${seed}`), { memoryBytes: 50_000 });
@@ -148,7 +148,7 @@ async function allListed(run: ComparisonView, query: Readonly<Record<string, str
   }
 }
 
-test('two backups in different orders have the differences of the model, in the console and in zkData', async () => {
+test('the console and zkData find the model’s differences between two differently ordered backups', async () => {
   const trees = treesOf(49);
   const expected = modelOf(trees).map((row, index) => ({ seq: index + 1, ...row }));
   const files = trees.map(backupOf);
@@ -186,7 +186,7 @@ test('two backups in different orders have the differences of the model, in the 
   expect(out.all.slice(0, -1).map((line) => JSON.parse(line) as unknown)).toEqual(modelOf(trees));
 });
 
-test('a comparison that is stopped keeps the differences so far, in both directions, until its rules change', async () => {
+test('a stopped comparison keeps its partial results, pageable both ways, until its rules change', async () => {
   const store = new ComparisonStore(path.join(dir, 'stopped'));
   const paths = Array.from({ length: 5_000 }, (_, index) => `/n${index}`).sort();
   await store.left.add(paths.map((at) => ({ path: at, data: null, acl: null, kind: null })));

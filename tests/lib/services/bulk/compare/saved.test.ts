@@ -13,7 +13,7 @@ import { asUser as as, rulesWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-/** Saved comparisons that run by themselves, and what people see who may read only a part. */
+/** Scheduled saved comparisons, and the results for users with partial read permission. */
 
 let dir: string;
 let server: InProcessServer;
@@ -63,7 +63,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('masked values are not compared, and nobody learns of what they may not see', async () => {
+test('does not compare masked values or reveal znodes that the user may not read', async () => {
   const both = { left: tree('a', '/l'), right: tree('a', '/r') };
   const whole = await compare(both, as('ann'));
   expect(linesOf(await listed(whole, {}, as('ann')))).toEqual([
@@ -84,7 +84,7 @@ test('masked values are not compared, and nobody learns of what they may not see
   await expect(compare({ ...both, left: tree('a', '/other') }, as('bob'))).rejects.toThrow('FORBIDDEN');
 });
 
-test('a saved comparison runs at once and on request, and alerts while something differs', async () => {
+test('a saved comparison runs at once and on request, and alerts on drift and failure', async () => {
   const save = (body: object, who = 'ann') => callRoute(all.POST, 'POST', 'a', { body, headers: as(who) });
   const list = async (who = 'ann') =>
     (await callRoute(all.GET, 'GET', 'a', { headers: as(who) })).body.comparisons as SavedView[];

@@ -14,12 +14,12 @@ const deletion = (path: string, seq: number): JobItem => ({
 });
 
 test.each([true, false])(
-  'a delete that a member refuses ends no others (history keeps values: %s)',
+  'a rejected delete does not stop the other deletes (history keeps values: %s)',
   async (keepsImages) => {
     const { client } = scene;
     const root = keepsImages ? '/kept' : '/not-kept';
     await client.create(root, null, openAcl, 'persistent');
-    // Members return nothing of this one to the console, but let it be deleted.
+    // The console cannot read this znode but may delete it.
     await client.create(`${root}/hidden`, null, only(permissions.WRITE), 'persistent');
     await client.create(`${root}/locked`, null, only(permissions.READ | permissions.CREATE), 'persistent');
     await client.create(`${root}/locked/child`, null, openAcl, 'persistent');

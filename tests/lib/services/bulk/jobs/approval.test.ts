@@ -83,7 +83,7 @@ const setTo = async (text: string): Promise<JobRequest> => ({
   change: { op: 'set', path: '/live', data: base64(text), version: await version() },
 });
 
-test('a change at once is refused, whatever it changes', async () => {
+test('rejects a direct set, ACL change or create that needs approval', async () => {
   const change = { headers: as('ann') };
   const answers = [
     await callRoute(data.PUT, 'PUT', 'a', { ...change, body: { path: '/live', data: null, version: 0 } }),
@@ -104,7 +104,7 @@ test('a change at once is refused, whatever it changes', async () => {
   expect(await value()).toBe('old');
 });
 
-test('a plan waits, is alerted, and runs once somebody else approves it', async () => {
+test('a plan waits for approval, raises an alert, and runs when another user approves it', async () => {
   const plan = await planned('ann', await setTo('new'));
   expect(plan).toMatchObject({ items: 1, needsApproval: true });
   expect((await run('ann', plan.id, {})).body.error.code).toBe('APPROVAL_REQUIRED');
@@ -140,7 +140,7 @@ test('a plan waits, is alerted, and runs once somebody else approves it', async 
   ]);
 });
 
-test('a refusal is in the audit log under the name of the person who refused', async () => {
+test('the audit log records a rejection under the name of the user who rejected', async () => {
   const plan = await planned('ann', await setTo('unwanted'));
   await run('ann', plan.id, { without: 'ask' });
   await decide('bob', plan.id, 'refuse', 'not today');
@@ -157,7 +157,7 @@ test('two approvals at the same time run a plan once', async () => {
   expect(await version()).toBe(before + 1);
 });
 
-test('a refused plan does not run, and says why', async () => {
+test('a rejected plan keeps the rejection note and never runs', async () => {
   const plan = await planned('ann', await setTo('refused'));
   await run('ann', plan.id, { without: 'ask' });
   expect((await decide('bob', plan.id, 'refuse', 'not today')).body).toMatchObject({
@@ -169,7 +169,7 @@ test('a refused plan does not run, and says why', async () => {
   expect(await value()).toBe('once');
 });
 
-test('what changed since the plan is left alone', async () => {
+test('an approved plan does not overwrite a znode that changed after planning', async () => {
   const plan = await planned('ann', await setTo('late'));
   await run('ann', plan.id, { without: 'ask' });
   await client.setData('/live', Buffer.from('by somebody else'), -1);
@@ -192,7 +192,7 @@ test('an emergency needs a reason, runs at once and alerts the others', async ()
   ]);
 });
 
-test('nobody approves their own plan, after a colleague forwarded it or under another spelling', async () => {
+test('users cannot approve their own plan, even if forwarded or with their name in another case', async () => {
   const plan = await planned('ann', await setTo('forwarded'));
   expect((await run('eve', plan.id, { without: 'ask' })).body.state).toBe('waiting');
   for (const who of ['ann', 'ANN']) expect((await decide(who, plan.id, 'approve')).status).toBe(403);
@@ -212,7 +212,7 @@ test('a reader can neither forward nor withdraw a colleague’s plan', async () 
   expect((await withdraw('ann')).body.state).toBe('cancelled');
 });
 
-test('a znode with the parents that it lacks, and an ACL, are planned too', async () => {
+test('plans and approves a create with missing parents, and an ACL change', async () => {
   const made = await planned('ann', {
     kind: 'change',
     change: { op: 'create', path: '/live/a/b', data: base64('x'), acl: null },
@@ -241,7 +241,7 @@ const listedFor = async (who: string, path?: string) =>
   (await callRoute(jobs.GET, 'GET', 'a', { headers: as(who), query: path === undefined ? {} : { path } }))
     .body.jobs as JobView[];
 
-test('a request is found by its znode, and is listed however many jobs follow, until it is withdrawn', async () => {
+test('a pending request is found by its path and stays listed until it is withdrawn', async () => {
   const change = { op: 'create', path: '/live/new/leaf', data: null, acl: null } as const;
   const { id } = await planned('ann', { kind: 'change', change });
   await run('ann', id, { without: 'ask' });
@@ -279,7 +279,7 @@ test('a job counts as undone only if its undo skipped nothing', async () => {
   }
 });
 
-test('an undo names the session only to those who may see clients', async () => {
+test('an undo shows the session only to users with permission to see clients', async () => {
   const { id } = await planned('ann', await setTo('draft'));
   const { store } = jobRegistry();
   const stored = store.get(id)!;

@@ -17,13 +17,13 @@ import { until } from '../../../../support/wait';
 const scene = serviceScene('cleanup', (port) => [cluster('c', [port])]);
 afterEach(() => void vi.restoreAllMocks());
 
-/** Returns a time that is later than all changes so far, and not later than the next one. */
+/** Returns a time after all changes so far and no later than the next change. */
 async function cutoff(): Promise<number> {
   const now = Date.now();
   return until('the clock has moved', () => (Date.now() > now ? Date.now() : undefined));
 }
 
-/** Plans on the day on which `before` is 30 days ago. */
+/** Plans with the clock set to 30 days after `before`. */
 async function planOld(path: string, before: number, ageOf?: 'subtree' | 'creation') {
   const now = vi.spyOn(clock, 'now').mockReturnValue(before + 30 * dayMs);
   return plan({ kind: 'deleteChildren', path, olderThanDays: 30, ageOf }).finally(() => now.mockRestore());
@@ -80,7 +80,7 @@ test('a child is deleted with its whole subtree, and only if it is old and has n
   );
 });
 
-test('a cleanup says what it keeps, spares what changes after the plan, and can be undone', async () => {
+test('a cleanup lists what it keeps, skips znodes changed after planning, and can be undone', async () => {
   const { client } = scene;
   await plant(client, { '/q/drained/item': 'a', '/q/busy/item': 'b' });
   await client.delete('/q/drained/item', -1);
@@ -105,7 +105,7 @@ test('a cleanup says what it keeps, spares what changes after the plan, and can 
   expect((await client.getData('/q/old/a')).value.data?.toString()).toBe('a');
 });
 
-test('without an age all children are deleted, the ephemerals are named, and the znode stays', async () => {
+test('without an age limit, deletes all children, lists the ephemerals and keeps the parent', async () => {
   await plant(scene.client, { '/all/a/b': 'a', '/all/lock': { owner: 1n } });
   const view = await plan({ kind: 'deleteChildren', path: '/all' });
   expect(view).toMatchObject({ items: 3, ephemerals: [{ path: '/all/lock' }] });
@@ -122,6 +122,6 @@ test.each([
   [{ path: '/all', olderThanDays: 0 }, 'olderThanDays'],
   [{ path: '/all', olderThan: 30 }, 'olderThan'],
   [{ path: '/all', ageOf: 'creation' }, 'olderThanDays'],
-])('%o is refused', async (fields, message) => {
+])('rejects %o', async (fields, message) => {
   await expect(plan({ kind: 'deleteChildren', ...fields } as JobRequest)).rejects.toThrow(message);
 });

@@ -10,7 +10,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-// What a plan says in advance: refusals by ACLs, watches that will fire, clients whose ephemerals go.
+// The forecast of a plan: operations that ACLs will deny, watches that will fire and clients that will lose ephemerals.
 const scene = serviceScene('forecast', (port) => [cluster('c', [port])]);
 
 const readOnly: readonly Acl[] = [
@@ -28,7 +28,7 @@ async function plan(body: object): Promise<JobView> {
     return view.state === 'planning' ? undefined : view;
   });
 }
-/** What running it does refuse, path by path. */
+/** Runs the plan and returns the paths that failed with NOAUTH. */
 async function refusedBy(view: JobView, confirm?: string): Promise<string[]> {
   await callRoute(job.POST, 'POST', 'c', { params: { id: view.id }, body: { confirm } });
   const ended = await until('it ended', async () => {
@@ -38,20 +38,20 @@ async function refusedBy(view: JobView, confirm?: string): Promise<string[]> {
   return ended.faults.filter(({ code }) => code === 'NOAUTH').map(({ path }) => path);
 }
 
-test('a copy is told that the place it goes to will refuse it, and so are znodes below what it copies', async () => {
+test('a copy plan predicts creates denied by the target’s ACL or by a copied ACL', async () => {
   for (const path of ['/src', '/src/a', '/src/a/b', '/shut']) await make(path);
   await lock('/shut');
   const shut = await plan({ kind: 'copyTree', from: { cluster: 'c', paths: ['/src'] }, to: '/shut/copy' });
   expect(shut).toMatchObject({ items: 3, refusedCount: 1, refused: ['/shut/copy'] });
   expect(await refusedBy(shut)).toEqual(['/shut/copy']);
-  // A copied ACL is in force before what comes below it.
+  // A copied ACL takes effect before the znode's children are created.
   await lock('/src/a');
   const below = await plan({ kind: 'copyTree', from: { cluster: 'c', paths: ['/src'] }, to: '/copied' });
   expect(below).toMatchObject({ items: 3, refusedCount: 1, refused: ['/copied/a/b'] });
   expect(await refusedBy(below)).toEqual(['/copied/a/b']);
 });
 
-test('a deletion is told that the parent of what it begins with will refuse it', async () => {
+test('a delete plan predicts that the parent’s ACL will deny deleting the root', async () => {
   for (const path of ['/house', '/house/room', '/house/room/box']) await make(path);
   await lock('/house');
   const view = await plan({ kind: 'deleteTree', paths: ['/house/room'] });
@@ -59,7 +59,7 @@ test('a deletion is told that the parent of what it begins with will refuse it',
   expect(await refusedBy(view, 'room')).toEqual(['/house/room']);
 });
 
-test('an import is told of creates and deletes that will be refused', async () => {
+test('an import plan predicts the creates and deletes that ACLs will deny', async () => {
   for (const path of ['/inbox', '/inbox/sub', '/inbox/sub/old']) await make(path);
   await lock('/inbox/sub');
   const lines = '/sub=new=x\n/fine=one=x\n';
@@ -70,7 +70,7 @@ test('an import is told of creates and deletes that will be refused', async () =
   expect([...view.refused].sort()).toEqual(['/inbox/sub/new', '/inbox/sub/old']);
 });
 
-test('whom a deletion reaches is told when asked: watches, and the clients of ephemerals', async () => {
+test('reports on request the watches and ephemeral owners that a deletion affects', async () => {
   for (const path of ['/watched', '/watched/a', '/watched/b']) await make(path);
   await scene.client.create('/watched/mine', null, openAcl, 'ephemeral');
   await scene.client.getData('/watched/a', true);
@@ -94,7 +94,7 @@ test('whom a deletion reaches is told when asked: watches, and the clients of ep
   expect(body.owners[0].address).toMatch(/^127\.0\.0\.1:\d+$/);
 });
 
-test('a plan tells which hard limits of quotas it goes over, at its highest, and those alone', async () => {
+test('a plan reports only the hard quota limits that it exceeds at its peak', async () => {
   for (const path of ['/full', '/full/one', '/roomy', '/from', '/from/a', '/from/b']) await make(path);
   const limit = async (path: string, limits: object) => {
     const none = { count: null, bytes: null, countHard: null, bytesHard: null };
@@ -111,7 +111,7 @@ test('a plan tells which hard limits of quotas it goes over, at its highest, and
   expect((await plan({ kind: 'copyTree', from, to: '/roomy/copy' })).quotas).toEqual([
     { path: '/roomy', what: 'bytes', ...over, used: 1, limit: 3 },
   ]);
-  // What is moved within is there twice for a while.
+  // A znode that is moved within a quota exists twice for a short time.
   expect(
     (await plan({ kind: 'moveTree', from: { cluster: 'c', paths: ['/full/one'] }, to: '/full/two' })).quotas,
   ).toEqual([]);

@@ -8,7 +8,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
-/** Znodes that the console may read and not administer: members show it `alice:x` in place of her digest. */
+/** Znodes that the console may read but not administer. Members return `alice:x` instead of the real digest. */
 const scene = serviceScene('hidden-digests', (port) => [cluster('c', [port])]);
 
 const alices: readonly Acl[] = [
@@ -18,7 +18,7 @@ const alices: readonly Acl[] = [
 const make = (path: string, acl = openAcl) => scene.client.create(path, Buffer.from('x'), acl, 'persistent');
 const there = async (path: string) => (await scene.client.exists(path)).value !== null;
 
-test('copies and moves leave such znodes and what is below them, and say why', async () => {
+test('copies and moves skip znodes with hidden digests and their subtrees, and give the reason', async () => {
   for (const path of ['/from', '/from/a', '/from/b']) await make(path);
   await make('/from/hers', [...alices, { perms: permissions.CREATE, scheme: 'world', id: 'anyone' }]);
   await make('/from/hers/below');
@@ -38,7 +38,7 @@ test('copies and moves leave such znodes and what is below them, and say why', a
   ]);
 });
 
-test('a deletion is undone without them, as a whole and one by one', async () => {
+test('undoing a deletion skips znodes with hidden digests, in bulk and individually', async () => {
   for (const path of ['/old', '/old/a']) await make(path);
   await make('/old/hers', alices);
   const deletion = await run(await plan({ kind: 'deleteTree', paths: ['/old'] }), 'old');
@@ -57,7 +57,7 @@ test('a deletion is undone without them, as a whole and one by one', async () =>
   expect(await there('/old/hers')).toBe(false);
 });
 
-test('neither an import nor a form writes them', async () => {
+test('rejects creating a znode whose ACL has a hidden digest', async () => {
   const acl = [{ scheme: 'digest', id: 'alice:x', permissions: ['READ'] }];
   const body = { path: '/form', data: null, acl, mode: 'persistent' };
   expect((await callRoute(node.POST, 'POST', 'c', { body })).body.error).toMatchObject({

@@ -5,7 +5,7 @@ import { cluster } from '../../../../support/console-host';
 import { exported, plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
-/** What an import must not touch. */
+/** Znodes that an import must not change. */
 const scene = serviceScene('import', (port) => [cluster('c', [port])]);
 
 const closed: readonly Acl[] = [{ perms: 31, scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' }];
@@ -16,7 +16,7 @@ const valueOf = async (path: string) => (await scene.client.getData(path)).value
 const importing = (path: string, file: Buffer, prune = false) =>
   plan({ kind: 'import', path, file: file.toString('base64'), overwrite: true, prune });
 
-test('ephemerals of the file are not made, and those of living sessions are not written', async () => {
+test('does not create the file’s ephemerals or overwrite those of live sessions', async () => {
   await make('/kafka');
   await make('/kafka/controller', 'now', openAcl, 'ephemeral');
   const file = await exported('/kafka', 'jsonl');
@@ -29,7 +29,7 @@ test('ephemerals of the file are not made, and those of living sessions are not 
   });
 });
 
-test('deleting what the file lacks spares what the export could not read, and what the console may not', async () => {
+test('pruning keeps znodes that the export or the console could not read', async () => {
   for (const path of ['/prod', '/prod/app', '/prod/app/open', '/prod/new', '/prod/new/open'])
     await make(path);
   await make('/prod/app/secret', 'x', closed);
@@ -39,7 +39,7 @@ test('deleting what the file lacks spares what the export could not read, and wh
   const planned = await importing('/prod/app', file, true);
   expect(planned.sample).toEqual([{ op: 'delete', path: '/prod/app/later' }]);
   expect(planned.left).toEqual([{ path: '/prod/app/secret', why: 'unread' }]);
-  // A file that does not say what it lacks deletes nothing.
+  // A file that does not list its unreadable paths deletes nothing.
   const older = Buffer.from(file.toString().replace(/,"unreadablePaths":\[[^\]]*\]/, ''));
   expect(await importing('/prod/app', older, true)).toMatchObject({ items: 0 });
   await make('/prod/new/secret', 'x', closed);
@@ -47,7 +47,7 @@ test('deleting what the file lacks spares what the export could not read, and wh
   expect(other).toMatchObject({ items: 0, left: [{ path: '/prod/new/secret', why: 'unreadable' }] });
 });
 
-test('what zkui’s file sets after a deletion stays, and its masks replace nothing', async () => {
+test('keeps values that a zkui file sets after a delete, and never writes masked values', async () => {
   await make('/rep');
   await make('/rep/app');
   for (const name of ['feature', 'gone']) await make(`/rep/app/${name}`, 'on');
@@ -60,13 +60,13 @@ test('what zkui’s file sets after a deletion stays, and its masks replace noth
   expect(await valueOf('/rep/app/password')).toBe('real');
 });
 
-test('an ACL that lets nobody but its owner read is left as it is', async () => {
+test('skips a znode whose exported ACL has hidden digests', async () => {
   await make('/mine', 'x', [{ perms: permissions.READ, scheme: 'world', id: 'anyone' }, ...closed]);
   const file = await exported('/mine', 'jsonl');
   expect(await importing('/theirs', file)).toMatchObject({ items: 0, left: [{ why: 'aclHidden' }] });
 });
 
-test('a key called zookeeper is one like any other, and ZooKeeper’s own znodes stay as they are', async () => {
+test('imports a key named zookeeper below a path, but never changes /zookeeper', async () => {
   await make('/settings');
   const file = Buffer.from('zookeeper=zk1:2181\n');
   await run(await importing('/settings', file), 'settings');

@@ -11,8 +11,8 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-// Jobs that something stops in the middle, over one of our own servers in this process.
-/** The cluster whose configuration changes under way. */
+// Jobs that are interrupted midway, on an in-process Zoodeck server.
+/** The cluster whose configuration changes while a job runs. */
 let settings: { -readonly [Key in keyof ClusterSettings]: ClusterSettings[Key] };
 const scene = serviceScene('interruptions', (port, proxyPort) => {
   settings = { ...cluster('turning', [port]) };
@@ -46,7 +46,7 @@ async function plan(of: string, path: string): Promise<string> {
   const { body } = await callRoute(jobs.POST, 'POST', of, { body: { kind: 'deleteTree', paths: [path] } });
   return body.id as string;
 }
-/** Runs a deletion and waits until some of it is done, and not all. */
+/** Starts a deletion and waits until it is partly done. */
 async function begin(of: string, path: string): Promise<string> {
   await makeTree(path);
   const id = await plan(of, path);
@@ -57,7 +57,7 @@ async function begin(of: string, path: string): Promise<string> {
 }
 const left = async (path: string) => (await scene.client.exists(path)).value?.numChildren ?? null;
 
-test('a plan that is stopped while it is still being read never runs', async () => {
+test('a job that is cancelled during planning never runs', async () => {
   await makeTree('/read');
   const id = await plan('turning', '/read');
   await until('reading has begun', async () => ((await read('turning', id)).read > 0 ? true : undefined));
@@ -70,7 +70,7 @@ test('a plan that is stopped while it is still being read never runs', async () 
   expect((await callRoute(jobs.GET, 'GET', 'turning')).body.jobs).toEqual([]);
 });
 
-test('a cluster made read-only stops the job with its reason, and it is run on once that is over', async () => {
+test('making a cluster read-only interrupts the job, which can be resumed afterwards', async () => {
   const id = await begin('turning', '/turn');
   settings.readOnly = true;
   try {
@@ -93,7 +93,7 @@ test('a cluster made read-only stops the job with its reason, and it is run on o
   expect(await left('/turn')).toBeNull();
 });
 
-test('an interrupted job that is given up stays given up, and its journal says how far it came', async () => {
+test('an interrupted job can be cancelled, and the journal records its progress', async () => {
   const id = await begin('turning', '/give');
   settings.readOnly = true;
   const stopped = await ended('turning', id, 'running');
@@ -116,7 +116,7 @@ test('an interrupted job that is given up stays given up, and its journal says h
   ]);
 });
 
-test('a session that expires in the middle is followed by another one, and nothing is lost or done twice', async () => {
+test('continues on a new session after expiry, without losing or repeating operations', async () => {
   await callRoute(node.POST, 'POST', 'lossy', {
     body: { path: '/mark', data: null, mode: 'ephemeral', acl: null },
   });

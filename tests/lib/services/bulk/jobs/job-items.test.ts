@@ -8,7 +8,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
-// What a job does is told change by change: what it sets, in which order, between which clusters.
+// The details of a job's items: the values that it sets, their order and the clusters involved.
 const scene = serviceScene('job-items', (port) => [cluster('c', [port]), cluster('other', [port])]);
 
 const make = (path: string, value = 'x') =>
@@ -47,7 +47,7 @@ test('all items can be paged through to the end, children before their parents',
   expect(await pageOf(id, { op: 'create' })).toEqual({ items: [], more: false });
 });
 
-test('an import shows the value and the ACL before and after, by kind, also once it ran', async () => {
+test('an import item shows the old and new value and ACL, before and after the run', async () => {
   await make('/set', 'old');
   const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
   const lines = [
@@ -71,7 +71,7 @@ test('an import shows the value and the ACL before and after, by kind, also once
   expect(await look()).toEqual(['old', 'new', 1, acl]);
 });
 
-test('a change that others overtook says so when it is looked at', async () => {
+test('an item reports CHANGED if another client changed its znode after planning', async () => {
   await make('/raced');
   const view = await plan({ kind: 'deleteTree', paths: ['/raced'] });
   await scene.client.setData('/raced', Buffer.from('theirs'), 0);
@@ -81,7 +81,7 @@ test('a change that others overtook says so when it is looked at', async () => {
   expect(textOf(told.before)).toBe('theirs');
 });
 
-test('a copy names both clusters and where it goes, in its plan and in the history', async () => {
+test('a copy records its source and destination in the plan and in the history', async () => {
   await make('/from');
   const copy = { from: { cluster: 'other', path: '/from' }, to: '/goal', into: false };
   const from = { cluster: 'other', paths: ['/from'] };
@@ -92,7 +92,7 @@ test('a copy names both clusters and where it goes, in its plan and in the histo
   expect(body.changes[0]).toMatchObject({ kind: 'copyTree', path: '/goal', copy });
 });
 
-test('what cannot be listed stays, and so does all above it', async () => {
+test('a deletion keeps a znode whose children cannot be listed, and its ancestors', async () => {
   for (const path of ['/held', '/held/a', '/held/a/shut', '/held/a/shut/x', '/held/b']) await make(path);
   await scene.client.setACL(
     '/held/a/shut',

@@ -18,7 +18,7 @@ function jobOf(id: string, bytes: number): JobRecord {
   };
 }
 
-test('a plan of an earlier version, which counts values that are not kept, leaves the history of other jobs', async () => {
+test('a job too large for the journal does not evict the history of other jobs', async () => {
   const entry = { cluster: 'c', at: 1, path: '/a', kind: 'delete', job: 'before' } as const;
   const actor = { address: null, name: null, reason: null };
   journal().addAll([{ ...entry, actor, before: null, after: null }]);

@@ -4,7 +4,7 @@ import { JobStore } from '@/lib/services/bulk/jobs/job-store';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { openDatabase } from '@/lib/services/core/databases/database';
 
-test('what is next and what failed is found without looking through all items of a job', () => {
+test('finds the next and the failed items through an index, without scanning the job', () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db).items;
   const item = { cluster: 'c', op: 'delete', args: {} } as const;
@@ -35,7 +35,7 @@ test('what is next and what failed is found without looking through all items of
   db.close();
 });
 
-test('the next items hold no more bytes than asked for, though one always comes', () => {
+test('limits the next items by size, but always returns at least one', () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db).items;
   const sizes = [300, 10, 20, 30, null, 40];
@@ -60,7 +60,7 @@ test('the next items hold no more bytes than asked for, though one always comes'
   db.close();
 });
 
-test('the items of one operation are paged by themselves, also in a plan that has all in one stage', () => {
+test('pages items by operation, also in a plan with a single stage', () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db).items;
   const item = (op: 'create' | 'set' | 'delete', seq: number) => ({

@@ -15,13 +15,13 @@ import { startTcpProxy, type TcpProxy } from '../../../../support/tcp-proxy';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-// Jobs of many changes over two of our own servers in this process.
+// Bulk jobs on two in-process Zoodeck servers.
 const dirs: string[] = [];
 const servers: InProcessServer[] = [];
 let host: ServicesHost;
 let client: ZooKeeperClient;
 let second: ZooKeeperClient;
-/** Between the console and `a`, on the cluster `lossy`. */
+/** The proxy through which the cluster `lossy` reaches server `a`. */
 let proxy: TcpProxy;
 beforeAll(async () => {
   for (const name of ['jobs-a', 'jobs-b']) {
@@ -74,7 +74,7 @@ const refused = async (body: object, of = 'a') => {
   return [reply.status, reply.body.error?.code];
 };
 
-test('a subtree is deleted, journalled znode by znode, and undone as one', async () => {
+test('deletes a subtree, journals each znode, and undoes it as one job', async () => {
   await make('/t', 'root');
   await make('/t/a', null);
   await make('/t/a/b', '');
@@ -97,7 +97,7 @@ test('a subtree is deleted, journalled znode by znode, and undone as one', async
   expect(await textOf('/t/a/b')).toBe('');
 });
 
-test('an ACL goes to all below, those that changed since the plan excepted', async () => {
+test('applies an ACL recursively, except to znodes that changed after planning', async () => {
   for (const path of ['/acl', '/acl/a', '/acl/b']) await make(path);
   const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
   const planned = await plan({ kind: 'aclTree', paths: ['/acl'], acl });
@@ -109,7 +109,7 @@ test('an ACL goes to all below, those that changed since the plan excepted', asy
   expect(await plan({ kind: 'aclTree', paths: ['/acl'], acl })).toMatchObject({ items: 1, unchanged: 2 });
 });
 
-test('an ACL that locks the console out needs a word more', async () => {
+test('an ACL that locks the console out requires allowLockout', async () => {
   await make('/lock');
   const acl = [{ scheme: 'world', id: 'anyone', permissions: ['READ'] }];
   const planned = await plan({ kind: 'aclTree', paths: ['/lock'], acl });
@@ -145,7 +145,7 @@ test('a move deletes nothing when something could not be copied', async () => {
   expect(await textOf('/half/a')).toBe('two');
 });
 
-test('several subtrees go below one znode, each under its own name', async () => {
+test('copies or moves several subtrees into one parent, each under its own name', async () => {
   for (const path of ['/many', '/many/a', '/many/a/deep', '/many/b', '/into']) await make(path, path);
   const from = { cluster: 'a', paths: ['/many/a', '/many/a/deep', '/many/b'] };
   const copy = await plan({ kind: 'copyTree', from, to: '/into', into: true });
@@ -175,7 +175,7 @@ test('several subtrees go below one znode, each under its own name', async () =>
   ]);
 });
 
-test('what cannot be is refused before anything is read', async () => {
+test('rejects invalid job requests before planning', async () => {
   await make('/ok');
   const copy = (from: string, to: string) => ({
     kind: 'copyTree',
@@ -205,7 +205,7 @@ test('what cannot be is refused before anything is read', async () => {
   expect(await refused({ kind: 'restore', job: 'none' })).toEqual([404, 'UNKNOWN_CHANGE']);
 });
 
-test('a run asks for the name, for a reason where the cluster does, and knows only its own jobs', async () => {
+test('running a job requires the confirmation, a reason if configured, and the job’s own cluster', async () => {
   await make('/named');
   const planned = await plan({ kind: 'deleteTree', paths: ['/named'] }, 'strict');
   const call = (of: string, body: object, headers = {}) =>
@@ -224,7 +224,7 @@ test('a run asks for the name, for a reason where the cluster does, and knows on
   expect(await follow(planned.id, 'running', 'strict')).toMatchObject({ state: 'done' });
 });
 
-test('a plan that was dropped does not run; one stopped half-way tells who began it and can be run on', async () => {
+test('a discarded plan does not run, and a stopped job keeps its reason and can be resumed', async () => {
   await make('/halved');
   await Promise.all(Array.from({ length: 3000 }, (_, name) => make(`/halved/${name}`)));
   const dropped = await plan({ kind: 'deleteTree', paths: ['/halved'] });
@@ -267,7 +267,7 @@ test.each([
     ...{ kind: 'copyTree', cutAt: ops.multi.code, confirm: false },
     of: (at: string) => ({ from: { cluster: 'lossy', paths: [at] }, to: `${at}-copy` }),
   },
-] as const)('what a lost answer of $kind was about is journalled, and undone too', async (row) => {
+] as const)('a $kind job whose response is lost is still fully journalled and undoable', async (row) => {
   const root = `/lossy-${row.kind}`;
   const name = root.slice(1);
   await make(root, 'root');
@@ -289,7 +289,7 @@ test.each([
   expect(await there(`${root}-copy`)).toBe(false);
 });
 
-test('a report names each znode, and a name that a spreadsheet would run is made text', async () => {
+test('the CSV report lists each znode with its operation and state', async () => {
   await make('/=cmd');
   const planned = await plan({ kind: 'deleteTree', paths: ['/=cmd'] });
   await run(planned, { confirm: '=cmd' });
@@ -333,7 +333,7 @@ test('an export is imported elsewhere byte for byte, and a second time changes n
   expect(await plan(importing('/imported', file))).toMatchObject({ items: 0, unchanged: 4 });
 });
 
-test('several subtrees are one file, whose paths begin at the znode above them', async () => {
+test('exports several subtrees to one file with paths relative to their common parent', async () => {
   for (const path of ['/some', '/some/a', '/some/a/b', '/some/left', '/some/c', '/back'])
     await make(path, path);
   const file = await exported(['/some/a', '/some/a/b', '/some/c']);
@@ -353,7 +353,7 @@ test('several subtrees are one file, whose paths begin at the znode above them',
   expect(error.code).toBe('BAD_REQUEST');
 });
 
-test('an import distinguishes new, changed, unchanged and deleted znodes, and leaves what differs when asked to', async () => {
+test('an import plans creates, updates and deletes, and skips updates without overwrite', async () => {
   for (const path of ['/diff', '/diff/same', '/diff/other', '/diff/gone']) await make(path, 'x');
   const file = await exported('/diff');
   await client.setData('/diff/other', Buffer.from('y'), -1);
@@ -370,7 +370,7 @@ test('an import distinguishes new, changed, unchanged and deleted znodes, and le
   expect([await textOf('/diff/other'), await there('/diff/extra')]).toEqual(['x', false]);
 });
 
-test('zkui’s lines create what is above them, and its deletes are planned as such', async () => {
+test('a zkui import creates missing parents and plans its deletes', async () => {
   await make('/old');
   const planned = await plan(importing('/', '/app/deep=key=v\n-/old\n'));
   expect(planned.sample).toEqual([
@@ -384,7 +384,7 @@ test('zkui’s lines create what is above them, and its deletes are planned as s
   expect(await refused(importing('/zookeeper', '/a=b=c'))).toEqual([400, 'BAD_PATH']);
 });
 
-test('a CSV export makes formulas text, and an export of what is not there is refused', async () => {
+test('a CSV export escapes formulas, and a missing path or unknown format is rejected', async () => {
   await make('/csv', '=HYPERLINK("http://x")');
   expect(await exported('/csv', 'csv')).toMatch(/\r\n\/csv,"'=HYPERLINK\(""http:\/\/x""\)",22,0,/);
   expect(await exported('/absent')).toMatch('NO_NODE');

@@ -13,7 +13,7 @@ const jobOf = (id: string, at: number, more: Partial<JobRecord> = {}): JobRecord
   ...more,
 });
 
-test('a job that ended is kept, however many plans and short jobs came while it ran', () => {
+test('keeps a finished job, however many plans and short jobs were added while it ran', () => {
   const store = new JobStore(openDatabase(':memory:', journalMigrations));
   const long = jobOf('long', 1, { head: 1, state: 'running' });
   store.put(long);
@@ -26,7 +26,7 @@ test('a job that ended is kept, however many plans and short jobs came while it 
   expect(store.list('c', 1_000)).toHaveLength(60);
 });
 
-test('a plan says whether the history can keep what it deletes', () => {
+test('a plan reports whether the history can store what it deletes', () => {
   const plan = new PlanBuilder(nowhere, () => false);
   const remove = (bytes: number) => plan.add({ cluster: 'c', op: 'delete', path: '/x', args: {} }, -bytes);
   for (let index = 0; index < 1_500; index += 1) remove(250_000);
@@ -49,7 +49,7 @@ test('the larger a job, the less of each znode is kept', () => {
   expect(keptOf(2_000_000, 10)).toBe('nothing');
 });
 
-test('the items of jobs that are not kept go a part at a time, and no others', async () => {
+test('sweep deletes only the items of jobs that no longer exist', async () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JobStore(db);
   const itemsOf = (count: number) =>
@@ -69,7 +69,7 @@ test('the items of jobs that are not kept go a part at a time, and no others', a
     { seq: 0, fault: null },
     { seq: 1, fault: { code: 'NOAUTH', message: '' } },
   ]);
-  // As another start of the console finds it.
+  // A new store reads the same counts, as after a restart of the console.
   expect(new JobStore(db).counts('kept')).toMatchObject({ items: 3, done: 1, faults: 1 });
   db.close();
 });

@@ -9,10 +9,11 @@ import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { topmost } from '@/lib/data/subtree/roots';
 
-// The cost of a plan grows with the znodes it reads, not with their square, and others are answered meanwhile.
+// The cost of a plan grows linearly with the znodes that it reads, and the console serves other requests in the
+// meantime.
 const scene = serviceScene('large-plans', (port) => [cluster('c', [port])]);
 
-/** How often paths are compared or cut while something is done: each look at a path is one of these. */
+/** Counts the string operations on paths (`startsWith` and `lastIndexOf`) during `work`. */
 async function looksOf<T>(work: () => T | Promise<T>): Promise<{ looks: number; result: T }> {
   let looks = 0;
   const names = ['startsWith', 'lastIndexOf'] as const;
@@ -59,7 +60,7 @@ test('a move of four times as many ephemerals takes about four times as many ste
   expect(many / few).toBeLessThan(6);
 });
 
-test('of many chosen znodes the topmost are found by their parents', async () => {
+test('finds the topmost of many selected paths in linear time', async () => {
   const paths = Array.from({ length: 1_000 }, (_, index) => `/a/n${index}`);
   const { looks, result } = await looksOf(() => topmost([...paths, '/a/n7/below/it', '/a/n7', '/a/n70/x']));
   expect(result).toEqual(paths);
@@ -67,11 +68,11 @@ test('of many chosen znodes the topmost are found by their parents', async () =>
   expect(topmost(['/b', '/', '/a'])).toEqual(['/']);
 });
 
-test('a long loop lets others have their turn', async () => {
+test('a long loop yields to the event loop', async () => {
   let others = 0;
   const other = setInterval(() => (others += 1), 1);
   const turn = new TimeSlice();
-  // Counted by turns, not by time: the loop ends only because somebody else was let in.
+  // The loop ends only if the interval callback gets to run, so the test does not depend on timing.
   while (others < 3) await turn.yieldIfDue();
   clearInterval(other);
   expect(others).toBe(3);

@@ -8,11 +8,12 @@ import { serviceScene } from '../../../../support/service-scene';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as changeRoute from '@/app/api/clusters/[cluster]/changes/[id]/route';
 
-// A plan names the znodes that undo will not restore: what the console may not read, and what the history does not keep.
+// A plan lists the znodes that undo cannot restore: those that the console may not read and those that the history does
+// not store.
 const scene = serviceScene('losses', (port) => [cluster('c', [port])]);
 
 const hers = { scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' };
-/** The console may look at the ACL and change it, but not read the value. */
+/** The console may read and change the ACL, but not read the value. */
 const withoutRead: readonly Acl[] = [
   { perms: 31, ...hers },
   { perms: permissions.ADMIN, scheme: 'world', id: 'anyone' },
@@ -33,7 +34,7 @@ const make = (path: string, acl: readonly Acl[] = openAcl, value = Buffer.from('
   scene.client.create(path, value, acl, 'persistent');
 const there = async (path: string) => (await scene.client.exists(path)).value !== null;
 
-test('a deletion names them before and after, and undo restores the others', async () => {
+test('a deletion lists the znodes that cannot be restored, and undo restores the others', async () => {
   await make('/app');
   await make('/app/open');
   await make('/app/closed', withoutRead);
@@ -59,7 +60,7 @@ test('a deletion names them before and after, and undo restores the others', asy
   expect(await Promise.all(['/app/open', '/app/closed'].map(there))).toEqual([true, false]);
 });
 
-test('undo of a job that created such a znode names it too', async () => {
+test('undoing the creation of an unreadable znode lists that znode as lost', async () => {
   const change = { op: 'create' as const, path: '/made', data: null, acl: aclView(withoutRead) };
   const made = await run(await plan({ kind: 'change', change }));
   const restore = await plan({ kind: 'restore', job: made.id });
@@ -73,7 +74,7 @@ test('a deletion stops at a znode whose ACL was changed after the plan was made'
   expect(await run(planned, 'late')).toMatchObject({ done: 0, faults: [{ path: '/late', code: 'CHANGED' }] });
 });
 
-test('a znode that stays is not named, and neither is what is above it', async () => {
+test('znodes that are not deleted, and their ancestors, are not listed as lost', async () => {
   await make('/stay');
   await make('/stay/above', long);
   await make('/stay/above/closed');
@@ -83,7 +84,7 @@ test('a znode that stays is not named, and neither is what is above it', async (
   expect(view).toMatchObject({ items: 0, lostCount: 0, lost: [], leftCount: 3 });
 });
 
-test('a move leaves what the console may not read', async () => {
+test('a move skips znodes that the console may not read', async () => {
   await make('/move');
   await make('/move/closed', withoutRead);
   const from = { cluster: 'c', paths: ['/move'] };
@@ -92,7 +93,7 @@ test('a move leaves what the console may not read', async () => {
   expect(view.ops.delete).toBe(0);
 });
 
-test('an import names the ACL that it replaces for good', async () => {
+test('an import lists an ACL that it replaces irreversibly', async () => {
   await make('/in');
   await make('/in/a');
   const file = (await exported('/in', 'jsonl')).toString('base64');

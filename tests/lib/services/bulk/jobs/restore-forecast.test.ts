@@ -6,7 +6,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
-// What a plan that takes a job back tells of what others did since, over one of our own servers in this process.
+// How the undo plan of a job reports later changes by other clients, on an in-process Zoodeck server.
 const scene = serviceScene('restore-forecast', (port) => [cluster('c', [port])]);
 
 const make = (path: string, data: string | null = 'x', acl: readonly Acl[] = openAcl) =>
@@ -22,7 +22,7 @@ async function deleted(root: string, children: readonly string[]): Promise<JobVi
   return run(planned, root.split('/').at(-1));
 }
 
-test('what others created anew is left out where it differs, and counted where it is the same', async () => {
+test('skips recreated znodes that differ, and counts identical ones as unchanged', async () => {
   const done = await deleted('/again', ['other', 'same', 'free']);
   await make('/again');
   await make('/again/other', 'y');
@@ -33,7 +33,7 @@ test('what others created anew is left out where it differs, and counted where i
   expect(await run(planned)).toMatchObject({ state: 'done', done: 1, faultCount: 0 });
 });
 
-test('what has no parent any more, or an ephemeral one, is left out with all below it', async () => {
+test('skips a subtree whose parent is missing or ephemeral', async () => {
   await make('/above');
   const gone = await deleted('/above/t', ['a', 'b']);
   await scene.client.delete('/above', -1);
@@ -53,7 +53,7 @@ async function copied(name: string): Promise<JobView> {
   return run(await plan({ kind: 'copyTree', from, to: `/${name}-copy` }));
 }
 
-test('what was changed since, and what holds what stays, is left out', async () => {
+test('skips znodes that changed since the job, and parents of remaining znodes', async () => {
   const done = await copied('held');
   await scene.client.setData('/held-copy/a', Buffer.from('theirs'), -1);
   await make('/held-copy/b/theirs');
@@ -69,7 +69,7 @@ test('what was changed since, and what holds what stays, is left out', async () 
   expect(planned).toMatchObject({ items: 0, refusedCount: 0 });
 });
 
-test('what an ACL refuses is told, by the ACL that the plan itself restores where it does', async () => {
+test('predicts operations that ACLs will deny, and skips values that changed or are gone', async () => {
   const { ALL, DELETE, WRITE, CREATE } = permissions;
   const done = await copied('kept');
   await scene.client.setACL('/kept-copy', only(ALL & ~DELETE), -1);
@@ -99,7 +99,7 @@ test('what an ACL refuses is told, by the ACL that the plan itself restores wher
   expect(left(await back(imported))).toEqual(['/value gone']);
 });
 
-test('a quota that was set since is told where undoing goes over its hard limit', async () => {
+test('reports that an undo exceeds a hard quota that was set later', async () => {
   await make('/limited');
   const done = await deleted('/limited/t', ['a', 'b']);
   const limits = { count: 3, bytes: null, countHard: 3, bytesHard: null };

@@ -13,7 +13,7 @@ import { asUser, loginWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-// Ann has the orders, but not their ACLs; Ben has the payroll. Both may read /shared.
+// Ann may change /orders but not its ACLs. Ben has all permissions on /payroll. Both may read /shared.
 const roles = [
   { name: 'orders', who: ['user:ann'], on: { paths: ['/orders/**'] }, can: ['jobs', 'edit', 'delete'] },
   { name: 'payroll', who: ['user:ben'], on: { paths: ['/payroll/**'] }, can: ['all'] },
@@ -61,7 +61,7 @@ const copy = (kind: 'copyTree' | 'moveTree', from: string, to: string, of = 'a')
   from: { cluster: of, paths: [from] },
 });
 
-test('a job is refused before anything is read, unless each subtree allows what is done there', async () => {
+test('rejects a job before planning unless the user has permission for every subtree', async () => {
   const refused = [
     { kind: 'deleteTree', paths: ['/orders/old', '/payroll'] },
     { kind: 'deleteTree', paths: ['/orders/../payroll'] },
@@ -76,7 +76,7 @@ test('a job is refused before anything is read, unless each subtree allows what 
     const { status } = await ask(everybody.ann, body);
     expect([400, 403], JSON.stringify(body)).toContain(status);
   }
-  // A znode that is there and one that is not are refused alike.
+  // The error is the same whether or not the znode exists.
   const [there, absent] = [
     await ask(everybody.ann, refused[3]!),
     await ask(everybody.ann, copy('copyTree', '/none', '/orders/x')),
@@ -84,7 +84,7 @@ test('a job is refused before anything is read, unless each subtree allows what 
   expect(there.body.error.message.replace('/payroll', '/none')).toBe(absent.body.error.message);
 });
 
-test('a copy needs only to read its source; others do not know the job', async () => {
+test('a copy needs only read permission on its source, and its job is hidden from other users', async () => {
   const { body } = await ask(everybody.ann, copy('copyTree', '/shared/base', '/orders/base'));
   expect(await settled(everybody.ann, body.id)).toMatchObject({ state: 'planned', items: 1 });
   for (const handler of [job.GET, items.GET]) {
@@ -99,7 +99,7 @@ test('a copy needs only to read its source; others do not know the job', async (
   expect(await settled(everybody.ann, body.id)).toMatchObject({ state: 'done' });
 });
 
-test('undoing a job needs the right to each single change of it', async () => {
+test('undoing a job requires permission for each of its changes', async () => {
   const acl = [
     { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
   ];
@@ -118,7 +118,7 @@ test('undoing a job needs the right to each single change of it', async () => {
   expect(await settled(everybody.operator, allowed.body.id)).toMatchObject({ state: 'planned', items: 1 });
 });
 
-test('a job stops when the token that started it is removed, and others may run it on', async () => {
+test('a job stops when its token is revoked, and the token’s owner can resume it', async () => {
   await client.create('/orders/many', null, openAcl, 'persistent');
   await client.multi(
     Array.from({ length: children }, (_, index) => ({

@@ -51,7 +51,7 @@ afterAll(async () => {
 const page = (offset: number) =>
   callRoute(children.GET, 'GET', 'c', { query: { path: wide, offset, limit: 2 } });
 
-test('large work follows the load that a real member reports, and does not count its own', async () => {
+test('bulk work adapts to the load that a real member reports, excluding its own requests', async () => {
   const load = loadWatchOf(findCluster('direct'));
   const rate = async () => {
     await load.batchSize(nodes);
@@ -67,7 +67,7 @@ test('large work follows the load that a real member reports, and does not count
   await expect.poll(beside(client), patiently).toBeLessThanOrEqual(8_000);
 });
 
-test('without a recorder, a list that the connection cannot carry names the recorder as the solution', async () => {
+test('without a recorder, a child list too large to fetch fails with advice to start one', async () => {
   proxy.cutAboveBytes(100_000);
   const tooLarge = { code: 'TOO_LARGE', message: expect.stringContaining('Start the recorder') as string };
   await expect.poll(async () => (await page(0)).body.error, patiently).toMatchObject(tooLarge);
@@ -111,7 +111,7 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
     const listed = (await page(10_000)).body;
     return { read, moved, wrong: checked.wrong, names, value: Buffer.from(znode!.data).toString(), listed };
   };
-  // On a starved machine, the recorder can be late, and the member is then read.
+  // On an overloaded machine the recorder can lag, and the console then reads from the member.
   await expect.poll(work, patiently).toMatchObject({
     read: [],
     moved: { source: 'recorder', expected: 4, items: 8 },
@@ -120,7 +120,7 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
   });
 });
 
-test('a parent that members cannot list is emptied through the copy', async () => {
+test('empties a parent that is too wide for members to list, using the recorder’s copy', async () => {
   const planned = async () => {
     const made = await plan({ kind: 'deleteChildren', path: wide });
     return made.source === 'recorder' ? made : undefined;

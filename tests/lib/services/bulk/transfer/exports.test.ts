@@ -22,7 +22,7 @@ const announce = async (path: string): Promise<string> =>
 const look = async (id: string, method = 'GET') =>
   (await callRoute(method === 'GET' ? one.GET : one.DELETE, method, 'c', { params: { id } })).body;
 
-/** More than fits on the way to the browser, so that its export cannot end before it is stopped. */
+/** Creates more data than the stream buffers hold, so that an export cannot finish before it is stopped. */
 beforeAll(async () => {
   await scene.client.create('/big', null, openAcl, 'persistent');
   const value = () => randomFillSync(Buffer.alloc(200_000));
@@ -33,7 +33,7 @@ beforeAll(async () => {
   );
 });
 
-test('an export in the backup format is followed to its end', async () => {
+test('tracks the progress of a backup export until it is done', async () => {
   for (const path of ['/app', '/app/a', '/app/b'])
     await scene.client.create(path, Buffer.from('hi'), openAcl, 'persistent');
   const id = await announce('/app');
@@ -70,12 +70,12 @@ test('an export of many long paths is fetched by its id alone, with the name of 
   expect((await fetched('format=jsonl')).status).toBe(400);
 });
 
-test('what stands in the way of an export is told before its file is fetched', async () => {
+test('reports a missing znode when the export is created, before the download', async () => {
   const { status, body } = await callRoute(exportsRoute.POST, 'POST', 'c', { body: { paths: ['/none'] } });
   expect([status, body.error.code]).toEqual([404, 'NO_NODE']);
 });
 
-test('an export that is stopped breaks its download off, and says why in its last line', async () => {
+test('stopping an export aborts its download and writes the reason in the last line', async () => {
   const id = await announce('/big');
   const reader = (await fetchFile('/big', `&format=backup&id=${id}`)).body!.getReader();
   const parts = [(await reader.read()).value!];
@@ -104,7 +104,7 @@ test('an export that is stopped before its file is fetched does not begin', asyn
   expect(await look(id)).toMatchObject({ state: 'stopped', nodes: 0, error: { code: 'STOPPED' } });
 });
 
-test('an export whose browser went away ends and says so', async () => {
+test('an export stops with the code LEFT when the browser disconnects', async () => {
   const id = await announce('/big');
   const reader = (await fetchFile('/big', `&id=${id}`)).body!.getReader();
   await reader.read();

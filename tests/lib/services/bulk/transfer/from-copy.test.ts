@@ -24,7 +24,10 @@ import { removeDir, tempDir } from '../../../../support/temp';
 import { installTestClock } from '../../../../support/test-clock.mjs';
 import { until } from '../../../../support/wait';
 
-/** Exports, backups and comparisons of the cluster `c`, whose tree is served as a recorder serves it. `plain` has no copy. */
+/**
+ * Exports, backups and comparisons of the cluster `c`, whose tree is served like a recorder's copy. The cluster `plain`
+ * has no copy.
+ */
 
 const clock = installTestClock();
 const scene = serviceScene('from-copy', (port) => [cluster('c', [port]), cluster('plain', [port])]);
@@ -59,7 +62,7 @@ afterAll(async () => {
 
 const write = async (at: string, text: string): Promise<bigint> =>
   (await scene.client.setData(at, Buffer.from(text), -1)).zxid;
-/** The console's own sessions take zxids too, so a copy can be a little newer than the last write. */
+/** The console's own sessions also consume zxids, so a copy can be slightly newer than the last write. */
 function includingWrite(zxid: string | null | undefined, written: bigint): string {
   expect(BigInt(zxid ?? 0)).toBeGreaterThanOrEqual(written);
   return zxid!;
@@ -87,7 +90,7 @@ async function contentOf(file: Response | Buffer) {
 }
 
 test.each(['backup', 'jsonl'])(
-  'a %s file has the tree of the zxid that it names, and one from members names none',
+  'a %s export from the copy is consistent at its zxid, and one from members has no zxid',
   async (format) => {
     expect(await announce('/app', 'plain')).toMatchObject({ source: 'members', zxid: null });
     expect((await contentOf(await exported('/app', format, 'plain'))).zxid).toBeUndefined();
@@ -125,7 +128,7 @@ test('a download that stalls releases the copy, and still gets the whole file', 
   ]);
 });
 
-test('the sides of one cluster share a zxid, which the comparison has unless members were read', async () => {
+test('both sides of a comparison share a zxid, unless one is read from the members', async () => {
   const written = await write('/app/a', 'compared');
   const both = await compare({ left: tree('c', '/app'), right: tree('c', '/other') }, {}, 'c');
   const origin = { source: 'recorder', zxid: includingWrite(both.zxid, written) };

@@ -5,7 +5,7 @@ import { cluster } from '../../../../support/console-host';
 import { exported, plan, run, upload } from '../../../../support/import-jobs';
 import { serviceScene } from '../../../../support/service-scene';
 
-/** What people open in other programs comes back as it was. */
+/** Export formats for other programs can be imported again without loss. */
 const scene = serviceScene('round-trips', (port) => [cluster('c', [port])]);
 
 const values: Readonly<Record<string, Buffer | null>> = {
@@ -18,23 +18,20 @@ const values: Readonly<Record<string, Buffer | null>> = {
   '/null': null,
 };
 
-test.each(['csv', 'zip'])(
-  'a subtree comes back from %s, without what belongs to a session',
-  async (format) => {
-    const top = `/${format}`;
-    for (const [path, data] of Object.entries(values))
-      await scene.client.create(top + path, data, openAcl, 'persistent');
-    await scene.client.create(`${top}/live`, Buffer.from('x'), openAcl, 'ephemeral');
-    const file = await exported(top, format);
-    const sent = await upload(file);
-    const target = `/copy-${format}`;
-    await run(await plan({ kind: 'import', path: target, upload: sent.id, overwrite: true, prune: false }));
-    for (const [path, data] of Object.entries(values))
-      expect((await scene.client.getData(target + path)).value.data, path).toEqual(data);
-    expect((await scene.client.exists(`${target}/live`)).value).toBeNull();
-    const again = await plan({ kind: 'import', path: top, upload: sent.id, overwrite: true, prune: true });
-    expect(again).toMatchObject({ items: 0, left: [{ path: `${top}/live`, why: 'ephemeral' }] });
-    if (format === 'csv') expect(sent.root).toBe(top);
-    else expect(Object.keys(unzipSync(file))).toContain('lang/.znode');
-  },
-);
+test.each(['csv', 'zip'])('a subtree round-trips through %s, without its ephemerals', async (format) => {
+  const top = `/${format}`;
+  for (const [path, data] of Object.entries(values))
+    await scene.client.create(top + path, data, openAcl, 'persistent');
+  await scene.client.create(`${top}/live`, Buffer.from('x'), openAcl, 'ephemeral');
+  const file = await exported(top, format);
+  const sent = await upload(file);
+  const target = `/copy-${format}`;
+  await run(await plan({ kind: 'import', path: target, upload: sent.id, overwrite: true, prune: false }));
+  for (const [path, data] of Object.entries(values))
+    expect((await scene.client.getData(target + path)).value.data, path).toEqual(data);
+  expect((await scene.client.exists(`${target}/live`)).value).toBeNull();
+  const again = await plan({ kind: 'import', path: top, upload: sent.id, overwrite: true, prune: true });
+  expect(again).toMatchObject({ items: 0, left: [{ path: `${top}/live`, why: 'ephemeral' }] });
+  if (format === 'csv') expect(sent.root).toBe(top);
+  else expect(Object.keys(unzipSync(file))).toContain('lang/.znode');
+});

@@ -7,7 +7,7 @@ import type { ImportNode } from '@/lib/data/imports/imported';
 import { withStaged, type ImportFile } from '@/lib/services/bulk/transfer/stage';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
-/** Files that are read whole before an import is planned. */
+/** Files that are fully parsed and staged before an import is planned. */
 
 let host: ServicesHost;
 beforeAll(() => {
@@ -25,7 +25,7 @@ const nodesOf = (file: ImportFile): Promise<ImportNode[]> =>
 const faultOf = (file: Buffer, name?: string): Promise<string> =>
   withStaged(file, { name }, async () => 'none').catch((error: Error) => error.message);
 
-test('a backup of version 1 keeps bytes, null and empty apart, and ACLs', async () => {
+test('a version 1 backup preserves bytes and ACLs, and distinguishes null from empty', async () => {
   const file = own(head, node(''), node('/a', null), node('/b', ''), { end: true, nodes: 3, unreadable: 0 });
   for (const one of [file, gzipSync(file)]) {
     const nodes = await nodesOf(one);
@@ -40,7 +40,7 @@ test('a backup of version 1 keeps bytes, null and empty apart, and ACLs', async 
   expect((await nodesOf(unknown))[0]?.acl).toBeNull();
 });
 
-test('a file that is stored as it is becomes one znode with its name, whatever it holds', async () => {
+test('a file stored as it is becomes one znode named after the file, whatever its content', async () => {
   const files = [own(head, node('')), gzipSync('a=1'), Buffer.from('a: !x 1')];
   for (const file of files) {
     const stored = withStaged(file, { name: 'some.yml', asItIs: true }, async ({ staging }) => [
@@ -50,7 +50,7 @@ test('a file that is stored as it is becomes one znode with its name, whatever i
   }
 });
 
-test('a backup that was cut off, is of a later version or twists paths is refused, naming file and line', async () => {
+test('rejects a truncated backup, a newer version or invalid paths, naming the file and line', async () => {
   expect(await faultOf(own(head, node('/a')), 'a.jsonl')).toBe(
     'a.jsonl cannot be imported: its end is missing: it was cut off.',
   );
@@ -72,7 +72,7 @@ test('a backup that was cut off, is of a later version or twists paths is refuse
   expect(readdirSync(path.join(host.dataDir, 'console', 'uploads'))).toEqual([]);
 });
 
-test('znodes come parents first, whatever their order in the file, and the file knows what it has', async () => {
+test('staging returns parents first for any file order, and knows which paths it contains', async () => {
   const paths = ['/a/b', '/a-c', '/a/b/c', '', '/a', '/a b', '/é/x'];
   const unread = { path: '/hidden', unread: true };
   const file = own({ ...head, version: 2 }, ...[...paths.map((at) => node(at)), unread], {

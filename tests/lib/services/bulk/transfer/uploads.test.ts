@@ -7,7 +7,7 @@ import { startBackgroundWork } from '@/lib/services/start';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { dropSingleton } from '../../../../support/singletons';
 
-/** Files on their way into an import. */
+/** Chunked uploads of files for an import. */
 
 let host: ServicesHost;
 beforeAll(() => {
@@ -29,7 +29,7 @@ async function send(method: 'POST' | 'PUT' | 'DELETE', body: BodyInit | null, id
   return { status: response.status, body: await response.json() };
 }
 
-test('a file comes in parts, of which one may come again, and is dropped', async () => {
+test('uploads a file in parts, accepts a repeated part, and deletes the upload', async () => {
   const head = '{"format":"zoodeck","version":1,"cluster":"c","root":"/kafka"}\n';
   const first = await send('POST', head);
   expect(first.body).toEqual({ id: first.body.id, bytes: head.length, root: '/kafka' });
@@ -46,7 +46,7 @@ test('a file comes in parts, of which one may come again, and is dropped', async
   expect((await send('PUT', 'x', id)).body.error.code).toBe('UNKNOWN_UPLOAD');
 });
 
-test('a part that breaks off is refused and can be sent again', async () => {
+test('rejects an interrupted part and accepts it when it is sent again', async () => {
   const { id } = (await send('POST', 'begin')).body;
   const broken = new ReadableStream({
     start(controller) {
@@ -59,7 +59,7 @@ test('a part that breaks off is refused and can be sent again', async () => {
   expect(readFileSync(path.join(folder(), id), 'utf8')).toBe('beginwhole');
 });
 
-test.each([0, 5])('a file that is dropped while a part arrives at byte %i is gone', async (at) => {
+test.each([0, 5])('removes the file if an upload is deleted while a part arrives at byte %i', async (at) => {
   const { id } = (await send('POST', 'begin')).body;
   let source!: ReadableStreamDefaultController<Uint8Array>;
   const body = new ReadableStream<Uint8Array>({ start: (controller) => void (source = controller) });
@@ -71,7 +71,7 @@ test.each([0, 5])('a file that is dropped while a part arrives at byte %i is gon
   await expect.poll(() => existsSync(path.join(folder(), id))).toBe(false);
 });
 
-test('nothing stays of an earlier console', async () => {
+test('deletes the uploads of an earlier console process at startup', async () => {
   await send('POST', 'left');
   const { dataDir } = host;
   host = startServices([cluster('c', [1])], dataDir);

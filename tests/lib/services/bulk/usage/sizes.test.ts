@@ -33,7 +33,7 @@ async function measure(path: string): Promise<SizesView> {
   });
 }
 
-test('znodes and bytes are added up below a path and below each child, new ones apart', async () => {
+test('sums znodes and bytes for a path and for each child, and counts new ones separately', async () => {
   const app = await measure('/app');
   expect(app).toMatchObject({
     state: 'done',

@@ -46,13 +46,13 @@ async function read(user: string, path: string, id = 'c'): Promise<UsageView> {
     .body;
 }
 
-test('a measurement that exceeds its limit stops, and is offered instead', async () => {
+test('a measurement that exceeds its limit stops, and is then offered without a limit', async () => {
   expect(await read('boss', '/')).toMatchObject({ result: null, run: null, cost: { limit: 20_000 } });
   expect(await measure('boss', { path: '/', limit: 2 })).toMatchObject({ state: 'stopped' });
   expect(await read('boss', '/')).toMatchObject({ result: null, cost: { source: 'members', limit: null } });
 });
 
-test('one measurement answers for every subtree, and its summary outlives it', async () => {
+test('one measurement covers every subtree, and its summary remains after it is dropped', async () => {
   await measure('boss', { path: '/' });
   const app = { total: { znodes: 3, bytes: 30 }, children: [{ name: 'queue', znodes: 2 }], rest: null };
   const lists = { values: { items: [{ bytes: 10 }, { bytes: 10 }, { bytes: 10 }] }, idle: [] };
@@ -97,7 +97,7 @@ test('a user with partial access gets only the figures and the growth of that pa
   expect((await read('boss', '/')).result?.total.bytes).toBeGreaterThan(5_000);
 });
 
-test('an assistant gets the same answer', async () => {
+test('the MCP tree tool returns the same usage data', async () => {
   const input = treeTools['tree']!.input.parse({ cluster: 'inner', usage: true });
   const call = { url: '', signal: new AbortController().signal };
   const { data } = await asActor(backgroundActor, () => treeTools['tree']!.run(input, call));

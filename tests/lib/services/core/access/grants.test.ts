@@ -21,7 +21,7 @@ async function clustersFor(headers: Record<string, string>) {
     .clusters;
 }
 
-test('pages learn what whoever reads them may do, and where', async () => {
+test('the cluster list includes the caller’s permissions and their paths', async () => {
   const [one, two] = await clustersFor(asUser('ann', 'orders'));
   expect(one).toMatchObject({
     refusesChanges: null,
@@ -33,7 +33,7 @@ test('pages learn what whoever reads them may do, and where', async () => {
   expect(two).toMatchObject({ refusesChanges: 'noRight', grants: [{ can: ['read'], paths: null }] });
 });
 
-test('a token says no more than its limits and its owner allow', async () => {
+test('a token’s grants are limited by both its scope and its owner’s permissions', async () => {
   const limits = { can: ['edit'], clusters: ['one'], paths: ['/*/live'] } as const;
   const text = accounts().tokens.add({ name: 't', owner: 'ann', groups: ['orders'], limits, ends: null });
   const [one] = await clustersFor({ authorization: `Bearer ${text}` });

@@ -16,8 +16,8 @@ import { imageWith, writeHistory } from '../../../../support/recorded-history';
 import { serviceScene } from '../../../../support/service-scene';
 
 /**
- * A recorder sees everything. Ann may do everything below /app/orders, Bob may only read and edit there: the history of the rest is to them as
- * if there were none.
+ * The recorder sees everything. Ann may do everything below /app/orders, and Bob may only read and edit there. To both
+ * of them, the rest of the tree must appear to have no history.
  */
 
 const hidden = 'quincunx';
@@ -57,17 +57,17 @@ const idsOf = async (path: string): Promise<string> => String((await list(operat
 describe.each(['ann', 'bob'])('%s', (name) => {
   const who = asUser(name);
 
-  test('has a list of what happened in their part alone', async () => {
+  test('sees only the changes in their own subtree', async () => {
     const rows = await list(who);
     expect(rows.map(({ path }) => path)).toEqual(['/app/orders/password', '/app/orders/cart']);
     expect(await list(who, { path: '/app', below: 1, kinds: 'delete' })).toHaveLength(2);
     expect(await list(who, { path: `/app/${hidden}`, below: 1 })).toEqual([]);
-    // One transaction did it all.
+    // All these changes belong to one transaction.
     expect(await list(who, { zxid: '0x1' })).toHaveLength(2);
     expect(await list(operator)).toHaveLength(4);
   });
 
-  test('is told of no other change by its id', async () => {
+  test('gets 404 when reading or undoing a hidden change by its ID', async () => {
     const params = { id: await idsOf(`/app/${hidden}/pay`) };
     const read = await callRoute(change.GET, 'GET', 'main', { params, headers: who });
     const undone = await callRoute(undo.POST, 'POST', 'main', { params, headers: who });
@@ -75,7 +75,7 @@ describe.each(['ann', 'bob'])('%s', (name) => {
     expect(JSON.stringify([read.body, undone.body])).not.toContain(hidden);
   });
 
-  test('sees of the tree at a moment what they see of it now', async () => {
+  test('has the same visibility at a past point in time as in the present', async () => {
     const at = times.then;
     const then = await get(children.GET, who, { path: '/app', at });
     expect(then.body).toMatchObject({ names: ['orders'], total: 1, isWay: true, stat: null });
@@ -103,7 +103,7 @@ describe.each(['ann', 'bob'])('%s', (name) => {
   });
 });
 
-test('only who may see clients learns whose session it was', async () => {
+test('only users with the clients permission see which session made a change', async () => {
   const [ann, bob] = await Promise.all(
     ['ann', 'bob'].map((name) => list(asUser(name), { path: '/app/orders/cart' })),
   );
@@ -113,7 +113,7 @@ test('only who may see clients learns whose session it was', async () => {
   expect(await list(asUser('ann'), { client: '192.0.2.9' })).toHaveLength(2);
 });
 
-test('a plan needs the rights for all that it may touch', async () => {
+test('an undo plan requires permission for everything that it may change', async () => {
   const plan = async (name: string, request: object) =>
     (
       await callRoute(jobs.POST, 'POST', 'main', {
@@ -126,7 +126,7 @@ test('a plan needs the rights for all that it may touch', async () => {
   expect(await plan('ann', { path: '/app/orders', session: '0x7' })).toBe(200);
 });
 
-test('a masked value is not shown, and may be put back', async () => {
+test('a masked value is not shown but can be restored by undo', async () => {
   const who = asUser('ann');
   const path = '/app/orders/password';
   const params = { id: await idsOf(path) };

@@ -21,18 +21,19 @@ import { wordsIn } from './markers/decode';
 import * as scene from './markers/scene';
 
 /**
- * Three users call every route, download and MCP tool, and each answer is searched for the markers of ./markers/scene.ts. Ann has a part of
- * one cluster, Rita has all of it, and neither may reveal values. The operator may do everything.
+ * Three users call every route, download and MCP tool, and each response is searched for the markers in
+ * ./markers/scene.ts. Ann has access to part of one cluster and Rita to all of it. Neither may reveal values. The
+ * operator may do everything.
  */
 const { markers, own, paths } = scene;
 const words: string[] = Object.values(markers);
-/** What names others' znodes and clients without a word. */
+/** IDs, such as zxids, that identify hidden znodes and clients without containing a marker. */
 const traces: string[] = [];
 const operator = new Caller(asUser('op', 'sre'), words);
 const [ann, rita] = [new Caller(asUser('ann'), words), new Caller(asUser('rita'), words)];
 const users = [ann, rita, operator];
 
-/** Routes that cannot succeed in this scene, and why. Their refusals are searched too. */
+/** Routes that cannot succeed in this setup, grouped by reason. Their error responses are searched too. */
 const unreachable: Readonly<Record<string, readonly string[]>> = {
   'They need the bundled ensemble, and work only on its own znodes': [
     ...['GET', 'POST', 'PUT', 'DELETE'].map((method) => `${method} ./guide`),
@@ -106,7 +107,7 @@ afterAll(async () => {
 
 const places = ['/', '/app', own, `${own}/kafka`, ...Object.values(paths)];
 
-/** The user's own ids, and those of the operator, which they might guess. */
+/** The user's own IDs, and the operator's IDs, which the user might guess. */
 async function paramsFor(
   user: Caller,
   { id: route }: Route,
@@ -129,7 +130,7 @@ async function paramsFor(
   });
 }
 
-/** The route's schema says which of these it takes. */
+/** Builds query strings from the parameters that the route's schema accepts. */
 function queriesFor({ id, handler }: Route, path: string): string[] {
   const { shape = {} } = (handler.spec.query ?? {}) as { shape?: object };
   const given = Object.entries({ path, role: 'worker', name: 'a.proto', by: 'all', below: '1', node: '/' });
@@ -230,10 +231,10 @@ test('an undo does not write a value that an ACL hid into a znode that is open n
     expect(await ann.start('jobs', body)).toMatchObject({ left: [{ path, why: 'valueHidden' }] });
 });
 
-/** What the console has stored for the plans. */
+/** The data that the console has stored for the plans. */
 let planned = '';
 
-test('no plan shows it, before or after it runs', async () => {
+test('no plan leaks hidden data, before or after it runs', async () => {
   const ofJob = withMethod('GET').filter(({ id }) => id.includes('/jobs/'));
   const plans = await scene.plansOf(ann, operator);
   for (const [author, body] of plans) {
@@ -263,7 +264,7 @@ test('no plan shows it, before or after it runs', async () => {
   expect(leaks()).toEqual([]);
 }, 300_000);
 
-test('the stream of live changes does not show it', async () => {
+test('the stream of live changes does not leak hidden data', async () => {
   const request = new Request('http://127.0.0.1:3000/api', { headers: ann.headers });
   const { handler } = routes.find(({ id }) => id === fullId('GET ./events'))!;
   const response = await handler(request, { params: Promise.resolve({ cluster: 'main' }) });
@@ -288,7 +289,7 @@ test('the stream of live changes does not show it', async () => {
   expect(leaks()).toEqual([]);
 });
 
-test('the markers are where somebody could find them', () => {
+test('the markers appear in the operator’s responses and in stored plans', () => {
   const routesWith = (word: string) =>
     new Set([...(operator.seen.get(word) ?? [])].map((label) => label.split(' ')[1])).size;
   expect(routesWith(markers.outside)).toBeGreaterThan(25);
@@ -298,7 +299,7 @@ test('the markers are where somebody could find them', () => {
   expect(wordsIn(Buffer.from(planned), [markers.closedValue, markers.closedDigest])).toHaveLength(2);
 });
 
-test('no change shows it, nor does the history afterwards', async () => {
+test('no write request leaks hidden data, and neither does the history afterwards', async () => {
   // The console keeps only the newest searches and comparisons.
   const startAgain = async (): Promise<void> => {
     await operator.start('searches', { path: '/zookeeper', text: 'cart', places: ['name'] });
@@ -328,7 +329,7 @@ test('every route and tool has succeeded, or is listed with the reason why it ca
   expect(listed.filter((id) => !all.includes(id))).toEqual([]);
 });
 
-test('a marker is found in each encoding, also in one within another', () => {
+test('finds a marker in every encoding, including nested ones', () => {
   const value = Buffer.from(`{"a":"${markers.masked}"}`);
   const encodings: ((bytes: Buffer) => Buffer)[] = [
     (bytes) => bytes,

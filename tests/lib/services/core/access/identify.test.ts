@@ -14,7 +14,7 @@ afterAll(() => host.stop());
 const claimsOf = (headers: Record<string, string>) => personOf({ headers: new Headers(headers) })?.claims;
 const foreign = 'Bearer eyJhbGciOiJSUzI1NiJ9.e30.c2ln';
 
-test('a proxy’s own token is ignored, and one of the console never is', () => {
+test('ignores a proxy’s own token, but always validates a console token', () => {
   const own = accounts().tokens.add({ name: 'bot', owner: null, groups: [], limits: null, ends: null })!;
   const behindProxy = (authorization: string) => claimsOf({ ...asUser('ann'), authorization });
   for (const header of [foreign, 'Bearer ya29.opaque', 'Basic YW5uOg=='])

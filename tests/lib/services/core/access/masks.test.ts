@@ -64,7 +64,7 @@ const tells = (answer: unknown): boolean => {
   );
 };
 
-test('a masked value is in no answer: the znode, a conflict, the history, a search', async () => {
+test('no response contains a masked value: znode, conflict, history or search', async () => {
   const read = await callRoute(node.GET, 'GET', 'a', { query: { path: secret }, headers: as('ann') });
   expect(read.body).toMatchObject({ data: null, dataOmitted: 'masked' });
   const write = (version: number) =>
@@ -91,7 +91,7 @@ test('a masked value is in no answer: the znode, a conflict, the history, a sear
 });
 
 test.each(['csv', 'backup', 'jsonl', 'zip'])(
-  'an export as %s has plain values, and none that is masked',
+  'an export as %s contains plain values but no masked ones',
   async (format) => {
     const request = new Request(`http://127.0.0.1:3000/api?path=/app&format=${format}`, {
       headers: { host: '127.0.0.1:3000', ...as('bob') },
@@ -105,7 +105,7 @@ test.each(['csv', 'backup', 'jsonl', 'zip'])(
   },
 );
 
-test('a copy would show a masked value elsewhere, so it needs the right to reveal it', async () => {
+test('copying a masked value requires the reveal permission', async () => {
   const body = { kind: 'copyTree', from: { cluster: 'a', paths: [secret] }, to: '/app/copy', into: false };
   const plan = async (who: string) => {
     const begun = await callRoute(jobs.POST, 'POST', 'a', { body, headers: as(who) });
@@ -150,7 +150,7 @@ test.each([false, true])(
   },
 );
 
-test('revealing needs its right, and the audit notes who did it', async () => {
+test('revealing a value requires the reveal permission and is recorded in the audit log', async () => {
   const reveal = (who: string) =>
     callRoute(node.GET, 'GET', 'a', { query: { path: secret, reveal: 1 }, headers: as(who) });
   expect((await reveal('ann')).body.error).toMatchObject({ code: 'FORBIDDEN', details: { right: 'reveal' } });

@@ -10,7 +10,7 @@ import { loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** The live events of somebody with a role for /app/orders, and the end of a stream together with the login or token. */
+/** Live events for a user with a role for /app/orders, and closing a stream when its login or token is revoked. */
 
 const roles = [
   { name: 'orders', who: ['token:orders'], on: { paths: ['/app/orders/**'] }, can: ['read'] },
@@ -42,7 +42,7 @@ async function listen(token: string, lastEventId = '') {
   return { ...heard, heard, end: () => reader.cancel() };
 }
 
-/** Without the list of watches, which repeats what was asked for. */
+/** Returns the stream's text without the list of watches, which only echoes the request. */
 const newsOf = ({ heard }: { readonly heard: { readonly text: string } }): string =>
   heard.text.replace(/^event: watches\n.*\n/gm, '');
 
@@ -54,7 +54,7 @@ const all: readonly WatchTarget[] = ['/', '/app', '/app/xmark', '/xmark'].flatMa
   { path, mode: 'subtree' },
 ]);
 
-test('no event, id or count of what is hidden passes, and their own do', async () => {
+test('a stream has the user’s own events, but no event, zxid or count of hidden changes', async () => {
   const [own, boss] = [tokenOf('orders'), tokenOf('boss')];
   const [ann, whole] = [await listen(own), await listen(boss)];
   const { body } = await watch(own, ann.id, all);
@@ -93,7 +93,7 @@ test('no event, id or count of what is hidden passes, and their own do', async (
   for (const { end } of [whole, again, other]) await end();
 });
 
-test('a stream ends with the token of its reader, and before the next event', async () => {
+test('a stream closes before the next event when its token is revoked', async () => {
   accounts().tokens.remove('orders');
   const token = tokenOf('orders');
   const ann = await listen(token);

@@ -25,7 +25,10 @@ import { asUser, loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** What somebody with a role for /app/orders learns of the rest, which has marks in names, values and ACLs: nothing. */
+/**
+ * A user with a role for /app/orders must learn nothing about the rest of the tree, which has markers in names, values
+ * and ACLs.
+ */
 
 const roles = [
   { name: 'orders', who: ['user:ann'], on: { paths: ['/app/orders/**'] }, can: ['edit'] },
@@ -87,7 +90,7 @@ async function file(user: string, query: string): Promise<string> {
   return response.text();
 }
 
-test('the way down has names and nothing else, and no sibling shows', async () => {
+test('ancestors show only their names, and siblings are hidden', async () => {
   expect(await list('ann', '/')).toMatchObject({ isWay: true, stat: null, total: 1, names: ['app'] });
   expect(await list('ann', '/app')).toMatchObject({ isWay: true, stat: null, total: 1, names: ['orders'] });
   expect(await list('ann', '/app/orders')).toMatchObject({
@@ -111,7 +114,7 @@ test('the way down has names and nothing else, and no sibling shows', async () =
   ]);
 });
 
-test('an answer is the same whether a hidden znode exists or not', async () => {
+test('the response is the same whether or not a hidden znode exists', async () => {
   const both = async (handler: RouteHandler, how: (path: string) => CallOptions, method = 'GET') => {
     const [there, absent] = await Promise.all(
       ['/app/xmark', '/app/absnt'].map((path) => ask('ann', handler, method, how(path))),
@@ -128,7 +131,7 @@ test('an answer is the same whether a hidden znode exists or not', async () => {
   await both(exports.POST, (path) => ({ body: { paths: [path] } }), 'POST');
 });
 
-test('searches, sizes and exports from above have what is theirs alone', async () => {
+test('searches, sizes and exports from the root cover only the user’s subtree', async () => {
   const found = await run('ann', searches.POST, searchOne.GET, {
     path: '/',
     text: 'o',
@@ -146,7 +149,7 @@ test('searches, sizes and exports from above have what is theirs alone', async (
   expect(JSON.stringify([found, sized, text])).not.toContain('xmark');
 });
 
-test('what somebody else started is not readable by its id', async () => {
+test('a user cannot read another user’s search or export by its ID', async () => {
   const body = { path: '/app/orders', text: 'o', places: ['name'] };
   const { id } = (await ask('boss', searches.POST, 'POST', { body })).body;
   expect((await ask('ann', searchOne.GET, 'GET', { params: { id } })).status).toBe(404);
@@ -156,7 +159,7 @@ test('what somebody else started is not readable by its id', async () => {
   expect(await file('ann', `id=${announced.id}`)).toContain('UNKNOWN_JOB');
 });
 
-test('a role for one znode shows no figure of its children', async () => {
+test('a role for one znode hides the counts and versions of its children', async () => {
   const seen = { numChildren: 0, cversion: 0 };
   const { body } = await get('one', node.GET, { path: '/app' });
   expect(body.stat).toMatchObject({ ...seen, pzxid: body.stat.czxid });
@@ -170,7 +173,7 @@ test('a role for one znode shows no figure of its children', async () => {
   expect(await run('one', sizes.POST, sizeOne.GET, { path: '/' })).toMatchObject({ total: { znodes: 1 } });
 });
 
-test('a star shows the names that it stands for, and of these znodes nothing else', async () => {
+test('a wildcard reveals the names that it matches, but nothing else about those znodes', async () => {
   expect(await list('star', '/app')).toMatchObject({
     isWay: true,
     stat: null,
@@ -184,7 +187,7 @@ test('a star shows the names that it stands for, and of these znodes nothing els
   ]);
 });
 
-test('nobody creates beside what is theirs: a sequential name counts as it will be, and parents need the right too', async () => {
+test('a create is checked against its final path, including a sequential suffix', async () => {
   const create = async (path: string, more: object = {}) => {
     const body = { path, data: null, mode: 'persistent', acl: null, ...more };
     return (await ask('ann', node.POST, 'POST', { body })).status;
@@ -200,7 +203,7 @@ test('nobody creates beside what is theirs: a sequential name counts as it will 
   ]);
 });
 
-test('the history has their lines alone, also of jobs and copies that touch both sides', async () => {
+test('the history shows only the user’s entries, also for jobs that include hidden paths', async () => {
   const now = Date.now();
   const entry = {
     cluster: 'c',
@@ -267,7 +270,7 @@ test('the history has their lines alone, also of jobs and copies that touch both
   );
 });
 
-test('undoing needs the right for what it does', async () => {
+test('an undo requires permission for the operation that it performs', async () => {
   const create = { path: '/app/orders/new', data: null, mode: 'persistent', acl: null };
   await ask('ann', node.POST, 'POST', { body: create });
   const newest = async () => (await get('ann', changes.GET, { path: '/app/orders/new' })).body.changes[0];
@@ -286,7 +289,7 @@ test('undoing needs the right for what it does', async () => {
   expect((await ask('boss', undo.POST, 'POST', { params: ofAcl })).status).toBe(200);
 });
 
-test('who may delete deletes subtrees too', async () => {
+test('the delete permission allows deleting subtrees within its paths', async () => {
   const plan = async (path: string) =>
     (await ask('tidy', jobs.POST, 'POST', { body: { kind: 'deleteTree', paths: [path] } })).status;
   expect([await plan('/app/orders/items'), await plan('/app')]).toEqual([200, 403]);
@@ -295,7 +298,7 @@ test('who may delete deletes subtrees too', async () => {
   ).toBe(403);
 });
 
-test('a team sets quotas within its part, and not the one that it has from others', async () => {
+test('a user can set quotas inside their subtree, but not on its root', async () => {
   const limits = { count: 10, bytes: null, countHard: null, bytesHard: null };
   const put = async (path: string) =>
     (await ask('ann', quota.PUT, 'PUT', { body: { path, limits, version: null } })).status;

@@ -9,13 +9,13 @@ import { plant } from '../../../../support/plant';
 import { serviceScene } from '../../../../support/service-scene';
 import { dropSingleton } from '../../../../support/singletons';
 
-// No lens runs here, as right after a start.
+// No lens is running here, as is the case just after startup.
 const scene = serviceScene('system-secrets', (port) => [cluster('main', [port], { chroot: '/inner' })]);
 const omitted = async (path: string) =>
   (await callRoute(node.GET, 'GET', 'main', { query: { path } })).body.dataOmitted;
 
 test.each(lenses.filter(({ secrets }) => secrets !== undefined))(
-  '$name is recognised by its signs',
+  '$name is recognised by its characteristic child names',
   (lens) => {
     const { signs, places, name } = lens.secrets!;
     expect(lens.rootAt('/x', signs)).toBe('/x');
@@ -35,7 +35,7 @@ test.each([
   expect(possibleRoots(path).map((root) => `${root.lens.system} ${root.path}`)).toEqual(roots);
 });
 
-test('a credential is masked at the first request, and stays so without its system and after a restart', async () => {
+test('masks a credential from the first request, even after its system is gone or a restart', async () => {
   await plant(scene.client, {
     '/inner/kafka/config/users/ann': 'word',
     '/inner/kafka/brokers': null,
@@ -51,7 +51,7 @@ test('a credential is masked at the first request, and stays so without its syst
   expect(await omitted('/kafka/config/users/ann')).toBe('masked');
 });
 
-test('an export that has a credential is in the audit log as a reveal', async () => {
+test('the audit log records an export that contains a credential as a reveal', async () => {
   const exported = async (path: string) => {
     const request = new Request(`http://127.0.0.1:3000/api?path=${path}&format=csv`, {
       headers: { host: '127.0.0.1:3000' },

@@ -8,8 +8,9 @@ import { askRoute, bodies, routes, type Answered, type Route } from '../../../..
 import { removeDir, tempDir } from '../../../../support/temp';
 
 /**
- * Who may call which route. All ask for the znode /a. `yes` is let in, and sees what their roles concern (hidden-names.test.ts);
- * `no` has no such right; `login` has to log in first. A new route needs a line here.
+ * The access matrix of all routes. Every request targets the znode /a. `yes` means that the user is allowed and sees
+ * what their roles cover (hidden-names.test.ts). `no` means that the user lacks the permission. `login` means that the
+ * user must log in first. Every new route needs a row here.
  */
 const roles = [
   { name: 'readers', who: ['user:reader'], can: ['read'] },
@@ -253,17 +254,17 @@ const headersOf = (who: Who): Headers => (who === 'nobody' ? {} : asUser(who));
 
 const isOpen = (id: string): boolean => expected.get(id)?.[0] === 'yes';
 
-test('each route has a line in the table, and each line a route', () => {
+test('the table has exactly one row for each route', () => {
   expect([...expected.keys()].sort()).toEqual(routes.map(({ id }) => id).sort());
 });
 
-test.each(routes)('$id answers as its line says', async (route) => {
+test.each(routes)('$id allows and denies users as the table specifies', async (route) => {
   const answers: string[] = [];
   for (const who of people) answers.push(wordFor((await ask(route, headersOf(who))).code));
   expect(answers).toEqual(expected.get(route.id));
 });
 
-test('a token that ended, was removed or never was, and headers that no trusted proxy sent, open nothing', async () => {
+test('rejects expired, revoked and unknown tokens, forged proxy headers and foreign origins', async () => {
   const { tokens } = accounts();
   const make = (name: string, ends: number | null) =>
     tokens.add({ name, owner: 'operator', groups: [], limits: null, ends })!;
@@ -281,7 +282,7 @@ test('a token that ended, was removed or never was, and headers that no trusted 
   expect((await ask(find('GET clusters'), { authorization: `Bearer ${good}` })).status).toBe(200);
 });
 
-test('a cluster of others answers like one that does not exist', async () => {
+test('a cluster that the user may not access responds as if it did not exist', async () => {
   for (const route of routes.filter(({ id }) => id.includes('[cluster]'))) {
     const [theirs, none] = [
       await ask(route, asUser('owner'), 'other'),
@@ -294,8 +295,8 @@ test('a cluster of others answers like one that does not exist', async () => {
   expect(JSON.parse(text).clusters.map(({ id }: { id: string }) => id)).toEqual(['main']);
 });
 
-test('a path that only looks like one’s own is somebody else’s', async () => {
-  // The fifth and sixth are other letters than the a of /a.
+test('rejects paths that only resemble the user’s own path', async () => {
+  // The fifth and sixth paths use letters that only look like the a of /a.
   const paths = [
     '/a/../b',
     '/a/./../b',

@@ -10,21 +10,21 @@ const me: Identity[] = [
   { scheme: 'ip', id: '10.1.2.3' },
 ];
 
-describe('what the console would lose', () => {
-  test('nothing while some entry gives each permission to one of its identities', () => {
+describe('permissions that the console would lose', () => {
+  test('none if each permission is granted to one of its identities', () => {
     expect(permissionsLostUnder([entry('world', 'anyone')], [])).toEqual([]);
     expect(permissionsLostUnder([entry('digest', digestId('ops', 'secret'))], me)).toEqual([]);
     const split = [entry('world', 'anyone', permissions.READ), entry('ip', '10.1.2.3', permissions.ADMIN)];
     expect(permissionsLostUnder(split, me)).toEqual([]);
   });
 
-  test('what no entry gives it', () => {
+  test('those that no entry grants to it', () => {
     expect(permissionsLostUnder([entry('world', 'anyone', permissions.READ)], me)).toEqual(['ADMIN']);
     expect(permissionsLostUnder([entry('digest', digestId('ops', 'other'))], me)).toEqual(['ADMIN', 'READ']);
     expect(permissionsLostUnder([entry('world', 'someone')], me)).toEqual(['ADMIN', 'READ']);
   });
 
-  test('auth stands for the identities that say who it is, and not for its address', () => {
+  test('the auth scheme matches its authenticated identities but not its IP address', () => {
     expect(permissionsLostUnder([entry('auth', '')], me)).toEqual([]);
     expect(permissionsLostUnder([entry('auth', '')], me.slice(1))).toEqual(['ADMIN', 'READ']);
   });
@@ -37,22 +37,22 @@ describe('what the console would lose', () => {
     ['0.0.0.0/0', true],
     ['10.1.2.2/31', true],
     ['10.1.2.2/32', false],
-  ])('an address range %s is compared by its bits', (range, allowed) => {
+  ])('the address range %s is matched by its prefix bits', (range, allowed) => {
     expect(permissionsLostUnder([entry('ip', range)], me)).toEqual(allowed ? [] : ['ADMIN', 'READ']);
   });
 
-  test('an IPv4 address behind an IPv6 socket is the same address', () => {
+  test('an IPv4-mapped IPv6 address matches an IPv4 range', () => {
     expect(
       permissionsLostUnder([entry('ip', '10.1.0.0/16')], [{ scheme: 'ip', id: '::ffff:10.1.2.3' }]),
     ).toEqual([]);
   });
 
-  test('nothing for the superuser', () => {
+  test('none for the superuser', () => {
     expect(permissionsLostUnder([entry('digest', 'x:y')], [{ scheme: 'super', id: '' }])).toEqual([]);
   });
 });
 
-test('a digest is the one ZooKeeper stores', () => {
+test('digestId computes the same digest as ZooKeeper', () => {
   // java -cp zookeeper.jar org.apache.zookeeper.server.auth.DigestAuthenticationProvider super:secret
   expect(digestId('super', 'secret')).toBe('super:lK75jTNcA+U9vtVEw5vB51mj/w4=');
 });

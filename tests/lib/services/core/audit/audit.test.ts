@@ -56,7 +56,7 @@ const create = (path: string, headers: Record<string, string>) =>
     headers,
   });
 
-test('a change has one line: who, from where, what, why, result and its place in the history', async () => {
+test('logs one entry per change with its user, address, action, reason, result and change ID', async () => {
   await scene.client.create('/orders', null, openAcl, 'persistent');
   const reason = { [reasonHeader]: encodeURIComponent('Ticket 12 · 修复') };
   await create('/orders/a', { ...ann, ...reason });
@@ -85,7 +85,7 @@ test('a change has one line: who, from where, what, why, result and its place in
   expect(changeOf(failed)).toBeGreaterThan(changeOf(made));
 });
 
-test('settings and downloads have lines, and reading has none', async () => {
+test('logs settings changes and downloads, but not reads', async () => {
   const [last] = (await lines()).slice(-1);
   await callRoute(readNode, 'GET', 'one', { query: { path: '/orders' }, headers: sue });
   const note = new Request('http://127.0.0.1:3000/api/clusters/one/notes', {
@@ -103,13 +103,13 @@ test('settings and downloads have lines, and reading has none', async () => {
   ]);
 });
 
-test('the first refusal has a line at once, and equal ones share another', async () => {
+test('logs the first denied request at once and aggregates identical ones', async () => {
   for (let time = 0; time < 5; time += 1) expect((await create('/orders/x', eve)).status).toBe(403);
   for (let time = 0; time < 3; time += 1)
     expect(
       (await callRoute(readNode, 'GET', 'one', { headers: { [remoteAddressHeader]: '10.9.9.9' } })).status,
     ).toBe(401);
-  // Its name is hidden from her, and still she tried.
+  // The cluster is hidden from her, but the attempt is still logged.
   expect((await callRoute(readNode, 'GET', 'two', { query: { path: '/' }, headers: eve })).status).toBe(404);
   deniedRequestLog().flush();
   const refused = await lines('?result=refused');
@@ -130,7 +130,7 @@ test('the first refusal has a line at once, and equal ones share another', async
   ]);
 });
 
-test('many different refusals stay few lines', async () => {
+test('caps the number of entries for many different denied requests', async () => {
   const before = (await lines('?limit=10000')).length;
   for (let time = 0; time < 200; time += 1) await create(`/guess/${time}`, eve);
   deniedRequestLog().flush();
@@ -139,7 +139,7 @@ test('many different refusals stay few lines', async () => {
   expect(added.at(-1)).toMatchObject({ who: 'user:eve', details: { times: 150 } });
 });
 
-test('somebody with the right for a part sees the lines of that part, and others none', async () => {
+test('a user sees only the entries for paths on which they have the audit permission', async () => {
   await create('/elsewhere', sue);
   const seen = await lines('?limit=10000', ann);
   expect(seen.length).toBeGreaterThan(2);
@@ -149,7 +149,7 @@ test('somebody with the right for a part sees the lines of that part, and others
   expect((await call(readAudit, '', eve)).status).toBe(403);
 });
 
-test('pages go back from a line, and a program follows on from the last', async () => {
+test('pages backwards with before and forwards with after', async () => {
   const all = await lines('?limit=10000');
   const page = await lines('?limit=3');
   expect(page).toEqual(all.slice(-3));
@@ -160,7 +160,7 @@ test('pages go back from a line, and a program follows on from the last', async 
   expect((await call(readAudit, '?from=yesterday', sue)).status).toBe(400);
 });
 
-test('a spreadsheet runs nothing of what people wrote', async () => {
+test('the CSV download escapes formulas in user input', async () => {
   await create('/orders/b', { ...sue, [reasonHeader]: encodeURIComponent('=HYPERLINK("http://x")') });
   const response = await call(readAudit, '?format=csv&limit=all', sue);
   expect(response.headers.get('content-disposition')).toContain('zoodeck-audit.csv');

@@ -28,7 +28,7 @@ function log() {
   return { events, info: note, warn: note, error: note };
 }
 
-/** A syslog over TCP: what came, whole. */
+/** Starts a TCP syslog server that collects everything it receives. */
 async function startSyslog(
   port = 0,
 ): Promise<{ server: Server; port: number; text: () => string; cut: () => void }> {
@@ -48,7 +48,7 @@ async function startSyslog(
   return { server, port: (server.address() as AddressInfo).port, text: () => text, cut };
 }
 
-test('the configuration names targets, and refuses others', () => {
+test('parses stdout and syslog targets, and rejects invalid ones', () => {
   const targets = (to: unknown) => auditSchema.parse({ to }).targets;
   expect(
     targets(['stdout', { syslog: 'udp://logs' }, { syslog: 'tls://[::1]:80' }, { syslog: '/dev/log' }]),
@@ -67,7 +67,7 @@ test('the configuration names targets, and refuses others', () => {
     expect(auditSchema.safeParse({ to: [to] }).success, JSON.stringify(to)).toBe(false);
 });
 
-test('a syslog that was away gets what it missed, and is told about once', async () => {
+test('sends missed entries after a syslog outage, and logs the outage once', async () => {
   const audit = newAudit();
   audit.note({ ...entry, act: 'before' });
   const first = await startSyslog();
@@ -88,14 +88,14 @@ test('a syslog that was away gets what it missed, and is told about once', async
   await forwarder.run();
   expect(told.events).toEqual(['auditTargetDown']);
   const second = await startSyslog(first.port);
-  // Another process goes on where this one ended.
+  // A new forwarder, as in another process, resumes where this one stopped.
   await new Forwarder(audit, 'tcp', syslogTo(to), told).run();
   await until('the missed line', () => second.text().includes('"act":"missed"') || undefined);
   expect(second.text()).toMatch(/^\d+ <108>1 /);
   expect(second.text()).not.toContain('"act":"set"');
 });
 
-test('lines go out by UDP', async () => {
+test('sends entries over UDP', async () => {
   const socket = createSocket('udp4');
   onTestFinished(() => void socket.close());
   await new Promise<void>((resolve) => socket.bind(0, '127.0.0.1', resolve));

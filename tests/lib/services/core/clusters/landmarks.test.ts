@@ -6,18 +6,18 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import { openStage } from '../../../../support/recipe-stage';
 import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 
-/** Two ensembles that one address leads to, one after the other, as through a tunnel. */
+/** One address leads first to one ensemble and then to another, as can happen through a tunnel. */
 
 const make = (client: ZooKeeperClient, path: string) => client.create(path, null, openAcl, 'persistent');
 
-test('another ensemble is recognised by its znodes, also where its zxids are ahead', async () => {
+test('detects a different ensemble by its znodes, even if its zxids are higher', async () => {
   const [{ client: a }, { client: b }] = await Promise.all([
     openStage().then((stage) => stage.client()),
     openStage().then((stage) => stage.client()),
   ]);
   const landmarks = () => new Landmarks(database, 'c');
   const database = openDatabase(':memory:', journalMigrations);
-  // A tree without znodes says nothing.
+  // An empty tree provides no evidence.
   expect(await landmarks().wereReplaced(a)).toBe(false);
   await make(b, '/first');
   for (const client of [a, b]) for (const path of ['/brokers', '/config', '/admin']) await make(client, path);
@@ -25,7 +25,7 @@ test('another ensemble is recognised by its znodes, also where its zxids are ahe
   expect(await landmarks().wereReplaced(a)).toBe(false);
   expect(await landmarks().wereReplaced(b)).toBe(true);
   expect(await landmarks().wereReplaced(b)).toBe(false);
-  // One that stayed is enough.
+  // One unchanged znode is enough to recognise the same ensemble.
   for (const path of ['/brokers', '/config']) {
     await b.delete(path, -1);
     await make(b, path);

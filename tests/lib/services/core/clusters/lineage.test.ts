@@ -20,7 +20,7 @@ function lineageIn(db = openDatabase(':memory:', journalMigrations)) {
   return { db, told, lineage: new Lineage(db, 'c', (setBack) => told.push(setBack)) };
 }
 
-test('a zxid that grows or stays is the same cluster; one behind is another, told once', () => {
+test('a lower zxid means a replaced cluster and is reported once', () => {
   const { lineage, told } = lineageIn();
   lineage.checkZxid(0x10n, 1_000, origin(1));
   lineage.observe(0x2_0000_0005n);
@@ -36,7 +36,7 @@ test('a zxid that grows or stays is the same cluster; one behind is another, tol
   lineage.requireSame(3_000, 'The plan');
 });
 
-test('what was seen is known after a restart of the console, and so is that it went back', () => {
+test('the newest zxid and a detected regression survive a restart of the console', () => {
   const { db, lineage } = lineageIn();
   lineage.checkZxid(0x7fff_ffff_ffff_fff0n, 1_000, origin(1));
   lineage.keep();
@@ -67,18 +67,21 @@ test.each([
   ['a standalone server', origin(1, orders), origin(2, ''), false],
   ['a second standalone server', origin(1, ''), origin(2, ''), false],
   ['an address that was added', origin(1, null, 'zk:1'), origin(2), false],
-])('a lower zxid at %s always voids plans, but is not always a loss', (_, before, after, isLoss) => {
-  const { db, lineage } = lineageIn();
-  lineage.checkZxid(0x20n, 1_000, before);
-  lineage.keep();
-  lineageIn(db).lineage.checkZxid(0x10n, 2_000, after);
-  const restarted = lineageIn(db).lineage;
-  expect(restarted.isKnownReplacedSince(1_500)).toBe(true);
-  expect(restarted.lossIn(members) !== null).toBe(isLoss);
-  expect(restarted.lossIn(members.slice(0, 1))).toBeNull();
-});
+])(
+  'a lower zxid at %s always invalidates plans, but does not always mean data loss',
+  (_, before, after, isLoss) => {
+    const { db, lineage } = lineageIn();
+    lineage.checkZxid(0x20n, 1_000, before);
+    lineage.keep();
+    lineageIn(db).lineage.checkZxid(0x10n, 2_000, after);
+    const restarted = lineageIn(db).lineage;
+    expect(restarted.isKnownReplacedSince(1_500)).toBe(true);
+    expect(restarted.lossIn(members) !== null).toBe(isLoss);
+    expect(restarted.lossIn(members.slice(0, 1))).toBeNull();
+  },
+);
 
-test('a session that moves to another server loses no data, but one that finds its own server behind does', async () => {
+test('a lower zxid counts as data loss on the same server, but not after moving to another', async () => {
   const dir = await tempDir('lineage');
   const servers = await Promise.all(
     ['a', 'b'].map((name) => startInProcess(path.join(dir, name), { forceSync: 'no' })),

@@ -4,7 +4,10 @@ import { isTooLongList, LongLists } from '@/lib/services/core/clusters/long-list
 
 const lost = () => new ConnectionFault('lost', 'the connection ended');
 
-/** Lists as a member with one connection gives them: all that are asked for stay open until it answers, or ends. */
+/**
+ * Simulates listing children over one connection. Every request stays pending until the test answers it or cuts the
+ * connection.
+ */
 function reading(lengths: Readonly<Record<string, number>>) {
   const lists = new LongLists();
   for (const [path, length] of Object.entries(lengths)) lists.note(path, length);
@@ -26,8 +29,8 @@ function reading(lengths: Readonly<Record<string, number>>) {
   return { lists, asked, read, settled, cut };
 }
 
-describe('a list that ended the connection', () => {
-  test('is asked for once, also by those who want it at the same moment', async () => {
+describe('a child list that broke the connection', () => {
+  test('is requested only once, even by concurrent callers', async () => {
     const { asked, read, settled, cut } = reading({ '/wide': 30_000 });
     const all = [read('/wide'), read('/wide'), read('/wide')];
     await settled();
@@ -38,7 +41,7 @@ describe('a list that ended the connection', () => {
     expect(asked).toHaveLength(0);
   });
 
-  test('is asked for again once it is notably shorter, not for each change', async () => {
+  test('is requested again only after it has become much shorter', async () => {
     const { lists, asked, read, settled, cut } = reading({ '/wide': 30_000 });
     const first = read('/wide');
     await settled();
@@ -53,7 +56,7 @@ describe('a list that ended the connection', () => {
     expect(await shorter).toBe('names');
   });
 
-  test('is the first of those under way; the others may be asked for again', async () => {
+  test('is assumed to be the first long list in flight, and the others can be retried', async () => {
     const { asked, read, settled, cut } = reading({ '/one': 30_000, '/two': 30_000, '/short': 10 });
     const all = [read('/short'), read('/one'), read('/two')];
     await settled();
@@ -65,7 +68,7 @@ describe('a list that ended the connection', () => {
   });
 });
 
-test('those who wait for a list that comes get one that is no older than their question', async () => {
+test('a caller that waits for a pending list gets a fresh result afterwards', async () => {
   const { asked, read, settled } = reading({ '/wide': 30_000 });
   const [first, second] = [read('/wide'), read('/wide')];
   await settled();
@@ -77,7 +80,7 @@ test('those who wait for a list that comes get one that is no older than their q
   expect(await second).toBe('names');
 });
 
-test('a list of millions is refused unasked', async () => {
+test('rejects a list of millions of children without sending a request', async () => {
   const { asked, read } = reading({ '/vast': 2_000_001 });
   expect(await read('/vast')).toBe('too long');
   expect(asked).toHaveLength(0);

@@ -3,7 +3,7 @@ import { OwnWrites } from '@/lib/services/core/clusters/own-writes';
 
 const answer = (zxid: bigint) => Promise.resolve({ zxid });
 
-test('a change is this console’s own if each of its notifications has a zxid of its writes', async () => {
+test('a change is the console’s own if all its notifications have zxids of its writes', async () => {
   const writes = new OwnWrites();
   await Promise.all([writes.track(answer(7n)), writes.track(answer(8n))]);
   await writes.whenSettled();
@@ -24,7 +24,7 @@ test('a deletion reported without a zxid is matched by its path, once', () => {
   expect([made('/b'), made('/a'), made('/a')]).toEqual([false, true, false]);
 });
 
-test('an awaited answer is waited for, and a refused write is nobody’s', async () => {
+test('whenSettled waits for a pending write, even if the write is rejected', async () => {
   const writes = new OwnWrites();
   expect(writes.whenSettled()).toBeNull();
   let refuse: (error: Error) => void = () => undefined;

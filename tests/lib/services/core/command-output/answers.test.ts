@@ -13,15 +13,15 @@ import {
 } from '@/lib/services/core/command-output/watches';
 import { parseJsonExactly } from '@/lib/services/core/probes/json';
 
-// Answers of Apache's server 3.8.0, and of ours, while tests/interop/kazoo/locks.py held its locks.
+// Responses captured from Apache 3.8.0 and from our server while tests/interop/kazoo/locks.py held its locks.
 const kinds = ['apache-3.8.0', 'zoodeck'] as const;
 
-describe.each(kinds)('what %s answers', (kind) => {
+describe.each(kinds)('responses of %s', (kind) => {
   const text = (name: string) => readFileSync(new URL(`./${kind}/${name}.txt`, import.meta.url), 'utf8');
   const json = (name: string) => parseJsonExactly(text(`admin-${name}`));
   const dump = parseDump(text('dump'));
 
-  test('four sessions are connected, and one connection without a session asks', () => {
+  test('cons lists four sessions and one connection without a session', () => {
     const connections = parseCons(text('cons'));
     expect(connections).toHaveLength(5);
     const withSession = connections.filter(({ sessionId }) => sessionId !== null);
@@ -34,7 +34,7 @@ describe.each(kinds)('what %s answers', (kind) => {
     }
   });
 
-  test('AdminServer names the same sessions as the words, to the last digit', () => {
+  test('the AdminServer and the four-letter words report exactly the same session IDs', () => {
     const ids = (found: readonly { sessionId: bigint | null }[]) =>
       found.flatMap(({ sessionId }) => (sessionId === null ? [] : [sessionId.toString(16)])).sort();
     expect(ids(connectionsFromJson(json('connections')))).toEqual(ids(parseCons(text('cons'))));
@@ -45,14 +45,14 @@ describe.each(kinds)('what %s answers', (kind) => {
       expect([...paths].sort()).toEqual([...dump.ephemerals.get(id)!].sort());
   });
 
-  test('ephemerals stand under their session, and sessions with the time they expire at', () => {
+  test('dump lists ephemerals by session, and sessions with their expiry times', () => {
     const paths = [...dump.ephemerals.values()].flat();
     expect(paths).toHaveLength(18);
     expect(paths.filter((path) => path.startsWith('/locks/orders/'))).toHaveLength(3);
     for (const { expiresAt } of dump.sessions.values()) expect(expiresAt).toBeGreaterThan(Date.UTC(2026, 0));
   });
 
-  test('watches are the same from all four answers, and as many as counted', () => {
+  test('all four watch listings agree, and their size matches wchs', () => {
     const byPath = parseWchp(text('wchp'));
     const plain = (paths: typeof byPath) =>
       [...paths]
@@ -72,7 +72,7 @@ describe.each(kinds)('what %s answers', (kind) => {
   });
 });
 
-test('a cut answer loses its half line and nothing else', () => {
+test('drops only the incomplete last line of a truncated response', () => {
   const line =
     ' /10.0.0.1:5[1](queued=3,recved=4,sent=5,sid=0x1,lop=PING,est=1,to=6,lcxid=0x1,lzxid=0x2,lresp=7,llat=1,minlat=0,avglat=0,maxlat=3)';
   expect(parseCons(`${line}\n /10.0.0.2:6[1](queued=0,rec`, true).map(({ address }) => address)).toEqual([
@@ -84,7 +84,7 @@ test('a cut answer loses its half line and nothing else', () => {
   );
 });
 
-test('what is no answer is read as nothing', () => {
+test('parses an invalid response as empty', () => {
   for (const reply of [null, [], 'x', { connections: 'x', session_id_to_ephemeral_paths: [1] }]) {
     expect(connectionsFromJson(reply)).toEqual([]);
     expect(dumpFromJson(reply)).toEqual({ sessions: new Map(), ephemerals: new Map() });
@@ -94,7 +94,7 @@ test('what is no answer is read as nothing', () => {
   expect(parseWchs('nonsense')).toBe(null);
 });
 
-test('a learner tells timeouts instead of expiries, and which sessions are its own', () => {
+test('parses a learner’s dump, which has timeouts for global sessions and marks local ones', () => {
   const text = [
     'SessionTracker dump:',
     'Local Session Sets (1)/(1):',
@@ -110,7 +110,7 @@ test('a learner tells timeouts instead of expiries, and which sessions are its o
   ]);
 });
 
-test('IPv6 addresses, TLS and negative ids keep their meaning', () => {
+test('parses IPv6 addresses, TLS connections and negative session IDs', () => {
   const [connection] = parseCons(
     ' /[0:0:0:0:0:0:0:1]:4[1](queued=0,recved=1,sent=1,sid=0xf000000000000001,lop=NA)',
   );
@@ -135,7 +135,7 @@ const connection = (sessionId: bigint, connectedAt: number, answeredMs: number) 
   ...{ sessionId, connectedAt, answeredMs },
 });
 
-test('a client not heard of for more than half of its timeout is silent, by its own member alone', () => {
+test('a client is silent after half its timeout, measured on its own member’s clock', () => {
   const joined = joinSessions(
     [
       { member: 'zk1', connections: [connection(1n, 1, 10_000), connection(2n, 1, 7_999)] },
@@ -151,7 +151,7 @@ test('a client not heard of for more than half of its timeout is silent, by its 
   ]);
 });
 
-test('a session that moved is shown where it is now; one without a connection still holds its ephemerals', () => {
+test('lists a moved session at its current member, and a disconnected one that has ephemerals', () => {
   const dump = parseDump('ephemeral nodes dump:\n0x2:\n\t/gone\n');
   const joined = joinSessions(
     [

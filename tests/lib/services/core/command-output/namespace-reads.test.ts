@@ -6,7 +6,7 @@ import {
 
 const reports = new Map([['reports', { count: 10, bytes: 10_000_800, most: 1_000_080 }]]);
 
-test('reads below top-level znodes are found in mntr and in AdminServer’s monitor', () => {
+test('parses per-namespace reads from mntr and from the AdminServer’s monitor', () => {
   const lines = ['cnt_reports', 'sum_reports', 'max_reports'].map(
     (key, index) => `zk_${key}_read_per_namespace\t${[10, 10_000_800, 1_000_080][index]}`,
   );
@@ -22,7 +22,7 @@ test('reads below top-level znodes are found in mntr and in AdminServer’s moni
   expect(namespaceReadsFromJson(monitor)).toEqual(reports);
 });
 
-test('PrometheusMetricsProvider has them under names of its own, without the largest', () => {
+test('parses per-namespace reads from PrometheusMetricsProvider, which has no maximum', () => {
   const text =
     'zk_read_per_namespace_count{key="reports",}\t10.0\nzk_read_per_namespace_sum{key="reports",}\t1.00008E7\n';
   expect(parseNamespaceReads(text)).toEqual(

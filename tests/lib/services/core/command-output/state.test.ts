@@ -6,7 +6,7 @@ import { replyKind, whitelistLine } from '@/lib/services/core/command-output/ref
 import { tableOf } from '@/lib/services/core/command-output/tables';
 import { monitorKeys } from '@/lib/services/core/probes/reading';
 
-// Answers as Apache 3.8.0 gave them: one standalone server under a little load, and an ensemble of three.
+// Responses captured from Apache 3.8.0: one standalone server under light load, and an ensemble of three.
 const captured = (name: string) => readFileSync(new URL(`apache-3.8.0/${name}.txt`, import.meta.url), 'utf8');
 
 describe('mntr and srvr', () => {
@@ -15,7 +15,7 @@ describe('mntr and srvr', () => {
     expect(monitorKeys.map((key) => fast.get(key))).toEqual(monitorKeys.map((key) => all.get(key)));
   });
 
-  test('mntr is read under the names of either metrics provider', () => {
+  test('maps the Prometheus provider’s metric names in mntr to the default names', () => {
     const values = parseMntr(
       [
         'zk_server_state\tleader',
@@ -34,7 +34,7 @@ describe('mntr and srvr', () => {
     expect([...values.keys()].filter((key) => key.includes('namespace'))).toEqual([]);
   });
 
-  test('mntr gives every key, with the values as written', () => {
+  test('returns every mntr key with its raw value', () => {
     const values = parseMntr(captured('standalone-mntr'));
     expect(values.size).toBeGreaterThan(480);
     expect(values.get('server_state')).toBe('standalone');
@@ -44,12 +44,12 @@ describe('mntr and srvr', () => {
   });
 
   test.each([
-    ['as by default', captured('standalone-mntr')],
+    ['in the default format', captured('standalone-mntr')],
     [
-      'as for Prometheus',
+      'in the Prometheus format',
       'zk_a_sum\t6.0\nzk_a_count\t3.0\nzk_a{quantile="0.99"}\t5.0\nzk_a_total\t1.0\nzk_version\t3.9.3\r\nzk_b_sum\t1.0\n',
     ],
-  ])('the lines of some figures tell the same as all lines, %s', (_, text) => {
+  ])('parsing only selected mntr lines gives the same values as parsing all, %s', (_, text) => {
     const figures = [
       'version',
       'znode_count',
@@ -67,13 +67,13 @@ describe('mntr and srvr', () => {
     expect(some.size).toBeLessThan(all.size);
   });
 
-  test('a follower tells the size of its quorum and what it does', () => {
+  test('parses a follower’s quorum size and peer state', () => {
     const values = parseMntr(captured('follower-mntr'));
     expect(values.get('quorum_size')).toBe('3');
     expect(values.get('peer_state')).toBe('following - broadcast');
   });
 
-  test('srvr gives its lines, and the zxid as lower-case hex', () => {
+  test('parses the fields of srvr, with the zxid as lower-case hex', () => {
     expect(parseSrvr(captured('leader-srvr'))).toEqual({
       version: '3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC',
       readOnly: false,
@@ -89,11 +89,11 @@ describe('mntr and srvr', () => {
     });
   });
 
-  test('stat is read like srvr, its clients apart', () => {
+  test('parses stat like srvr and ignores its client list', () => {
     expect(parseSrvr(captured('standalone-stat'))).toMatchObject({ mode: 'standalone', readOnly: false });
   });
 
-  test('a read-only member says so before anything else', () => {
+  test('detects the READ-ONLY banner of a read-only member', () => {
     const text =
       'Zookeeper version: 3.8.6-abc, built on x\nREAD-ONLY mode; serving only read-only clients\nMode: read-only\n';
     expect(parseSrvr(text)).toMatchObject({ readOnly: true, mode: 'read-only', latencyMs: null });
@@ -107,11 +107,11 @@ describe('mntr and srvr', () => {
     ['', null],
     ['many', null],
     [undefined, null],
-  ])('the number of %j is %j', (text, value) => {
+  ])('numberOf(%j) is %j', (text, value) => {
     expect(numberOf(text)).toBe(value);
   });
 
-  test('garbage gives nothing and throws nothing', () => {
+  test('parsing garbage returns no values and does not throw', () => {
     expect(parseMntr('\u0000\t\n\n zk_x\ty').size).toBe(0);
     expect(parseSrvr('Latency min/avg/max: a/b\nZxid: 17\n')).toMatchObject({
       latencyMs: null,
@@ -121,14 +121,14 @@ describe('mntr and srvr', () => {
   });
 });
 
-describe('refusals', () => {
-  test('a word outside the whitelist, and a member without a quorum, are told from answers', () => {
+describe('rejected commands', () => {
+  test('distinguishes a whitelist rejection and a not-serving reply from a normal response', () => {
     expect(replyKind(captured('refused-mntr'))).toBe('refused');
     expect(replyKind(captured('not-serving'))).toBe('notServing');
     expect(replyKind(captured('standalone-srvr'))).toBe('answer');
   });
 
-  test('the line that would allow a word names it once, beside the words the console uses', () => {
+  test('the suggested whitelist has the console’s words and the requested word once', () => {
     const line = '4lw.commands.whitelist=srvr, mntr, cons, dump, wchs, wchp, conf, envi, hash, ruok';
     expect(whitelistLine()).toBe(line);
     expect(whitelistLine('stat')).toBe(`${line}, stat`);
@@ -137,7 +137,7 @@ describe('refusals', () => {
 });
 
 describe('tables', () => {
-  test('cons has a row a connection; the one without a session has empty cells', () => {
+  test('cons has one row per connection, with empty cells if it has no session', () => {
     const table = tableOf('cons', captured('standalone-cons'))!;
     expect(table.columns.slice(0, 6)).toEqual(['address', 'ops', 'queued', 'recved', 'sent', 'sid']);
     expect(table.rows).toHaveLength(3);
@@ -145,13 +145,13 @@ describe('tables', () => {
     expect(table.rows.every((row) => row.length === table.columns.length)).toBe(true);
   });
 
-  test('stat has a row a client', () => {
+  test('stat has one row per client', () => {
     const table = tableOf('stat', captured('standalone-stat'))!;
     expect(table.columns).toEqual(['address', 'ops', 'queued', 'recved', 'sent']);
     expect(table.rows).toHaveLength(3);
   });
 
-  test('dump tells sessions, ephemerals and connections apart, each with its session', () => {
+  test('dump has separate rows for sessions, ephemerals and connections, each with its session', () => {
     const { rows } = tableOf('dump', captured('standalone-dump'))!;
     expect(rows).toContainEqual(['session', '0x100002530e50001', 'expires at Sun Nov 22 23:11:59 UTC 2026']);
     expect(rows).toContainEqual(['ephemeral', '0x100002530e50001', '/services/db/n1']);
@@ -173,14 +173,14 @@ describe('tables', () => {
     expect(tableOf('dump', text)!.rows).toEqual([['session', '0x100000000000007', '30000ms']]);
   });
 
-  test('wchc and wchp are the same pairs, turned round; a path may hold spaces, commas and equals signs', () => {
+  test('wchc and wchp give the same pairs, even for paths with spaces, commas and equals signs', () => {
     const bySession = tableOf('wchc', captured('standalone-wchc'))!;
     const byPath = tableOf('wchp', captured('standalone-wchp'))!;
     expect(byPath.rows).toContainEqual(['/a path/with, comma=1', '0x100002530e50001']);
     expect(byPath.rows.map(([path, session]) => [session, path]).sort()).toEqual([...bySession.rows].sort());
   });
 
-  test('wchs, dirs, hash and conf are names and values', () => {
+  test('parses wchs, dirs, hash and conf into names and values', () => {
     expect(tableOf('wchs', captured('standalone-wchs'))!.rows.map((row) => row[0])).toEqual([
       'connections',
       'paths',
@@ -197,13 +197,13 @@ describe('tables', () => {
     expect(tableOf('conf', captured('standalone-conf'))!.rows).toContainEqual(['clientPort', '21999']);
   });
 
-  test("conf of an ensemble's member ends with its verifier, without a line end", () => {
+  test('parses an ensemble member’s conf, including the last line without a line break', () => {
     const { rows } = tableOf('conf', captured('follower-conf'))!;
     expect(rows).toContainEqual(['server.3', '127.0.0.1:22113:22123:participant']);
     expect(rows.at(-1)).toEqual(['version', '0']);
   });
 
-  test('words that answer with one word have no table', () => {
+  test('commands with a one-word response have no table', () => {
     for (const word of ['ruok', 'isro', 'gtmk', 'crst', 'srst'] as const)
       expect(tableOf(word, 'imok')).toBeNull();
   });

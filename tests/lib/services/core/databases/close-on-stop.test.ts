@@ -8,7 +8,7 @@ import { cluster, startServices } from '../../../../support/console-host';
 import { startInProcess } from '../../../../support/in-process';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-test('the newest zxid is stored at a stop, although its database was opened before the session', async () => {
+test('stores the newest zxid at shutdown, even if its database was opened before the session', async () => {
   const dir = await tempDir('close-on-stop');
   const server = await startInProcess(dir);
   const main = cluster('c', [server.port]);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { planRowMoves, type Ensemble } from '@/lib/services/core/databases/ensembles';
 
-/** Whose rows are whose, when an id of the configuration stands for other members than before. */
+/** Which stored rows belong to which ensemble when a configured cluster ID points to different members. */
 
 const of = (key: string, members: string, chroot = ''): Ensemble => ({
   ...{ key, members: members.split(' '), chroot },
@@ -9,13 +9,13 @@ const of = (key: string, members: string, chroot = ''): Ensemble => ({
 const moves = (known: readonly Ensemble[], configured: readonly Ensemble[]) =>
   planRowMoves(known, configured).moves.map(({ from, to }) => `${from} > ${to}`);
 
-test('rows stay with their id while one member stays, also where the database is older than this list', () => {
+test('rows stay with their ID if one member is unchanged or no ensemble was recorded yet', () => {
   expect(moves([], [of('main', 'a b')])).toEqual([]);
   expect(moves([of('main', 'a b c')], [of('main', 'c d')])).toEqual([]);
   expect(planRowMoves([of('main', 'a b c')], [of('main', 'c d')]).known).toEqual([of('main', 'c d')]);
 });
 
-test('another ensemble under the same id finds nothing, and the first one finds its own again', () => {
+test('a different ensemble under the same ID starts empty, and the original gets its rows back', () => {
   const first = planRowMoves([of('main', 'a')], [of('main', 'b')]);
   expect(first.moves).toEqual([{ from: 'main', to: 'main#1' }]);
   const second = planRowMoves(first.known, [of('main', 'c')]);
@@ -34,7 +34,7 @@ test('an ensemble keeps its rows under a new id, and two that swap their ids swa
   ]);
 });
 
-test('another chroot is another ensemble, and two ids of the same members each keep their own', () => {
+test('a different chroot is a different ensemble, and two IDs with the same members stay separate', () => {
   expect(moves([of('main', 'a', '/one')], [of('main', 'a', '/two')])).toEqual(['main > main#1']);
   const known = [of('read', 'a'), of('write', 'a')];
   expect(moves(known, known.toReversed())).toEqual([]);

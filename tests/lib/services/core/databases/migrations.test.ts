@@ -9,7 +9,7 @@ import { journalMigrations } from '@/lib/store/schemas/journal-schema';
 import { metricsMigrations } from '@/lib/store/schemas/metrics-schema';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 
-/** Databases of the first release, with its rows as it wrote them. */
+/** Databases with the schema and rows of the first release. */
 const firstJournal = 3;
 const firstFacts = {
   ...{ roots: 1, read: 1, ops: { create: 0, set: 0, acl: 0, delete: 1 }, unchanged: 0, bytes: 1 },
@@ -25,7 +25,7 @@ const firstFacts = {
   },
 };
 
-test('a journal of the first release opens whole: its changes, jobs and what was seen of clusters', async () => {
+test('migrates a first-release journal with its changes, jobs and newest zxids', async () => {
   const folder = await tempDir('migrations');
   const file = `${folder}/changes.db`;
   const old = openDatabase(file, journalMigrations.slice(0, firstJournal));
@@ -66,7 +66,7 @@ test('a journal of the first release opens whole: its changes, jobs and what was
   await removeDir(folder);
 });
 
-test('stored facts keep their meaning and their unknown fields, and damage is named', () => {
+test('reads old job facts, keeps unknown fields, and reports damaged ones', () => {
   const db = openDatabase(':memory:', journalMigrations);
   const insert = db.prepare(
     `INSERT INTO jobs (id, cluster, kind, path, state, at, facts) VALUES (?, 'main', 'deleteTree', '/a', 'done', 1, ?)`,
@@ -81,7 +81,7 @@ test('stored facts keep their meaning and their unknown fields, and damage is na
   db.close();
 });
 
-test('alerts that were told before targets were kept apart have their cluster in a column', () => {
+test('migrates sent alerts from before per-target tracking to a cluster column', () => {
   const db = openDatabase(':memory:', journalMigrations.slice(0, 12));
   db.prepare('INSERT INTO alertsTold VALUES (?)').run(JSON.stringify({ cluster: 'main', kind: 'hangs' }));
   for (const statements of journalMigrations.slice(12)) db.exec(statements);
@@ -91,7 +91,7 @@ test('alerts that were told before targets were kept apart have their cluster in
   db.close();
 });
 
-test('samples of the first release are read beside new ones', () => {
+test('reads samples from the first release together with new ones', () => {
   const db = openDatabase(':memory:', metricsMigrations.slice(0, 1));
   const insert = db.prepare('INSERT INTO samples (cluster, member, at, fields) VALUES (?, ?, ?, ?)');
   insert.run('main', 'a:2181', 1_000, JSON.stringify({ znodes: 5 }));
@@ -102,7 +102,7 @@ test('samples of the first release are read beside new ones', () => {
   db.close();
 });
 
-test('databases without a timeline get one, and keep what they had', async () => {
+test('adds the timeline to older databases and keeps their data', async () => {
   const folder = await tempDir('migrations');
   const files = { metrics: `${folder}/metrics.db`, journal: `${folder}/changes.db` };
   const old = openDatabase(files.metrics, metricsMigrations.slice(0, 4));

@@ -21,7 +21,7 @@ async function fault(word: Promise<unknown>): Promise<WordError> {
   );
 }
 
-test('an answer is read to its end, however it is cut into packets', async () => {
+test('reads a response to the end across several packets', async () => {
   fake = await startFakeMember((_, socket) => {
     socket.write('im');
     setTimeout(() => socket.end('ok'), 20);
@@ -35,14 +35,14 @@ test('an answer is read to its end, however it is cut into packets', async () =>
   expect(fake.words).toEqual(['ruok']);
 });
 
-test('a member that accepts and stays silent costs the stated time', async () => {
+test('times out on a member that accepts the connection but does not respond', async () => {
   fake = await startFakeMember(() => null);
   const error = await fault(sendFourLetterWord(fake.member, 'mntr', options));
   expect(error.kind).toBe('timeout');
   expect(error.message).toContain('accepted the connection but did not answer within 300 ms');
 });
 
-test('an answer that never ends is cut at the limit', async () => {
+test('truncates an endless response at the size limit', async () => {
   fake = await startFakeMember((_, socket) => {
     const more = () => socket.writable && socket.write(Buffer.alloc(400, 'x'), () => setImmediate(more));
     more();
@@ -53,7 +53,7 @@ test('an answer that never ends is cut at the limit', async () => {
   expect(answer.text).toHaveLength(1_000);
 });
 
-test('nobody listening is unreachable; closing without a byte is silence', async () => {
+test('reports a refused connection as unreachable and an empty response as silent', async () => {
   const port = await freePort();
   const refused = await fault(sendFourLetterWord({ host: '127.0.0.1', port }, 'ruok', options));
   expect(refused.kind).toBe('unreachable');
@@ -62,7 +62,7 @@ test('nobody listening is unreachable; closing without a byte is silence', async
   expect((await fault(sendFourLetterWord(fake.member, 'ruok', options))).kind).toBe('silent');
 });
 
-test('the dialer may come from another copy of the code, as in a bundle', async () => {
+test('recognises errors from a dialer in another copy of the module, as in a bundle', async () => {
   vi.resetModules();
   const { dialerOf: another } = await import('@/lib/client/ways');
   const member = { host: '127.0.0.1', port: await freePort() };

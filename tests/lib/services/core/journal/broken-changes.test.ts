@@ -27,8 +27,8 @@ import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
 /**
- * The connection ends at each request of each kind of change, before the member has it or as it answers. Afterwards the history
- * says what happened, and undo brings back what was there.
+ * Cuts the connection at each request of each kind of change, either before the member receives it or before the
+ * response arrives. Afterwards the history must record the true outcome, and undo must restore the previous state.
  */
 
 const routes: Readonly<Record<string, object>> = { acl, data, jobs, node, changes };
@@ -85,14 +85,14 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-/** False once the change is over before the connection would end. */
+/** Returns false once the change completes before the connection is cut. */
 async function breakAt(of: string, step: number, lost: 'request' | 'answer'): Promise<boolean> {
   const ask = askerOf(of);
   const root = `/${of}-${lost}-${step}`;
   await client.create(root, null, openAcl, 'persistent');
   await client.create(`${root}/value`, Buffer.from('old'), openAcl, 'persistent');
   const before = await treeOf(client, root);
-  // The session is open before its requests are counted.
+  // Open the session first, so that only the change's requests are counted.
   await until('the session is open', async () =>
     (await ask('GET', `node?path=${root}`)).status === 200 ? true : undefined,
   );
@@ -110,7 +110,7 @@ async function breakAt(of: string, step: number, lost: 'request' | 'answer'): Pr
 }
 
 describe.concurrent.each(names)('%s', (name) => {
-  test('whatever request or answer is lost', async () => {
+  test('records the true outcome and can undo it, whichever request or response is lost', async () => {
     let broken = 0;
     for (const lost of ['request', 'answer'] as const)
       for (let step = 1; await breakAt(name, step, lost); step += 1) broken += 1;

@@ -19,8 +19,8 @@ import { journalDatabase } from '@/lib/services/core/databases/journal-database'
 import type { RouteHandler } from '@/lib/services/http';
 
 /**
- * The disk of the console is full: SQLite may not make its file longer, which is the same error. Values are random, because the
- * history packs others.
+ * Simulates a full disk by limiting SQLite's page count, which causes the same error. Values are random so that the
+ * history cannot compress them.
  */
 const scene = serviceScene('full-disk', (port) => [cluster('c', [port])]);
 
@@ -40,7 +40,7 @@ const look = (id: string, moving: string) =>
     return view.state === moving ? undefined : view;
   });
 
-test('a change whose znode cannot be kept is not made, and is made once there is space', async () => {
+test('rejects a change whose old value cannot be journalled, and allows it once there is space', async () => {
   await scene.client.create('/big', randomBytes(200_000), openAcl, 'persistent');
   const write = () => callRoute(data.PUT, 'PUT', 'c', { body: { path: '/big', data: '', version: 0 } });
   await callRoute(changes.GET, 'GET', 'c', {});
@@ -55,7 +55,7 @@ test('a change whose znode cannot be kept is not made, and is made once there is
   expect([(await write()).status, await valueOf('/big')]).toEqual([200, 0]);
 });
 
-test('no kind of change is made that cannot be kept', async () => {
+test('rejects every kind of change when the journal is full', async () => {
   const ask: Ask = (method, resource, body) => {
     const routes: Readonly<Record<string, object>> = { acl, data, node };
     const handler = (routes[resource] as Record<string, RouteHandler>)[method]!;
@@ -75,7 +75,7 @@ test('no kind of change is made that cannot be kept', async () => {
   }
 });
 
-test('what a disk that fills after the change cannot keep is found out later', async () => {
+test('an outcome that could not be stored on a full disk is resolved later', async () => {
   await scene.client.create('/later', Buffer.from('old'), openAcl, 'persistent');
   await callRoute(changes.GET, 'GET', 'c', {});
   journalDatabase().exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
@@ -93,7 +93,7 @@ test('what a disk that fills after the change cannot keep is found out later', a
   expect([undone.status, await valueOf('/later')]).toEqual([200, 3]);
 });
 
-test('a job stops before what it cannot keep, and runs on once there is space', async () => {
+test('a job stops before changes that it cannot journal, and resumes once there is space', async () => {
   await scene.client.create('/tree', null, openAcl, 'persistent');
   for (let index = 0; index < 20; index += 1)
     await scene.client.create(`/tree/${index}`, randomBytes(100_000), openAcl, 'persistent');
@@ -102,7 +102,7 @@ test('a job stops before what it cannot keep, and runs on once there is space', 
   });
   await look(body.id, 'planning');
   const run = () => callRoute(job.POST, 'POST', 'c', { params: { id: body.id }, body: { confirm: 'tree' } });
-  // The beginning of the job still finds room, what it deletes does not.
+  // There is room for the job's first entry, but not for the values that it deletes.
   journalDatabase().exec('PRAGMA wal_checkpoint(TRUNCATE)');
   journalDatabase().exec(`PRAGMA max_page_count = ${pages('page_count') + 20}`);
   await run();

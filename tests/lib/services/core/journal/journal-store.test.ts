@@ -31,7 +31,7 @@ function image(more: Partial<NodeImage> = {}): NodeImage {
   return { ...imageOf({ stat: full, data: Buffer.from('x'), acl }), ...more };
 }
 
-test('an entry is of unknown outcome until it is settled', () => {
+test('an entry’s outcome is unknown until it is settled', () => {
   const store = open();
   const id = store.add(change('/a', { before: image() }));
   expect(store.get('c', id)?.row).toMatchObject({ outcome: 'unknown', name: 'ana', reason: 'because' });
@@ -44,7 +44,7 @@ test('an entry is of unknown outcome until it is settled', () => {
   expect(store.get('other', id)).toBeNull();
 });
 
-test('lists are newest first, of one path or of all below it, a page at a time', () => {
+test('lists entries newest first, by path or subtree, with paging', () => {
   const store = open();
   for (const path of ['/a', '/a/b', '/a0', '/a.b', '/a/%', '/b']) store.add(change(path));
   const paths = (input: Record<string, unknown>) =>
@@ -61,7 +61,7 @@ test('lists are newest first, of one path or of all below it, a page at a time',
   });
 });
 
-test('a job is one row among all, and its znodes stand under it and under their own paths', () => {
+test('a job is one row in the list, and its items are found by job ID or path', () => {
   const store = open();
   store.add(change('/t', { kind: 'deleteTree', job: 'j', isJobHead: true, items: 2 }));
   store.addAll([change('/t/x', { kind: 'delete', job: 'j' }), change('/t', { kind: 'delete', job: 'j' })]);
@@ -73,7 +73,7 @@ test('a job is one row among all, and its znodes stand under it and under their 
   expect(store.jobItems('j', Number.MAX_SAFE_INTEGER, 10).map(({ row }) => row.path)).toEqual(['/t', '/t/x']);
 });
 
-test('beyond its bounds the oldest entries are dropped and counted, also after it is opened again', () => {
+test('drops and counts the oldest entries over its limits, and keeps the counts after reopening', () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JournalStore(db, { bytes: 1_000_000, entries: 10 });
   for (let index = 0; index < 30; index += 1) store.add(change(`/n${index}`));
@@ -88,7 +88,7 @@ test('beyond its bounds the oldest entries are dropped and counted, also after i
   expect(small.list('c', query()).changes[0]?.path).toBe('/n19');
 });
 
-test('the znodes of jobs have room of their own, and a job loses all of them or none', async () => {
+test('job items have their own size limit and are evicted one whole job at a time', async () => {
   const db = openDatabase(':memory:', journalMigrations);
   const store = new JournalStore(db, { bytes: 5_000, entries: 100, jobBytes: 20_000 });
   const single = store.add(change('/single', { before: image() }));
@@ -110,7 +110,7 @@ test('the znodes of jobs have room of their own, and a job loses all of them or 
   expect(new JournalStore(db).kept().bytes).toBe(store.kept().bytes);
 });
 
-test('an undo marks the change as undone, once it is done', () => {
+test('a change is marked as undone only after its undo succeeds', () => {
   const store = open();
   const id = store.add(change('/a', { outcome: 'done' }));
   const back = store.add(change('/a', { undoes: id }));
@@ -119,7 +119,7 @@ test('an undo marks the change as undone, once it is done', () => {
   expect(store.get('c', id)?.row.undoneBy).toBe(back);
 });
 
-test('what can be undone depends on what is there now', () => {
+test('whether a change can be undone depends on the znode’s current state', () => {
   const store = open();
   const kept = (kind: NewChange['kind'], before: NodeImage | null, after: NodeImage | null) =>
     store.get('c', store.add(change('/a', { kind, before, after, outcome: 'done' })))!;
@@ -145,7 +145,7 @@ test('what can be undone depends on what is there now', () => {
   expect(planUndo(failed, now).block).toBe('notDone');
 });
 
-test('hashes of ACLs do not hang on order; null data has none and empty data has one', () => {
+test('ACL hashes ignore order, and empty data has a hash but null data does not', () => {
   const acl = [
     { scheme: 'world', id: 'anyone', permissions: ['READ' as const] },
     { scheme: 'digest', id: 'u:h', permissions: ['WRITE' as const, 'READ' as const] },

@@ -26,7 +26,10 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** A write reaches the member, the connection ends, and its answer is lost: what the history says, and what undo does. */
+/**
+ * A write reaches the member, but the connection drops before the response. Checks what the history records and what
+ * undo does.
+ */
 
 const scene = serviceScene('lost-answers', (_, proxyPort) => [cluster('c', [proxyPort])]);
 
@@ -36,14 +39,14 @@ const valueOf = async (path: string) =>
     ? null
     : ((await scene.client.getData(path)).value.data?.toString() ?? '');
 
-/** Sends a change whose answer is lost; its entry in the history, and what the reply says of it. */
+/** Sends a change whose response is lost. Returns its history entry and the outcome check from the error response. */
 async function losing(
   op: OpName,
   route: RouteHandler,
   method: string,
   body: object,
 ): Promise<ChangeRow & { readonly check: OutcomeCheck }> {
-  // A session that is open: the proxy cuts at the write, not before it.
+  // Open the session first, so that the proxy cuts at the write and not earlier.
   await callRoute(node.GET, 'GET', 'c', { query: { path: '/' } });
   scene.proxy.cutAtReplyTo(ops[op].code);
   const answer = await callRoute(route, method, 'c', { body });
@@ -58,7 +61,7 @@ const creation = (path: string, value: string, more = {}) => ({
   ...more,
 });
 
-test('a value and an ACL that were written can be undone', async () => {
+test('a value or ACL write with a lost response can be undone', async () => {
   await scene.client.create('/value', Buffer.from('old'), openAcl, 'persistent');
   const set = await losing('setData', data.PUT, 'PUT', { path: '/value', data: text('new'), version: 0 });
   expect([set.outcome, await valueOf('/value')]).toEqual(['done', 'new']);
@@ -78,7 +81,7 @@ test.each(['set', 'acl'] as const)('a recreated znode does not prove the outcome
   expect(outcomeOf(sent, { nodes, births: null })).toMatchObject({ found: 'unclear', why: 'replaced' });
 });
 
-test('a znode that was made can be undone, whatever its mode', async () => {
+test('a plain or sequential create with a lost response can be undone', async () => {
   const made = await losing('create2', node.POST, 'POST', creation('/made', 'x'));
   expect([made.outcome, await takeBack(made), await valueOf('/made')]).toEqual(['done', 200, null]);
   await scene.client.create('/seq', null, openAcl, 'persistent');
@@ -89,7 +92,7 @@ test('a znode that was made can be undone, whatever its mode', async () => {
   expect([await takeBack(sequential), await valueOf('/seq/n-0000000000')]).toEqual([200, null]);
 });
 
-test('a znode that was made with its parents can be undone with them', async () => {
+test('a create with parents and a lost response can be undone, including the parents', async () => {
   const made = await losing('multi', node.POST, 'POST', creation('/a/b/c', 'x', { parents: true }));
   expect([made.kind, made.outcome, await valueOf('/a/b/c')]).toEqual(['createPath', 'done', 'x']);
   const look = (id: string, moving: string) =>
@@ -104,18 +107,18 @@ test('a znode that was made with its parents can be undone with them', async () 
   expect(await valueOf('/a')).toBeNull();
 });
 
-test('a znode that may not be read is called neither ours nor somebody else’s', () => {
+test('cannot decide whether an unreadable znode is the one that the console created', () => {
   const own: AclEntry = { scheme: 'digest', id: `nobody:${'A'.repeat(27)}=`, permissions: ['READ'] };
   const intended = intendedOf(Buffer.from('x'), aclOf([own]));
   const parts = { stat: null, data: 'noAuth', acl: null } as const;
   expect(isAsIntended(imageOf(parts), intended)).toBeNull();
   expect(isAsIntended(imageOf({ ...parts, acl: openAcl }), intended)).toBe(false);
-  // The entry for whoever asks comes back as an identity: the value alone tells.
+  // The server replaces an `auth` entry with the caller's identity, so only the value can be compared.
   const forAuth = intendedOf(Buffer.from('x'), aclOf([{ ...own, scheme: 'auth', id: '' }]));
   expect(isAsIntended(imageOf({ stat: null, data: Buffer.from('x'), acl: openAcl }), forAuth)).toBe(true);
 });
 
-test('a znode that a colleague made first is not called ours', async () => {
+test('does not claim a znode that another client created first', async () => {
   const before = creation('/theirs', 'mine');
   await callRoute(node.GET, 'GET', 'c', { query: { path: '/' } });
   await scene.client.create('/theirs', Buffer.from('theirs'), openAcl, 'persistent');
@@ -125,7 +128,7 @@ test('a znode that a colleague made first is not called ours', async () => {
   ]);
 });
 
-test('a quota that was set, changed or deleted is told as such', async () => {
+test('recognises a quota set, change or delete with a lost response as applied', async () => {
   await scene.client.create('/limited', null, openAcl, 'persistent');
   const limits = { count: 5, bytes: null, countHard: null, bytesHard: null };
   for (const [op, body] of [
@@ -140,7 +143,7 @@ test('a quota that was set, changed or deleted is told as such', async () => {
   }
 });
 
-test('a sequential create that the console did not live to see answered is found by the next session', async () => {
+test('the next session resolves a sequential create that was pending when the console stopped', async () => {
   const actor = { address: null, name: null, reason: null };
   const opened: number[] = [];
   for (const parent of ['/sent', '/unsent']) {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { NodeImage } from '@/lib/api/changes';
 import { outcomeOf, type CreateContext, type SentChange } from '@/lib/services/core/journal/outcome-of';
 
-/** What the console says of a change whose answer was lost, against a small model of one znode with its children. */
+/** Checks the reported outcome of a change with a lost response against a small model of one znode and its children. */
 
 interface Child {
   readonly czxid: number;
@@ -38,7 +38,7 @@ class Parent {
     return true;
   }
 
-  /** `version` null replaces any. */
+  /** A null `version` matches any version. */
   write(name: string, field: 'value' | 'acl', to: string, version: number | null): boolean {
     const child = this.children.get(name);
     const counter = field === 'value' ? 'version' : 'aversion';
@@ -75,7 +75,7 @@ type Others = typeof others extends fc.Arbitrary<infer Value> ? Value : never;
 
 function act(parent: Parent, steps: Others): void {
   for (const { op, name, value, owner } of steps) {
-    // Of the sequential ones the newest is changed.
+    // For sequential znodes, the newest one is changed.
     const at = name === 'n-' ? ([...parent.children.keys()].filter((one) => one !== 'a').at(-1) ?? '') : name;
     if (op === 'create') parent.create(name, value, owner);
     else if (op === 'delete') parent.delete(at, null);
@@ -86,7 +86,7 @@ function act(parent: Parent, steps: Others): void {
 const session = '0x5';
 const kinds = ['create', 'ephemeral', 'sequential', 'ephemeralSequential', 'set', 'acl', 'delete'] as const;
 
-/** The change as it is kept, and how it is made. */
+/** Returns the change as it is journalled, and a function that applies it. */
 function changeOf(parent: Parent, kind: (typeof kinds)[number]) {
   const isSequential = kind.toLowerCase().endsWith('sequential');
   const owner = kind.startsWith('ephemeral') ? session : null;
@@ -122,7 +122,7 @@ function nowOf({ children, births }: Parent, { path }: SentChange, most: number)
   return { nodes: nodes.map(([at, child]) => ({ path: `/p/${at}`, image: imageOf(child) })), births };
 }
 
-test('an outcome is never told wrongly, and always told where nobody else wrote', () => {
+test('never reports a wrong outcome, and always decides if no other client wrote', () => {
   const told = new Map<string, number>();
   fc.assert(
     fc.property(
@@ -146,7 +146,7 @@ test('an outcome is never told wrongly, and always told where nobody else wrote'
           return;
         }
         expect(node?.image[kind === 'acl' ? 'aclHash' : 'dataHash']).toBe('ours');
-        // An equal change of somebody else leaves the same.
+        // An identical change by another client cannot be distinguished from ours.
         if (![...before, ...after].some(({ value }) => value === 'ours')) expect(isMade).toBe(true);
       },
     ),
@@ -174,7 +174,7 @@ const creation = (path: string, more: Partial<CreateContext> = {}): SentChange =
 
 test.each([
   [
-    'two new znodes that are alike',
+    'two identical new znodes',
     creation('/p/n-', { isSequential: true }),
     [seen('/p/n-0000000004'), seen('/p/n-0000000003')],
     5,
@@ -211,11 +211,11 @@ test.each([
     null,
     'absent',
   ],
-] as const)('%s', (_, change, nodes, births, why) => {
+] as const)('classifies %s', (_, change, nodes, births, why) => {
   expect(outcomeOf(change, { nodes, births }).why).toBe(why);
 });
 
-test('members are told by what was asked for, once their configuration is another one', () => {
+test('a reconfig counts as applied if the configuration changed and matches the request', () => {
   const before = imageOf(born({ value: 'version=1' }));
   const change: SentChange = {
     kind: 'reconfig',

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { LoopDelay, delayWindowMinutes } from '@/lib/services/core/meter/loop-delay';
 import { processFigures } from '@/lib/services/core/meter/process-figures';
 
-test('a stall that nobody saw is told for ten minutes', () => {
+test('reports an event loop stall for ten minutes', () => {
   let delays: number[] = [];
   const histogram = {
     get count() {
@@ -27,7 +27,7 @@ test('a stall that nobody saw is told for ten minutes', () => {
   expect(loop.read()).toEqual({ p99Ms: 1, longestMs: 1 });
 });
 
-test('the monitor of this process sees that its event loop stood still', async () => {
+test('the process monitor detects a blocked event loop', async () => {
   const figures = processFigures();
   // The monitor ticks every 50 ms.
   const turn = () => new Promise((resolve) => setTimeout(resolve, 110));

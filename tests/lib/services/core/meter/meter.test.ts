@@ -3,7 +3,7 @@ import type { ConsoleResponse } from '@/lib/api/console';
 import { asPurpose, countRequest, countWord, Meter, meter, purposeOf } from '@/lib/services/core/meter/meter';
 import { prometheusText } from '@/lib/services/health/self-monitoring/prometheus';
 
-test('a rate is over the last minute, a total over all time', () => {
+test('a rate covers the last minute, and a total covers all time', () => {
   let now = 1_000_000;
   const counts = new Meter(() => now);
   for (let second = 0; second < 90; second += 1) {
@@ -21,7 +21,7 @@ test('a rate is over the last minute, a total over all time', () => {
   expect(counts.requestsOf('b').every(({ total }) => total === 0)).toBe(true);
 });
 
-test('the purpose travels with the work, also into the background, and the innermost counts', async () => {
+test('a request’s purpose propagates through async work, and the innermost one wins', async () => {
   const before = (purpose: string) =>
     meter()
       .requestsOf('travel')
@@ -44,11 +44,11 @@ test.each([
   ['/api/clusters/jobs/data', true, 'edit'],
   ['/api/clusters/x/node', false, 'browse'],
   ['/api/clusters/x/events/1', false, 'live'],
-] as const)('%s (mutates: %s) is asked for %s', (pathname, mutates, purpose) => {
+] as const)('%s (mutates: %s) has the purpose %s', (pathname, mutates, purpose) => {
   expect(purposeOf(pathname, mutates)).toBe(purpose);
 });
 
-test('the text for Prometheus has each family once, cumulative buckets, and names escaped', () => {
+test('the Prometheus output has unique families, cumulative buckets and escaped labels', () => {
   const counts = new Meter(() => 0);
   counts.request('a', 'probe');
   counts.jobItems('a', 5, 1);
@@ -89,7 +89,7 @@ test('the text for Prometheus has each family once, cumulative buckets, and name
   );
   const types = lines.filter((line) => line.startsWith('# TYPE')).map((line) => line.split(' ')[2]!);
   expect(new Set(types).size).toBe(types.length);
-  // What is not known is left out rather than told as nothing.
+  // Unknown values are omitted rather than reported as 0.
   expect(text).not.toContain('process_open_fds');
   expect(text).not.toContain('zoodeck_sampled_timestamp_seconds');
 });

@@ -20,7 +20,7 @@ describe('overload', () => {
     return { detector, turns };
   }
 
-  test('begins when stalls continue, is dated from the first, and ends after they stop', () => {
+  test('starts after repeated stalls, dates from the first one, and ends when they stop', () => {
     const { turns } = timeline();
     expect(turns(80, 125)).toBeNull();
     expect(turns(11, 1_000)).toBeNull();
@@ -62,12 +62,12 @@ describe('a console that stalls', () => {
     expect(await send('imok', 2_000)).toMatchObject({ text: 'imok' });
   });
 
-  test('still finds a member that hangs', async () => {
+  test('still detects a member that hangs', async () => {
     await expect(send(null, 600)).rejects.toMatchObject({ kind: 'timeout', isInconclusive: false });
   });
 });
 
-test('a probe that the console itself may have caused to fail changes nothing, and a refusal counts', async () => {
+test('ignores probe failures that the console may have caused, but not a refused connection', async () => {
   const fake = await startFakeMember((word) => (word === 'mntr' ? 'zk_server_state\tstandalone\n' : 'no'));
   onTestFinished(() => fake.stop());
   const failing = (code: string, stallMs: number): Dialer =>

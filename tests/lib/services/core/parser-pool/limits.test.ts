@@ -50,7 +50,7 @@ async function finished(start: RouteHandler, read: RouteHandler, body: object) {
   });
 }
 
-test('a value that exhausts the parser differs and is left out of a sync, and its neighbours are parsed', async () => {
+test('a value that exhausts the parser counts as different and is skipped by a sync', async () => {
   const view = await compare({ left: tree('a', '/left'), right: tree('a', '/right'), ignore: ['#$.a'] });
   expect(linesOf(await listed(view))).toEqual(['different /huge: value', 'different /z: value']);
   const sync = { kind: 'bringOver', path: '/right', comparison: view.id, lists: ['different'] };
@@ -59,7 +59,7 @@ test('a value that exhausts the parser differs and is left out of a sync, and it
   expect(planned).toContain('{"op":"set","path":"/right/z"}');
 });
 
-test('a check does not pass on such a value', async () => {
+test('a check reports a value that exhausts the parser as unreadable', async () => {
   // A check's parser needs little memory per item, so the value must be larger to exceed the heap by a safe margin.
   await plant(scene.client, { '/checked/a': '{"a":1}', '/checked/huge': gzipSync(lists(690_000)) });
   const body = { name: 'a', path: '/checked/*', expect: { value: { json: '$.a', is: 1 } } };
@@ -72,7 +72,7 @@ test('a check does not pass on such a value', async () => {
   ]);
 });
 
-test('a search counts such a value as not readable, and still matches its name', async () => {
+test('a search counts a value that exhausts the parser as unreadable, but matches its name', async () => {
   await plant(scene.client, {
     '/packed/b': gzipSync(Buffer.alloc(3_000_000, '\x01 text ').fill(0xff, 0, 1)),
   });
@@ -88,7 +88,7 @@ test('a search counts such a value as not readable, and still matches its name',
   });
 });
 
-test('the import of such a file is refused by its name', async () => {
+test('rejects an import that exhausts the parser and names the file', async () => {
   const file = Buffer.from(lists(2_000_000)).toString('base64');
   const body = { kind: 'import', path: '/new', file, name: 'big.json', overwrite: false, prune: false };
   expect((await callRoute(jobs.POST, 'POST', 'a', { body })).body.error.message).toMatch(
@@ -96,7 +96,7 @@ test('the import of such a file is refused by its name', async () => {
   );
 });
 
-test('a parser that does not answer in time is killed, and the next value gets another one', async () => {
+test('kills a parser that times out and uses a new one for the next value', async () => {
   const decode = () => parseOne('decode', null, { path: '/', data: gzipSync('text'), message: null });
   await decode();
   for (const child of started) child.kill('SIGSTOP');

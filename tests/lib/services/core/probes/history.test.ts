@@ -8,7 +8,7 @@ import { openDatabase } from '@/lib/services/core/databases/database';
 import { TermStore, termRetentionMs } from '@/lib/services/core/databases/terms';
 import { rowOf } from '@/tests/support/facts';
 
-/** Who led from when to when, and how far behind members are in time, as probes tell it. */
+/** Leader terms and replication lag in time, as derived from probes. */
 
 function reading(at: number, role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
@@ -25,7 +25,7 @@ function store(): TermStore {
     throw error;
   });
 }
-/** Terms as `leader epoch from–to gap`, newest first. */
+/** Formats each term as `leader epoch from–to gap`, newest first. */
 function told(terms: readonly LeaderTerm[]): string[] {
   return terms.map(({ leader, epoch, from, fromExact, to, withoutLeaderMs, withoutExact }) => {
     const gap = withoutLeaderMs === null ? 'unknown' : `${withoutExact ? '' : '≤'}${withoutLeaderMs}`;
@@ -34,7 +34,7 @@ function told(terms: readonly LeaderTerm[]): string[] {
 }
 
 describe('leaders', () => {
-  test('a term goes on while its leader leads, and ends where another begins', () => {
+  test('a term lasts until its leader goes down, and the next leader starts a new one', () => {
     const history = new EnsembleHistory('c', store());
     history.add('a', leading(1_000, 1));
     history.add('b', reading(1_000, 'follower'));
@@ -46,7 +46,7 @@ describe('leaders', () => {
     expect(told(history.terms(9))).toEqual(['b 2 ~9000– ≤3000', 'a 1 ~1000–6000 unknown']);
   });
 
-  test('a leader that tells since when it leads, and how long nobody did, is believed', () => {
+  test('uses the uptime and leaderless time that a leader reports', () => {
     const history = new EnsembleHistory('c', store());
     history.add(
       'a',
@@ -60,7 +60,7 @@ describe('leaders', () => {
     expect(told(history.terms(9))).toEqual(['b 5 66000– 350', 'a 4 10000–65650 unknown']);
   });
 
-  test('the time a member took to start is not told as one without a leader', () => {
+  test('does not count a member’s startup time as time without a leader', () => {
     const history = new EnsembleHistory('c', store());
     history.add('a', leading(1_000, 1));
     history.add('a', reading(2_000, 'down'));
@@ -68,7 +68,7 @@ describe('leaders', () => {
     expect(told(history.terms(1))).toEqual(['b 2 ~5000– ≤4000']);
   });
 
-  test('a leader missed by one probe, and one that was cut off and does not know it, make no new term', () => {
+  test('neither a missed probe nor a stale leader starts a new term', () => {
     const history = new EnsembleHistory('c', store());
     history.add('a', leading(1_000, 1));
     history.add('a', reading(2_000, 'down'));
@@ -79,7 +79,7 @@ describe('leaders', () => {
     expect(told(history.terms(1))).toEqual(['b 2 ~4000– ≤1000']);
   });
 
-  test('one member can lead twice running; epochs that nobody saw leave the time before unknown', () => {
+  test('a member can lead two terms in a row, and skipped epochs make the gap unknown', () => {
     const history = new EnsembleHistory('c', store());
     history.add('a', leading(1_000, 1));
     history.add('a', leading(2_000, 2));
@@ -91,7 +91,7 @@ describe('leaders', () => {
     ]);
   });
 
-  test('where the epoch is not told, terms go by the leader and since when it leads', () => {
+  test('identifies terms by leader and leader uptime if the epoch is unknown', () => {
     const history = new EnsembleHistory('c', store());
     const lead = (at: number, uptime: number) => reading(at, 'leader', { leaderUptimeMs: uptime });
     history.add('a', lead(10_000, 5_000));
@@ -100,7 +100,7 @@ describe('leaders', () => {
     expect(told(history.terms(9)).map((term) => term.split(' ')[2])).toEqual(['28000–', '5000–20000']);
   });
 
-  test('a restart of the console goes on with the term that stands, and does not invent a gap', () => {
+  test('a restarted console continues the current term and does not invent a gap', () => {
     const terms = store();
     new EnsembleHistory('c', terms).add('a', leading(1_000, 1));
     const again = new EnsembleHistory('c', terms);
@@ -111,7 +111,7 @@ describe('leaders', () => {
     expect(told(later.terms(1))).toEqual(['b 2 ~90000000– unknown']);
   });
 
-  test('terms are kept a while, a bounded number a cluster', () => {
+  test('prunes terms by age and by count per cluster', () => {
     const terms = store();
     const now = termRetentionMs * 2;
     const put = (cluster: string, from: number) =>
@@ -140,7 +140,7 @@ describe('leaders', () => {
 });
 
 describe('lag in time', () => {
-  test('grows from when the ensemble passed the member’s zxid, taken as even between probes', () => {
+  test('counts from when the ensemble passed the member’s zxid, interpolated between probes', () => {
     const clock = new ZxidClock();
     clock.observe(0x100000064n, 1_000);
     clock.observe(0x1000000c8n, 11_000);
@@ -149,7 +149,7 @@ describe('lag in time', () => {
     expect(clock.lag(0x100000001n, 12_000)).toEqual({ ms: 11_000, atLeast: true });
   });
 
-  test('a new leader that has written nothing puts nobody behind; its first write does', () => {
+  test('starts at a new leader’s first write, not at its election', () => {
     const clock = new ZxidClock();
     clock.observe(0x100000005n, 1_000);
     clock.observe(0x200000000n, 2_000);
@@ -158,7 +158,7 @@ describe('lag in time', () => {
     expect(clock.lag(0x100000005n, 64_000)).toEqual({ ms: 3_000, atLeast: false });
   });
 
-  test('is not known of what nobody saw, and remembers a bounded time', () => {
+  test('is unknown without observations, and is a lower bound beyond the stored history', () => {
     const clock = new ZxidClock();
     expect(clock.lag(1n, 5)).toBeNull();
     for (let index = 1; index <= 1_000; index += 1) clock.observe(BigInt(index), index * 1_000);
@@ -191,7 +191,7 @@ test.each([
   },
 );
 
-test('a deposed leader begins no term when its successor stops', () => {
+test('a deposed leader does not start a new term when its successor stops', () => {
   const history = new EnsembleHistory('c', store());
   history.add('b', leading(50_000, 2));
   history.add('b', reading(51_000, 'down'));
@@ -199,7 +199,7 @@ test('a deposed leader begins no term when its successor stops', () => {
   expect(history.terms(9)).toMatchObject([{ leader: 'b' }]);
 });
 
-test('the starts before a rebuild are no restart loop, but those after it are', () => {
+test('only restarts after a rebuild count towards a restart loop', () => {
   const startsIn = (...epochs: number[]) => {
     const readings = epochs.flatMap((epoch, index) => [
       reading(index * 60_000, 'down', { silence: 'refused' }),

@@ -16,7 +16,7 @@ test.each([
         parseSrvr(`Zookeeper version: ${version}\nZxid: 0x1234567890abcdef\n${'x'.repeat(answerChars)}`),
       ),
   ],
-])('a reading that is kept does not keep the answer to %s in memory', (_, read) => {
+])('a stored reading does not retain the %s response in memory', (_, read) => {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc');
   read();

@@ -7,7 +7,7 @@ afterEach(() => void vi.useRealTimers());
 const after = (ms: number, value: string) => () =>
   new Promise<string>((resolve) => setTimeout(() => resolve(value), ms));
 
-test('the very first reading is awaited, so that nothing is told as unknown that is only on its way', async () => {
+test('waits for the first reading, up to the timeout', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
   const first = known.get('a', 2_500, after(2_000, 'read'));
   await vi.advanceTimersByTimeAsync(2_000);
@@ -17,7 +17,7 @@ test('the very first reading is awaited, so that nothing is told as unknown that
   expect(await hung).toBeNull();
 });
 
-test('where an older answer is known, a slow reading delays nothing', async () => {
+test('returns the cached value instead of waiting for a slow reading', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
   const first = known.get('a', 2_500, after(0, 'old'));
   await vi.advanceTimersByTimeAsync(0);
@@ -30,7 +30,7 @@ test('where an older answer is known, a slow reading delays nothing', async () =
   expect(await known.get('a', 2_500, after(0, 'unasked'))).toBe('new');
 });
 
-test('an answer from before the clock was put back is read again', async () => {
+test('refreshes a cached value after the clock is set back', async () => {
   const known = new LastKnown<string>(10_000, (before) => before ?? 'failed');
   const look = async (value: string) => {
     const looked = known.get('a', 2_500, () => Promise.resolve(value));

@@ -3,7 +3,7 @@ import { LastMinute } from '@/lib/services/core/probes/last-minute';
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 
-test('two weeks of probes that nobody asked about leave the count of one minute', () => {
+test('keeps only the last minute’s counts after two weeks without a read', () => {
   const probes = new LastMinute();
   const end = start + 14 * 86_400_000;
   for (let now = start; now < end; now += 2_000) probes.add(now);
@@ -13,7 +13,7 @@ test('two weeks of probes that nobody asked about leave the count of one minute'
   expect(probes.total(end + 60_000)).toBe(0);
 });
 
-test('a clock that is put back does not keep old counts', () => {
+test('discards old counts when the clock is set back', () => {
   const probes = new LastMinute();
   probes.add(start);
   probes.add(start - 3_600_000);

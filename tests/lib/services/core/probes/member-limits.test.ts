@@ -13,7 +13,7 @@ import { startInProcess, type InProcessServer } from '../../../../support/in-pro
 import { freePorts } from '../../../../support/ports';
 import { removeDir, tempDir } from '../../../../support/temp';
 
-// Members with another jute.maxbuffer than the default, which their AdminServers report.
+// Members with a non-default jute.maxbuffer, which their AdminServers report.
 const raisedBytes = 4_194_304;
 const loweredBytes = 65_536;
 let dir: string;
@@ -51,10 +51,10 @@ afterAll(async () => {
 const large = (fill: string) => Buffer.alloc(2_500_000, `{"host":"${fill}"}`);
 const save = (path: string, value: Buffer, version: number, id = 'c') =>
   callRoute(data.PUT, 'PUT', id, { body: { path, data: value.toString('base64'), version } });
-/** Of these lengths, `toEqual` takes minutes. */
+/** `toEqual` takes minutes on buffers of this size. */
 const isAt = async (path: string, value: Buffer) => (await raised.getData(path)).value.data?.equals(value);
 
-test('what members with a raised limit take can be saved, undone, copied, deleted and imported', async () => {
+test('with a raised limit, large values can be saved, undone, copied, deleted and imported', async () => {
   await raised.create('/shop', null, openAcl, 'persistent');
   await raised.create('/shop/list', large('a'), openAcl, 'persistent');
   expect((await save('/shop/list', large('b'), 0)).status).toBe(200);
@@ -77,7 +77,7 @@ test('what members with a raised limit take can be saved, undone, copied, delete
   expect(await isAt('/imported/list', large('a'))).toBe(true);
 });
 
-test('a lower limit is kept, and the session with it', async () => {
+test('enforces a lowered limit without losing the session', async () => {
   await lowered.create('/small', null, openAcl, 'persistent');
   expect((await save('/small', Buffer.alloc(60_000), 0, 'l')).status).toBe(200);
   const before = clusterSession(cluster('l', [])).view();
@@ -88,14 +88,14 @@ test('a lower limit is kept, and the session with it', async () => {
   expect(clusterSession(cluster('l', [])).view()).toMatchObject({ since: before.since, state: 'connected' });
 });
 
-test('members that report none have the default, unless the configuration says another', async () => {
+test('assumes the default limit if members report none, unless juteMaxBuffer is set', async () => {
   const refused = await save('/copy/list', large('c'), 0, 'silent');
   expect(refused.body.error).toMatchObject({ code: 'TOO_LARGE', details: { limit: 1_048_575 } });
   expect(refused.body.error.message).toContain('set juteMaxBuffer in zoodeck.yaml');
   expect((await save('/copy/list', large('c'), 0, 'told')).status).toBe(200);
 });
 
-test('the property is read as Java reads it', () => {
+test('parses the property as Java does', () => {
   const texts = ['4194304', '0x400000', '#FF', '010', '0', '-5', '4m', '', '09', undefined];
   expect(texts.map(javaInteger)).toEqual([4_194_304, 4_194_304, 255, 8, 0, -5, null, null, null, null]);
 });

@@ -3,7 +3,7 @@ import { memberView as memberViewSchema } from '@/lib/api/overview';
 import { advanceMemberRow, firstRow, memberView } from '@/lib/services/core/probes/member-row';
 import { fromMonitor, nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
-/** What several readings of one member tell of it. */
+/** The state that is derived from successive readings of one member. */
 
 function reading(part: Partial<ProbeReading>): ProbeReading {
   return {
@@ -23,7 +23,7 @@ describe('a member over time', () => {
     });
   };
 
-  test('several members behind one address are no restarts and no changes of role', () => {
+  test('does not report restarts or role changes for several members behind one address', () => {
     const leader = (at: number) => reading({ at, uptimeMs: at + 500_000, role: 'leader' });
     const follower = (at: number) => reading({ at, uptimeMs: at + 90_000, role: 'follower' });
     const told = steps(follower(10_000), leader(20_000), follower(30_000), leader(40_000), follower(50_000));
@@ -36,7 +36,7 @@ describe('a member over time', () => {
     expect(blindSpots.map(({ what }) => what)).toEqual(['sharedAddress']);
   });
 
-  test('a member that pauses while it is asked is not several members', () => {
+  test('does not mistake a member that pauses during a probe for several members', () => {
     const at = (time: number, probeMs: number) =>
       reading({ at: time, probeMs, uptimeMs: time + probeMs - 500 });
     const { row } = advanceMemberRow(
@@ -47,7 +47,7 @@ describe('a member over time', () => {
     expect(advanceMemberRow(row, at(30_000, 3)).row).toMatchObject({ sharedAt: null, starts: [] });
   });
 
-  test('going down, and coming back as another role, are told once each', () => {
+  test('reports going down and returning in another role once each', () => {
     const told = steps(
       reading({ at: 1_000 }),
       reading({ at: 2_000, up: false, role: 'down' }),
@@ -68,14 +68,14 @@ describe('a member over time', () => {
     ]);
   });
 
-  test('a restart between two readings is seen by the uptime', () => {
+  test('detects a restart between two readings from the uptime', () => {
     const [, second] = steps(reading({ uptimeMs: 500_000 }), reading({ at: 6_000, uptimeMs: 4_000 }));
     expect(second?.events).toEqual([['memberRestarted', 'follower', 'follower']]);
     const [, steady] = steps(reading({ uptimeMs: 500_000 }), reading({ at: 6_000, uptimeMs: 499_500 }));
     expect(steady?.events).toEqual([]);
   });
 
-  test('a restart is told once, and also where the member was seen in an election in between', () => {
+  test('reports a restart once, even if the member was seen electing in between', () => {
     const before = reading({ uptimeMs: 500_000, elections: 1 });
     const electing = reading({ at: 5_000, role: 'unknown', uptimeMs: null });
     const after = { at: 6_000, uptimeMs: 900, elections: 1 };
@@ -87,7 +87,7 @@ describe('a member over time', () => {
     expect(kinds(before, down, reading(after))).toEqual([[], ['memberDown'], ['memberUp']]);
   });
 
-  test('a member that hung goes on with its time, one that was started again begins anew', () => {
+  test('keeps the since time after a hang, and resets it after a restart', () => {
     const before = reading({ at: 1_000, uptimeMs: 500_000, elections: 1 });
     const hung = reading({ at: 5_000, up: false, role: 'down', uptimeMs: null, elections: null });
     const sinceOf = (after: Partial<ProbeReading>) =>
@@ -98,7 +98,7 @@ describe('a member over time', () => {
     expect(sinceOf({ uptimeMs: 900, elections: 1 })).toBe(16_000);
   });
 
-  test('an election begins the uptime anew without being told as a restart', () => {
+  test('does not report a restart when an election resets the uptime', () => {
     const before = { uptimeMs: 500_000, elections: 1, observerSyncs: 0 };
     const after = { at: 6_000, uptimeMs: 4_000 };
     const kinds = (more: Partial<ProbeReading>) =>
@@ -108,7 +108,7 @@ describe('a member over time', () => {
     expect(kinds({ elections: 1, observerSyncs: 0 })).toEqual(['memberRestarted']);
   });
 
-  test('rows read and not yet read pass the contract', () => {
+  test('member views match the schema before and after the first reading', () => {
     const row = firstRow('zk1:2181', 5);
     const nowhere = { serverId: null, lag: null };
     expect(memberViewSchema.parse(memberView(row, 9, nowhere))).toMatchObject({

@@ -31,7 +31,7 @@ async function fakeMember(answers: Record<string, string | null>): Promise<FakeM
   return fake;
 }
 
-/** An AdminServer with Apache's own replies. */
+/** A fake AdminServer that returns replies captured from Apache. */
 async function adminServer(replies: Record<string, string>): Promise<string> {
   const server = createServer((request, response) => {
     const body = replies[(request.url ?? '').split('/').at(-1) ?? ''];
@@ -51,8 +51,8 @@ function probe(
   return probeMember({ member, dialer, adminServer, metricsProvider: null, holdsSession });
 }
 
-describe('how a member is read', () => {
-  test('mntr serves, with the zxid of srvr beside it', async () => {
+describe('probing a member', () => {
+  test('uses mntr, with the zxid from srvr', async () => {
     const fake = await fakeMember({
       mntr: captured('standalone-mntr.txt'),
       srvr: captured('standalone-srvr.txt'),
@@ -70,7 +70,7 @@ describe('how a member is read', () => {
     expect(fake.words.sort()).toEqual(['mntr', 'srvr']);
   });
 
-  test('where mntr is refused AdminServer serves, with the zxid exact', async () => {
+  test('falls back to the AdminServer if mntr is rejected, and keeps the zxid exact', async () => {
     const fake = await fakeMember({});
     const stats = captured('admin-server-stats.txt').replace(
       /("last_processed_zxid" : )\d+/,
@@ -87,7 +87,7 @@ describe('how a member is read', () => {
     expect(reading.znodes).toBeGreaterThan(0);
   });
 
-  test('without either srvr serves, and the lines that would tell more are named', async () => {
+  test('falls back to srvr and suggests the settings that enable mntr and the AdminServer', async () => {
     const fake = await fakeMember({ srvr: captured('leader-srvr.txt') });
     const reading = await probe(fake.member, await adminServer({}));
     expect(reading).toMatchObject({
@@ -103,7 +103,7 @@ describe('how a member is read', () => {
     ]);
   });
 
-  test('without mntr and AdminServer the Prometheus endpoint serves, with role and zxid of srvr', async () => {
+  test('falls back to the Prometheus endpoint, with the role and zxid from srvr', async () => {
     const fake = await fakeMember({ srvr: captured('leader-srvr.txt') });
     const text = '# TYPE watch_count gauge\nwatch_count 7.0\nnum_alive_connections 3.0\nznode_count 9.0\n';
     const base = await adminServer({ metrics: text });
@@ -115,27 +115,27 @@ describe('how a member is read', () => {
       ...{ watches: 7, connections: 3, znodes: 9, version: '3.8.0' },
     });
     expect(reading.blindSpots.map(({ what }) => what)).toEqual(['mntr']);
-    // Something else on that port is not taken for a member's.
+    // Another service on that port is not mistaken for the member's endpoint.
     const other = await adminServer({ metrics: 'up 1\n' });
     const told = await probeMember({ ...target, metricsProvider: other.replace(/commands$/, 'metrics') });
     expect(told.source).toBe('srvr');
   });
 
-  test('summaries and quantiles of the Prometheus endpoint have the keys of mntr', () => {
+  test('maps Prometheus summaries and quantiles to mntr keys', () => {
     const values = monitorOf(
       'fsynctime_count 4.0\nfsynctime_sum 10.0\nreadlatency{quantile="0.99",} 3.0\nreadlatency{quantile="0.5",} NaN\n' +
         'read_latency_per{key="a",} 1.0\nuptime 1.2E7\nconnection_rejected_total 4.0\n',
     );
     expect(Object.fromEntries(values)).toMatchObject({
       ...{ avg_fsynctime: '2.5', p99_readlatency: '3.0', uptime: '1.2E7' },
-      // A counter, as from ZooKeeper 3.10 on.
+      // This is a counter since ZooKeeper 3.10.
       ...{ connection_rejected: '4.0' },
     });
     expect(values.has('p50_readlatency')).toBe(false);
     expect(values.has('read_latency_per')).toBe(false);
   });
 
-  test('a member that closes on every word is known by the connection alone', async () => {
+  test('reports a member that closes the connection on every word as up with an unknown role', async () => {
     const fake = await fakeMember({ mntr: '', srvr: '' });
     expect(await probe(fake.member)).toMatchObject({ up: true, role: 'unknown', source: 'client' });
   });
@@ -148,7 +148,7 @@ describe('how a member is read', () => {
     expect(reading.blindSpots[0]?.what).toBe('notServing');
   });
 
-  test('a hung member is down once each word went unanswered twice, unless our own session talks to it', async () => {
+  test('a hung member is down after two timeouts per word, unless it holds the console’s session', async () => {
     const fake = await fakeMember({ mntr: null, srvr: null });
     const [down, held] = await Promise.all([probe(fake.member), probe(fake.member, null, true)]);
     expect(down).toMatchObject({ up: false, role: 'down', source: 'none' });
@@ -161,7 +161,7 @@ describe('how a member is read', () => {
 });
 
 describe('a member that misbehaves', () => {
-  test('an answer lost once is asked for again at once: the member is up', async () => {
+  test('retries a lost response at once and reports the member as up', async () => {
     const asked = new Map<string, number>();
     const fake = await startFakeMember((word) => {
       asked.set(word, (asked.get(word) ?? 0) + 1);
@@ -172,7 +172,7 @@ describe('a member that misbehaves', () => {
     expect(Object.fromEntries(asked)).toEqual({ mntr: 2, srvr: 2 });
   });
 
-  test('a refused connection is down', async () => {
+  test('reports a member that refuses connections as down', async () => {
     const fake = await fakeMember({});
     await fake.stop();
     stops.splice(0);
@@ -181,7 +181,7 @@ describe('a member that misbehaves', () => {
     expect(told.fault).toContain('refuses connections');
   });
 
-  test('one that resets each connection, as at maxClientCnxns, is not told as down', async () => {
+  test('does not report a member that resets connections, as at maxClientCnxns, as down', async () => {
     const fake = await startFakeMember((_word, socket) => {
       socket.resetAndDestroy();
       return null;
@@ -193,7 +193,7 @@ describe('a member that misbehaves', () => {
     expect(told.blindSpots.map(({ what }) => what)).toEqual(['closes']);
   });
 
-  test('mntr that hangs beside srvr that answers is not told as refused', async () => {
+  test('reports a hanging mntr as unanswered, not rejected, if srvr responds', async () => {
     const fake = await fakeMember({ mntr: null, srvr: captured('standalone-srvr.txt') });
     const told = await probe(fake.member);
     expect(told).toMatchObject({ up: true, source: 'srvr' });
@@ -206,7 +206,7 @@ describe('a member that misbehaves', () => {
     ]);
   });
 
-  test('an answer that comes in drops and never ends costs the stated time', async () => {
+  test('times out on a response that trickles in and never ends', async () => {
     const fake = await startFakeMember((_word, socket) => {
       const drops = setInterval(() => socket.write('zk_x\t1\n'), 50);
       socket.on('close', () => clearInterval(drops));
@@ -217,7 +217,7 @@ describe('a member that misbehaves', () => {
     expect(fake.openMost()).toBeLessThanOrEqual(4);
   });
 
-  test('settings that TLS cannot use are a reading too, and end nothing', async () => {
+  test('reports unusable TLS settings as a failed probe instead of throwing', async () => {
     const tls = { ca: 'no certificate', cert: 'none', key: null, servername: null };
     const { member } = await fakeMember({});
     const told = await probe(member, null, false, dialerOf({ tls }));
@@ -231,7 +231,7 @@ describe('over TLS', () => {
   const settings = { ca, cert, key: clientKey, servername: null };
   const serving = { cert: memberPem, key: memberKey, ca, requestCert: true, rejectUnauthorized: true };
 
-  test('words are asked over TLS, with the certificate of the cluster', async () => {
+  test('sends four-letter words over TLS with the cluster’s certificate', async () => {
     const server = tls.createServer(serving, (socket) => {
       socket.once('data', (word) => socket.end(captured(`standalone-${word.toString()}.txt`)));
     });
@@ -250,7 +250,7 @@ describe('over TLS', () => {
     expect(await probeMember({ ...target, dialer: dialerOf({ tls: other }) })).toMatchObject({ up: false });
   });
 
-  test('AdminServer over https is trusted by the authority of the cluster and no other', async () => {
+  test('trusts an HTTPS AdminServer only through the cluster’s CA', async () => {
     const server = https.createServer(serving, (_request, response) => {
       response.end(captured('admin-monitor.txt'));
     });
@@ -263,7 +263,7 @@ describe('over TLS', () => {
     expect(await adminCommand({ ...target, dialer: direct }, 'monitor')).toBeNull();
   });
 
-  test('one AdminServer for several members on a host is read for the member whose port it names', async () => {
+  test('attributes a shared AdminServer only to the member whose client port it reports', async () => {
     const server = createServer((request, response) => {
       const command = request.url!.split('/').at(-1)!;
       const port = command === 'configuration' ? { client_port: 2182 } : { znode_count: 5 };
@@ -280,7 +280,7 @@ describe('over TLS', () => {
     expect(await Promise.all(counts)).toEqual([null, '5']);
   });
 
-  test('AdminServer is not followed elsewhere, and not read beyond its bound', async () => {
+  test('does not follow AdminServer redirects or read oversized responses', async () => {
     let followed = 0;
     const server = createServer((request, response) => {
       if (request.url === '/elsewhere') followed += 1;
@@ -300,7 +300,7 @@ describe('over TLS', () => {
 });
 
 describe("AdminServer's numbers", () => {
-  test('64-bit ids stay exact; what looks like one inside a text is left alone', () => {
+  test('keeps 64-bit IDs exact and leaves digits inside strings unchanged', () => {
     expect(parseJsonExactly('{"session_id" : 144115218547277831, "at": -9223372036854775808}')).toEqual({
       session_id: '144115218547277831',
       at: '-9223372036854775808',
@@ -309,7 +309,7 @@ describe("AdminServer's numbers", () => {
     expect(quoteWideIntegers(text)).toBe(text);
   });
 
-  test("Apache's connections reply names the session it means", () => {
+  test('reads the exact session ID from Apache’s connections reply', () => {
     const fields = flatten(parseJsonExactly(captured('admin-connections-one.txt')), '');
     expect(BigInt(fields.get('connections.0.session_id')!).toString(16)).toBe('100002530e50002');
   });
@@ -327,7 +327,7 @@ test.each([
   ['3.8.0-${mvngit.commit.id}, built on 2024-12-29 17:54 UTC', '3.8.0', 'apache'],
   ['3.8.4-zoodeck-0.1.0, built on 2026-11-22 23:12 UTC', '3.8.4-zoodeck-0.1.0', 'zoodeck'],
   ['v24.3.2.23-lts, built on x', 'v24.3.2.23-lts', null],
-])('the version line %j is short as %j', (line, short, product) => {
+])('shortens the version line %j to %j', (line, short, product) => {
   expect(shortVersion(line)).toBe(short);
   expect(productOf(line)).toBe(product);
 });

@@ -11,7 +11,7 @@ import type { MemberSources } from '@/lib/services/core/probes/observations';
 import { quorumView } from '@/lib/services/core/probes/quorum';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
-/** Who votes, who is up, and how many more may be lost, from what members and /zookeeper/config tell. */
+/** Derives the voters, the members that are up and the failure tolerance from the probes and /zookeeper/config. */
 
 function reading(role: ProbeReading['role'], more: Partial<ProbeReading> = {}): ProbeReading {
   return {
@@ -21,7 +21,7 @@ function reading(role: ProbeReading['role'], more: Partial<ProbeReading> = {}): 
   };
 }
 
-/** Members zk1, zk2 … of these readings, one after the other where a list is given. */
+/** Creates members zk1, zk2 … from these readings. A list gives one member's readings in order. */
 function members(...readings: (ProbeReading | ProbeReading[] | null)[]): MemberSources[] {
   return readings.map((read, index) => {
     const member: Member = { host: `zk${index + 1}`, port: 2181 };
@@ -43,7 +43,7 @@ const observer = reading('observer', { quorumSize: 3 });
 const down = reading('down', { silence: 'refused' });
 const timedOut = reading('down', { silence: 'hangs' });
 const later = (one: ProbeReading) => ({ ...one, at: 61_000 });
-/** The leader's readings of that minute. */
+/** The leader's readings over one minute. */
 const leadsOn = [leader, { ...leader, at: 31_000 }, later(leader)];
 const looking = reading('looking');
 
@@ -56,27 +56,27 @@ describe('without the configuration', () => {
       { voters: 3, votersUp: 2, canLose: 0, holds: true },
     ],
     [
-      'one of three hangs, and the leader counts it yet',
+      'one of three hangs, and the leader still counts it',
       [leader, follower, timedOut],
       { voters: 3, votersUp: 2, votersUnknown: 1, canLose: null, holds: true },
     ],
     [
-      'two of three are out of the console’s reach, while a leader counts them for a minute and more',
+      'two of three are unreachable from the console, but the leader counts them for over a minute',
       [leadsOn, [follower, timedOut, later(timedOut)], [follower, timedOut, later(timedOut)]],
       { voters: 3, votersUp: 3, canLose: 1, holds: true },
     ],
     [
-      'one answers, and serves nothing while the others have a leader',
+      'one responds but is not serving while the others have a leader',
       [reading('leader', { quorumSize: 3, syncedFollowers: 1 }), follower, looking],
       { voters: 3, votersUp: 2, canLose: 0, holds: true },
     ],
     [
-      'an observer is no voter',
+      'an observer does not count as a voter',
       [leader, follower, follower, observer],
       { voters: 3, votersUp: 3, canLose: 1, observers: 1, observersUp: 1 },
     ],
     [
-      'one that is down is an observer still',
+      'an observer that is down still counts as an observer',
       [leader, follower, follower, [observer, down]],
       { voters: 3, canLose: 1, observers: 1, observersUp: 0 },
     ],
@@ -86,7 +86,7 @@ describe('without the configuration', () => {
       { voters: 3, votersUp: 3, canLose: 1, assumes: ['equalVotes', 'distinctIds', 'dataLoaded'] },
     ],
     [
-      'only a follower is: it proves a quorum, but not a spare voter',
+      'only a follower is configured: it proves a quorum, but not a spare voter',
       [follower],
       { voters: 3, votersUp: 2, votersUnknown: 1, canLose: null, holds: true },
     ],
@@ -96,7 +96,7 @@ describe('without the configuration', () => {
       { mode: 'ensemble', voters: 3, votersUp: 3, holds: true },
     ],
     [
-      'one is left over',
+      'only one of three is up',
       [
         [follower, looking],
         [follower, down],
@@ -109,8 +109,12 @@ describe('without the configuration', () => {
       [reading('standalone')],
       { mode: 'standalone', voters: 1, votersUp: 1, canLose: 0, holds: true },
     ],
-    ['nothing answers', [down, down], { mode: 'unknown', voters: null, votersUp: null, canLose: null }],
-    ['nothing is read yet', [null], { mode: 'unknown', voters: null, votersUp: null, canLose: null }],
+    ['no member responds', [down, down], { mode: 'unknown', voters: null, votersUp: null, canLose: null }],
+    [
+      'no member has been probed yet',
+      [null],
+      { mode: 'unknown', voters: null, votersUp: null, canLose: null },
+    ],
   ] as const)('%s', (_, readings, quorum) => {
     expect(quorumView(members(...(readings as readonly (ProbeReading | null)[])), null)).toMatchObject({
       mode: 'ensemble',
@@ -120,7 +124,7 @@ describe('without the configuration', () => {
 });
 
 describe('with the configuration', () => {
-  test('while a leader counts them for a minute and more, voters out of the console’s reach are up', () => {
+  test('unreachable voters count as up if the leader has counted them for over a minute', () => {
     const unreached = [timedOut, later(timedOut)];
     const view = quorumView(members(leadsOn, unreached, unreached), three);
     expect(view).toMatchObject({ voters: 3, votersUp: 3, canLose: 1, holds: true });
@@ -128,7 +132,7 @@ describe('with the configuration', () => {
     expect(hung).toMatchObject({ voters: 3, votersUp: 1, canLose: null, writes: 'unknown' });
   });
 
-  test('a leader that counts a quiet follower only at times does not vouch for it', () => {
+  test('an unreachable follower is unknown unless the leader counts it consistently', () => {
     const counts = (...all: number[]) =>
       all.map((syncedFollowers, index) => ({
         ...leader,
@@ -140,13 +144,13 @@ describe('with the configuration', () => {
     expect(viewWith(counts(2, 2))).toMatchObject({ votersUp: 2, votersUnknown: 1, canLose: null });
     expect(viewWith(counts(1, 2, 2, 2))).toMatchObject({ votersUp: 2, votersUnknown: 1, canLose: null });
     expect(viewWith(counts(1, 2, 2, 2, 2, 2, 2, 2))).toMatchObject({ votersUp: 3, canLose: 1 });
-    // One reading shows that it is missing.
+    // A single reading without the follower is enough to mark it as missing.
     expect(viewWith(counts(2, 2, 1))).toMatchObject({ votersUp: 2, canLose: 0 });
   });
 
-  test('voters are those that it names; observers do not count', () => {
+  test('takes the voters from the configuration and does not count observers', () => {
     const view = quorumView(members(leader, follower, down, observer), withObserver);
-    // The leader counts one that hangs for a while yet.
+    // The leader keeps counting a hung follower for a while.
     expect(view).toMatchObject({
       voters: 3,
       votersUp: 2,
@@ -169,7 +173,7 @@ describe('with the configuration', () => {
     expect(view).toMatchObject({ observers: 1, observersUp: 0, observersUnlisted: 1 });
   });
 
-  test('members that time out may have a quorum of their own, so nothing is concluded', () => {
+  test('the quorum is unknown if the members that time out could form one', () => {
     const view = quorumView(members(looking, timedOut, timedOut), three);
     expect(view).toMatchObject({
       votersUp: 1,
@@ -180,7 +184,7 @@ describe('with the configuration', () => {
     });
   });
 
-  test('a lost quorum is told from it even when no member can say how many vote', () => {
+  test('detects a lost quorum even when no member reports the number of voters', () => {
     expect(quorumView(members(looking, down, down), three)).toMatchObject({
       votersUp: 1,
       holds: false,
@@ -188,7 +192,7 @@ describe('with the configuration', () => {
     });
   });
 
-  test('servers that the connection string leaves out are named, and counted through the leader', () => {
+  test('lists servers missing from the connection string and counts them through the leader', () => {
     const five = config(server(1), server(2), server(3), server(4), server(5));
     const view = quorumView(members(reading('leader', { syncedFollowers: 3 }), follower), five);
     expect(view).toMatchObject({ voters: 5, votersUp: 4, canLose: 1, holds: true });
@@ -196,7 +200,7 @@ describe('with the configuration', () => {
     expect(quorumView(members(follower, follower), five)).toMatchObject({ canLose: null, holds: true });
   });
 
-  test('weights and groups decide where there are any', () => {
+  test('applies weights and groups if they are configured', () => {
     const lines = [1, 2, 3, 4, 5].map((id) => server(id));
     const weighted = config(...lines, 'group.1=1:2:3:4:5', 'weight.1=5', 'weight.4=0', 'weight.5=0');
     const all = [reading('leader', { syncedFollowers: 4 }), follower, follower, follower, follower] as const;
@@ -210,14 +214,14 @@ describe('with the configuration', () => {
     expect(quorumView(without, weighted)).toMatchObject({ votersUp: 4, holds: false });
   });
 
-  test('a standalone server has none', () => {
+  test('a standalone server has no ensemble configuration', () => {
     expect(parseEnsembleConfig('')).toBeNull();
     expect(parseEnsembleConfig('version=0')).toBeNull();
   });
 });
 
-describe('what the configuration says', () => {
-  test('both forms of a server line are read, with several addresses and IPv6', () => {
+describe('parsing the configuration', () => {
+  test('parses both forms of a server line, with several addresses and IPv6', () => {
     const read = config(
       'server.1=zk1:2888:3888',
       'server.2=[fd00::2]:2888:3888:participant;[::]:2182',
@@ -240,7 +244,7 @@ describe('what the configuration says', () => {
     expect(read.version).toBe('100000000');
   });
 
-  test('a member is found by its client address, else by its host where only one server is there', () => {
+  test('matches a member by its client address, or by its host if only one server is there', () => {
     const local = config(
       'server.1=127.0.0.1:1:2:participant;127.0.0.1:2181',
       'server.2=127.0.0.1:3:4:participant;127.0.0.1:2182',
@@ -254,7 +258,7 @@ describe('what the configuration says', () => {
     expect(serverOfMember(nameless, { host: '127.0.0.1', port: 2181 })).toBeNull();
   });
 
-  test('more than half of the groups, each by more than half of its weight', () => {
+  test('a quorum needs a majority of groups, each with a majority of its weight', () => {
     const grouped = config(
       ...Array.from({ length: 9 }, (_, index) => server(index + 1)),
       'group.1=1:2:3',
@@ -263,7 +267,7 @@ describe('what the configuration says', () => {
     );
     expect(isQuorum(grouped, new Set(['1', '2', '4', '5']))).toBe(true);
     expect(isQuorum(grouped, new Set(['1', '2', '3', '4', '7']))).toBe(false);
-    // Two in one group can go, or one in each; two in each of two groups cannot.
+    // The quorum survives losing two members of one group, or one of each group, but not two in each of two groups.
     expect(tolerableFailures(grouped, ['1', '2', '3', '4', '5', '6', '7', '8', '9'])).toBe(3);
     expect(tolerableFailures(grouped, ['1', '2', '4', '5'])).toBe(0);
     expect(tolerableFailures(three, ['1', '2', '3'])).toBe(1);

@@ -9,7 +9,7 @@ import type { Silence } from '@/lib/services/core/probes/silence';
 import { freePort } from '../../../../support/ports';
 import { caPem, memberKey, memberPem, otherCaPem } from '../../../../support/tls-certificates';
 
-/** How a member is silent, from what its address answers. */
+/** Classifies why a member does not respond, from how the connection fails. */
 
 const servers: net.Server[] = [];
 afterAll(() => {
@@ -43,7 +43,7 @@ interface Case {
 }
 
 test.each<[Silence, string, Case]>([
-  ['refused', 'a port that nobody listens at', {}],
+  ['refused', 'a closed port', {}],
   ['noAddress', 'a name that does not exist', { resolve: failing('ENOTFOUND') }],
   ['noAddress', 'a name that no name server answers for', { resolve: failing('EAI_AGAIN') }],
   [
@@ -51,10 +51,10 @@ test.each<[Silence, string, Case]>([
     'a web server',
     { port: () => listening(net.createServer((socket) => socket.end('HTTP/1.1 400'))) },
   ],
-  ['certificate', 'an authority that is not trusted', { port: secure, tls: { ...trusting, ca: otherCaPem } }],
+  ['certificate', 'an untrusted CA', { port: secure, tls: { ...trusting, ca: otherCaPem } }],
   [
     'ownCertificate',
-    'a member that wants a certificate',
+    'a member that requires a client certificate',
     { port: () => secure({ requestCert: true, rejectUnauthorized: true }), tls: trusting },
   ],
 ])('%s: %s', async (silence, _, { port = freePort, resolve = found, tls: settings = null }) => {

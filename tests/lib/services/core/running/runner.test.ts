@@ -6,7 +6,7 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 
-/** No member answers, because the work of these runs asks nothing. */
+/** The fake member never responds, because these runs send no requests. */
 let fake: FakeMember;
 let host: ServicesHost;
 let one: ClusterSettings;
@@ -26,14 +26,14 @@ class Sample extends Run {
   protected readonly failed = { event: 'sampleFailed', message: 'a sample failed' };
 }
 
-/** Work that ends when told to. */
+/** Work that finishes or fails when the test decides. */
 function held(): { work: () => Promise<void>; end: () => void; fail: (error: Error) => void } {
   let [end, fail] = [(): void => undefined, (_: Error): void => undefined];
   const ended = new Promise<void>((resolve, reject) => ([end, fail] = [resolve, reject]));
   return { work: () => ended, end, fail };
 }
 
-test('running work is kept, and of what ended the oldest goes first', async () => {
+test('keeps running work and evicts the oldest finished run first', async () => {
   const runner = new Runner<Sample>('test.kept', 2, 'Not known.');
   const [first, second] = [held(), held()];
   const long = runner.start(new Sample(one, '/long'), first.work);
@@ -47,7 +47,7 @@ test('running work is kept, and of what ended the oldest goes first', async () =
   expect(() => runner.find(two, long.id)).toThrow('Not known.');
 });
 
-test('a run says what ended it, and the log has what the console did not expect', async () => {
+test('a run reports the error that ended it, and only unexpected errors are logged', async () => {
   const runner = new Runner<Sample>('test.failed', 9, 'Not known.');
   const failed = async (error: Error, isStopped = false) => {
     const { work, fail } = held();
@@ -65,7 +65,7 @@ test('a run says what ended it, and the log has what the console did not expect'
   expect(host.warnings).toContain('sampleFailed');
 });
 
-test('work ends and is forgotten when the console stops', async () => {
+test('stops and discards running work when the console stops', async () => {
   const ending = startServices([one]);
   const runner = new Runner<Sample>('test.ended', 9, 'Not known.');
   const { work, end } = held();

@@ -32,7 +32,7 @@ beforeEach(async () => {
     return word === 'hash' ? '' : 'imok';
   });
   cluster = {
-    // The limit of expensive words is one per process, so each test has a cluster of its own.
+    // The rate limit for expensive words lasts for the whole process, so each test uses its own cluster.
     ...{
       id: `c${(serial += 1)}`,
       label: 'c',
@@ -110,16 +110,16 @@ async function refused(
 const run = (word: Parameters<typeof runCommand>[1]['word']) =>
   runCommand(cluster, { member: memberName(fake.member), word });
 
-test('an answer is given as it came, and passes the contract', async () => {
+test('returns the raw response in a reply that matches the schema', async () => {
   const reply = commandResponse.parse(await run('ruok'));
   expect(reply).toMatchObject({ word: 'ruok', raw: 'imok', rawBytes: 4, truncated: false, table: null });
 });
 
-test('an endless answer is cut at 1 MiB and says so', async () => {
+test('truncates a long response at 1 MiB and flags it', async () => {
   expect(await run('cons')).toMatchObject({ rawBytes: 1_048_576, truncated: true });
 });
 
-test('expensive words run once in ten seconds per cluster, over all of them together', async () => {
+test('expensive words share a limit of one per ten seconds per cluster', async () => {
   await run('dump');
   const { retryAfterMs } = await refused(run('wchp'), 'TOO_MANY');
   expect(retryAfterMs).toBeGreaterThan(9_000);
@@ -127,7 +127,7 @@ test('expensive words run once in ten seconds per cluster, over all of them toge
   await run('srvr');
 });
 
-test('the turn comes back when the time is over, and clusters do not share it', () => {
+test('the rate limit resets after its interval and is separate for each cluster', () => {
   const limit = new RateLimit(10_000);
   expect(limit.reserve('a', 0)).toBe(0);
   expect(limit.reserve('a', 9_999)).toBe(1);
@@ -135,7 +135,7 @@ test('the turn comes back when the time is over, and clusters do not share it', 
   expect(limit.reserve('a', 10_000)).toBe(0);
 });
 
-test('however many ask at once, a member is asked ten words at a time', async () => {
+test('sends at most ten concurrent words to a member and rejects the rest', async () => {
   await fake.stop();
   fake = await startFakeMember(() => null);
   cluster = { ...cluster, members: [fake.member] };
@@ -152,14 +152,14 @@ test('however many ask at once, a member is asked ten words at a time', async ()
   await run('ruok');
 });
 
-test('a word the member does not allow comes with the line that would', async () => {
+test('a rejected word’s error includes the whitelist line that enables it', async () => {
   const { enableWith } = await refused(run('envi'), 'WORD_REFUSED');
   expect(enableWith).toBe(
     '4lw.commands.whitelist=srvr, mntr, cons, dump, wchs, wchp, conf, envi, hash, ruok',
   );
 });
 
-test('words that change a member are refused on a read-only cluster before anything is sent', async () => {
+test('rejects srst and crst on a read-only cluster without sending them', async () => {
   cluster = { ...cluster, readOnly: true };
   await refused(run('srst'), 'READ_ONLY_CLUSTER');
   await refused(run('crst'), 'READ_ONLY_CLUSTER');
@@ -173,7 +173,7 @@ test('only configured members are dialled', async () => {
   expect(fake.words).toEqual([]);
 });
 
-test('a digest log that is empty is an answer; silence to another word is not', async () => {
+test('accepts an empty response to hash as an empty digest log', async () => {
   expect(await run('hash')).toMatchObject({ raw: '', table: { rows: [] } });
 });
 
@@ -198,14 +198,14 @@ test.each([
   [{ origin: 'null' }, false],
   [{ 'sec-fetch-site': 'cross-site' }, false],
   [{ 'sec-fetch-site': 'same-site' }, false],
-])('a change with %j is let through: %s', (headers, allowed) => {
+])('a write request with the headers %j is allowed: %s', (headers, allowed) => {
   const check = () =>
     requireSameOrigin(request({ host: '127.0.0.1:3000', ...headers } as Record<string, string>));
   if (allowed) expect(check).not.toThrow();
   else expect(check).toThrow('Requests are refused from other origins');
 });
 
-test('a route hides what it did not expect, and logs it', async () => {
+test('a route logs an unexpected error and hides its message from the response', async () => {
   const handler = route({ auth: 'people', reply: z.object({}) }, () => {
     throw new Error('the password is hunter2');
   });
@@ -215,7 +215,7 @@ test('a route hides what it did not expect, and logs it', async () => {
   expect(logged).toHaveLength(1);
 });
 
-test('a reply lets nothing out that its schema does not name', async () => {
+test('a reply omits fields that are not in its schema', async () => {
   const handler = route({ auth: 'people', reply: z.object({ shown: z.string() }) }, () => ({
     shown: 'a',
     secret: 'b',
@@ -223,7 +223,7 @@ test('a reply lets nothing out that its schema does not name', async () => {
   expect(await (await handler(request({}), context({}))).json()).toEqual({ shown: 'a' });
 });
 
-test('a mutating route refuses other origins, read-only clusters, wrong bodies and wrong types', async () => {
+test('a mutating route rejects other origins, read-only clusters, invalid bodies and content types', async () => {
   const work = vi.fn(() => ({}));
   const options = {
     permission: 'edit',

@@ -6,7 +6,7 @@ import { remoteAddressHeader } from '@/lib/config/host';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
-// Words that reset a member's statistics are changes like others: who, when, where and why are kept.
+// Words that reset a member's statistics are journalled like other changes, with the user, time, member and reason.
 const scene = serviceScene('reset', (port) => [
   cluster('plain', [port]),
   cluster('strict', [port], { requireReason: true }),
@@ -16,7 +16,7 @@ const run = (of: string, word: string, headers: Record<string, string> = {}) =>
   callRoute(commands.POST, 'POST', of, { body: { member: `127.0.0.1:${scene.server.port}`, word }, headers });
 const journal = async (of: string) => (await callRoute(changes.GET, 'GET', of)).body.changes;
 
-test.each(['srst', 'crst'])('%s is journalled with who ran it where', async (word) => {
+test.each(['srst', 'crst'])('%s is journalled with the user, address and member', async (word) => {
   const who = { 'x-forwarded-user': 'ana', [remoteAddressHeader]: '10.0.0.7' };
   expect(await run('plain', word, who)).toMatchObject({ status: 200, body: { word } });
   const [row] = await journal('plain');
@@ -28,7 +28,7 @@ test.each(['srst', 'crst'])('%s is journalled with who ran it where', async (wor
   expect(body).toMatchObject({ before: null, after: null, undo: { does: null, block: 'noWay' } });
 });
 
-test('a reason is asked for where the cluster asks, and only for words that change something', async () => {
+test('requires a reason only for mutating words on clusters with requireReason', async () => {
   expect(await run('strict', 'srst')).toMatchObject({
     status: 422,
     body: { error: { code: 'REASON_REQUIRED' } },

@@ -18,8 +18,8 @@ interface Verdict {
 }
 
 /**
- * A new member with a tree that may grow. Each snapshot starts a preallocated log, and a purge keeps three snapshots
- * and the logs that they need. It is judged every two hours.
+ * Simulates a new member whose tree may grow. Each snapshot starts a preallocated log, and a purge keeps three
+ * snapshots and the logs that they need. Growth is evaluated every two hours.
  */
 function simulate(seed: number, days: number, purgesAt: (at: number) => boolean): Verdict[] {
   const random = new Random(seed);
@@ -88,7 +88,7 @@ test('a purge clears the report, and purging that stops is reported', () => {
   }
 });
 
-/** One reading per hour. Null is an hour without one. */
+/** One reading per hour. Null means that the hour has no reading. */
 function hourly(hours: number, steps: (hour: number) => number | null): FolderRow[] {
   return Array.from({ length: hours + 1 }, (_, hour) => hour).flatMap((hour) => {
     const [count, at] = [steps(hour), hour * hourMs];
@@ -116,7 +116,7 @@ test('growth starts at the last flat reading, and names the folder', () => {
   });
 });
 
-test('slow growth, and growth between weekly purges, need no action until they add up or a purge is overdue', () => {
+test('slow growth needs action only when it adds up, and weekly purging only when overdue', () => {
   const needsAction = (hours: number, steps: (hour: number) => number) =>
     folderGrowth(hourly(hours, steps), 0)?.needsAction;
   const daily = (hour: number) => Math.floor(hour / 24);

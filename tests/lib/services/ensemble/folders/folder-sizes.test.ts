@@ -11,7 +11,7 @@ const answered = { asked: 'conf', fault: null, enableWith: null };
 const conf = (settings: object) =>
   new Map(Object.entries(settings).map(([name, value]) => [name, `${value}`]));
 
-test('the sizes are swapped back for the releases that swap them', () => {
+test('corrects the folder sizes of releases that report them swapped', () => {
   const settings = conf({ dataDirSize: 1, dataLogSize: 2 });
   for (const version of ['3.5.10', '3.6.4', '3.7.2', '3.8.3', '3.9.0', '3.9.1'])
     expect(reportedSizes(settings, version, answered), version).toMatchObject({
@@ -26,7 +26,7 @@ test('the sizes are swapped back for the releases that swap them', () => {
   expect(reportedSizes(settings, null, answered)).toBe('unknownVersion');
 });
 
-test('one folder is recognized by its path or its size', () => {
+test('detects a shared folder by its path or its size', () => {
   const paths = { dataDir: '/a/version-2', dataLogDir: '/a/version-2' };
   for (const settings of [
     { dataDirSize: 7, dataLogSize: 7 },
@@ -80,7 +80,7 @@ function anHour() {
   return { db, store, read, outline };
 }
 
-test('rare readings are a line in every range, and an outage is a gap', () => {
+test('infrequent readings form a continuous line in every range, and an outage is a gap', () => {
   const { read, outline } = anHour();
   expect(read('5m', 18)).toEqual(Array.from({ length: 30 }, () => 64));
   expect(outline('1h', 60)).toEqual([64, 128, null, 128]);

@@ -43,7 +43,7 @@ const configure = (clusters: ClusterSettings[]) =>
   setConfiguredSettings({ ...consoleHost().settings, clusters });
 const reported = () => problemsOf(current()).filter(({ kind }) => kind === 'growingFolders');
 
-/** Lets time pass, and waits until the next reading is stored. */
+/** Advances the clock and waits until the next reading is stored. */
 async function readAfter(hours: number, bytes: number): Promise<void> {
   await clock.advance(hours * hourMs);
   logBytes = bytes;
@@ -56,13 +56,13 @@ async function readAfter(hours: number, bytes: number): Promise<void> {
   await expect.poll(stored, { interval: 2, timeout: 60_000 }).toBe(2);
 }
 
-test('growing folders are one problem after a day, across a restart, until they are purged', async () => {
+test('reports growing folders as one problem after a day, across a restart, until a purge', async () => {
   const grow = async (readings: number) => {
     for (let count = 0; count < readings; count += 1) await readAfter(0.75, logBytes + 64 * 1_048_576);
   };
   await grow(32);
   expect(reported()).toEqual([]);
-  // A cluster that leaves loses everything that is not stored.
+  // Removing the cluster discards all of its state that is not stored.
   await configure([]);
   await configure([configured()]);
   await grow(3);

@@ -12,7 +12,7 @@ import { cluster as settings } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-// Locks made by two sessions of the console's own client on a real server.
+// Locks created by two sessions of the console's own client on a real server.
 let one: ClusterSettings;
 let two: ClusterSettings;
 const scene = serviceScene('locks', (port) => {
@@ -37,7 +37,7 @@ beforeAll(async () => {
 
 const idOf = (cluster: ClusterSettings) => clusterSession(cluster).view().sessionId;
 
-test('holder, queue and who is next are read from the children alone', async () => {
+test('derives the holder, the queue and the next in line from the children alone', async () => {
   const locks = locksResponse.parse(await readLocks(one, '/app/a'));
   expect(locks).toMatchObject({ children: 2, recognised: 2, sessionsAt: null, watchesAt: null });
   expect(locks.queues).toHaveLength(1);
@@ -57,7 +57,7 @@ test('holder, queue and who is next are read from the children alone', async () 
   });
 });
 
-test('a parent of nothing in line, and one that is not there, are told as that', async () => {
+test('returns no queues for a parent without locks, and NO_NODE for a missing one', async () => {
   expect(await readLocks(one, '/app')).toMatchObject({ children: 3, recognised: 0, queues: [] });
   const missing = await readLocks(one, '/nope').catch((error: unknown) => error);
   expect(isApiError(missing, 'NO_NODE')).toBe(true);
@@ -70,7 +70,7 @@ async function finished(scan: ScanView): Promise<ScanView> {
   });
 }
 
-test('a search finds what is below the path only, with the deadlock between the two sessions', async () => {
+test('a scan finds only the locks below its path, and the deadlock between two sessions', async () => {
   const scan = await finished(startLockScan(one, '/app'));
   expect(scan).toMatchObject({ state: 'done', left: 0, skipped: 0, limited: false, fault: null });
   expect(scan.found.map(({ path, kind, holders, waiting }) => [path, kind, holders, waiting]).sort()).toEqual(
@@ -82,12 +82,12 @@ test('a search finds what is below the path only, with the deadlock between the 
   );
   expect(scan.deadlocks).toHaveLength(1);
   expect(scan.deadlocks[0]!.map(({ session }) => session).sort()).toEqual([idOf(one), idOf(two)].sort());
-  // Lists: /app and its three children, and the one below /app/deep.
+  // Five child lists: /app, its three children, and the child of /app/deep.
   expect(scan.read).toBe(5);
   expect((await finished(startLockScan(one, '/other'))).found).toEqual([]);
 });
 
-test('a search reads sessions along, so that holders are told with their clients', async () => {
+test('a scan also reads the sessions, so that holders show their client addresses', async () => {
   await finished(startLockScan(one, '/app'));
   const { sessionsAt, queues } = locksResponse.parse(await readLocks(one, '/app/a'));
   expect(sessionsAt).not.toBe(null);
@@ -98,7 +98,7 @@ test('a search reads sessions along, so that holders are told with their clients
   }
 });
 
-test('one search a cluster runs at a time, and ends when told to', async () => {
+test('only one scan per cluster runs at a time, and it can be cancelled', async () => {
   const first = startLockScan(one, '/');
   expect(() => startLockScan(one, '/app')).toThrow('A search below / is running on this cluster');
   cancelLockScan(one, first.id);
@@ -109,7 +109,7 @@ test('one search a cluster runs at a time, and ends when told to', async () => {
   expect((await finished(startLockScan(one, '/app'))).state).toBe('done');
 });
 
-test('all locks are listed from one reading of sessions, without those released since', async () => {
+test('lists all locks and deadlocks from one reading of the sessions', async () => {
   expect(await listLocks(two)).toMatchObject({ at: null, locks: [] });
   await readSessions(two);
   const list = lockListResponse.parse(await listLocks(two));

@@ -2,7 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { analyseLog } from '@/lib/services/ensemble/logs/analyse';
 
-/** tests/interop/member-logs.test.ts checks the messages against Apache's servers. This file varies what surrounds them. */
+/**
+ * tests/interop/member-logs.test.ts checks the messages against Apache's servers. This file varies the log formats
+ * around them.
+ */
 
 interface Written {
   readonly level: string;
@@ -37,7 +40,7 @@ const faults: Record<string, Written> = {
   connectionLimit: { level: 'WARN', message: 'Too many connections from /10.0.0.9 - max is 60' },
 };
 
-/** Clients choose paths, and port scanners cause exceptions. Neither may prove a cause. */
+/** Clients can put any text in a path, and port scanners cause exceptions. Neither may count as proof of a cause. */
 const noise: Written[] = [
   { level: 'INFO', message: 'Snapshotting: 0x100000001 to /data/version-2/snapshot.100000001' },
   {
@@ -107,7 +110,7 @@ test('each message is counted and dated in every layout, and other lines are not
   fc.assert(property, { seed: 47, numRuns: 600 });
 });
 
-test('a JSON logger is understood', () => {
+test('parses JSON log lines', () => {
   const record = {
     '@timestamp': '2026-07-01T12:00:00.000Z',
     level: 'ERROR',
@@ -134,7 +137,7 @@ test('a line proves a cause only if its time is known', () => {
   ]);
 });
 
-test('a log without timestamps has no time, and one that names its server says so', () => {
+test('a log without timestamps has no times, and the server ID is read from myid', () => {
   const bare = analyseLog('java.lang.OutOfMemoryError: Java heap space', start);
   expect(bare).toMatchObject({
     serverId: null,
@@ -144,7 +147,7 @@ test('a log without timestamps has no time, and one that names its server says s
   expect(analyseLog(logOf([faults.diskFull!]), start).serverId).toBe('1');
 });
 
-test('a failure before the member joined a quorum is history', () => {
+test('marks a failure from before the member joined a quorum as past', () => {
   const joined = { level: 'INFO', message: 'Peer state changed: following - broadcast' };
   const { messages, clues } = analyseLog(logOf([faults.diskFull!, faults.connectionLimit!, joined]), start);
   expect(messages).toMatchObject([

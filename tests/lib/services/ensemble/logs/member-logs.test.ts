@@ -11,7 +11,7 @@ import { freePort } from '../../../../support/ports';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-/** Each cluster has one member that is down, and finds its log in another way. */
+/** Each cluster has one member that is down, and uses a different source for its log. */
 
 const script = (code: string) => ({ run: [process.execPath, '-e', code] });
 const sources = {
@@ -67,7 +67,7 @@ test('opening the Overview reads the log, whose line confirms the cause', async 
   expect(await causesOf('file', 'rita')).toMatchObject([{ cause: 'diskFull', supporting: [] }]);
 });
 
-test('only the end of a command’s output is used, and paths are shown only to those who may read them', async () => {
+test('uses only the end of a command’s output, and hides paths that the user may not read', async () => {
   expect((await read('command')).read).toMatchObject({
     lines: 3,
     messages: [{ kind: 'diskFull' }, { kind: 'quota' }],
@@ -82,7 +82,7 @@ test.each([
   ['failing', 'ended with 3: no such pod'],
   ['endless', 'more than 64 MiB'],
   ['unknown', '{id} is not known'],
-])('a source that is %s says why', async (id, reason) => {
+])('reports the error for the log source "%s"', async (id, reason) => {
   expect((await read(id)).read).toMatchObject({
     messages: [],
     fault: { en: expect.stringContaining(reason) },

@@ -5,7 +5,7 @@ import { compareDigests, hashFromJson, parseHash } from '@/lib/services/ensemble
 const line = '4lw.commands.whitelist=srvr, mntr, hash';
 const word = '100000080: 294578697653\n100000100: 572445111555\n';
 
-test('the word and AdminServer tell the same', () => {
+test('the hash word and the AdminServer give the same digests', () => {
   const json = hashFromJson({
     digests: [
       { zxid: 4294967424, digest: 294578697653, digest_version: 2 },
@@ -16,11 +16,11 @@ test('the word and AdminServer tell the same', () => {
   expect(parseHash('nonsense\n')).toEqual(new Map());
 });
 
-test('a digest written as a negative number is the same one', () => {
+test('parses a negative digest as its unsigned 64-bit value', () => {
   expect(parseHash('80: -1').get('0x80')).toBe('18446744073709551615');
 });
 
-test('equal digests at equal zxids are told with the newest zxid', () => {
+test('reports equal digests with the newest common zxid', () => {
   const members = [
     { member: 'a', log: parseHash(word), up: true },
     { member: 'b', log: parseHash(`${word}100000180: 7\n`), up: true },
@@ -33,7 +33,7 @@ test('equal digests at equal zxids are told with the newest zxid', () => {
   });
 });
 
-test('another digest at an equal zxid is told with the oldest such zxid and all digests there', () => {
+test('reports a divergence with the oldest differing zxid and each member’s digest', () => {
   const parted = '100000080: 1\n100000100: 2\n';
   const members = [
     { member: 'a', log: parseHash(word), up: true },
@@ -78,13 +78,13 @@ test.each([
       { member: 'b', log: parseHash('200000001: 5\n'), up: true },
     ],
   ],
-] as const)('what cannot be compared says why: %s', (why, members) => {
+] as const)('gives the reason why digests cannot be compared: %s', (why, members) => {
   const view = compareDigests(members, line);
   expect(view).toMatchObject({ verdict: 'unknown', why, zxid: null });
   expect(view.enableWith).toBe(why === 'refused' ? line : null);
 });
 
-test('a member that is down is not told to change its configuration', () => {
+test('does not suggest a whitelist change for a member that is down', () => {
   const members = [
     { member: 'a', log: null, up: false },
     { member: 'b', log: null, up: true },

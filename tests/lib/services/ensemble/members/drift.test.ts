@@ -11,7 +11,7 @@ import {
   propertiesInForce,
 } from '@/lib/services/ensemble/members/member-facts';
 
-// Members side by side: what they tell in the shapes of Apache 3.8.0, and where they differ.
+// Compares the settings that members report, in Apache 3.8.0's formats, and finds the differences.
 
 const conf = (id: number, tickTime: number, servers: readonly number[]) =>
   factsFromConf(
@@ -29,7 +29,7 @@ const conf = (id: number, tickTime: number, servers: readonly number[]) =>
 const told = (facts: ReturnType<typeof conf> | null, version = '3.8.0') => ({ version, facts });
 const row = (rows: ReturnType<typeof driftRows>, name: string) => rows.find((one) => one.name === name);
 
-test('a setting that must be equal and is not differs; ports, folders and numbers differ by right', () => {
+test('flags a shared setting that differs, but not per-member ports, folders and IDs', () => {
   const rows = driftRows([told(conf(1, 2000, [1, 2])), told(conf(2, 3000, [1, 2]))]);
   expect(row(rows, 'tickTime')).toEqual({
     group: 'config',
@@ -46,7 +46,7 @@ test('a setting that must be equal and is not differs; ports, folders and number
   });
 });
 
-test('a server line that one member lacks differs; a member that tells nothing does not', () => {
+test('flags a server line that one member lacks, and ignores a member without data', () => {
   const rows = driftRows([told(conf(1, 2000, [1, 2, 3])), told(conf(2, 2000, [1, 2])), told(null)]);
   expect(row(rows, 'server.3')).toMatchObject({
     values: ['zk3:2888:3888:participant', '', null],
@@ -56,12 +56,12 @@ test('a server line that one member lacks differs; a member that tells nothing d
   expect(row(rows, 'tickTime')).toMatchObject({ values: ['2000', '2000', null], differs: false });
 });
 
-test('another version stands first', () => {
+test('lists a version difference first', () => {
   const rows = driftRows([told(conf(1, 2000, [])), told(conf(2, 2000, []), '3.9.2')]);
   expect(rows[0]).toMatchObject({ name: 'version', differs: true });
 });
 
-test('AdminServer tells the same settings under the same names', () => {
+test('maps the AdminServer’s settings to the names that conf uses', () => {
   const { settings } = factsFromConfiguration({
     client_port: 2181,
     tick_time: 2000,
@@ -87,7 +87,7 @@ test('AdminServer tells the same settings under the same names', () => {
   expect([...view]).toEqual([['server.1', 'zk1:2888:3888:participant']]);
 });
 
-test('secrets are masked wherever a member tells them', () => {
+test('masks secrets in the configuration file and in system properties', () => {
   const file = fileFromJson({
     initial_configuration: 'ssl.keyStore.password=hunter2\ntickTime=2000\nserver.1=zk1:2888:3888\n# c=d',
   });
@@ -107,14 +107,14 @@ test('secrets are masked wherever a member tells them', () => {
   expect(properties.has('user.dir')).toBe(false);
 });
 
-test('a limit that a member does not set is the default one, so that it differs from one that is set', () => {
+test('an unset jute.maxbuffer is reported as the default, so that it can be compared', () => {
   const limitOf = (reply: object) => propertiesInForce(reply).get('jute.maxbuffer');
   expect(limitOf({ 'java.version': '17', 'jute.maxbuffer': '4194304' })).toBe('4194304');
   expect(limitOf({ 'java.version': '17' })).toBe('1048575');
   expect(limitOf({ command: 'system_properties', error: 'refused' })).toBe(undefined);
 });
 
-test('of the environment only what can matter is kept', () => {
+test('keeps only the relevant environment properties', () => {
   const environment = environmentFromWord(
     'Environment:\njava.version=17.0.15\njava.class.path=/a:/b\nos.memory.max=123MB\nuser.dir=/tmp\n',
   );

@@ -11,7 +11,7 @@ const member = (host: string, myid: string | null) => ({
   myid,
 });
 
-test('numbers are held against the server lines', () => {
+test('checks each member’s myid against the server lines', () => {
   expect(findingsOf([member('zk1', '1'), member('zk2', '2')], config, [])).toEqual([]);
   expect(findingsOf([member('zk1', '2'), member('zk2', '2')], config, ['zk3:2181'])).toEqual([
     { kind: 'unlisted', member: 'zk3:2181', is: null, expected: null },
@@ -22,7 +22,7 @@ test('numbers are held against the server lines', () => {
   expect(findingsOf([member('zk1', '7')], config, []).map(({ kind }) => kind)).toEqual(['myid', 'foreign']);
 });
 
-test('of a member that does not tell its number, or has no configuration beside it, nothing is claimed', () => {
+test('lists a member as unchecked if its myid or the configuration is unknown', () => {
   expect(uncheckedMembers([member('zk1', null), member('zk2', '2')], config)).toEqual(['zk1:2181']);
   expect(uncheckedMembers([member('zk1', '1')], null)).toEqual(['zk1:2181']);
   expect(uncheckedMembers([member('alone', '0')], null)).toEqual([]);

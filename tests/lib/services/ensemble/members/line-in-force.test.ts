@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
 import { cluster } from '../../../../support/console-host';
 
-test('a setting of members on one host is read from the AdminServer of the one that answers', async () => {
+test('reads a setting from the shared AdminServer of members on one host', async () => {
   const server = createServer((request, response) => {
     const command = request.url!.split('/').at(-1)!;
     const reply = {

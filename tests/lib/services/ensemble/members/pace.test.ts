@@ -3,7 +3,7 @@ import type { MemberRole } from '@/lib/api/overview';
 import { balanceView } from '@/lib/services/ensemble/members/balance';
 import { type Measured, paceView } from '@/lib/services/ensemble/members/pace';
 
-// Who is slow, from keys as mntr has them.
+// Finds slow members from `mntr` metrics.
 
 function monitor(values: Readonly<Record<string, number>>): ReadonlyMap<string, string> {
   return new Map(Object.entries(values).map(([key, value]) => [key, String(value)]));
@@ -32,7 +32,7 @@ const leader = (ack: readonly [number, number], values = {}) =>
     ...values,
   });
 
-test('nobody is slow where all are alike, however slow', () => {
+test('blames no member if all are similarly slow', () => {
   const view = paceView(
     [
       leader([30, 40]),
@@ -44,7 +44,7 @@ test('nobody is slow where all are alike, however slow', () => {
   expect(view).toMatchObject({ blamed: [], judged: true });
 });
 
-test('a slow disk is told as the disk, not as the link that waits for it', () => {
+test('blames a slow disk, not the link whose acknowledgements wait for it', () => {
   const view = paceView(
     [
       leader([5, 90]),
@@ -56,7 +56,7 @@ test('a slow disk is told as the disk, not as the link that waits for it', () =>
   expect(view.blamed).toEqual([{ member: 'zk3', what: 'disk', value: 80, others: 2 }]);
 });
 
-test('slow acknowledgements beside a quick disk are the link', () => {
+test('blames the link if acknowledgements are slow and the disk is fast', () => {
   const view = paceView(
     [
       leader([5, 90]),
@@ -68,7 +68,7 @@ test('slow acknowledgements beside a quick disk are the link', () => {
   expect(view.blamed).toEqual([{ member: 'zk3', what: 'link', value: 90, others: 5 }]);
 });
 
-test('a queue at the leader, distance and outstanding requests stand for themselves', () => {
+test('reports the leader’s queue, lag and outstanding requests separately', () => {
   const slow = { ...member(3, 'follower', { outstanding_requests: 400 }), behindMs: 9_000 };
   const view = paceView([leader([1, 1], summary('3_learner_handler_qp_size', 60)), slow], null);
   expect(view.blamed.map(({ what, value }) => [what, value])).toEqual([
@@ -78,7 +78,7 @@ test('a queue at the leader, distance and outstanding requests stand for themsel
   ]);
 });
 
-test('averages are of the time between two readings, unless counters began anew between them', () => {
+test('averages cover the interval between two readings, unless the counters were reset', () => {
   const now = member(2, 'follower', { avg_fsynctime: 10, cnt_fsynctime: 100, sum_fsynctime: 1_000 });
   const before = monitor({ uptime: 30_000, cnt_fsynctime: 90, sum_fsynctime: 100 });
   expect(paceView([{ ...now, before }], 30_000).rows[0]).toMatchObject({ fsyncAvg: 90 });
@@ -86,13 +86,13 @@ test('averages are of the time between two readings, unless counters began anew 
   expect(paceView([{ ...now, before: reset }], 30_000).rows[0]).toMatchObject({ fsyncAvg: 10 });
 });
 
-test('a member that counted nothing has no average, and one that tells nothing is not judged', () => {
+test('a member with zero counts has no average, and one without metrics prevents a verdict', () => {
   const idle = member(2, 'follower', { avg_fsynctime: 0, cnt_fsynctime: 0, sum_fsynctime: 0 });
   expect(paceView([idle], null).rows[0]).toMatchObject({ fsyncAvg: null });
   expect(paceView([idle, { ...idle, member: 'zk3', monitor: null }], null).judged).toBe(false);
 });
 
-test('connections are told with their skew; hosts by how near to the limit they are', () => {
+test('reports connection skew, and sorts hosts by how close they are to the limit', () => {
   const members = [
     { member: 'zk1', connections: 90, perHostMax: 60 },
     { member: 'zk2', connections: 30, perHostMax: 0 },

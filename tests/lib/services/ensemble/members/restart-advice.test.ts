@@ -3,7 +3,7 @@ import type { MemberRole, MemberView } from '@/lib/api/overview';
 import { parseEnsembleConfig } from '@/lib/services/core/probes/ensemble-config';
 import { restartAdvice, type RestartFacts } from '@/lib/services/ensemble/members/restart-advice';
 
-// In which order, and whether now. Members are zk1…zkN, server.1…server.N.
+// The order of a rolling restart, and whether it is safe now. Members are zk1…zkN, server.1…server.N.
 
 function member(id: number, role: MemberRole, rest: Partial<MemberView> = {}): MemberView {
   return {
@@ -68,7 +68,7 @@ test('observers come first, then followers, the leader last', () => {
   expect(advice).toMatchObject({ state: 'ready', refusals: [] });
 });
 
-test('what was restarted is ticked off, and the next one is named', () => {
+test('marks restarted members as done and names the next one', () => {
   const restartedAt = new Map([['zk1', 900_000]]);
   const advice = restartAdvice(facts(three, { since: 800_000, restartedAt }));
   expect(advice.steps.map(({ state }) => state)).toEqual(['done', 'next', 'waiting']);
@@ -77,7 +77,7 @@ test('what was restarted is ticked off, and the next one is named', () => {
   expect(restartAdvice(facts(three, { since: 800_000, restartedAt: all })).state).toBe('finished');
 });
 
-test('the one that is down while restarting is waited for; without a restart under way it is a refusal', () => {
+test('waits for a member that is down during a restart, and otherwise refuses to start', () => {
   const members = [member(1, 'down'), member(2, 'leader'), member(3, 'follower')];
   const hold = restartAdvice(facts(members, { since: 800_000 }));
   expect(hold).toMatchObject({ state: 'hold' });
@@ -88,12 +88,12 @@ test('the one that is down while restarting is waited for; without a restart und
   });
 });
 
-test('two down at once are refused even amid a restart', () => {
+test('refuses to continue if two members are down, even during a restart', () => {
   const members = [member(1, 'down'), member(2, 'leader'), member(3, 'down')];
   expect(restartAdvice(facts(members, { since: 800_000 })).state).toBe('refused');
 });
 
-test('a member that is behind, looking or unknown, and a missing leader refuse', () => {
+test('refuses if a member is lagging or looking, or if there is no leader', () => {
   const lag = { ms: 5_000, atLeast: false };
   expect(why(restartAdvice(facts([three[0]!, three[1]!, member(3, 'follower', { lag })])))).toEqual([
     'behind',
@@ -102,7 +102,7 @@ test('a member that is behind, looking or unknown, and a missing leader refuse',
   expect(why(restartAdvice(facts([three[0]!, three[2]!, member(2, 'follower')])))).toEqual(['noLeader']);
 });
 
-test('after an election it waits out the minute', () => {
+test('waits for one minute after an election', () => {
   const newestTerm = {
     ...{ leader: 'zk2', epoch: 2, from: 980_000, fromExact: true, to: null },
     ...{ withoutLeaderMs: null, withoutExact: false, departure: null },
@@ -113,12 +113,12 @@ test('after an election it waits out the minute', () => {
   expect(restartAdvice(facts(three, { newestTerm, now: 1_040_000 })).state).toBe('ready');
 });
 
-test('no spare: two voters cannot do without one', () => {
+test('refuses for two voters, because neither can be spared', () => {
   const advice = restartAdvice(facts([member(1, 'follower'), member(2, 'leader')]));
   expect(advice.refusals).toEqual([{ why: 'noSpare', members: ['zk1'], waitMs: null }]);
 });
 
-test('weights decide: one of no weight may go, one that holds the majority may not', () => {
+test('allows restarting a zero-weight member, but not one that has the majority of the weight', () => {
   const config = parseEnsembleConfig(lines(3, 'group.1=1:2:3\nweight.1=0\nweight.2=1\nweight.3=3'));
   expect(restartAdvice(facts(three, { config })).state).toBe('ready');
   const heavy = new Map([['zk1', 900_000]]);
@@ -126,7 +126,7 @@ test('weights decide: one of no weight may go, one that holds the majority may n
   expect(advice.refusals).toEqual([{ why: 'noSpare', members: ['zk3'], waitMs: null }]);
 });
 
-test('voters out of sight, a standalone server and an unknown ensemble are refused in words', () => {
+test('refuses with a reason for unlisted voters, a standalone server or an unknown ensemble', () => {
   const base = facts(three);
   const unlisted = { ...base.quorum, canLose: null, unlisted: ['server.4'] };
   expect(restartAdvice({ ...base, quorum: unlisted }).refusals[0]).toMatchObject({

@@ -55,7 +55,7 @@ test('sampling follows added, moved and removed clusters, and a new interval', a
   expect(samples().length).toBeGreaterThanOrEqual(2);
 });
 
-test('a large fleet keeps all mntr keys of a cluster from its first chart on', async () => {
+test('a large fleet stores all mntr keys of a cluster once its charts are first viewed', async () => {
   const absent = Array.from({ length: 200 }, () => 1);
   await change({
     sampleEveryMs: 300_000,

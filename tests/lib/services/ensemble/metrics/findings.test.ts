@@ -6,7 +6,7 @@ import { findingsOf } from '@/lib/services/ensemble/metrics/findings';
 import { seriesOf } from '@/lib/services/ensemble/metrics/series';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 
-/** Latency of now: what a member added between readings, and how long it took to answer. */
+/** Current latency, derived from a member's counter increases between readings and from its probe response time. */
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 
@@ -26,7 +26,7 @@ const writes = (
 const silent = (seconds: number) => reading(seconds, { up: false, role: 'down', probeMs: 4_004 });
 
 describe('between two readings', () => {
-  test('a slow moment shows, however many fast requests came before it', () => {
+  test('shows a slow interval, however many fast requests came before it', () => {
     const trail = [
       writes(0, 2_000_000, 1_000_000),
       writes(5, 2_000_010, 1_000_010),
@@ -47,14 +47,14 @@ describe('between two readings', () => {
     expect(after(600, 110, 100_000).updateWorst).toBe(10);
   });
 
-  test('a member that hangs leaves the time it was waited for, and the writes that waited are in its next sample', () => {
+  test('a hung member’s sample has the probe time, and its next sample has the delayed writes', () => {
     const trail = [writes(0, 100, 100), silent(5)];
     expect(sampleOf(trail[1]!, trail, start)).toEqual({ probeMs: 4_004 });
     const next = [...trail, writes(15, 11_100, 101)];
     expect(sampleOf(next[2]!, next, start + 5_000)).toMatchObject({ updateWorst: 11_000, probeMs: 3 });
   });
 
-  test('a member that refuses connections leaves no sample', () => {
+  test('a member that refuses connections produces no sample', () => {
     const refused = reading(5, { up: false, role: 'down', probeMs: 1 });
     expect(sampleOf(refused, [refused], 0)).toBeNull();
   });
@@ -67,7 +67,7 @@ describe('on the charts', () => {
       return sample === null ? [] : [{ at: one.at, member: 'a', sample }];
     });
 
-  test('a point has the average of its requests, the middle interval and the worst one, also by the minute', () => {
+  test('a point has the mean, median and worst latency, and merged minutes keep the worst', () => {
     const slow = [1, 1, 1, 1, 700, 1, 1, 1, 1, 1, 1, 1, 1];
     let [sum, count] = [0, 0];
     const rows = rowsOf(slow.map((ms, index) => writes(index * 10, (sum += ms * 10), (count += 10))));
@@ -79,7 +79,7 @@ describe('on the charts', () => {
     expect(minutes.updateWorst?.[0]).toBe(700);
   });
 
-  test('no value is ever below zero or above the slowest request, whatever restarts come between', () => {
+  test('latencies stay between zero and the slowest request across any restarts', () => {
     const step = fc.record({
       ms: fc.integer({ min: 0, max: 5_000 }),
       times: fc.nat(50),

@@ -14,11 +14,11 @@ const member = 'zk1:2181';
 const cluster = { id: 'main', members: [{ host: 'zk1', port: 2181 }] };
 const row = (seconds: number, sample: Sample): SampleRow => ({ at: start + seconds * 1000, member, sample });
 
-test('minutes become five after two days, a part at a time; nothing is lost, and a restart goes on', () => {
+test('merges minute rows older than two days into five-minute rows, in resumable batches', () => {
   const db = openDatabase(':memory:', metricsMigrations.slice(0, 6));
   const day = 86_400_000;
   const add = db.prepare('INSERT INTO minutes (cluster, member, at, fields) VALUES (?, ?, ?, ?)');
-  // As older consoles wrote them.
+  // Rows in the format of older consoles.
   for (let minute = 0; minute < 3 * 1_440; minute += 1) {
     const countedAt = start + minute * minuteMs;
     const fields = { latencyMax: minute, packetsSent: minute * 10, znodes: minute % 5, countedAt };
@@ -53,7 +53,7 @@ test('minutes become five after two days, a part at a time; nothing is lost, and
   db.close();
 });
 
-test('rows that a clock running ahead left behind are dropped, so that new ones show', () => {
+test('drops rows with future timestamps so that new rows are shown', () => {
   const db = openDatabase(':memory:');
   const store = new SampleStore(db);
   store.add('main', [row(86_400, { znodes: 1 })]);
@@ -65,7 +65,7 @@ test('rows that a clock running ahead left behind are dropped, so that new ones 
   db.close();
 });
 
-test('a sample is stored without the names of its fields, and is the same when read', () => {
+test('a sample round-trips through its compact form without field names', () => {
   const sample = Object.fromEntries(storedFields.map((field, index) => [field, index + 0.5])) as Sample;
   expect(storedSample(storedText(sample))).toEqual(sample);
   expect(storedSample(storedText({ znodes: 1 / 3 }))).toEqual({ znodes: 0.333 });
@@ -75,7 +75,7 @@ test('a sample is stored without the names of its fields, and is the same when r
   );
 });
 
-test('twenty browsers that open one chart have it read once, until there are new rows', () => {
+test('caches a chart for all browsers until there are new rows', () => {
   const answers = new SharedAnswers<number>();
   let reads = 0;
   const open = (version: string) => answers.get('main 7d', version, () => (reads += 1));

@@ -50,11 +50,11 @@ describe('keys', () => {
     ['cnt_fsynctime', 'counter'],
     ['fsynctime_sum', 'counter'],
     ['something_new_count', 'unknown'],
-  ])('%s is of the type %s', (key, kind) => {
+  ])('%s has the type %s', (key, kind) => {
     expect(kindOfKey(key)).toBe(kind);
   });
 
-  test('neither a truncated line nor a name that the console derived is a key', () => {
+  test('ignores a truncated line and alias names that the console derived', () => {
     expect([...reportedKeys('zk_a\t12\nzk_b\t3').keys()]).toEqual(['a']);
     const numbers = new Map([...apache].filter(([key]) => key !== 'version'));
     expect(withoutAliases(withDefaultNames(numbers))).toEqual(numbers);
@@ -89,7 +89,7 @@ describe('the history', () => {
     );
   });
 
-  test('a gauge has no rate, and a pause of the console is a gap', () => {
+  test('a gauge has no rate, and a pause in sampling is a gap', () => {
     const history = new KeyHistory(() => plenty);
     for (const minute of [0, 1, 9]) add(history, start + minute * minuteMs, { learners: minute });
     expect(seriesOf(history, 'learners')).toMatchObject({
@@ -98,7 +98,7 @@ describe('the history', () => {
     });
   });
 
-  test('it keeps six hours by the minute, and every round while someone looks', () => {
+  test('keeps six hours at one point per minute, and every round while a chart is open', () => {
     const history = new KeyHistory(() => plenty);
     const end = start + 8 * hourMs;
     for (let at = start; at <= end; at += 10_000) {
@@ -119,7 +119,7 @@ describe('the history', () => {
     expect(seriesOf(history, 'learners').times.length).toBeLessThanOrEqual(pointsMax);
   });
 
-  test('ever new znodes shorten it instead of filling the memory, and displace no other key', () => {
+  test('an endless stream of per-znode keys shortens the history but displaces no other key', () => {
     const history = new KeyHistory(() => 2 * 1_048_576);
     for (let round = 0; round < 8; round += 1) {
       const named = Array.from({ length: 3_000 }, (_, index) => `cnt_n${round}-${index}_read_per_namespace`);
@@ -135,14 +135,14 @@ describe('the history', () => {
     expect(history.since('learners')).toBe(times[0]);
   });
 
-  test('rounds of a clock that ran ahead are dropped', () => {
+  test('drops rounds with future timestamps after the clock is set back', () => {
     const history = new KeyHistory(() => plenty);
     for (const at of [start, start + hourMs, start + 10_000]) add(history, at, { learners: 2 });
     expect(seriesOf(history, 'learners').times).toEqual([start, start + 10_000]);
   });
 });
 
-test('a caller with partial permissions cannot tell a key that names a znode from one that does not exist', () => {
+test('a caller with partial permissions gets the same response for per-znode and missing keys', () => {
   const key = 'zk_sum_services_write_per_namespace';
   const view = {
     from: start,

@@ -29,7 +29,7 @@ describe('series', () => {
     const counts = [
       row(0, { packetsReceived: 100, uptimeMs: 1_000_000 }),
       row(10, { packetsReceived: 150, uptimeMs: 1_010_000 }),
-      // Restarted, and already past the old count.
+      // The member restarted, and its count already exceeds the old one.
       row(20, { packetsReceived: 400, uptimeMs: 5_000 }),
       row(30, { packetsReceived: 420, uptimeMs: 15_000 }),
       // srst: the count fell, the uptime did not.
@@ -42,7 +42,7 @@ describe('series', () => {
     expect(sentPerSecond).toBeUndefined();
   });
 
-  test('a rate is over the time between the counts, which is not the time between the rows', () => {
+  test('a rate uses the time at which counters were read, not the row timestamps', () => {
     const rows = [
       row(0, { packetsSent: 0, countedAt: start - 5_000 }),
       row(10, { packetsSent: 60, countedAt: start + 10_000 }),
@@ -51,7 +51,7 @@ describe('series', () => {
     expect(seriesOf(rows, grid, 25_000).sentPerSecond?.slice(0, 3)).toEqual([null, 4, 4]);
   });
 
-  test('the minute under way is no dip in a rate', () => {
+  test('the current partial minute does not cause a dip in a rate', () => {
     const rows = Array.from({ length: 16 }, (_, index) =>
       row(index * 10, { packetsSent: index * 40, countedAt: start + index * 10_000 }),
     );
@@ -60,14 +60,14 @@ describe('series', () => {
     expect(sentPerSecond).toEqual([null, 4, 4]);
   });
 
-  test('a row before the first point serves the first rate and is not drawn', () => {
+  test('a row before the first point is used for the first rate but not drawn', () => {
     const rows = [row(-10, { packetsSent: 0, znodes: 1 }), row(0, { packetsSent: 30, znodes: 2 })];
     const { sentPerSecond, znodes } = seriesOf(rows, grid, 25_000);
     expect(sentPerSecond?.slice(0, 2)).toEqual([3, null]);
     expect(znodes?.slice(0, 2)).toEqual([2, null]);
   });
 
-  test('drawn small, a latency keeps its peak and a gauge its average; what was never told is absent', () => {
+  test('downsampling keeps latency extremes, averages gauges and omits unreported series', () => {
     const rows = [
       row(0, { latencyMax: 3, latencyMin: 2, connections: 10 }),
       row(10, { latencyMax: 900, latencyMin: 0, connections: 20 }),
@@ -77,7 +77,7 @@ describe('series', () => {
     expect(series).toEqual({ latencyMax: [900], latencyMin: [0], connections: [20] });
   });
 
-  test('no range has more points than allowed, and each fits its rows', () => {
+  test('every range has at most pointsMax aligned points, no closer than the sample interval', () => {
     for (const [name, range] of Object.entries(metricRanges)) {
       for (const everyMs of [2_000, 10_000, 60_000, 300_000]) {
         const points = gridOf(start - range + 1_234, start + 1_234, everyMs);
@@ -90,7 +90,7 @@ describe('series', () => {
   });
 });
 
-test('a minute merges gauges and keeps each counter as last read', () => {
+test('a minute merges gauges and keeps the last value of each counter', () => {
   const rows = [
     row(1, { latencyMax: 5, packetsSent: 10, uptimeMs: 1 }),
     row(11, { latencyMax: 9, packetsSent: 20, uptimeMs: 2 }),
@@ -103,8 +103,8 @@ test('a minute merges gauges and keeps each counter as last read', () => {
   ]);
 });
 
-describe('what is kept', () => {
-  test('samples outlive a restart of the console', async () => {
+describe('storage and retention', () => {
+  test('samples survive a restart of the console', async () => {
     const folder = await tempDir('samples');
     const file = `${folder}/console/metrics.db`;
     const first = openDatabase(file);
@@ -116,7 +116,7 @@ describe('what is kept', () => {
     await removeDir(folder);
   });
 
-  test('minutes are made once over, also those from before a restart; the present ones from their samples', () => {
+  test('rolls up completed minutes, also after a restart, and derives the current one from samples', () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     store.add(
@@ -137,7 +137,7 @@ describe('what is kept', () => {
     db.close();
   });
 
-  test('samples go after a day, minutes after a week, events after a month', () => {
+  test('samples expire after a day, minutes after a week and events after a month', () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     const events = new EventStore(db);
@@ -160,7 +160,7 @@ describe('what is kept', () => {
     db.close();
   });
 
-  test('retention and rolling up find their rows without reading the whole table', () => {
+  test('retention and roll-up queries use the primary key instead of a table scan', () => {
     const db = openDatabase(':memory:');
     for (const query of [
       'DELETE FROM samples WHERE period <= 1 AND at < 1',
@@ -174,7 +174,7 @@ describe('what is kept', () => {
     db.close();
   });
 
-  test('a database that fails costs the event, and whoever told it goes on', () => {
+  test('a database error drops the event and is reported without throwing', () => {
     const db = openDatabase(':memory:');
     const faults: unknown[] = [];
     const events = new EventStore(db, (error) => faults.push(error));
@@ -185,7 +185,7 @@ describe('what is kept', () => {
     db.close();
   });
 
-  test('where the file cannot be opened the console goes on with a database in memory, and says so', async () => {
+  test('falls back to an in-memory database and logs it if the file cannot be opened', async () => {
     const folder = await tempDir('damaged');
     await mkdir(`${folder}/console/metrics.db`, { recursive: true });
     const told: string[] = [];
@@ -227,7 +227,7 @@ describe('what is kept', () => {
     await removeDir(folder);
   });
 
-  test('a database written by a newer version is refused, not guessed at', async () => {
+  test('rejects a database that a newer version wrote', async () => {
     const folder = await tempDir('newer');
     const file = `${folder}/metrics.db`;
     const db = openDatabase(file);
@@ -238,10 +238,10 @@ describe('what is kept', () => {
   });
 });
 
-describe('what charts get', () => {
+describe('chart data', () => {
   const day = 86_400_000;
 
-  test('a day of samples comes down to at most 600 points a series, gaps and peaks kept, within a second', () => {
+  test('downsamples a day to at most 600 points per series, keeping gaps and peaks', () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     const rows: SampleRow[] = [];
@@ -278,7 +278,7 @@ describe('what charts get', () => {
     db.close();
   });
 
-  test('an hour that is no longer kept as sampled is answered by the minute', () => {
+  test('uses minute rows for a range whose raw samples have expired', () => {
     const db = openDatabase(':memory:');
     const store = new SampleStore(db);
     store.add('main', [row(0, { znodes: 5 })]);
@@ -291,7 +291,7 @@ describe('what charts get', () => {
     db.close();
   });
 
-  test('with nothing kept there are points without values', () => {
+  test('returns time points without values if nothing is stored', () => {
     const db = openDatabase(':memory:');
     const reply = readMetrics(db, cluster, { range: '15m' }, { now: start, sampleEveryMs: 10_000 });
     expect(reply).toMatchObject({ oldest: null, members: [{ name: member, series: {} }], marks: [] });
@@ -317,7 +317,7 @@ function reading(part: Partial<ProbeReading>): ProbeReading {
 }
 
 describe('sampling', () => {
-  test('rows stand at even moments, and a member that is down leaves none', async () => {
+  test('stores rows at aligned times, and none for a member that is down', async () => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());
     const db = openDatabase(':memory:');
@@ -351,7 +351,7 @@ describe('probing', () => {
     vi.useRealTimers();
   });
 
-  test('however many look, one probe a member is under way, and none while the last is fresh', async () => {
+  test('concurrent viewers share one probe per member and reuse a fresh result', async () => {
     let probes = 0;
     const prober = new Prober({
       cluster: 'main',
@@ -371,7 +371,7 @@ describe('probing', () => {
     prober.stop();
   });
 
-  test('members are read again after the clock was put back', async () => {
+  test('probes again after the clock is set back', async () => {
     vi.useFakeTimers();
     let probes = 0;
     const prober = new Prober({
@@ -389,7 +389,7 @@ describe('probing', () => {
     prober.stop();
   });
 
-  test('changes are followed by one extra reading a second, and by none where nobody looks', async () => {
+  test('changes trigger at most one extra probe a second, and none without viewers', async () => {
     vi.useFakeTimers();
     let probes = 0;
     const prober = new Prober({
@@ -411,7 +411,7 @@ describe('probing', () => {
     prober.stop();
   });
 
-  test('a member that hangs does not keep screens from hearing what the others said', async () => {
+  test('a hung member does not delay the readings of other members', async () => {
     vi.useFakeTimers();
     const told: number[] = [];
     const prober = new Prober({
@@ -431,7 +431,7 @@ describe('probing', () => {
     prober.stop();
   });
 
-  test('a member that hangs holds up the first look only so long', async () => {
+  test('waits only a limited time for the first reading of a hung member', async () => {
     vi.useFakeTimers();
     const prober = new Prober({
       cluster: 'main',

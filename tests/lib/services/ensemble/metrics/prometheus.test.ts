@@ -10,11 +10,11 @@ import { metrics } from '@/lib/services/ensemble/metrics/metrics';
 import { queries, queryOf, valuesOf } from '@/lib/services/ensemble/metrics/prometheus-queries';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
-// History of a Prometheus server: what it is asked, how its answer lies on the grid, and what is told when it has none.
+// History from a Prometheus server: the queries, how responses map to the grid, and the errors if it has no data.
 
 const grid = { first: 60_000, stepMs: 60_000, count: 3 };
 
-test('a query names the instances literally, whatever stands in them, and rates span scrapes', () => {
+test('a query escapes instance names and labels, and rate windows span several scrapes', () => {
   expect(queryOf(queries.latencyAvg!, ['zk1:7000', 'zk2.example:7000'], { job: 'zk"s' }, 60_000)).toBe(
     'avg_latency{instance=~"zk1:7000|zk2\\\\.example:7000",job="zk\\"s"}',
   );
@@ -30,7 +30,7 @@ function matrix(...result: readonly { metric: object; values: readonly (readonly
   return { status: 'success', data: { resultType: 'matrix', result } };
 }
 
-test('values lie on the grid by their time; what is missing or no number is a gap', () => {
+test('places values on the grid by time, and treats missing values and NaN as gaps', () => {
   const reply = matrix({
     metric: { instance: 'a' },
     values: [
@@ -74,7 +74,7 @@ describe('a range before the console’s own samples', () => {
     );
   }
 
-  test('is read from it, by the instances configured, once for all who ask', async () => {
+  test('is read from Prometheus for the configured instances, once for concurrent callers', async () => {
     const queries: string[] = [];
     const seen = new Set<string | undefined>();
     const url = await prometheus((request, response) => {
@@ -104,7 +104,7 @@ describe('a range before the console’s own samples', () => {
     expect(new Set(queries).size).toBe(queries.length);
   });
 
-  test('what it does not tell is filled from the console’s own samples', async () => {
+  test('is filled from the console’s samples where Prometheus has no data', async () => {
     const at = now - 86_400_000;
     const sample = { znodes: 5, readP95: 3 };
     new SampleStore(metricsDatabase()).add('filled', [{ at, member: '127.0.0.1:2181', sample }]);
@@ -129,14 +129,17 @@ describe('a range before the console’s own samples', () => {
     ],
     ['no JSON', 200, '<html>', 'did not return valid JSON'],
     ['no range', 200, '{}', 'did not return a range of values'],
-  ] as const)('%s leaves the console’s own samples, and says why', async (name, status, body, words) => {
-    const url = await prometheus((_, response) => response.writeHead(status).end(body));
-    const told = await ask(`fault-${name.replaceAll(' ', '-')}`, url);
-    expect(told).toMatchObject({ source: 'console', longHistory: true });
-    expect(told.sourceFault).toBe(`Prometheus at ${new URL(url).host} ${words}.`);
-  });
+  ] as const)(
+    'falls back to the console’s samples and gives the reason: %s',
+    async (name, status, body, words) => {
+      const url = await prometheus((_, response) => response.writeHead(status).end(body));
+      const told = await ask(`fault-${name.replaceAll(' ', '-')}`, url);
+      expect(told).toMatchObject({ source: 'console', longHistory: true });
+      expect(told.sourceFault).toBe(`Prometheus at ${new URL(url).host} ${words}.`);
+    },
+  );
 
-  test('a partial answer says so, and so does one without series of a member', async () => {
+  test('reports a partial response and members without a series', async () => {
     const url = await prometheus((request, response) => {
       const start = Number(new URL(request.url!, 'http://prometheus').searchParams.get('start'));
       const reply = matrix({ metric: { instance: 'other:9' }, values: [[start, '7']] });
@@ -154,7 +157,7 @@ describe('a range before the console’s own samples', () => {
     );
   });
 
-  test('one that is not there is told as that; without one the range is the console’s own', async () => {
+  test('reports an unreachable Prometheus, and uses the console’s samples if none is configured', async () => {
     const told = await ask('gone', 'http://127.0.0.1:1');
     expect(told.sourceFault).toBe('Prometheus at 127.0.0.1:1 cannot be reached (ECONNREFUSED).');
     expect(JSON.stringify(told)).not.toContain('hunter2');

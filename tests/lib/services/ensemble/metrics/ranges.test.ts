@@ -8,7 +8,7 @@ import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 const start = Date.UTC(2026, 10, 22, 12, 0, 3);
 const now = start + 2 * minuteMs;
 
-/** Reads a cluster that has been sampled for two minutes. Each sample has one znode more. */
+/** Reads a cluster that has been sampled for two minutes. Each sample has one more znode than the previous one. */
 function read(query: ChartsQuery) {
   const db = openDatabase(':memory:');
   onTestFinished(() => void db.close());
@@ -23,7 +23,7 @@ function read(query: ChartsQuery) {
   return { ...reply, series: reply.members[0]!.series };
 }
 
-test('a fitted week of a young cluster has every sample, from the first on', () => {
+test('fitting a week to a new cluster returns every sample from the first one', () => {
   expect(read({ range: '7d' }).from).toBe(now - 7 * dayMs);
   expect(read({ range: '7d', fit: 'true' }).series.znodes).toEqual([
     0,
@@ -46,7 +46,7 @@ test('a range before the first sample is not fitted', () => {
   expect(read({ range: '5m', to: start - 1, fit: 'true' }).from).toBe(start - 1 - 5 * minuteMs);
 });
 
-test('from replaces the range, and series selects', () => {
+test('from overrides the range, and series selects the returned series', () => {
   const zoomed = read({ range: '7d', from: start + 15_000, to: start + 45_000, series: 'znodes' });
   expect(zoomed.series).toEqual({ znodes: [2, 3, 4] });
   expect(read({ range: '5m', series: '' }).series).toEqual({});

@@ -5,7 +5,7 @@ import { SampleStore } from '@/lib/services/ensemble/metrics/sample-store';
 import { Sampler } from '@/lib/services/ensemble/metrics/sampler';
 import { openDatabase } from '@/lib/services/core/databases/database';
 
-test('clusters are read in turns within each interval', async () => {
+test('staggers the sampling of clusters across each interval', async () => {
   vi.useFakeTimers({ now: 1_000_000 });
   onTestFinished(() => void vi.useRealTimers());
   const asked: [string, number][] = [];

@@ -4,7 +4,7 @@ import { shellLine } from '@/lib/base/shell-line';
 import { fillPlaceholders, placeholdersOf } from '@/lib/services/ensemble/restarts/command';
 import { runLocally } from '@/lib/services/ensemble/restarts/run-command';
 
-test('placeholders get the values of the member, and other braces stay', () => {
+test('fills placeholders with the member’s values and leaves other braces unchanged', () => {
   const values = placeholdersOf({ host: 'zk-0.zk.svc', port: 2181 }, '9007199254740993');
   expect(
     fillPlaceholders(['{name}', '{host}:{port}', 'zk@{id}', '${HOME}', '{{print}}', '{"a":1}'], values),
@@ -14,7 +14,7 @@ test('placeholders get the values of the member, and other braces stay', () => {
   });
 });
 
-test('an address has no name, and an id must be a number', () => {
+test('{name} is unknown for an IP address, and {id} for a non-numeric ID', () => {
   const values = placeholdersOf({ host: '10.0.0.1', port: 2181 }, '--all');
   expect(fillPlaceholders(['{name} {id}', '{constructor}'], values).unknown).toEqual([
     'name',
@@ -23,14 +23,14 @@ test('an address has no name, and an id must be a number', () => {
   ]);
 });
 
-test('a shell gets each argument as it is', () => {
+test('quotes each argument so that a shell receives it unchanged', () => {
   const words = ['', 'a b', "it's", '$(id)', '`id`', '*', '~', 'a;b', '\\', 'x\ny', '"', '中'];
   expect(String(execFileSync('sh', ['-c', shellLine(['printf', '%s|', ...words])]))).toBe(
     `${words.join('|')}|`,
   );
 });
 
-test('a command ends although a server that it started keeps its output open', async () => {
+test('a command finishes even if a process that it started keeps its output open', async () => {
   let output = '';
   const running = { signal: new AbortController().signal, print: (text: string) => void (output += text) };
   expect(await runLocally(['sh', '-c', 'tail -f /dev/null & echo $!'], '.', running)).toBe(0);

@@ -17,7 +17,7 @@ function atB(command: Simulated['command']): void {
 }
 
 test.each([5, 0.2])(
-  'observers go first and the leader last, with one election (%s s each)',
+  'restarts observers first and the leader last, with one election (%s s each)',
   async (seconds) => {
     sim.command = async (member) => sim.kill(member, seconds);
     expect((await sim.run()).state).toBe('done');
@@ -32,7 +32,7 @@ test('members that answer only srvr are restarted too', async () => {
   expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
 });
 
-test('it waits a minute after an election, and the new leader goes last', async () => {
+test('waits a minute after an election, and restarts the new leader last', async () => {
   sim.elect('b');
   await sim.run();
   expect(sim.commands[0]!.at - sim.elections[0]!).toBeGreaterThanOrEqual(60_000);
@@ -79,7 +79,7 @@ test('an upgrade requires the new version of each member', async () => {
   expect(await why({ version: '3.9' })).toBe('c came back with version 3.8.0 instead of 3.9');
 });
 
-test('other settings stop the plan until somebody allows them', async () => {
+test('changed settings stop the plan until they are allowed', async () => {
   atB(async () => {
     sim.kill('b', 5);
     sim.members['b']!.settings = { tickTime: '500', newInThisRelease: '1' };
@@ -88,7 +88,7 @@ test('other settings stop the plan until somebody allows them', async () => {
   expect([(await sim.run({ newSettings: true })).state, sim.order]).toEqual(['done', 'obca']);
 });
 
-test('a member that did not return is never forgotten', async () => {
+test('keeps waiting for a member that did not return each time the plan is resumed', async () => {
   atB(async () => sim.kill('b'));
   for (let round = 0; round < 3; round += 1) expect(await why()).toBe('b is not back after 120 s. b is down');
   expect(sim.order).toBe('ob');
@@ -114,7 +114,7 @@ test('a command that failed runs again when the plan continues', async () => {
   expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obbca']);
 });
 
-test('a step is on disk before its command, and a command that may still act does not run twice', async () => {
+test('saves a step before its command, and does not repeat a command that may still take effect', async () => {
   atB(async () => {
     expect(openStep(sim.saved)?.member).toBe('b');
     const late = sim.now + 30_000;
@@ -125,7 +125,7 @@ test('a step is on disk before its command, and a command that may still act doe
   expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
 });
 
-test('a person has all the time to restart a member', async () => {
+test('a manual restart has no time limit', async () => {
   sim.saved.way = 'person';
   sim.command = async (member) => {
     const late = sim.now + 900_000;
@@ -164,7 +164,7 @@ test('whatever fails, no command runs while a member is down or within a minute 
   );
 });
 
-test('digest mismatches stop the plan exactly if the data differs, however many were counted while loading', async () => {
+test('digest mismatches stop the plan only if the data differs, not if counted during loading', async () => {
   const world = fc.record({
     loaded: fc.nat(2_000),
     differs: fc.boolean(),
@@ -195,7 +195,7 @@ test('digest mismatches stop the plan exactly if the data differs, however many 
   );
 });
 
-test('mismatches that no transaction explains stop the plan as uncertain', async () => {
+test('stops the plan if no transaction can verify the digest mismatches', async () => {
   sim.transact = () => {};
   atB(async () => {
     sim.kill('b', 5);

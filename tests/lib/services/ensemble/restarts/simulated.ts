@@ -5,7 +5,10 @@ import type { Plan } from '@/lib/services/ensemble/restarts/plan';
 import type { EnsembleSnapshot } from '@/lib/services/ensemble/restarts/readiness';
 import { type RestartOutcome, RollingRestart } from '@/lib/services/ensemble/restarts/rolling';
 
-/** Three voters (a leads, b, c) and an observer (o) as probes read them. Each look is one simulated second. */
+/**
+ * Simulates probe readings of three voters (a as leader, b and c) and an observer (o). Each snapshot advances time by
+ * one second.
+ */
 export class Simulated {
   now = 1_000_000;
   leader: string | null = 'a';
@@ -22,14 +25,14 @@ export class Simulated {
       },
     ]),
   );
-  /** Each command, with who was down then. */
+  /** Each restart command, with the members that were down at that time. */
   readonly commands: { member: string; at: number; down: string[] }[] = [];
   zxid = 0x100000009n;
   transact = (): void => void (this.zxid += 2n);
   eachSecond = (): void => {};
   command = async (member: string): Promise<Partial<RestartOutcome> | void> => this.kill(member, 5);
   rolling!: RollingRestart;
-  /** As it is on disk. */
+  /** The plan as it is saved on disk. */
   saved: Plan = {
     ...{
       id: 'plan',
@@ -115,7 +118,7 @@ export class Simulated {
     };
   }
 
-  /** Starts the plan, or continues it from the disk. */
+  /** Starts the plan, or resumes it from its saved state. */
   async run(options: Partial<Plan['options']> = {}): Promise<Plan> {
     const plan: Plan = {
       ...structuredClone(this.saved),

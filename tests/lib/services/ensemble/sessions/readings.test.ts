@@ -28,7 +28,7 @@ afterEach(async () => {
   await fake.stop();
 });
 
-/** Readings are one a process and cluster, so each test has a cluster of its own. */
+/** Readings are cached per process and cluster, so each test uses its own cluster. */
 function cluster(chroot = ''): ClusterSettings {
   const made = settings(`h${(serial += 1)}`, [fake.member.port], { chroot });
   host = startServices([made]);
@@ -37,7 +37,7 @@ function cluster(chroot = ''): ClusterSettings {
 
 const holder = '0x100000e95a40000';
 
-test('nobody is asked until somebody asks, and then once for all who ask', async () => {
+test('queries members only on request, and once for concurrent callers', async () => {
   const made = cluster();
   expect(lastSessions(made).reading).toBe(null);
   expect(readSession(made, holder)).toMatchObject({ head: null, session: null });
@@ -51,7 +51,7 @@ test('nobody is asked until somebody asks, and then once for all who ask', async
   expect(row).toMatchObject({ address: '127.0.0.1:35590', host: '127.0.0.1', ephemerals: 5, watches: null });
 });
 
-test('one session is found by its decimal id too, with what it holds', async () => {
+test('finds a session by its decimal ID, with its ephemerals and watches', async () => {
   const made = cluster();
   await readSessions(made);
   await readWatches(made, '');
@@ -63,7 +63,7 @@ test('one session is found by its decimal id too, with what it holds', async () 
   expect(readSession(made, '0x1').session).toBe(null);
 });
 
-test('a member that refuses comes with the line that would allow it, and the rest still shows', async () => {
+test('shows partial results and the whitelist line if a member rejects dump', async () => {
   refused = ['dump'];
   const { sources, sessions } = (await readSessions(cluster())).reading!;
   expect(sessions).toHaveLength(4);
@@ -75,7 +75,7 @@ test('a member that refuses comes with the line that would allow it, and the res
   });
 });
 
-test('watches come from wchc where wchp is refused', async () => {
+test('falls back to wchc if wchp is rejected', async () => {
   refused = ['wchp'];
   const { counts, reading } = watchListResponse.parse(await readWatches(cluster(), ''));
   expect(counts).toMatchObject({ watches: 6, paths: 6, sessions: 4 });
@@ -83,7 +83,7 @@ test('watches come from wchc where wchp is refused', async () => {
   expect(reading!.sources[0]!.asked).toBe('wchc');
 });
 
-test('watches are counted unasked, listed on request, and filtered', async () => {
+test('counts watches automatically, lists them on request, and filters them', async () => {
   const made = cluster();
   expect(await lastWatches(made, '')).toMatchObject({ counts: { watches: 6 }, reading: null });
   expect(fake.words).toEqual(['wchs']);
@@ -95,7 +95,7 @@ test('watches are counted unasked, listed on request, and filtered', async () =>
   expect(fake.words).toEqual(['wchs', 'wchp']);
 });
 
-test('paths begin at the chroot, and what is outside of it is counted only', async () => {
+test('shows paths relative to the chroot, and only counts those outside it', async () => {
   const made = cluster('/locks/orders');
   await readSessions(made);
   await readWatches(made, '');
@@ -108,7 +108,7 @@ test('paths begin at the chroot, and what is outside of it is counted only', asy
   expect(watchersOf(made, '/2d6960981ab44451849c25b57df5b4f0__lock__0000000000').total).toBe(1);
 });
 
-test('a member that does not answer is told, not thrown', async () => {
+test('reports an unreachable member in the result instead of throwing', async () => {
   const made = cluster();
   await fake.stop();
   const { sources, total } = (await readSessions(made)).reading!;
@@ -119,7 +119,7 @@ test('a member that does not answer is told, not thrown', async () => {
   ]);
 });
 
-test('a member that hangs and was found down is waited for shortly', async () => {
+test('uses a short timeout for a hung member that is known to be down', async () => {
   refused = ['mntr', 'srvr'];
   const hung = await startFakeMember(() => null);
   const made = settings(`h${(serial += 1)}`, [hung.member.port, fake.member.port]);
@@ -136,7 +136,7 @@ test('a member that hangs and was found down is waited for shortly', async () =>
   }
 });
 
-test('a reading serves everybody for its time; one that failed may be tried again', async () => {
+test('caches a shared reading for its lifetime, and retries a failed one', async () => {
   let reads = 0;
   let fails = true;
   const shared = new SharedReading(() => {
@@ -151,7 +151,7 @@ test('a reading serves everybody for its time; one that failed may be tried agai
   expect(await shared.fresh(10_001)).toBe(3);
 });
 
-test('a shared reading from before the clock was put back is not given any more', async () => {
+test('discards a shared reading after the clock is set back', async () => {
   let reads = 0;
   const shared = new SharedReading(() => Promise.resolve((reads += 1)), 10_000);
   const hourMs = 3_600_000;

@@ -12,7 +12,7 @@ import { callRoute, cluster, type CallOptions } from '../../../../support/consol
 import { asUser, loginWith } from '../../../../support/people';
 import { serviceScene } from '../../../../support/service-scene';
 
-// Ann sees the clients of the orders. One client uses the orders and the payroll, another the payroll alone.
+// Ann may see the clients of /orders. One client uses /orders and /payroll, and another uses only /payroll.
 const scene = serviceScene(
   'seen-clients',
   (port) => [cluster('a', [port])],
@@ -24,7 +24,7 @@ const scene = serviceScene(
 const as = async (who: string, handler: RouteHandler, method = 'GET', options: CallOptions = {}) =>
   (await callRoute(handler, method, 'a', { ...options, headers: asUser(who) })).body;
 
-test('clients are shown with what they have in common with somebody, and others not at all', async () => {
+test('a user sees only the clients, ephemerals, watches and locks within their paths', async () => {
   const [both, other] = [connectTo(scene.server.port), connectTo(scene.server.port)];
   try {
     for (const path of ['/orders', '/orders/lock', '/payroll', '/payroll/lock'])

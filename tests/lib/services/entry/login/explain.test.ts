@@ -23,7 +23,7 @@ async function ask(headers: Record<string, string>, query: Record<string, string
 }
 const verdicts = ({ roles: list }: AccessResponse) => list.map(({ name, verdict }) => [name, verdict]);
 
-test('people see what arrived with their login and which of their roles lacks what', async () => {
+test('users see their login details and why each of their roles does not grant a permission', async () => {
   const question = { cluster: 'shop', right: 'edit', path: '/carts' };
   const { answer, text } = await ask(asUser('ann', 'orders', 'staff'), question);
   expect(answer).toMatchObject({
@@ -35,7 +35,7 @@ test('people see what arrived with their login and which of their roles lacks wh
     ['readers', 'right'],
     ['orders', 'path'],
   ]);
-  // Nothing of others' roles.
+  // Other users' roles are not revealed.
   for (const mark of ['secret', 'eve', 'vault', 'plans', 'auditors']) expect(text).not.toContain(mark);
   expect((await ask(asUser('ann', 'orders'), { ...question, path: '/orders/**' })).answer.isAllowed).toBe(
     true,
@@ -43,7 +43,7 @@ test('people see what arrived with their login and which of their roles lacks wh
   expect((await ask(asUser('ann'), { ...question, cluster: 'vault' })).status).toBe(404);
 });
 
-test('only people with the right audit ask about others, and see the roles of its clusters', async () => {
+test('checking another user requires the audit permission and shows only that cluster’s roles', async () => {
   const question = { user: 'ann', groups: 'orders, staff', cluster: 'shop', right: 'edit', path: '/orders' };
   expect((await ask(asUser('bob'), question)).status).toBe(403);
   const { answer, text } = await ask(asUser('carl', 'audit'), question);
@@ -60,7 +60,7 @@ test('only people with the right audit ask about others, and see the roles of it
   expect(text).not.toContain('vault');
 });
 
-test('without typed groups, those that the console last saw count', async () => {
+test('uses the groups from the user’s last login if none are given', async () => {
   const { logins } = accounts();
   const login = { name: 'dora', way: 'oidc', address: null, facts: { groupsClaim: 'roles' } } as const;
   logins.begin({ ...login, groups: ['orders'] });
@@ -68,7 +68,7 @@ test('without typed groups, those that the console last saw count', async () => 
   expect(answer.person).toMatchObject({ way: 'oidc', groups: ['orders'], facts: { groupsClaim: 'roles' } });
 });
 
-test('a token is told that it may do less than its owner', async () => {
+test('reports when a token’s limits deny what its owner may do', async () => {
   const limits = { can: ['read'], clusters: null, paths: null } as const;
   const text = accounts().tokens.add({ name: 't', owner: 'ann', groups: ['orders'], limits, ends: null });
   const question = { cluster: 'shop', right: 'edit', path: '/orders' };

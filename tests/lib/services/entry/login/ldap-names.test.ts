@@ -3,7 +3,7 @@ import { nameIn } from '@/lib/services/entry/login/ldap-names';
 
 const entry = {
   dn: 'cn=Ann Lee,dc=example,dc=org',
-  // ldapts adds each requested attribute that the answer seems to lack.
+  // ldapts adds an empty value for each requested attribute that the response seems to lack.
   samaccountname: [],
   sAMAccountName: 'ann',
   mail: ['lee@other.example', 'Ann.Lee@Example.org'],
@@ -17,10 +17,10 @@ test.each([
   ['(|(mail={user}@example.org)(sAMAccountName={user}))', 'ann'],
   ['(mail:caseIgnoreMatch:={user})', 'lee@other.example'],
   ['(anr={user})', 'ann'],
-])('with %s the entry names the person %s', (filter, name) => {
+])('with the filter %s, the user name is %s', (filter, name) => {
   expect(nameIn(entry, filter)).toBe(name);
 });
 
-test('an entry that shows no name has none', () => {
+test('returns null for an entry without a name attribute', () => {
   expect(nameIn({ dn: entry.dn, uid: [] }, '(uid={user})')).toBeNull();
 });

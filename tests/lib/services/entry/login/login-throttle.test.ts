@@ -3,14 +3,14 @@ import { LoginThrottle, type LoginAttempter } from '@/lib/services/entry/login/l
 
 const attacker: LoginAttempter = { name: 'ann', address: '192.0.2.1', browser: null };
 
-/** Tries as often as it is let, for so many seconds. */
+/** Tries once a second for `seconds` seconds and returns the number of allowed attempts. */
 function tries(guesses: LoginThrottle, from: (second: number) => LoginAttempter, seconds: number): number {
   return Array.from({ length: seconds }, (_, second) => guesses.take(from(second), second * 1_000)).filter(
     (waitMs) => waitMs === 0,
   ).length;
 }
 
-test('five wrong passwords cost nothing, then the wait doubles up to a minute', () => {
+test('allows five wrong passwords without delay, then doubles the wait up to a minute', () => {
   const guesses = new LoginThrottle();
   for (let count = 0; count < 5; count += 1) expect(guesses.take(attacker, 0)).toBe(0);
   expect(guesses.take(attacker, 0)).toBe(1_000);
@@ -19,7 +19,7 @@ test('five wrong passwords cost nothing, then the wait doubles up to a minute', 
   expect(tries(new LoginThrottle(), () => attacker, 3_600)).toBeLessThan(80);
 });
 
-test('while one address guesses, the right person gets in from another and from their own browser', () => {
+test('a throttled attacker does not block the user on another address or a known browser', () => {
   const guesses = new LoginThrottle();
   tries(guesses, () => attacker, 600);
   expect(guesses.take(attacker, 600_000)).toBeGreaterThan(0);
@@ -27,14 +27,14 @@ test('while one address guesses, the right person gets in from another and from 
   expect(guesses.take({ ...attacker, browser: 'known' }, 600_000)).toBe(0);
 });
 
-test('while thousands of addresses guess one name, its owner waits a second at most', () => {
+test('while many addresses attack one name, its owner waits at most a second', () => {
   const guesses = new LoginThrottle();
   const botnet = (second: number): LoginAttempter => ({ ...attacker, address: `10.0.${second % 250}.1` });
   tries(guesses, botnet, 3_000);
   expect(guesses.take({ ...attacker, address: '192.0.2.9' }, 3_000_000)).toBeLessThanOrEqual(1_000);
 });
 
-test('other spellings of a name and other addresses of one IPv6 network gain nothing', () => {
+test('case variants of a name and addresses in one IPv6 network share a limit', () => {
   const guesses = new LoginThrottle();
   const names = ['ann', 'Ann', 'ANN', 'aNn', 'anN'];
   names.forEach((name, index) =>
@@ -44,7 +44,7 @@ test('other spellings of a name and other addresses of one IPv6 network gain not
   expect(guesses.take({ ...attacker, address: '2001:db8:1:3::1' }, 0)).toBe(0);
 });
 
-test('one address that tries many names is slowed too, and a right password does not free it', () => {
+test('throttles an address that tries many names, even after a successful login', () => {
   const guesses = new LoginThrottle();
   const spray = (second: number): LoginAttempter => ({ ...attacker, name: `user${second}` });
   expect(tries(guesses, spray, 600)).toBeLessThan(50);
@@ -52,7 +52,7 @@ test('one address that tries many names is slowed too, and a right password does
   expect(guesses.take({ ...attacker, name: 'next' }, 600_000)).toBeGreaterThan(0);
 });
 
-test('a right password forgets the wrong ones before it', () => {
+test('a successful login resets the count of failures', () => {
   const guesses = new LoginThrottle();
   for (let count = 0; count < 5; count += 1) guesses.take(attacker, 0);
   guesses.forgive(attacker);

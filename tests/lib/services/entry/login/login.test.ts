@@ -54,7 +54,7 @@ async function ask(
 
 const idIn = (cookie: string | null): Record<string, string> => ({ cookie: cookie!.split(';')[0]! });
 
-test('a login gives a cookie with nothing but a random id, for this console alone', async () => {
+test('a login sets a secure cookie with only a random ID, scoped to the console’s path', async () => {
   const { status, cookie, body } = await ask(login, { name: ' ann ', password: 'correct horse' });
   expect(status).toBe(200);
   expect(cookie).toMatch(
@@ -64,7 +64,7 @@ test('a login gives a cookie with nothing but a random id, for this console alon
   expect((await ask(clusters, undefined, idIn(cookie))).status).toBe(200);
 });
 
-test('a logout ends the login on the server, and the cookie changes', async () => {
+test('a logout invalidates the login on the server and replaces the cookie', async () => {
   const { cookie } = await ask(login, { name: 'ann', password: 'correct horse' });
   const ended = await ask(logout, {}, idIn(cookie));
   expect(ended.cookie!.split(';')[0]).not.toBe(cookie!.split(';')[0]);
@@ -74,13 +74,13 @@ test('a logout ends the login on the server, and the cookie changes', async () =
   }
 });
 
-test('a new password or other groups end the logins of before', async () => {
+test('updating a user’s password and groups invalidates their existing logins', async () => {
   const { cookie } = await ask(login, { name: 'ann', password: 'correct horse' });
   await accounts().users.set('ann', 'correct horse', []);
   expect((await ask(clusters, undefined, idIn(cookie))).status).toBe(401);
 });
 
-test('a wrong password and a name that nobody has get the same answer', async () => {
+test('a wrong password and an unknown user get the same response', async () => {
   const answers = [
     await ask(login, { name: 'ann', password: 'wrong' }),
     await ask(login, { name: 'nobody', password: 'wrong' }),
@@ -90,7 +90,7 @@ test('a wrong password and a name that nobody has get the same answer', async ()
   expect(host.warnings).toContain('loginRefused');
 });
 
-test('many wrong passwords at once are slowed, and a browser that ann used before is not', async () => {
+test('throttles many concurrent wrong passwords, but not a browser that the user logged in from', async () => {
   const known = await ask(
     login,
     { name: 'ann', password: 'correct horse' },
@@ -107,7 +107,7 @@ test('many wrong passwords at once are slowed, and a browser that ann used befor
   expect((await ask(login, right, idIn(left.cookie))).status).toBe(200);
 });
 
-test('only a few passwords are checked at a time, and a bounded number waits', async () => {
+test('limits concurrent password checks and the length of their queue', async () => {
   const turnstile = new ConcurrencyLimiter(2, 3);
   const releases: (() => void)[] = [];
   let inside = 0;

@@ -24,7 +24,7 @@ import { loginWith } from '../../../../support/people';
 import { freePort } from '../../../../support/ports';
 import { dropSingleton } from '../../../../support/singletons';
 
-/** Login at a certified provider, as a browser does it. The console stands under a sub-path behind TLS. */
+/** Logs in at a certified OIDC provider as a browser would. The console runs under a sub-path behind TLS. */
 
 const publicUrl = 'https://zk.example.org/console';
 const redirectUri = `${publicUrl}/api/login/oidc/back`;
@@ -50,7 +50,7 @@ const people = {
 const differences: readonly (readonly [string, Partial<OidcProviderOptions>, string])[] = [
   ['claims in userinfo alone', { inIdToken: false }, 'userinfo'],
   ['roles in the access token alone', { inAccessToken: { groups: ['sre'] } }, 'accessToken'],
-  ['a client without a secret, and no page to log out', { secret: null, endsSessions: false }, 'idToken'],
+  ['a client without a secret, and no logout endpoint', { secret: null, endsSessions: false }, 'idToken'],
   ['a secret that must be in the body', { secretIn: 'client_secret_post' }, 'idToken'],
 ];
 let providers: readonly OidcProvider[] = [];
@@ -101,10 +101,10 @@ const visitor = () =>
     '/api/login/oidc/back': (request) => back(request, { params: Promise.resolve({}) }),
   });
 
-/** Logs in at the provider's page; returns the address where the browser ends. */
+/** Logs in on the provider's page and returns the browser's final URL. */
 async function logIn(browser: ConsoleVisitor, name: string, next = '/c/a/tree'): Promise<URL> {
   const page = await browser.go(`${publicUrl}/api/login/oidc?next=${encodeURIComponent(next)}`);
-  // Somebody whom it knows already is not asked.
+  // The provider skips its login page for a user who already has a session.
   if (!page.url.pathname.startsWith('/interaction/')) return page.url;
   return (await browser.go(`${page.url.href}?as=${name}`)).url;
 }
@@ -129,7 +129,7 @@ describe('with a provider', () => {
     ['realm_access.roles', ['sre', 'dev']],
     ['https://example.org/groups', ['ops']],
     ['role', ['admin']],
-  ])('groups are found in %s', async (groupsClaim, groups) => {
+  ])('reads the groups from the claim %s', async (groupsClaim, groups) => {
     const browser = consoleWith(provider, { groupsClaim });
     expect((await logIn(browser, 'ann', '/c/a/tree?path=%2Fapp')).href).toBe(
       `${publicUrl}/c/a/tree?path=%2Fapp`,
@@ -141,14 +141,14 @@ describe('with a provider', () => {
     });
   });
 
-  test('somebody with 300 groups gets a small cookie and all groups', async () => {
+  test('a user with 300 groups gets all of them and a small cookie', async () => {
     const browser = consoleWith(provider);
     await logIn(browser, 'bob');
     expect(whoIs(browser)?.groups).toEqual(many);
     expect(browser.request(publicUrl).headers.get('cookie')!.length).toBeLessThan(200);
   });
 
-  test('missing groups are logged with the claims that came, and a link in their place is named', async () => {
+  test('logs a missing groups claim, and reports a link that replaces the groups', async () => {
     const browser = consoleWith(provider, { groupsClaim: 'roles' });
     await logIn(browser, 'ann');
     expect(whoIs(browser)).toMatchObject({ groups: [], facts: { groupsFrom: 'nowhere' } });
@@ -159,7 +159,7 @@ describe('with a provider', () => {
     expect(whoIs(other)).toMatchObject({ user: 'max', groups: [], facts: { groupsFrom: 'link' } });
   });
 
-  test('one subject is one person under any name, and so is that person’s token', async () => {
+  test('identifies a person and their token by the subject, even if the user name changes', async () => {
     const loggedIn = async (browser: ConsoleVisitor, account: string) => {
       await logIn(browser, account);
       return personOf(browser.request(publicUrl))!;
@@ -184,7 +184,7 @@ describe('with a provider', () => {
     expect(browser.cookieNames().filter((name) => name.includes('-oidc-'))).toEqual([]);
   });
 
-  test('a lost cookie costs one more round, and a browser without cookies learns why it fails', async () => {
+  test('retries once if the cookie is lost, and explains the failure if cookies are blocked', async () => {
     const browser = consoleWith(provider);
     const page = await browser.go(`${publicUrl}/api/login/oidc?next=/c/a/tree`);
     browser.dropCookies(/-oidc-/);
@@ -195,7 +195,7 @@ describe('with a provider', () => {
     expect(whoIs(deaf)).toBeNull();
   });
 
-  test('the same answer of the provider logs in only once, and only the browser that began', async () => {
+  test('rejects a provider’s response in another browser or with a changed state', async () => {
     const browser = consoleWith(provider);
     const page = await browser.go(`${publicUrl}/api/login/oidc`);
     browser.stopsAt = redirectUri;
@@ -210,21 +210,21 @@ describe('with a provider', () => {
     expect([whoIs(browser), whoIs(stranger)]).toEqual([null, null]);
   });
 
-  test('a logout ends the login at the provider too, which then leads to the console’s page', async () => {
+  test('a logout also goes to the provider, with a redirect back to the console', async () => {
     const browser = consoleWith(provider);
     for (const name of ['ann', 'bob']) {
       await logIn(browser, name);
       const address = await logoutAddress(idOf(browser));
       expect(address!.length).toBeLessThan(8_000);
       expect(address).toContain(`post_logout_redirect_uri=${encodeURIComponent(loggedOutUri)}`);
-      // The token of somebody in 300 groups is too long for an address.
+      // The ID token of a user in 300 groups is too long for a URL.
       expect(address!.includes('id_token_hint=')).toBe(name === 'ann');
       expect((await browser.go(address!)).text).toContain('End the session');
       browser.dropCookies(/^_session/);
     }
   });
 
-  test('new keys of the provider count at once', async () => {
+  test('accepts the provider’s rotated keys at once', async () => {
     const browser = consoleWith(provider);
     await logIn(browser, 'ann');
     await provider.rotateKeys();
@@ -233,13 +233,13 @@ describe('with a provider', () => {
     expect([whoIs(browser)?.user, whoIs(next)?.user]).toEqual(['ann', 'ann']);
   });
 
-  test('nobody is led to another site', async () => {
+  test('never redirects to another site after login', async () => {
     const browser = consoleWith(provider);
     for (const next of ['//evil.example', 'https://evil.example', '/\\evil.example'])
       expect((await logIn(browser, 'ann', next)).href).toBe(`${publicUrl}/`);
   });
 
-  test('a clock 45 s ahead works, and one that is an hour ahead is told with both times', async () => {
+  test('tolerates 45 s of clock skew, and reports an hour of skew with both times', async () => {
     const browser = consoleWith(provider);
     try {
       await provider.setAhead(45_000);
@@ -256,7 +256,7 @@ describe('with a provider', () => {
     }
   });
 
-  test('a claim for the name that is missing, or an address that nobody checked, is told', async () => {
+  test('reports a missing name claim or an unverified e-mail address', async () => {
     const browser = consoleWith(provider, { userClaim: 'upn' });
     expect(faultAt(await logIn(browser, 'ann'))).toContain('the claim upn is missing');
     await stopHost();
@@ -265,7 +265,7 @@ describe('with a provider', () => {
     expect(faultAt(await logIn(visitor(), 'cognito'))).toContain('has not verified your e-mail address');
   });
 
-  test('what the provider refuses is told in its words', async () => {
+  test('reports the provider’s rejection, but not the error of an unsolicited callback', async () => {
     const browser = consoleWith(provider, { scopes: ['openid', 'profile', 'unknown-scope\u202e'] });
     const page = await browser.go(`${publicUrl}/api/login/oidc`);
     expect(faultAt(page.url)).toContain('refused the login: ');
@@ -274,14 +274,14 @@ describe('with a provider', () => {
     );
   });
 
-  test('a wrong secret is told to the operator', async () => {
+  test('reports a wrong client secret as a setup error', async () => {
     const browser = consoleWith(provider, { secret: new Secret('wrong') });
     expect(faultAt(await logIn(browser, 'ann'))).toContain('not set up correctly');
   });
 });
 
 test.each(differences.map((difference, index) => [...difference, index] as const))(
-  'with %s',
+  'logs in with %s',
   async (...each) => {
     const [, { secret, endsSessions }, groupsFrom, index] = each;
     const browser = consoleWith(providers[index + 1]!, {
@@ -293,12 +293,12 @@ test.each(differences.map((difference, index) => [...difference, index] as const
   },
 );
 
-test('a provider that is down is told at once', async () => {
+test('reports a provider that is down', async () => {
   const browser = consoleWith({ issuer: `http://127.0.0.1:${await freePort()}` });
   expect(faultAt((await browser.go(`${publicUrl}/api/login/oidc`)).url)).toContain('does not answer');
 });
 
-test('a provider that never answers is given up', async () => {
+test('times out on a provider that never responds', async () => {
   const silent = createServer();
   const port = await freePort();
   await new Promise<void>((resolve) => silent.listen(port, '127.0.0.1', resolve));

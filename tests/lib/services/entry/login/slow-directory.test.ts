@@ -7,7 +7,7 @@ import { cluster, startServices } from '../../../../support/console-host';
 import { loginWith } from '../../../../support/people';
 import { freePort } from '../../../../support/ports';
 
-test('while a directory hangs, people whom the console knows log in', async () => {
+test('local users can log in while the LDAP server hangs', async () => {
   const silent = createServer();
   const port = await freePort();
   await new Promise<void>((resolve) => silent.listen(port, '127.0.0.1', resolve));

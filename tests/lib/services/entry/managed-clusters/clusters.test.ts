@@ -65,7 +65,7 @@ function resolveText(text: string, dataDir: string, env: Record<string, string> 
   }).settings;
 }
 
-test('a cluster is added, used, edited without losing its session, and removed, and each step is audited', async () => {
+test('adds, edits and removes a cluster, keeps its session on edit, and audits each step', async () => {
   await startConsole();
   const added = await form.add({ label: 'Café Orders', connect: `zk://${connect}` });
   expect(added.body).toMatchObject({ id: 'cafe-orders', connect, source: 'form', inactive: null });
@@ -145,7 +145,7 @@ test('stored secrets are never sent to another address, neither by an edit nor b
   expect(codeOf(await form.edit('shop', { ...whole(), connect: other.address }))).toBe('OK');
 });
 
-test('a lost key, or an address that was edited in the data folder, disables the cluster until its secrets are entered', async () => {
+test('a lost key or a tampered address disables the cluster until its secrets are entered again', async () => {
   const { dataDir } = await startConsole();
   const file = path.join(dataDir, 'console/clusters.json');
   await form.add(whole());
@@ -163,7 +163,7 @@ test('a lost key, or an address that was edited in the data folder, disables the
   }
 });
 
-test('a failed write changes nothing, and a damaged file stops the start', async () => {
+test('a failed write changes nothing, and a damaged file prevents startup', async () => {
   const { dataDir } = await startConsole();
   mkdirSync(path.join(dataDir, 'console/clusters.json.tmp'), { recursive: true });
   expect(codeOf(await form.add({ id: 'a', connect }))).toBe('NOT_KEPT');
@@ -172,7 +172,7 @@ test('a failed write changes nothing, and a damaged file stops the start', async
   expect(() => resolveText('{}', dataDir)).toThrow(/clusters\.json: is not valid JSON/);
 });
 
-test('the form accepts no command, variable, file or further host', async () => {
+test('the form rejects commands, variables, file names and additional hosts', async () => {
   await startConsole();
   const ssh = { jump: `ops@${connect}`, secret: 'p' };
   const attempts: readonly (readonly [object, string])[] = [
@@ -210,7 +210,7 @@ test('the form accepts no command, variable, file or further host', async () => 
   expect(await listed()).toEqual([]);
 });
 
-test('clusters from the file are read-only, and the file wins an id', async () => {
+test('clusters from the file are read-only, and the file wins an ID conflict', async () => {
   await startConsole({}, [cluster('fixed', [server.port])]);
   expect(
     [
@@ -231,7 +231,7 @@ test('clusters from the file are read-only, and the file wins an id', async () =
   expect((await form.remove('shop')).body.clusters).toMatchObject([{ id: 'shop', source: 'file' }]);
 });
 
-test('the YAML gives the same cluster in the configuration file', async () => {
+test('the exported YAML produces the same cluster in the configuration file', async () => {
   const { dataDir } = await startConsole();
   const { yaml } = (await form.add(whole())).body;
   const env = { ZOODECK_SHOP_AUTH: `app:${password}`, ZOODECK_SHOP_SASL: `${password}-sasl` };

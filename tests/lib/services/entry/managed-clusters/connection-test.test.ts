@@ -57,7 +57,7 @@ afterAll(async () => {
 
 const run = async (body: object): Promise<ConnectionTestResponse> => (await form.test(body)).body;
 
-/** The first step of the first member that is neither fine nor skipped. `conf` is always refused. */
+/** Describes the first failed or warning step of the first member. Ignores `conf`, which this server always rejects. */
 async function finding(body: object): Promise<string> {
   const { members } = await run(body);
   const { step, status, message } = members[0]!.steps.find((one) =>
@@ -92,7 +92,7 @@ test('each member is tested step by step, with the line of zoo.cfg that would fi
   expect(result).toMatchObject({ ok: false, otherMembers: [], suggestedConnect: null });
 });
 
-test('the login step says only what the ACLs prove', async () => {
+test('the login step reports only what the ACLs can verify', async () => {
   await startConsole();
   const digest = (chroot: string, password: string) =>
     finding({ connect: connect + chroot, auth: [{ scheme: 'digest', secret: `app:${password}` }] });
@@ -115,7 +115,7 @@ test('the login step says only what the ACLs prove', async () => {
   );
 });
 
-test('the TLS step names what is wrong', async () => {
+test('the TLS step reports the cause of a failure', async () => {
   await startConsole();
   const tls = { ca: pem.caPem, cert: pem.clientPem, key: pem.clientKey };
   expect(await finding({ connect: secure, tls })).toBe('fine');
@@ -214,7 +214,7 @@ test.each([
   ['members on one host', 'localhost:1:2;localhost:2181', 'localhost:3:4;localhost:2182', 'far', 'far:2182'],
   ['different loopback addresses', '127.0.0.1:1:2', '127.0.0.2:1:2', '127.0.0.1', '127.0.0.2:2181'],
   ['one host under another name', 'a:1:2', 'a:3:4', 'alias', ''],
-  ['no way to tell them apart', 'a:1:2', 'a:3:4', 'a', ''],
+  ['no way to distinguish them', 'a:1:2', 'a:3:4', 'a', ''],
 ])('the other members are found in a configuration with %s', (_, first, second, host, expected) => {
   const member = { host, port: 2181 };
   const config = { text: `server.1=${first}\nserver.2=${second}\nversion=0`, serverId: '1' };
@@ -240,15 +240,18 @@ test.each([
   ['a follower and a standalone server', 'follower 1 a', 'standalone 1', /^m1 runs standalone/],
   ['one member under two names', 'leader 1 a', 'leader 1 a', /^m0, m1 report the same id 1/],
   ['two leaders without a configuration', 'leader 1', 'leader 2', /are the leader/],
-])('the test tells whether the addresses belong together: %s', (_, first, second, expected) => {
-  const tested = [first, second].map((words, index) => {
-    const [role, serverId, name] = words.split(' ') as [string, string, string?];
-    const text = name === undefined ? '' : `server.1=${name}1:1:2\nserver.2=${name}2:1:2`;
-    return { view: { member: `m${index}`, role }, config: { text, serverId } };
-  });
-  expect(
-    mismatchesOf(tested)
-      .map(({ en }) => en)
-      .join(),
-  ).toMatch(expected);
-});
+])(
+  'the connection test checks that the addresses belong to one ensemble: %s',
+  (_, first, second, expected) => {
+    const tested = [first, second].map((words, index) => {
+      const [role, serverId, name] = words.split(' ') as [string, string, string?];
+      const text = name === undefined ? '' : `server.1=${name}1:1:2\nserver.2=${name}2:1:2`;
+      return { view: { member: `m${index}`, role }, config: { text, serverId } };
+    });
+    expect(
+      mismatchesOf(tested)
+        .map(({ en }) => en)
+        .join(),
+    ).toMatch(expected);
+  },
+);

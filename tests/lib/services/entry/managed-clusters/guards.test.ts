@@ -41,7 +41,7 @@ test.each<[string, Partial<ConsoleSettings>, string | null]>([
   ['a trusted proxy', { trustedProxies: ['127.0.0.1'] }, 'notPersonal'],
   ['a login', { access: loginWith([admins]) }, 'notPersonal'],
   ['a login and manage: true', { access: loginWith([admins]), manage: true }, null],
-])('whether the form is on with %s', async (_, settings, block) => {
+])('enables or blocks the cluster form with %s', async (_, settings, block) => {
   await startConsole(settings);
   const target = await listen((socket) => socket.destroy());
   const body = { id: 'a', connect: target.address };
@@ -61,7 +61,7 @@ test.each<[string, Partial<ConsoleSettings>, string | null]>([
   );
 });
 
-test('only a role without "on" grants settings, and a token only if it is not limited to less', async () => {
+test('the settings permission requires a role without "on", and a token without narrower limits', async () => {
   const target = await listen();
   const roles = [
     admins,
@@ -118,13 +118,13 @@ test.each([
   ['127.0.1.*', ['127.0.1.9'], ['127.0.1.evil.test', '127.0.10.1']],
   ['::1', ['::1', '0:0:0:0:0:0:0:1'], ['::2', '127.0.0.1']],
   ['*', ['a.test', '127.0.0.1', '::1'], []],
-])('the pattern %s', (pattern, allowed, refused) => {
+])('the host pattern %s allows only matching hosts', (pattern, allowed, refused) => {
   expect(manageEntry.safeParse({ hosts: [pattern] }).success).toBe(true);
   const rules = new HostRules([pattern]);
   expect([...allowed, ...refused].filter((host) => rules.allows(host))).toEqual(allowed);
 });
 
-test('manage.hosts refuses other hosts, however they are written, before anything is dialled', async () => {
+test('manage.hosts rejects other hosts in any notation before connecting', async () => {
   const [inside, outside] = [await listen(undefined, '127.0.0.2'), await listen()];
   resolveNames({ 'in.test': '127.0.0.2', 'out.test': '127.0.0.1', '2130706433': '127.0.0.1' });
   await startConsole({ manage: { hosts: ['127.0.0.2/32', '*.zk.test'] } });
@@ -146,7 +146,7 @@ test('manage.hosts refuses other hosts, however they are written, before anythin
   expect([inside.sockets, outside.sockets]).toEqual([[], []]);
 });
 
-test('manage.hosts holds when a name resolves differently later, and for hosts that a member names', async () => {
+test('manage.hosts is enforced on each connection, even if a name resolves differently later', async () => {
   const outside = await listen();
   const names = { 'moving.test': '127.0.0.2' };
   resolveNames(names);
@@ -183,7 +183,7 @@ test('narrowing manage.hosts closes the connections of stored clusters', async (
   await expect.poll(() => inUse('literal'), { timeout }).toBeDefined();
 });
 
-test('a second entry for the same members is not a way around the rules of a configured cluster', async () => {
+test('a second entry for the same members cannot bypass the rules of a configured cluster', async () => {
   const { port, address } = await listen();
   resolveNames({ 'alias.test': '127.0.0.1', localhost: '127.0.0.1' });
   const prod = cluster('prod', [port], { chroot: '/app' });
@@ -224,7 +224,7 @@ test.each([
   ['an HTTP error', `HTTP/1.1 500 ${marker}\r\n\r\n${marker}`],
   ['JSON', `HTTP/1.1 200 OK\r\n\r\n{"command":"other","version":"${marker}"}`],
   ['an SSH banner', `SSH-2.0-${marker}\r\n`],
-])('no route shows %s that another service answers', async (_, answer) => {
+])('no route exposes %s from another service’s response', async (_, answer) => {
   const { port, address } = await listen((socket: Socket) => socket.resume().end(answer));
   await startConsole();
   const body = { id: 'a', connect: address, ...noHttp, adminServer: `http://{host}:${port}/commands` };

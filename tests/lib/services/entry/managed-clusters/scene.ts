@@ -14,7 +14,7 @@ import { activateFormClusters, loadFormClusters } from '@/lib/services/entry/man
 import { callRoute, type ServicesHost, startServices } from '../../../../support/console-host';
 import { dropSingleton } from '../../../../support/singletons';
 
-/** A console in the test's process, the routes of the form, and servers on loopback that are not ZooKeeper. */
+/** An in-process console, the routes of the cluster form, and loopback servers that are not ZooKeeper. */
 
 export async function startConsole(
   settings: Partial<ConsoleSettings> = {},
@@ -35,7 +35,7 @@ export async function startConsole(
 export const reload = (settings: Partial<ConsoleSettings>): Promise<unknown> =>
   setConfiguredSettings({ ...consoleHost().settings, ...settings });
 
-/** Reads the stored clusters again, as a start does. */
+/** Reloads the stored clusters, as at startup. */
 export function readAgain(): Promise<unknown> {
   dropSingleton('clusterStore');
   return activateFormClusters();
@@ -80,7 +80,7 @@ export async function listen(
   return { port, address: `${host}:${port}`, sockets };
 }
 
-/** Replaces the name server. The test may change the table later. */
+/** Replaces DNS lookups with a table, which the test may change later. */
 export function resolveNames(table: Record<string, string>): void {
   const spy = vi.spyOn(dns, 'lookup').mockImplementation(((
     name: string,

@@ -19,7 +19,7 @@ const around = {
   cluster: 'orders',
 };
 
-test('each route is in the description, which is valid OpenAPI 3.1', async () => {
+test('every route is in the document, which is valid OpenAPI 3.1', async () => {
   const document = openApiOf(described, around) as { paths: Record<string, Record<string, object>> };
   const found = Object.entries(document.paths).flatMap(([path, operations]) =>
     Object.keys(operations).map((method) => `${method.toUpperCase()} ${path}`),
@@ -33,7 +33,7 @@ test('each route is in the description, which is valid OpenAPI 3.1', async () =>
   expect(valid).toBe(true);
 });
 
-test('each route says what it does, and no other is described', () => {
+test('every route has a summary, and every summary has a route', () => {
   const onDisk = described.map(({ method, path }) => `${method} ${path}`);
   expect([...summariesIn('en').keys()].sort()).toEqual(onDisk.sort());
 });
@@ -49,7 +49,7 @@ test('routes are grouped by topic, znodes first, and described in Chinese on req
   expect(operations.filter(({ summary }) => !/\p{Script=Han}/u.test(summary))).toEqual([]);
 });
 
-test('functions of generated clients have names of their own', () => {
+test('operation IDs are unique', () => {
   const { paths } = openApiOf(described, around) as {
     paths: Record<string, Record<string, { operationId: string }>>;
   };
@@ -63,7 +63,7 @@ test.each(
   described
     .filter(({ spec }) => spec.body !== undefined)
     .map((route) => [`${route.method} ${route.path}`, route] as const),
-)('the example body of %s is taken', (_, { spec }) => {
+)('the example body of %s passes its schema', (_, { spec }) => {
   const schema = z.toJSONSchema(spec.body!, { io: 'input', unrepresentable: 'any' }) as JsonSchema;
   const result = spec.body!.safeParse(exampleOf(schema));
   expect(result.error?.issues ?? []).toEqual([]);

@@ -7,7 +7,7 @@ import { withValue } from '@/lib/services/entry/sample/borrowed-value';
 import { cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
-// A scene changes a value for a while; what somebody else writes at any moment stays.
+// A guide scene changes a value temporarily. A write by another client at any time must be preserved.
 const scene = serviceScene('borrowed-value', (port) => [cluster('c', [port])]);
 const [old, lent, theirs] = ['old', 'lent', 'theirs'].map((text) => Buffer.from(text)) as [
   Buffer,
@@ -16,7 +16,7 @@ const [old, lent, theirs] = ['old', 'lent', 'theirs'].map((text) => Buffer.from(
 ];
 const textAt = async (path: string) => (await scene.client.getData(path)).value.data?.toString() ?? null;
 
-test.each([old, null])('a value is another one for as long as the work takes', async (from) => {
+test.each([old, null])('changes a value during the work and restores it afterwards', async (from) => {
   const znode = `/calm-${from === null}`;
   await scene.client.create(znode, from, openAcl, 'persistent');
   await withValue(scene.client, { path: znode, from, to: lent }, 0, async (version) => {
@@ -25,7 +25,7 @@ test.each([old, null])('a value is another one for as long as the work takes', a
   expect(await textAt(znode)).toBe(from?.toString() ?? null);
 });
 
-test('a value that somebody wrote before the scene did stays', async () => {
+test('keeps a value that another client wrote before the scene', async () => {
   await scene.client.create('/before', old, openAcl, 'persistent');
   await scene.client.setData('/before', theirs, 0);
   const working = withValue(scene.client, { path: '/before', from: old, to: lent }, 0, async () => undefined);
@@ -33,7 +33,7 @@ test('a value that somebody wrote before the scene did stays', async () => {
   expect(await textAt('/before')).toBe('theirs');
 });
 
-test('a value that somebody wrote during the work stays', async () => {
+test('keeps a value that another client wrote during the work', async () => {
   await scene.client.create('/during', old, openAcl, 'persistent');
   await withValue(scene.client, { path: '/during', from: old, to: lent }, 0, async (version) => {
     await scene.client.setData('/during', theirs, version);
@@ -41,7 +41,7 @@ test('a value that somebody wrote during the work stays', async () => {
   expect(await textAt('/during')).toBe('theirs');
 });
 
-test('a value is given back from the first format of the file, too', async () => {
+test('restores a value from a state file in the first format', async () => {
   await scene.client.create('/first', old, openAcl, 'persistent');
   await withValue(scene.client, { path: '/first', from: old, to: lent }, 0, async (version) => {
     const file = path.join(consoleHost().settings.dataDir, 'console', 'guide-value.json');

@@ -77,7 +77,7 @@ test('a snapshot that is uploaded in parts opens with masks but without ACLs, an
   expect(await stranger.toArray()).toEqual([]);
 });
 
-test('a snapshot is scanned as a copy, whose zxid only a user with full access learns', async () => {
+test('scans a snapshot as a copy, and shows its zxid only to a user with full access', async () => {
   scanSnapshotsDirectly();
   const measure = async (user: string, path: string) =>
     (await callRoute(sizes.POST, 'POST', 'snapshot', { body: { path }, headers: asUser(user) })).body;
@@ -85,7 +85,7 @@ test('a snapshot is scanned as a copy, whose zxid only a user with full access l
   expect(await measure('bob', '/shop')).toMatchObject({ source: 'recorder', zxid: null });
 });
 
-test('a bad file leaves the open snapshot, and a damaged one replaces it and shows no hidden path', async () => {
+test('an invalid file keeps the open snapshot, and a damaged one opens without leaking paths', async () => {
   expect((await put(Buffer.from(`dataDir=${host.dataDir}/member`), { name: 'zoo.cfg' })).error).toMatchObject(
     {
       code: 'BAD_SNAPSHOT',

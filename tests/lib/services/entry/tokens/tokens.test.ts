@@ -32,7 +32,7 @@ const clustersOf = async (text: string): Promise<string[] | number> => {
   return status === 200 ? (body as { clusters: { id: string }[] }).clusters.map(({ id }) => id) : status;
 };
 
-test('a token is shown once, works, and says when and from where it was used', async () => {
+test('a token is shown once, works, and records the address that used it', async () => {
   const { status, body } = await make({ name: ' deploy ' }, ann);
   expect(status).toBe(200);
   const { text, token } = body as { text: string; token: TokensResponse['tokens'][0] };
@@ -47,21 +47,21 @@ test('a token is shown once, works, and says when and from where it was used', a
   expect((await make({ name: 'deploy' }, asUser('bob', 'orders'))).status).toBe(200);
 });
 
-test('a token has no more than its owner, and loses what its owner loses', async () => {
+test('a token has at most its owner’s permissions, and loses those that its owner loses', async () => {
   const refused = await make({ name: 'x', can: ['read', 'members'] }, ann);
   expect(refused.body.error.message).toContain(`You don't have the "members" permission`);
   expect((await make({ name: 'x', clusters: ['two'] }, ann)).status).toBe(400);
   expect((await make({ name: 'x', paths: ['app'] }, ann)).body.error.code).toBe('BAD_PATH');
   const sue = await make({ name: 'all' }, asUser('sue', 'sre'));
   expect(await clustersOf(sue.body.text)).toEqual(['one', 'two']);
-  // She comes again with other groups.
+  // She logs in again with different groups.
   await list(asUser('sue', 'orders'));
   expect(await clustersOf(sue.body.text)).toEqual(['one']);
   await list(asUser('sue'));
   expect(await clustersOf(sue.body.text)).toEqual([]);
 });
 
-test('a token of a local user ends with the user', async () => {
+test('removing a local user revokes their token', async () => {
   await accounts().users.set('tom', 'long enough', ['sre']);
   const text = accounts().tokens.add({
     ...{ name: 'ci', owner: 'tom', way: 'password', groups: [], limits: null, ends: null },
@@ -71,7 +71,7 @@ test('a token of a local user ends with the user', async () => {
   expect(await clustersOf(text)).toBe(401);
 });
 
-test('a token can neither make nor remove tokens', async () => {
+test('a token can neither create nor revoke tokens', async () => {
   const { text, token } = (await make({ name: 'first' }, ann)).body;
   expect((await make({ name: 'second' }, withToken(text))).status).toBe(403);
   const removal = { params: { id: token.id }, headers: withToken(text) };
@@ -79,7 +79,7 @@ test('a token can neither make nor remove tokens', async () => {
   expect(await list(withToken(text))).toMatchObject({ block: 'isToken' });
 });
 
-test('who may do everything sees and removes the tokens of others, and nobody else does', async () => {
+test('only a user with all permissions can list and revoke other users’ tokens', async () => {
   const { text, token } = (await make({ name: 'leaked' }, ann)).body;
   const remove = (headers: Record<string, string>) =>
     callRoute(removeToken, 'DELETE', '', { params: { id: token.id }, headers });

@@ -70,7 +70,7 @@ test('an added user can log in, and the list shows their roles but no password',
   expect(await logsIn('ann', first)).toBe(true);
 });
 
-test('of two simultaneous requests for one name, only one adds the user', async () => {
+test('only one of two concurrent requests for the same name adds the user', async () => {
   const replies = await Promise.all([add('twin'), add('twin', ['admins'])]);
   expect(replies.map(({ code }) => code).filter((code) => code !== null)).toEqual(['USER_EXISTS']);
   expect(accounts().users.find('twin')?.groups).toEqual(replies[0].code === null ? [] : ['admins']);
@@ -82,11 +82,11 @@ test.each([
   { name: '..', password: first },
   { name: 'dora', password: 'short' },
   { name: 'dora', password: first, groups: [''] },
-])('%j is not a valid user', async (body) => {
+])('rejects the invalid user %j', async (body) => {
   expect((await call('POST settings/users', admin, body)).code).toBe('BAD_REQUEST');
 });
 
-test('a reset password ends the logins, and keeps the groups and tokens', async () => {
+test('a password reset invalidates the logins, and keeps the groups and tokens', async () => {
   await add('bob', ['orders']);
   const [browser, token] = [browserOf('bob'), tokenOf('bob')];
   expect((await update('bob', { password: second })).code).toBeNull();
@@ -95,7 +95,7 @@ test('a reset password ends the logins, and keeps the groups and tokens', async 
   expect(accounts().users.find('bob')?.groups).toEqual(['orders']);
 });
 
-test('new groups end the logins, and keep the password', async () => {
+test('changing the groups invalidates the logins, and keeps the password', async () => {
   await add('carl', ['admins']);
   const browser = browserOf('carl');
   await update('carl', { groups: [] });

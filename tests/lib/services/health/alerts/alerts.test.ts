@@ -96,7 +96,7 @@ async function outage(...ids: string[]): Promise<string> {
   return kinds(await pageOf('admin', ids[0]))[0]!;
 }
 
-test('alerts follow reloads of targets and clusters, and repeat nothing', async () => {
+test('alerts follow reloads of targets and clusters without duplicates', async () => {
   const down = await outage('a', 'b');
   await rounds(30);
   await reload([hook(good, { clusters: ['a'] })]);
@@ -107,7 +107,7 @@ test('alerts follow reloads of targets and clusters, and repeat nothing', async 
   await reload([hook(good, { name: 'pager' })], [{ ...a, label: 'Orders' }, b]);
   await rounds(30);
   expect(taken(good)).toEqual([`firing b ${down}`]);
-  // Another secret URL is another channel, which has not seen the alerts.
+  // A different secret URL is a new channel that has not received the alerts yet.
   bad.status = 200;
   await reload([{ type: 'webhook', secretFile: 'url' }, hook(good)], [{ ...a, label: 'Orders' }, b]);
   await rounds(30);
@@ -186,7 +186,7 @@ test('users see and test only the targets of their clusters, and nobody sees a s
   expect(JSON.stringify(shown)).not.toContain(webhookSecret);
 });
 
-test('an invalid file is a problem of the console, and its errors need the settings permission', async () => {
+test('an invalid file raises a console problem whose details need the settings permission', async () => {
   await reload([hook(good)]);
   setInvalid({
     since: clock.now(),
@@ -207,7 +207,7 @@ test('an invalid file is a problem of the console, and its errors need the setti
   expect(JSON.stringify(list.body.clusters)).not.toContain('configurationInvalid');
 });
 
-test('a problem of the console is silenced once for all clusters, but not by one team', async () => {
+test('an admin can silence a console problem for all clusters, but a team cannot', async () => {
   await reload([hook(good)]);
   setInvalid({ since: clock.now(), issues: [{ line: null, field: '', message: 'is empty' }] });
   const silence = (user: string, until: number) =>
@@ -225,8 +225,8 @@ test('a problem of the console is silenced once for all clusters, but not by one
   expect(ofConsole(good)).toMatchObject([{ status: 'firing', kind: 'configurationInvalid' }]);
 });
 
-// The last test, because the overload lasts for a while.
-test('an overloaded console says so, and resolves no alert for lack of a reading', async () => {
+// This must be the last test, because the overload state lasts for a while.
+test('an overloaded console raises an alert, and does not resolve alerts for lack of readings', async () => {
   await reload([hook(good)], [a]);
   const down = await outage('a');
   await rounds(30);

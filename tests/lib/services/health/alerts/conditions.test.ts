@@ -18,7 +18,7 @@ afterAll(async () => {
   await looking.stop();
 });
 
-test('Prometheus gets members that are down and a missing leader as problems', async () => {
+test('the Prometheus endpoint exports down members and a missing leader as problems', async () => {
   await callRoute(overview.GET, 'GET', 'c');
   const request = new Request('http://127.0.0.1:3000/api/metrics', { headers: { host: '127.0.0.1:3000' } });
   const text = await (await metrics.GET(request, { params: Promise.resolve({}) })).text();

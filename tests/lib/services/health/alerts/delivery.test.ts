@@ -9,7 +9,7 @@ import { receiversOf, migrateSentAlerts } from '@/lib/services/health/alerts/sen
 import { journalDatabase } from '@/lib/services/core/databases/journal-database';
 import { cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 
-/** A webhook that refuses while a test says so. */
+/** A webhook that rejects requests while `refuses` is set. */
 let hook: Server;
 let refuses: boolean;
 let taken: string[];
@@ -47,14 +47,14 @@ const problem = (kind: string, of = 'a', tone: 'warn' | 'danger' = 'danger'): Co
 });
 const never = () => false;
 
-/** A console that just started and sees the same problems for 30 s. */
+/** Simulates a console that has just started and sees the same problems for 30 s. */
 async function started(at: number, conditions: readonly Condition[], to = target): Promise<Delivery> {
   const delivery = new Delivery(to, clusters, at);
   for (const now of [at, at + 30_000]) await delivery.deliver(conditions, now, never);
   return delivery;
 }
 
-test('an alert that a target refuses is sent again, also after a restart, and then no more', async () => {
+test('retries a rejected alert, also after a restart, until it is delivered once', async () => {
   refuses = true;
   const delivery = await started(0, [problem('noLeader')]);
   await delivery.deliver([problem('noLeader')], 40_000, never);
@@ -68,7 +68,7 @@ test('an alert that a target refuses is sent again, also after a restart, and th
   );
 });
 
-test('one that the database cannot keep is sent once, and kept with the next one', async () => {
+test('sends an alert once even if it cannot be stored, and stores it with the next one', async () => {
   journalDatabase().exec(
     `CREATE TRIGGER full BEFORE INSERT ON alertsTold BEGIN SELECT RAISE(ABORT, 'full'); END`,
   );
@@ -82,7 +82,7 @@ test('one that the database cannot keep is sent once, and kept with the next one
   expect(taken).toEqual(['firing a noLeader', 'firing a hangs']);
 });
 
-test('more problems than one message takes are all told, those that come during a send too', async () => {
+test('sends all problems in several messages, including those that arrive during a send', async () => {
   const many = Array.from({ length: 250 }, (_, index) => problem(`kind${index}`));
   const delivery = new Delivery(target, clusters, 0);
   await delivery.deliver(many.slice(0, 150), 0, never);
@@ -93,7 +93,7 @@ test('more problems than one message takes are all told, those that come during 
   expect(taken).toEqual(many.map(({ kind }) => `firing a ${kind}`));
 });
 
-test('a target gets the clusters and problems it wants', async () => {
+test('a target receives only the clusters and severities that it is configured for', async () => {
   const delivery = await started(
     ...([0, [problem('slowDisk', 'a', 'warn'), problem('hangs', 'b')]] as const),
     { ...target, clusters: ['a'], least: 'danger' },
@@ -103,14 +103,14 @@ test('a target gets the clusters and problems it wants', async () => {
   expect(taken).toEqual(['firing a slowDisk']);
 });
 
-test('what earlier versions sent is not sent again, and rows of removed targets go', async () => {
+test('does not resend alerts from earlier versions, and deletes the rows of removed targets', async () => {
   const db = journalDatabase();
   const insert = db.prepare('INSERT INTO alertsTold (target, cluster, condition) VALUES (?, ?, ?)');
   const mail: AlertTarget = {
     ...{ type: 'email', clusters: null, least: 'warn', smtp: 'smtp://127.0.0.1:1', from: 'a@b.org' },
     ...{ to: ['one@b.org', 'two@b.org'], username: null, password: null, requireTls: false },
   };
-  // The first version knew no targets, and the second no recipients.
+  // The first version did not store the target, and the second did not store the recipient.
   for (const key of ['', 'gone']) insert.run(key, 'a', JSON.stringify(problem('noLeader')));
   insert.run('81be6a36c689bb9c163dbd3511dd51c5', 'a', JSON.stringify(problem('hangs')));
   const receivers = [target, mail].flatMap(receiversOf);
@@ -128,7 +128,7 @@ test('what earlier versions sent is not sent again, and rows of removed targets 
   );
 });
 
-test('a target that refuses is asked less and less often, but at once where there is news', async () => {
+test('backs off from a failing target, but retries at once for a new alert', async () => {
   refuses = true;
   let requests = 0;
   answer = () => void (requests += 1);

@@ -8,7 +8,7 @@ import { startWebhook } from '../../../../support/webhook';
 const all = { clusters: null, least: 'warn' } as const;
 const post = (url: string) => send({ ...all, type: 'slack', url: new Secret(url) }, []).catch(failureOf);
 
-test('a failure is reduced to its cause and a code', async () => {
+test('classifies a delivery failure by cause and code', async () => {
   const [hook, closed] = [await startWebhook(302), await freePort()];
   expect(await post(hook.url)).toEqual({ why: 'status', code: '302' });
   expect(await post(hook.url.replace('http:', 'https:'))).toMatchObject({ why: 'tls' });

@@ -7,7 +7,7 @@ const slow: Condition = {
 };
 const never = () => false;
 
-/** One look, after which the target takes what waits or refuses it. */
+/** Runs one round, after which the target accepts or rejects the pending notices. */
 function look(
   rounds: AlertRounds,
   seconds: number,
@@ -20,7 +20,7 @@ function look(
   return notices.map(({ status }) => status);
 }
 
-test('a problem is told once when it lasts, and once when it is over', () => {
+test('sends one firing notice when a problem persists, and one resolved notice when it ends', () => {
   const rounds = new AlertRounds([], 0);
   expect(look(rounds, 0, [slow])).toEqual([]);
   expect(look(rounds, 20, [])).toEqual([]);
@@ -31,13 +31,13 @@ test('a problem is told once when it lasts, and once when it is over', () => {
   expect(look(rounds, 110, [])).toEqual([]);
 });
 
-test('one that passes by itself is not told at all', () => {
+test('sends nothing for a short-lived problem', () => {
   const rounds = new AlertRounds([], 0);
   expect(look(rounds, 0, [slow])).toEqual([]);
   expect(look(rounds, 70, [])).toEqual([]);
 });
 
-test('after a restart only what the target took is not told again, and its end is told', () => {
+test('after a restart, resends only undelivered alerts and resolves the delivered ones', () => {
   const before = new AlertRounds([], 0);
   const other = { ...slow, member: 'zk2' };
   look(before, 0, [slow, other]);
@@ -51,7 +51,7 @@ test('after a restart only what the target took is not told again, and its end i
   expect(after.sentConditions()).toEqual([]);
 });
 
-test('a problem that ended while the target refused is told with its end', () => {
+test('sends both firing and resolved for a problem that ended while the target was failing', () => {
   const rounds = new AlertRounds([], 0);
   look(rounds, 0, [slow]);
   expect(look(rounds, 30, [slow], { refuses: true })).toEqual(['firing']);
@@ -60,7 +60,7 @@ test('a problem that ended while the target refused is told with its end', () =>
   expect(look(rounds, 910, [])).toEqual([]);
 });
 
-test('one that comes back while its end is sent is news again', () => {
+test('fires again for a problem that returns while its resolution is being sent', () => {
   const rounds = new AlertRounds([slow], 0);
   rounds.update([], 60_000, never);
   const end = rounds.waiting();
@@ -70,14 +70,14 @@ test('one that comes back while its end is sent is news again', () => {
   expect(look(rounds, 100, [slow])).toEqual(['firing']);
 });
 
-test('a silenced problem is told once its silence ends', () => {
+test('sends a silenced problem when its silence ends', () => {
   const rounds = new AlertRounds([], 0);
   look(rounds, 0, [slow]);
   expect(look(rounds, 40, [slow], { isHeldBack: () => true })).toEqual([]);
   expect(look(rounds, 50, [slow])).toEqual(['firing']);
 });
 
-test('whatever happens, beginnings and ends reach the target in turn, and never twice', () => {
+test('firing and resolved notices always alternate at the target', () => {
   const moments = fc.array(fc.record({ holds: fc.boolean(), refuses: fc.boolean(), later: fc.nat(90) }));
   fc.assert(
     fc.property(moments, (rows) => {

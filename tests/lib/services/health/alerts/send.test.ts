@@ -34,7 +34,7 @@ const notice: Addressed = {
 };
 const all = { clusters: null, least: 'warn' } as const;
 
-test('a webhook gets the problem with its figures, Slack a text without markup', async () => {
+test('a webhook gets structured alerts, and Slack gets text with markup escaped', async () => {
   const bodies: string[] = [];
   const port = await listening(
     createServer((request, response) => {
@@ -64,7 +64,7 @@ test('a webhook gets the problem with its figures, Slack a text without markup',
   );
 });
 
-test('a target that refuses is an error, so that the alert is sent again', async () => {
+test('throws if the target responds with an error, so that the alert is retried', async () => {
   const port = await listening(createServer((_, response) => response.writeHead(500).end()));
   const url = new Secret(`http://127.0.0.1:${port}/hook`);
   await expect(send({ ...all, type: 'webhook', url }, [notice])).rejects.toThrow('status 500');

@@ -81,7 +81,7 @@ const run = async (path: string, expected: string, who = headers) =>
     })
   ).body;
 
-test('the first check after the start does not quote a secret of a system', async () => {
+test('the first check after startup does not reveal a system’s credential', async () => {
   expect((await run('/kafka/config/users/ann', 'value: x')).findings[0].text).toContain(
     'its value is masked',
   );
@@ -113,7 +113,7 @@ test.each([
     "sameAs: 'staging:/conf'",
     ['/conf/db/url has a different value than staging:/conf/db/url', 'staging:/conf/flag is missing'],
   ],
-])('%s with { %s }', async (path, expected, texts) => {
+])('evaluates %s with { %s }', async (path, expected, texts) => {
   expect(await run(path, expected)).toMatchObject({
     state: texts.length === 0 ? 'passing' : 'failing',
     findings: texts.map((text) => ({ text })),
@@ -140,7 +140,7 @@ test('a value is read again only after it changed', async () => {
   expect(await run('/kept', 'value: a')).toMatchObject({ state: 'failing', reads: 2 });
 });
 
-test('the age counts from the last change of the value', async () => {
+test('ageBelow counts from the last change of the value', async () => {
   const { value: stat } = await scene.client.setData('/conf', null, -1);
   const tree = new ClusterTree(
     findCluster('main'),
@@ -154,7 +154,7 @@ test('the age counts from the last change of the value', async () => {
   expect([await wrong(299_999), await wrong(300_000)]).toEqual([0, 1]);
 });
 
-test('each failing check is a problem, an alert and a period of its own, for those who may read its znodes', async () => {
+test('each failing check has its own problem, alert and period, visible only with read permission', async () => {
   const team = asUser('team');
   const body = { name: 'flag', path: '/conf/flag', expect: { value: 'off' } };
   const { id } = (await callRoute(all.POST, 'POST', 'main', { headers: team, body })).body;
@@ -193,7 +193,7 @@ test('each failing check is a problem, an alert and a period of its own, for tho
   expect(storedChecks('main')).toEqual([]);
 });
 
-test('a configured check cannot be removed, and passes by itself when the znodes are corrected', async () => {
+test('a check from the file cannot be removed, and passes again once the znodes are fixed', async () => {
   const first = async (): Promise<CheckView> =>
     (await callRoute(all.GET, 'GET', 'main', { headers })).body.checks[0];
   expect(

@@ -48,7 +48,7 @@ async function namesOf(who: string, ...clients: ClientReference[]): Promise<stri
 }
 
 let readings = 0;
-/** Each call claims to be a minute later, so that it gets no earlier result. */
+/** Each call passes a time one minute later, to bypass the cached reading. */
 async function readSessions(): Promise<void> {
   await clusterSessions(settings()).fresh(Date.now() + 60_000 * (readings += 1));
   rememberClients(settings());

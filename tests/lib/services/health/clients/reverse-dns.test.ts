@@ -2,7 +2,7 @@ import { setImmediate as settled } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { ReverseDns } from '@/lib/services/health/clients/reverse-dns';
 
-/** A cache whose lookups end when the test answers them. */
+/** A cache whose lookups stay pending until the test resolves them. */
 function cache() {
   const clock = { now: 0 };
   const asked: string[] = [];
@@ -18,7 +18,7 @@ function cache() {
 }
 const host = (number: number): string => `192.0.2.${number}`;
 
-test('answers at once, looks a name up once, and keeps it while it is renewed', async () => {
+test('returns at once, looks an address up once, and serves the old name during a refresh', async () => {
   const { dns, clock, asked, answer } = cache();
   expect([dns.nameOf(host(1)), dns.nameOf(host(1))]).toEqual([undefined, undefined]);
   await answer(host(1), ['b.example', 'a.example']);
@@ -30,7 +30,7 @@ test('answers at once, looks a name up once, and keeps it while it is renewed', 
   expect(dns.nameOf(host(1))).toBe('c.example');
 });
 
-test('remembers a failure, ignores invalid names, and does not look up loopback', async () => {
+test('caches a failure, ignores invalid names, and does not look up loopback', async () => {
   const { dns, asked, answer } = cache();
   for (const address of [host(1), host(2)]) dns.nameOf(address);
   await answer(host(1), new Error('ENOTFOUND'));

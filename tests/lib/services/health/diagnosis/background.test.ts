@@ -14,7 +14,7 @@ const slowDisk: Problem = {
   isCertain: true,
 };
 
-/** Asks every 10 s, and returns the seconds at which the cluster was diagnosed. */
+/** Polls every 10 s and returns the seconds at which the cluster was diagnosed. */
 function diagnosedAt(
   seconds: number,
   readingAt: (second: number) => Partial<ProbeReading>,
@@ -48,6 +48,6 @@ test('a member that is down, slow or in a new role is diagnosed at once', () => 
   expect(diagnosedAt(70, (second) => (second >= 20 ? { role: 'leader' } : {}))).toEqual([0, 20, 60]);
 });
 
-test('a new problem is checked every time, so that a brief one sends no alert', () => {
+test('a new problem is rechecked every round, so that a brief one sends no alert', () => {
   expect(diagnosedAt(190, () => ({}), [slowDisk]).slice(-4)).toEqual([100, 110, 120, 180]);
 });

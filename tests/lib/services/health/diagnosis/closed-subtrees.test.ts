@@ -22,7 +22,7 @@ test.each<[ClosedSubtree['readers'], string]>([
   [['digest:vault'], 'The console cannot read /vault: its ACL allows only digest:vault'],
   [[], 'The ACL of /vault allows nobody to read it'],
   [null, 'The console cannot read /vault: its ACL denies access'],
-])('read by %j', (readers, sentence) => {
+])('describes an unreadable subtree whose readers are %j', (readers, sentence) => {
   const [problem] = diagnose(
     factsWith({ now: 9, trails: [], closed: [{ path: '/vault', since: 1, readers }] }),
   );
@@ -31,14 +31,14 @@ test.each<[ClosedSubtree['readers'], string]>([
   expect(nextStepOf(problem!)).toContain('a superuser');
 });
 
-test('the highest closed znode stands for all below it, and is forgotten when nobody opens it any more', () => {
+test('lists only the topmost denied znode, and forgets it when it is no longer requested', () => {
   const refusals = new DeniedReads();
   for (const path of ['/a/b/c', '/a/b', '/a/b/d', '/a/bc', '/zookeeper/config']) refusals.note(path, 1_000);
   expect(refusals.list(2_000).map(({ path }) => path)).toEqual(['/a/b', '/a/bc']);
   expect(refusals.list(9_000_000)).toEqual([]);
 });
 
-test('a subtree that was opened in vain is told until its ACL lets the console in', async () => {
+test('reports a subtree after a denied read until its ACL allows the console access', async () => {
   const acl = [{ perms: permissions.ALL, scheme: 'digest', id: digestId('vault', 'secret') }];
   await scene.client.create('/vault', null, acl, 'persistent');
   let now = Date.now();

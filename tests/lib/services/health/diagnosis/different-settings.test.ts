@@ -7,7 +7,7 @@ import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
-/** Settings that members must share, as the word `conf` tells them. */
+/** Settings that must be equal on all members, as `conf` reports them. */
 
 const now = 1_000_000;
 const names = ['zk1', 'zk2', 'zk3'];
@@ -20,7 +20,7 @@ const reading = (at: number, more: Partial<ProbeReading> = {}): ProbeReading => 
   ...{ at, up: true, role: 'follower', source: 'mntr', probeMs: 2, fault: null, blindSpots: [], ...more },
 });
 
-/** Null is a member that does not tell. */
+/** Null is a member that does not report its settings. */
 const rowsOf = (texts: readonly (string | null)[]) =>
   driftRows(texts.map((text) => ({ version: null, facts: text === null ? null : factsFromConf(text) })));
 
@@ -38,7 +38,7 @@ function told(texts: readonly (string | null)[], startedAt: readonly (number | n
   });
 }
 
-test('the member that differs is named, with the setting that matters most', () => {
+test('names the member that differs and the most important differing setting', () => {
   const three = [conf(2000, ['initLimit=10']), conf(500, ['initLimit=2']), conf(2000, ['initLimit=10'])];
   expect(told(three)).toEqual([['settingsDiffer', 'zk2', 'value', 'tickTime', '500', '2000', 'initLimit']]);
   expect(told([conf(2000), conf(500), null])).toEqual([
@@ -46,7 +46,7 @@ test('the member that differs is named, with the setting that matters most', () 
   ]);
 });
 
-test('a member that lacks a server, or has it in another role, differs; other names of a host are its own', () => {
+test('reports a missing server line or a different role, but not another name for a host', () => {
   const line = (...lines: string[]) => conf(2000, [], lines);
   expect(told([conf(2000), conf(2000), line(servers[0]!)])).toMatchObject([
     ['settingsDiffer', 'zk3', 'line', 'server.2', '', 'participant', ''],
@@ -60,14 +60,14 @@ test('a member that lacks a server, or has it in another role, differs; other na
   );
 });
 
-test('nothing is told while members get new settings one after the other, nor of members that do not tell', () => {
+test('reports nothing during a rolling settings change or if too few members report', () => {
   const mixed = [conf(3000), conf(2000), conf(2000)];
   expect(told(mixed, [now - 60_000])).toEqual([]);
   expect(told(mixed, [now - 130_000])).toHaveLength(1);
   expect(told([null, conf(2000), null])).toEqual([]);
 });
 
-test('settings are read when a member is new or was started, else every ten minutes, and a difference twice', () => {
+test('reads settings from a new or restarted member, every ten minutes, and to confirm a difference', () => {
   const serving = names.map((name): MemberRow => advanceMemberRow(firstRow(name, 0), reading(now)).row);
   const round = (at: number, texts: readonly string[], asked = names): SettingsRound => ({
     ...{ at, asked: new Set(asked), rows: rowsOf(texts) },

@@ -5,10 +5,10 @@ import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
-/** Who is to blame for late answers: a member, the network to it, or the console. */
+/** Attributes slow probe responses to a member, the network or the console. */
 
 const now = 300_000;
-/** The answers of two minutes, one every 5 s: `times` again and again. */
+/** Two minutes of readings, one every 5 s, with response times that cycle through `times`. */
 function trail(name: string, times: readonly number[], more: Partial<ProbeReading> = {}): MemberTrail {
   const readings = Array.from({ length: 25 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
@@ -30,22 +30,22 @@ const told = (trails: readonly MemberTrail[], host?: HostLoad) =>
 const near = [trail('zk1', [1, 2, 3]), trail('zk2', [2, 1])];
 const busyHost = { load: 8, cores: 2, loopMs: 70 };
 
-describe('answers that are late', () => {
-  test('by the same time each time, though the member itself is quick, come over a slow network', () => {
+describe('slow probe responses', () => {
+  test('are blamed on the network if the delay is constant and the member itself is fast', () => {
     expect(told([...near, trail('zk3', [203, 215, 201, 230])])).toMatchObject([
       { kind: 'slowNetwork', tone: 'warn', member: 'zk3', value: 215, against: 2 },
     ]);
     expect(told([...near, trail('zk3', [203], { role: 'observer' })])).toMatchObject([{ tone: 'note' }]);
   });
 
-  test('are told of the member where it needs the time itself, or some answers are quick', () => {
+  test('are blamed on the member if its own latency is high or some responses are fast', () => {
     const slow = trail('zk3', [403, 415], { latencyAvg: 380 });
     expect(told([...near, slow])).toMatchObject([{ kind: 'hangs', member: 'zk3', words: { leads: 'no' } }]);
     const pauses = trail('zk3', [3, 900, 2], { role: 'leader' });
     expect(told([...near, pauses])).toMatchObject([{ kind: 'hangs', words: { leads: 'yes' } }]);
   });
 
-  test('end soon after the last one', () => {
+  test('stop being reported soon after the last one', () => {
     const until = (seconds: number) => {
       const { name, readings } = trail('zk3', [900]);
       const quick = readings.map((reading) =>
@@ -57,7 +57,7 @@ describe('answers that are late', () => {
     expect(until(15)).toEqual([]);
   });
 
-  test('of all members at once are told as one note, with the load of the console', () => {
+  test('from all members at once are reported as one problem with the console’s load', () => {
     const all = [trail('zk1', [150, 400]), trail('zk2', [120, 260]), trail('zk3', [900, 130])];
     expect(told(all, busyHost)).toMatchObject([
       { kind: 'slowConsole', tone: 'note', member: null, words: { busy: 'yes', load: '8', cores: '2' } },
@@ -65,7 +65,7 @@ describe('answers that are late', () => {
     expect(told(all)).toMatchObject([{ kind: 'slowConsole', tone: 'warn', words: { busy: 'no' } }]);
   });
 
-  test('accuse nobody while both cores of the machine are busy', () => {
+  test('are not blamed on a member if the console’s busy CPU can explain them', () => {
     const some = [
       trail('zk1', [40, 310, 90, 20, 180]),
       trail('zk2', [12, 140, 60]),
@@ -78,7 +78,7 @@ describe('answers that are late', () => {
     expect(told(hung, busyHost)).toMatchObject([{ kind: 'hangs', member: 'zk3' }]);
   });
 
-  test('do not count for the time in which the console could not take them', () => {
+  test('exclude the time during which the console itself was stalled', () => {
     expect(told([...near, trail('zk3', [900], { lateMs: 870 })])).toEqual([]);
   });
 });

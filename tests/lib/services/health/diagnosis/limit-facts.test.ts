@@ -14,7 +14,7 @@ import { removeDir, tempDir } from '../../../../support/temp';
 import { caPem, clientKey, clientPem, memberKey, memberPem } from '../../../../support/tls-certificates';
 import { until } from '../../../../support/wait';
 
-/** What the console learns of limits while it does its ordinary work. */
+/** The facts about limits that the console collects during its normal work. */
 
 let dir: string;
 let server: InProcessServer;
@@ -29,7 +29,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('a large value is known once it was read, and quotas with their use', async () => {
+test('records a large value once it was read, and quotas with their usage', async () => {
   const settings = cluster('c', [server.port]);
   host = startServices([settings]);
   expect(limitFacts(settings, Date.now())).toMatchObject({ znodes: [], quotas: [], certificates: [] });
@@ -64,7 +64,7 @@ test('a large value is known once it was read, and quotas with their use', async
   expect(again).toEqual([{ path: '/blob', unit: 'znodes', used: 1, limit: 9 }]);
 });
 
-test('the certificates of a member and of the console are known from a connection', async () => {
+test('records the expiry of the console’s certificate, and of a member’s after a connection', async () => {
   const secure = createServer({ cert: memberPem, key: memberKey }, (socket) => {
     socket.once('data', () => socket.end('imok'));
   });

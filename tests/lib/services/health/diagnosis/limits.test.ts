@@ -27,7 +27,7 @@ function trail(...figures: Partial<ProbeReading>[]): MemberTrail {
 describe('znodes near a limit', () => {
   const stat = { ...createdStat(1n, 10), numChildren: 3 };
 
-  test('the number of the next sequential child follows from the Stat, also where cversion has wrapped', () => {
+  test('derives the next sequence number from the Stat, even if cversion has wrapped', () => {
     for (const created of [0, 7, 1_073_741_824, 2_100_000_000, sequenceMax]) {
       const numChildren = Math.min(created, 5);
       const cversion = (created * 2 - numChildren) | 0;
@@ -35,7 +35,7 @@ describe('znodes near a limit', () => {
     }
   });
 
-  test('are known from Stats that the console reads anyway, and forgotten once they shrink', () => {
+  test('are detected from Stats that the console already reads, and forgotten when they shrink', () => {
     const large = new LargeZnodes(() => jutemaxbufferDefault);
     large.note('/calm', stat, 100);
     expect(large.list()).toEqual([]);
@@ -62,7 +62,7 @@ describe('znodes near a limit', () => {
   });
 });
 
-test('a certificate is near its end by its own lifetime, at a member and at the console', () => {
+test('warns of a member’s or the console’s certificate expiry relative to its lifetime', () => {
   const near = (lifeDays: number, leftDays: number, member: string | null = 'zk1') =>
     problems({
       certificates: [
@@ -78,7 +78,7 @@ test('a certificate is near its end by its own lifetime, at a member and at the 
   expect(sentenceOf(near(365, -1, null)[0]!)).toBe('The console’s TLS certificate has expired');
 });
 
-test('the quota that is nearest to its limit is named, for znodes and for data', () => {
+test('names the quota that is closest to its limit, for znode count and for data size', () => {
   const quotas = [
     { path: '/a', used: 95, limit: 100, unit: 'znodes' as const },
     { path: '/b', used: 120, limit: 100, unit: 'znodes' as const },
@@ -91,7 +91,7 @@ test('the quota that is nearest to its limit is named, for znodes and for data',
   ]);
 });
 
-test('a member that just gave a very large answer is named, and not for one of long ago', () => {
+test('names a member that recently sent a very large response, but ignores an old one', () => {
   const grew = trail({ largestAnswer: 400 }, { largestAnswer: 1_030_000 }, { largestAnswer: 1_030_000 });
   expect(problems({}, [grew])).toMatchObject([
     { kind: 'answerNearLimit', member: 'zk1', value: 1_030_000, since: now - 20_000 },
@@ -99,7 +99,7 @@ test('a member that just gave a very large answer is named, and not for one of l
   expect(problems({}, [trail({ largestAnswer: 1_030_000 }, { largestAnswer: 1_030_000 })])).toEqual([]);
 });
 
-test('figures that differ much from before have a line, and no others', () => {
+test('lists only the metrics that differ greatly from their baselines', () => {
   const trails = [trail({ connections: 515, znodes: 10_000, watches: 3, dataBytes: 50_000_000 })];
   const hour = { at: now - day / 24, figures: { connections: 500, znodes: 9_900, dataBytes: 200_000_000 } };
   const before = { at: now - day, figures: { connections: 14.4, znodes: 9_000, watches: 1 } };

@@ -8,7 +8,7 @@ import { stormSource } from '@/lib/services/health/diagnosis/storm';
 import { treeGrowth, type GrowthStat } from '@/lib/services/health/diagnosis/tree-growth';
 import { writerOf, type ConnectionsSnapshot } from '@/lib/services/health/diagnosis/writers';
 
-/** Connections as `cons` tells them: session, operation, requests received and last zxid. */
+/** Builds a `cons` snapshot from tuples of session, last operation, requests received and last zxid. */
 function look(at: number, ...connections: [bigint, string, number, number][]): ConnectionsSnapshot {
   const lines = connections.map(
     ([id, op, received, zxid]) =>
@@ -20,8 +20,8 @@ function look(at: number, ...connections: [bigint, string, number, number][]): C
   return { at, sessions };
 }
 
-describe('the client that writes', () => {
-  test('is certain where one of its transactions is the znode’s own, however busy others are', () => {
+describe('identifying the writing client', () => {
+  test('is certain if a client’s last zxid matches the znode’s, however busy others are', () => {
     const looks = [
       look(0, [1n, 'SETD', 100, 7], [2n, 'SETD', 0, 6], [3n, 'GETD', 0, 7]),
       look(10_000, [1n, 'GETD', 150, 9], [2n, 'SETD', 90_000, 8], [3n, 'GETD', 99_000, 9]),
@@ -31,7 +31,7 @@ describe('the client that writes', () => {
     });
   });
 
-  test('is else the one that sends far more than the next, and never the console', () => {
+  test('otherwise picks a clearly busiest writer, but never the console', () => {
     const looks = [
       look(0, [1n, 'SETD', 0, 1], [2n, 'MULT', 0, 2], [9n, 'SETD', 0, 3]),
       look(10_000, [1n, 'SETD', 1_000, 4], [2n, 'MULT', 400, 5], [9n, 'SETD', 90_000, 6]),
@@ -63,7 +63,7 @@ test('a watch storm comes from the znode whose changes reach the most watches', 
   expect(stormSource(watches, versions(0, 1, 1, 1), versions(10_000, 1, 1, 1))).toBe(null);
 });
 
-test('the main holder and subtree have at least half of all', () => {
+test('the main holder or subtree must account for at least half of the total', () => {
   expect(
     mainHolder(
       new Map([
@@ -104,7 +104,7 @@ test('the main holder and subtree have at least half of all', () => {
   ).toBe(null);
 });
 
-/** A tree in memory that counts what is asked of it. */
+/** An in-memory tree that counts the Stats and names that are requested. */
 function tree(nodes: ReadonlyMap<string, number>) {
   const children = new Map<string, string[]>();
   for (const path of nodes.keys()) {
@@ -132,8 +132,8 @@ function tree(nodes: ReadonlyMap<string, number>) {
 
 const figures = { since: 1_000, newShare: 0.9, bytesEach: 100 };
 
-describe('where a tree grew', () => {
-  test('is found below many old siblings, with few Stats', async () => {
+describe('locating tree growth', () => {
+  test('finds the growing subtree among many old siblings with few Stats', async () => {
     const nodes = new Map<string, number>();
     for (let tenant = 0; tenant < 300; tenant += 1) {
       nodes.set(`/t/${tenant}`, 1).set(`/t/${tenant}/jobs`, 1);
@@ -148,7 +148,7 @@ describe('where a tree grew', () => {
     expect(asked.stats).toBeLessThan(2_100);
   });
 
-  test('is the parent of too many children to list, and of many subtrees alike', async () => {
+  test('names the parent of too many children to list, or of many similar subtrees', async () => {
     const wide = new Map([['/queue', 1]]);
     for (let item = 0; item < 50_000; item += 1) wide.set(`/queue/${item}`, 2_000);
     const one = tree(wide);
@@ -177,7 +177,7 @@ const origin: ProblemOrigin = {
   client: { address: '10.0.0.1:5', session: '0x1', count: 10, isCertain: true },
 };
 
-test('an alert names the znode and its writer, and says how sure that is', () => {
+test('an alert names the znode and its writer, and marks an uncertain writer as probable', () => {
   expect(nextStepOf({ ...storm, origin })).toMatch(
     /^\/config changes 10 times per second and has 200 watches\. 10\.0\.0\.1:5 writes there\. Many sessions/,
   );
@@ -187,7 +187,7 @@ test('an alert names the znode and its writer, and says how sure that is', () =>
   );
 });
 
-test('members are asked once for a problem that lasts, and never for two at a time', async () => {
+test('looks up the origin of a lasting problem once, and one problem at a time', async () => {
   const asked: string[] = [];
   const faults: unknown[] = [];
   const origins = new Origins(
@@ -225,10 +225,16 @@ const guess: ProblemOrigin = { ...origin, client: { ...origin.client!, isCertain
 const noWriter: ProblemOrigin = { ...origin, client: null };
 
 test.each([
-  ['stops at the proof', storm, [guess, noWriter, origin], 3, origin],
+  ['stops once the writer is certain', storm, [guess, noWriter, origin], 3, origin],
   ['gives up after four searches', storm, [guess], 4, guess],
   ['keeps its result if a retry finds nothing', storm, [guess, { place: null, client: null }], 4, guess],
-  ['leaves a subtree alone that no longer grows', { ...storm, kind: 'moreZnodes' }, [noWriter], 1, noWriter],
+  [
+    'is not repeated for a subtree that no longer grows',
+    { ...storm, kind: 'moreZnodes' },
+    [noWriter],
+    1,
+    noWriter,
+  ],
 ] as const)('the search for an unproven writer %s', async (_, problem, answers, searches, shown) => {
   let count = 0;
   const origins = new Origins(

@@ -7,11 +7,11 @@ import { factsFromConf } from '@/lib/services/ensemble/members/member-facts';
 import { reportOf } from '@/lib/services/ensemble/members/reported-config';
 import { factsWith, rowOf } from '../../../../support/facts';
 
-/** Whether the ensemble works, as its members tell, and not as far as the console reaches. */
+/** Decides whether the ensemble works from what its members report, not from which members the console can reach. */
 
 const now = 1_000_000;
 
-/** A reading every 5 s for two minutes: `before`, and for the last `forMs` what `then` says. */
+/** A reading every 5 s for two minutes. The readings are `before`, except that those of the last `forMs` are `then`. */
 function trail(
   name: string,
   before: Partial<ProbeReading>,
@@ -48,21 +48,21 @@ const found = (...trails: MemberTrail[]) =>
     words?.how ?? words?.lost,
   ]);
 
-test('a leader that the console alone does not reach is no outage', () => {
+test('a leader that only the console cannot reach is not an outage', () => {
   const others = [trail('zk1', {}), trail('zk2', {})];
   expect(found(...others, trail('zk3', leads, refused))).toEqual([['outOfReach', 'zk3', 'refused']]);
   // The others may not know yet that it is gone.
   expect(found(...others, trail('zk3', leads, refused, 5_000))).toEqual([['memberDown', 'zk3', 'refused']]);
 });
 
-test('a follower that the leader counts is not down, and one that it misses is', () => {
+test('an unreachable follower is down only if the leader does not count it', () => {
   const follower = trail('zk2', {}, refused);
   expect(found(trail('zk1', leads), follower, trail('zk3', {}))).toEqual([['outOfReach', 'zk2', 'refused']]);
   const missing = trail('zk1', leads, { ...leads, syncedFollowers: 1 });
   expect(found(missing, follower, trail('zk3', {}))).toEqual([['memberDown', 'zk2', 'refused']]);
 });
 
-test('without a leader, the first line says whether too few voters work', () => {
+test('without a leader, the first problem reports whether too few voters are up', () => {
   expect(found(trail('zk1', leads, looks), trail('zk2', {}, looks), trail('zk3', {}, refused))).toEqual([
     ['noLeader', null, 'no'],
     ['memberDown', 'zk3', 'refused'],
@@ -74,7 +74,7 @@ test('without a leader, the first line says whether too few voters work', () => 
   ]);
 });
 
-test('where nobody answers, how they are silent says whether they run', () => {
+test('if no member responds, reports whether all of them refuse connections', () => {
   const silent = { ...refused, silence: 'unreachable' } as const;
   expect(found(trail('zk1', leads, refused), trail('zk2', {}, refused))[0]).toEqual([
     'noneAnswers',
@@ -88,7 +88,7 @@ test('where nobody answers, how they are silent says whether they run', () => {
   ]);
 });
 
-test('members that do not belong together are told as that, but not two leaders in an election', () => {
+test('reports members of different ensembles, but not two leaders during an election', () => {
   const alone = trail('zk2', { role: 'standalone', quorumSize: null });
   expect(found(trail('zk1', leads), alone)).toEqual([['strangers', null, undefined]]);
   expect(found(trail('zk1', leads), trail('zk2', leads))).toEqual([['strangers', null, undefined]]);
@@ -115,7 +115,7 @@ test('members whose server lines have no address in common are not one ensemble'
   expect(kindsWith([1, 'a b c', '0x5'], [1, 'a b c', '0x5'])).toEqual(['duplicateId']);
 });
 
-test('wildcard addresses and other names for the same members do not make them strangers', () => {
+test('wildcard addresses and host aliases do not make members look like different ensembles', () => {
   expect(kindsWith([1, '0.0.0.0 b', '0x9'], [2, 'a 0.0.0.0', '0x5'])).toEqual([]);
   expect(kindsWith([1, 'a b c', '0x5'], [2, 'x y z', '0x5'])).toEqual([]);
 });

@@ -10,7 +10,7 @@ import { planWith, stepOf } from '../../../../support/restart-plans';
 const now = 1_000_000;
 type State = Partial<ProbeReading>;
 
-/** A reading every 5 s for five minutes. Each change is a number of seconds ago, and the state from then on. */
+/** A reading every 5 s for five minutes. Each change is a pair: how many seconds ago, and the state from then on. */
 function trail(name: string, first: State, ...changes: [number, State][]): MemberTrail {
   const readings = Array.from({ length: 61 }, (_, index): ProbeReading => {
     const at = now - (60 - index) * 5_000;
@@ -47,7 +47,7 @@ const found = (plan: Plan, ...trails: MemberTrail[]): string[] =>
   );
 const others = [trail('zk1', leads), trail('zk2', {})];
 
-test('a member is a problem only after its allowed time, whether it is down or has not joined', () => {
+test('a restarting member that is down or has not joined is a problem only after its time limit', () => {
   for (let seconds = 15; seconds <= 200; seconds += 5) {
     const isLate = seconds > 120;
     const plan = restarting(seconds);
@@ -59,13 +59,13 @@ test('a member is a problem only after its allowed time, whether it is down or h
   }
 });
 
-test('in a manual restart, the time begins when the member goes down', () => {
+test('in a manual restart, the time limit starts when the member goes down', () => {
   const plan = restarting(280, { way: 'person' });
   expect(found(plan, ...others, trail('zk3', {}, [60, down]))).toEqual([]);
   expect(found(plan, ...others, trail('zk3', {}, [130, down]))).toEqual(['memberDown zk3']);
 });
 
-test('a stopped plan, or an outage from before the step, excuses nothing', () => {
+test('reports an outage if the plan has stopped or the outage began before the step', () => {
   const stopped = restarting(50, { state: 'stopped', endedAt: ago(5) });
   expect(found(stopped, ...others, trail('zk3', {}, [50, down]))).toEqual([
     'memberDown zk3',
@@ -91,7 +91,7 @@ test('only a short election after the leader’s step is expected', () => {
   expect(found(restarting(5), ...election(5))).toEqual(['noLeader']);
 });
 
-test('a member may answer slowly just after its step, but not for long', () => {
+test('tolerates slow responses from a member just after its step, but not for long', () => {
   const after = (seconds: number) => {
     const plan = planWith([stepOf('zk3', 'follower', ago(seconds + 10), ago(seconds))], { state: 'done' });
     return found(plan, ...others, trail('zk3', {}, [seconds, { probeMs: 900 }]));
@@ -112,7 +112,7 @@ test('a planned start does not count as a crash', () => {
   ).toEqual([]);
 });
 
-test('a failed login of the console is a problem with its reason, although all members work', () => {
+test('reports the console’s failed login with its reason, even if all members are healthy', () => {
   const failedLogin = { since: ago(60), reason: 'No KDC is configured.', method: 'kerberos' } as const;
   const [problem, ...rest] = diagnose(factsWith({ now, trails: [...others, trail('zk3', {})], failedLogin }));
   expect(rest).toEqual([]);

@@ -3,7 +3,7 @@ import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { ranked } from '@/lib/services/health/diagnosis/diagnose';
 
-/** Given these findings, the first line is this one. `kind member!` is grave, `kind member?` only a note. */
+/** Parses a problem for the ranking tests. `kind member!` is critical, and `kind member?` is only a note. */
 
 function problem(text: string): Problem {
   const [kind, member = ''] = text.replace(/[!?]$/, '').split(' ');
@@ -16,23 +16,27 @@ function problem(text: string): Problem {
 }
 
 test.each([
-  ['that writes fail comes before who is missing', 'noLeader!', ['memberDown zk2!', 'memberDown zk3!']],
+  ['a missing leader ranks above members that are down', 'noLeader!', ['memberDown zk2!', 'memberDown zk3!']],
   [
-    'a member that crashes again and again is not also down',
+    'a member in a crash loop is not also reported as down',
     'crashLoop zk2!',
     ['memberDown zk2!', 'hangs zk2!'],
   ],
-  ['nor is one that never joined', 'notJoined zk2!', ['memberDown zk2!', 'slowNetwork zk2']],
+  [
+    'a member that never joined is not also reported as down',
+    'notJoined zk2!',
+    ['memberDown zk2!', 'slowNetwork zk2'],
+  ],
   [
     'a member that is down comes before a slow disk of another',
     'memberDown zk2!',
     ['slowDisk zk1!', 'watchStorm zk1'],
   ],
   ['a slow disk comes before the writes that wait for it', 'slowDisk zk1', ['slowWrites zk1', 'moreWatches']],
-  ['a busy console comes before what it measured', 'slowConsole', ['hangs zk1', 'slowReads zk2']],
-  ['a lock that nobody gets comes before other settings', 'stuckLock', ['settingsDiffer zk2', 'moreZnodes']],
+  ['a slow console ranks above the delays that it measured', 'slowConsole', ['hangs zk1', 'slowReads zk2']],
+  ['a stuck lock ranks above differing settings', 'stuckLock', ['settingsDiffer zk2', 'moreZnodes']],
   [
-    'what is grave comes before what its place in the list would say',
+    'a critical problem ranks above warnings of any kind',
     'filesNearLimit zk1!',
     ['outOfReach zk3', 'slowDisk zk2'],
   ],

@@ -46,7 +46,7 @@ export function problemsAt(
   return diagnose(factsWith({ now, trails: known, ...more }));
 }
 
-/** Returns the problems of every reading. */
+/** Returns the problems that are diagnosed at the time of each reading. */
 export const problemsEver = (trails: readonly MemberTrail[], more: Partial<Facts> = {}): Problem[] =>
   trails[0]!.readings.flatMap(({ at }) => problemsAt(trails, at, more));
 

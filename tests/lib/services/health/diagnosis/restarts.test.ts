@@ -4,7 +4,7 @@ import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';
 import { factsWith } from '../../../../support/facts';
 
-/** Members that end and start, by plan or not. */
+/** Members that stop and start, planned or not. */
 
 const serves = { role: 'follower', up: true } as const;
 const down = { role: 'down', up: false, silence: 'refused' } as const;
@@ -14,7 +14,7 @@ const reset = { role: 'down', up: false, silence: 'unreachable' } as const;
 const leads = { role: 'leader', up: true, syncedFollowers: 1 } as const;
 type Part = Partial<ProbeReading>;
 
-/** A reading every 5 s from 0 on, as `at` makes it of the second. */
+/** A reading every 5 s from second 0. `at` builds each one from its second. */
 function trail(name: string, seconds: number, at: (second: number) => Part): MemberTrail {
   const readings = Array.from({ length: seconds / 5 + 1 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
@@ -32,7 +32,7 @@ function trail(name: string, seconds: number, at: (second: number) => Part): Mem
   return { name, readings };
 }
 
-/** What is told of `zk1` after so many seconds, while the others serve. */
+/** Returns the problems after `seconds` seconds, with `zk1` as given while the other members serve. */
 function told(
   seconds: number,
   zk1: (second: number) => Part,
@@ -47,11 +47,11 @@ function told(
 }
 const kinds = (...args: Parameters<typeof told>) => told(...args).map(({ kind }) => kind);
 
-/** Down for the first 10 s of each 30, from second 30 to second `until`. */
+/** Down for the first 10 s of every 30 s, from second 30 to second `until`. */
 const crashes = (until: number) => (second: number) =>
   second >= 30 && second < until && second % 30 < 10 ? down : serves;
 
-test('a member that ends and starts again and again is one problem, whether it runs at the moment or not', () => {
+test('reports repeated restarts as one crash loop, whether or not the member is up now', () => {
   const running = told(140, crashes(Infinity));
   expect(running).toMatchObject([
     { kind: 'crashLoop', member: 'zk1', since: 40_000, value: 4, against: 100_000, tone: 'danger' },
@@ -62,13 +62,13 @@ test('a member that ends and starts again and again is one problem, whether it r
   expect(kinds(65, crashes(Infinity))).toEqual(['memberDown']);
 });
 
-test('it is over soon after the member ran for longer than before, and then it may be down', () => {
+test('a crash loop ends once the member stays up longer than before, or stays down', () => {
   expect(kinds(170, crashes(130))).toEqual(['crashLoop']);
   expect(kinds(175, crashes(130))).toEqual([]);
   expect(kinds(190, (second) => (second >= 130 ? down : crashes(130)(second)))).toEqual(['memberDown']);
 });
 
-test('restarts of all members in order are no problem, however often', () => {
+test('repeated rolling restarts are not a crash loop, but simultaneous ones are', () => {
   const inTurn = (offset: number) => (second: number) => ((second + offset) % 60 < 10 ? down : serves);
   const trails = [0, 20, 40].map((offset, index) => trail(`zk${index}`, 275, inTurn(offset)));
   expect(diagnose(factsWith({ now: 275_000, trails })).map(({ kind }) => kind)).toEqual([]);
@@ -77,7 +77,7 @@ test('restarts of all members in order are no problem, however often', () => {
   expect(found.map(({ kind }) => kind)).toEqual(['crashLoop', 'crashLoop', 'crashLoop']);
 });
 
-test('a member that has not joined since its restart is told as that, though it seems down in between', () => {
+test('reports a restarted member as not joined, even if it sometimes appears down', () => {
   const answers = [closes, looks, closes, reset];
   const restarted = (second: number) =>
     second < 20 ? serves : second < 30 ? down : answers[(second / 5) % answers.length]!;
@@ -85,17 +85,17 @@ test('a member that has not joined since its restart is told as that, though it 
     expect(told(seconds, restarted)).toMatchObject([
       { kind: 'notJoined', member: 'zk1', since: 30_000, words: { after: 'start' } },
     ]);
-  // It may take a while.
+  // Joining may take a while.
   expect(kinds(50, restarted)).toEqual([]);
-  // A member that was never seen to say its role may refuse to.
+  // A member that has never reported its role may just be rejecting the commands.
   expect(kinds(80, (second) => (second >= 20 && second < 30 ? down : closes))).toEqual([]);
-  // It hangs after all.
+  // It then stops responding altogether.
   expect(kinds(120, (second) => (second > 80 ? reset : restarted(second)))).toEqual(['memberDown']);
 });
 
-test('a full disk is suspected only where a member stopped to serve without a restart', () => {
+test('reports notServing only for a member that stopped serving without a restart', () => {
   expect(kinds(80, (second) => (second < 20 ? serves : looks))).toEqual(['notServing']);
-  // The others stop soon after it was told.
+  // The other members stop serving soon after this one.
   const stops = (from: number) => (second: number) => (second < from ? serves : looks);
   const trails = [trail('zk1', 60, stops(20)), trail('zk2', 60, stops(40)), trail('zk3', 60, stops(40))];
   expect(diagnose(factsWith({ now: 60_000, trails })).map(({ kind }) => kind)).toEqual([

@@ -8,7 +8,7 @@ import type { Problem } from '@/lib/api/problems';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { problemWithin } from '@/lib/services/health/diagnosis/shown-problems';
 
-// Ann sees /orders with its clients, Ron reads everything and sees no clients.
+// Ann may see /orders and its clients. Ron may read everything but see no clients.
 const reach = (can: RolePermission[], paths: string[] | null) =>
   permissionsOfRoles([
     {
@@ -27,7 +27,7 @@ const ofMain = (own: ClusterPermissions): Viewer => ({
 const ann = ofMain(reach(['read', 'clients'], ['/orders/**']));
 const ron = ofMain(reach(['read'], null));
 
-/** Words of all sentences: those that others' znodes and clients are in, and those of members. */
+/** The arguments for all problem messages, both those that name hidden znodes and clients and those about members. */
 const wordsFor = (path: string): Record<string, string> => ({
   ...{ path, paths: path, znode: 'secret', name: 'secret', clients: 'secret', readers: 'secret' },
   ...{ who: 'client', others: '3', what: 'value', known: 'one', several: 'yes', why: 'answer', address: '' },
@@ -58,7 +58,7 @@ const at = (kind: Problem['kind'], path: string): Problem => ({
 
 test.each(problemKindNames)('%s names no hidden znode and no hidden client', (kind) => {
   const told = problemWithin(at(kind, '/payroll/secret'), ann);
-  // What is left is a figure of the members, in a whole sentence.
+  // Any remaining text is a complete sentence with only member-level metrics.
   if (told !== null) expect(sentenceOf(told)).not.toMatch(/secret|payroll/);
   expect(JSON.stringify(told?.origin ?? null)).not.toMatch(/secret|payroll/);
   expect(problemWithin(at(kind, '/orders/x'), ann)?.origin?.place?.path).toBe('/orders/x');
@@ -69,7 +69,7 @@ test.each(problemKindNames)('%s names no hidden znode and no hidden client', (ki
 });
 
 test.each(['check', 'drift', 'notCompared'] as const)(
-  '%s is hidden with any of its sources, and if they are unknown',
+  '%s is hidden if any of its sources is hidden or its sources are unknown',
   (kind) => {
     const admin = ofMain(reach(['read', 'clients'], null));
     const { sources: _, ...old } = at(kind, '/orders/x');
@@ -80,10 +80,10 @@ test.each(['check', 'drift', 'notCompared'] as const)(
   },
 );
 
-test('a finding of a system needs all below its root', () => {
+test('a system’s finding requires read permission on its whole subtree', () => {
   expect(problemWithin(at('kafka', '/orders'), ofMain(reach(['read'], ['/orders'])))).toBeNull();
 });
 
-test('how many other locks there are is only told to who sees them all', () => {
+test('hides the number of other stuck locks from a user with partial access', () => {
   expect(problemWithin(at('stuckLock', '/orders/lock'), ann)?.words?.['others']).toBe('no');
 });

@@ -6,7 +6,7 @@ import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/r
 import type { Silence } from '@/lib/services/core/probes/silence';
 import { factsWith } from '../../../../support/facts';
 
-/** What an operator reads of a member that the console does not reach. */
+/** The messages about a member that the console cannot reach. */
 
 const now = 1_000_000;
 const moved = { from: '10.0.0.3', to: '10.0.0.9', since: now - 61_000 };
@@ -16,7 +16,7 @@ function reading(at: number, more: Partial<ProbeReading>): ProbeReading {
   return { ...nothingMeasured, ...known, fault: null, blindSpots: [], ...more };
 }
 
-/** For the last minute the member is as said; the leader counts it, or not. */
+/** The member has the state `then` for the last minute. `isCounted` says whether the leader counts it. */
 function lineOf(then: Partial<ProbeReading>, isCounted: boolean) {
   const times = [now - 120_000, now - 60_000, now - 30_000, now];
   const leads = { role: 'leader', syncedFollowers: isCounted ? 2 : 1 } as const;
@@ -45,7 +45,7 @@ test.each<[Silence, string, string]>([
   ['certificate', 'cannot reach zk3.shop:2181: its TLS certificate is not trusted.', '其 TLS 证书不受信任'],
   ['ownCertificate', 'it does not accept the console’s TLS certificate.', '它不接受控制台的 TLS 证书'],
   ['foreign', 'cannot reach zk3.shop:2181: another program answers on its port.', '在其端口应答的是其他程序'],
-])('%s is told in both languages', (silence, english, inChinese) => {
+])('describes the failure %s in both languages', (silence, english, inChinese) => {
   const lost = lineOf({ ...down, silence }, false);
   expect(lost.problem.kind).toBe('memberDown');
   expect(lost.english).toContain(english);
@@ -55,7 +55,7 @@ test.each<[Silence, string, string]>([
   expect(hidden.english).toContain('zk3.shop:2181, although it is working: ');
 });
 
-test('a name that leads elsewhere is told with both addresses and since when', () => {
+test('reports a changed DNS address with both addresses and the time of the change', () => {
   const { problem, english } = lineOf({ ...down, silence: 'moved', moved }, true);
   expect(problem).toMatchObject({ kind: 'outOfReach', since: moved.since });
   expect(english).toContain(
@@ -64,7 +64,7 @@ test('a name that leads elsewhere is told with both addresses and since when', (
   expect(english).toContain('Check DNS.');
 });
 
-test('a member that only the console’s session still reaches is told too, with its vote', () => {
+test('reports a member that only the console’s existing session still reaches', () => {
   const held = { role: 'unknown', source: 'client', quorumSize: null, silence: 'refused' } as const;
   expect(lineOf({ ...held, silence: 'moved', moved }, true).problem).toMatchObject({
     kind: 'outOfReach',

@@ -41,19 +41,19 @@ test.each<[string, Given]>([
   expect(judged(given).map((problem) => sentenceOf(problem))).toEqual([sentence]),
 );
 
-test('a crowd is a problem, and a few who wait are a note', () => {
+test('five waiters are a warning, and three are a note', () => {
   expect(judged({}).map(({ tone }) => tone)).toEqual(['warn']);
   expect(judged({ waiting: 3 }).map(({ tone }) => tone)).toEqual(['note']);
 });
 
-test('the lock that most wait for speaks for all', () => {
+test('reports only the lock with the most waiters, and counts the others', () => {
   const [problem, ...others] = judged({ path: '/a' }, { path: '/b', waiting: 9 }, { path: '/c', waiting: 2 });
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ value: 9, origin: { place: { path: '/b' } } });
   expect(sentenceOf(problem!)).toContain('9 clients are waiting for it (also at 1 other lock)');
 });
 
-test('clients that wait for each other are named with their locks, before all others', () => {
+test('a deadlock ranks first and names its clients and locks', () => {
   const circles = [
     { since: now - 90_000, paths: ['/left', '/right'], clients: ['10.0.0.7:1', '10.0.0.8:2'] },
   ];
@@ -64,6 +64,6 @@ test('clients that wait for each other are named with their locks, before all ot
   expect(first).toMatchObject({ tone: 'warn', since: now - 90_000 });
 });
 
-test('a session that ends soon releases its lock by itself', () => {
+test('does not report a lock whose holder’s session is about to expire', () => {
   expect(judged({ holder: { isEnding: true } })).toEqual([]);
 });

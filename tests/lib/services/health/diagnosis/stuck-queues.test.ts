@@ -14,17 +14,17 @@ import { factsWith } from '../../../../support/facts';
 const minute = 60_000;
 const now = 100 * minute;
 
-/** Of a parent that had `added` children and has `entries` now. */
+/** The Stat of a parent that has had `added` children in total and has `entries` now. */
 const statOf = (added: number, entries: number): Stat =>
   ({ cversion: 2 * added - entries, numChildren: entries }) as Stat;
 
-/** First seen half a minute ago with 50 entries of 200. */
+/** A queue first seen half a minute ago, with 50 of its 200 entries left. */
 const seen = (oldest: number): QueueUse =>
   newQueueUse('/jobs/render', statOf(200, 50), now - oldest, now - minute / 2);
 
 const judged = (...queues: QueueUse[]) => diagnose(factsWith({ now, trails: [], queues }));
 
-test('a queue that grows and from which none is taken is told with its rate, as a note at first', () => {
+test('reports a growing queue without consumers and its rate, first as a note', () => {
   const [problem, ...others] = judged(updateQueueUse(seen(2 * minute), statOf(260, 110), now));
   expect(others).toEqual([]);
   expect(problem).toMatchObject({ tone: 'note', since: now - 2 * minute });
@@ -38,14 +38,14 @@ test('a queue that grows and from which none is taken is told with its rate, as 
 });
 
 test.each<[string, QueueUse]>([
-  ['somebody takes entries', updateQueueUse(seen(20 * minute), statOf(260, 109), now)],
+  ['a client consumes entries', updateQueueUse(seen(20 * minute), statOf(260, 109), now)],
   ['nothing is added', updateQueueUse(seen(20 * minute), statOf(200, 50), now)],
   ['its oldest entry is new', updateQueueUse(seen(minute / 2), statOf(260, 110), now)],
   ['it was deleted', updateQueueUse(seen(20 * minute), null, now)],
   ['it was seen only once', seen(20 * minute)],
-])('nothing is told of a queue where %s', (_, use) => expect(judged(use)).toEqual([]));
+])('does not report a queue if %s', (_, use) => expect(judged(use)).toEqual([]));
 
-test('znodes that stay are a reason to look for queues, and ephemerals are none', () => {
+test('growth in persistent znodes triggers a search for queues, but growth in ephemerals does not', () => {
   const trail = (counts: readonly (readonly [znodes: number, ephemerals: number])[]) => {
     const readings = counts.map(([znodes, ephemerals], index): ProbeReading => ({
       ...{ ...nothingMeasured, up: true, role: 'follower', source: 'mntr', probeMs: 1, fault: null },

@@ -39,7 +39,7 @@ const scene = serviceScene(
 );
 const ops = asUser('ann', 'ops');
 
-// The clock stands still, so nothing that is shared expires: only invalidation keeps it current.
+// The clock is frozen, so no shared entry expires: only invalidation keeps it current.
 let now = Date.now();
 beforeAll(async () => {
   vi.spyOn(clock, 'now').mockImplementation(() => now);
@@ -52,7 +52,7 @@ const listed = async (headers: Record<string, string>, query = {}): Promise<Clus
   clustersResponse.parse((await callRoute(list, 'GET', '', { headers, query })).body).clusters;
 const idsOf = async (...args: Parameters<typeof listed>) => (await listed(...args)).map(({ id }) => id);
 
-test('a tab can ask for one cluster, and learns nothing about a hidden one', async () => {
+test('filters the list by id, name and limit, and never returns a hidden cluster', async () => {
   const [view] = await listed(ops, { id: 'c3' });
   expect(view?.health).toMatchObject({
     ...{ serving: 1, isStale: false, leader: view?.members[0], versions: [expect.stringMatching(/^3\./)] },
@@ -78,7 +78,7 @@ test('a cluster is diagnosed once per reading, however many users ask', async ()
   }
 });
 
-test('the shared list follows an action at once, and shows a check only to users who may read all its sources', async () => {
+test('the shared list updates after an action and shows a check only to users who can read all its sources', async () => {
   const failing = async (name: string) => {
     const [first] = await listed(asUser(name, ...(name === 'ann' ? ['ops'] : [])));
     return first!.health!.problems.flatMap(({ check }) => check ?? []);
@@ -101,7 +101,7 @@ test('the shared list follows an action at once, and shows a check only to users
   }
 });
 
-test('the shared list is compressed only for callers who accept that', async () => {
+test('the shared list is compressed only for callers that accept gzip', async () => {
   const ask = (encoding: string) =>
     list(new Request('http://127.0.0.1/api', { headers: { ...ops, 'accept-encoding': encoding } }), {
       params: Promise.resolve({}),
@@ -119,7 +119,7 @@ test('the Console page reports its own cluster and a few others', async () => {
   expect((await report()).clusters).toHaveLength(ids.length);
 });
 
-test('the shared list follows a reload at once', async () => {
+test('the shared list reflects a configuration reload at once', async () => {
   const { settings } = consoleHost();
   expect(await idsOf(asUser('both'))).toEqual(['c0', 'c1']);
   expect(await idsOf(ops)).toEqual(ids);
@@ -137,7 +137,7 @@ test('readings that are long overdue are marked as stale', async () => {
   expect((await listed(ops))[7]?.health?.isStale).toBe(true);
 });
 
-test('a large fleet gets the last list and its age while the next is built, but never after an action or a reload', async () => {
+test('a large fleet gets the cached list while the next is built, except after an action or a reload', async () => {
   const ask = async () => clustersResponse.parse((await callRoute(list, 'GET', '', { headers: ops })).body);
   const builtAt = async () => (await ask()).builtAt;
   expect(await builtAt()).toBeUndefined();

@@ -7,7 +7,7 @@ import { asUser, loginWith } from '../../../../support/people';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 
-test('folders need the members permission, and zxids the permission to read the whole tree', async () => {
+test('data directories require the members permission, and zxids require read access to the whole tree', async () => {
   const dir = await tempDir('recovery');
   const server = await startInProcess(dir, { '4lw.commands.whitelist': '*' });
   const access = loginWith([

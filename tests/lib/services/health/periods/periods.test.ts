@@ -3,14 +3,14 @@ import { expect, test } from 'vitest';
 import type { Problem } from '@/lib/api/problems';
 import { periodGapMaxMs, sinceOf, trackPeriods, type Period } from '@/lib/services/health/periods/periods';
 
-/** From when to when problems held, told from what is wrong at each look. */
+/** The start and end times of problems, derived from the problems that each check finds. */
 
 const start = Date.UTC(2026, 10, 22, 12, 0, 0);
 const slow = (since: number, value = 500): Problem => ({
   ...{ kind: 'slowDisk', tone: 'warn', member: 'zk1:2181', since, value, against: 4, isCertain: true },
 });
 
-/** Looks every 10 s; what is true at a place in `found` holds at that look. All periods there ever were, the oldest first. */
+/** Checks every 10 s; `found` says for each check whether the problem is present. Returns all periods, oldest first. */
 function follow(found: readonly boolean[], stepMs = 10_000): Period[] {
   const all = new Map<number, Period>();
   let followed: Period[] = [];
@@ -27,29 +27,29 @@ function follow(found: readonly boolean[], stepMs = 10_000): Period[] {
 const spans = (periods: readonly Period[]) =>
   periods.map(({ began, ended }) => [began - start, ended === null ? null : ended - start]);
 
-test('a problem has one begin and one end, also when it is absent for a moment', () => {
+test('keeps one period for a problem that disappears briefly', () => {
   const found = [false, true, true, false, true, ...Array<boolean>(9).fill(false)];
   expect(spans(follow(found))).toEqual([[10_000, 40_000]]);
 });
 
-test('its end is known at the first look that does not find it, and taken back when it goes on', () => {
+test('ends a period at the first check without the problem, and reopens it if the problem returns', () => {
   expect(spans(follow([true, true, false]))).toEqual([[0, 10_000]]);
   expect(spans(follow([true, true, false, true]))).toEqual([[0, null]]);
 });
 
-test('it keeps its worst figures and its first begin, however far back the readings reach later', () => {
+test('a period keeps its worst values and its original start time', () => {
   const first = trackPeriods([], [slow(start - 20_000, 500)], start);
   const worst = trackPeriods(first, [slow(start - 10_000, 1_500)], start + 10_000);
   const [period] = trackPeriods(worst, [slow(start, 300)], start + 20_000);
   expect(period).toMatchObject({ began: start - 20_000, seen: start + 20_000, problem: { value: 1_500 } });
 });
 
-test('what is compared with a day ago begins when it is found', () => {
+test('a problem based on a comparison with the previous day starts when it is detected', () => {
   const grown: Problem = { ...slow(start - 86_400_000), kind: 'moreZnodes', member: null };
   expect(trackPeriods([], [grown], start)[0]?.began).toBe(start);
 });
 
-test('after a long pause of the console the old period ends where it was last seen, and another begins', () => {
+test('after a long pause of the console, ends the old period when last seen and starts a new one', () => {
   const before = trackPeriods([], [slow(start)], start);
   const later = start + 3_600_000;
   const after = trackPeriods(before, [slow(later - 5_000)], later);
@@ -60,7 +60,7 @@ test('after a long pause of the console the old period ends where it was last se
   expect(spans(trackPeriods(after, [slow(later)], later + 10_000))).toEqual([[3_595_000, null]]);
 });
 
-test('a problem keeps its start over a restart of the console, on the timeline and on the pages', () => {
+test('a problem keeps its start time across a console restart, on the timeline and on the pages', () => {
   const stored = trackPeriods([], [slow(start - 7_200_000)], start);
   const after = (downtimeMs: number, sinceMs = 1_000) => {
     const startedAt = start + downtimeMs;
@@ -74,7 +74,7 @@ test('a problem keeps its start over a restart of the console, on the timeline a
   expect([after(3_600_000), after(5_000, 200_000)]).toEqual([3_601_000, 205_000]);
 });
 
-test('the start of a problem with one znode is not given to a problem with another', () => {
+test('does not reuse the start time of a problem for a problem with another znode', () => {
   const at = (path: string, since: number): Problem => ({
     ...{ ...slow(since), kind: 'quotaDataNearLimit', member: null },
     origin: { place: { path, count: 0, watches: null }, client: null },
@@ -85,7 +85,7 @@ test('the start of a problem with one znode is not given to a problem with anoth
   expect(sinceOf(at('/own', later), tracked, later, 0)).toBe(later);
 });
 
-test('periods of one problem never overlap, and cover each look at which it held', () => {
+test('periods of one problem never overlap, and cover every check that found it', () => {
   fc.assert(
     fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 60 }), (found) => {
       const all = follow(found);

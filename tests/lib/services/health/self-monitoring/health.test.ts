@@ -20,7 +20,7 @@ const ask = async (handler: RouteHandler) =>
     params: Promise.resolve({}),
   });
 
-test('the console is ready once each cluster was sampled, answering or not, and says how each stands', async () => {
+test('the console is ready once every cluster was sampled, reachable or not, and reports each one', async () => {
   startBackgroundWork();
   const first = await callRoute(getHealth, 'GET', '');
   expect(first.status).toBe(200);
@@ -38,7 +38,7 @@ test('the console is ready once each cluster was sampled, answering or not, and 
   expect(ready.databases).toEqual({ metrics: true, changes: true, answers: true });
 });
 
-test('costs are told by purpose, and no secret is', async () => {
+test('reports request counts by purpose without exposing secrets', async () => {
   startBackgroundWork();
   const report = await vi.waitFor(async () => {
     const reply = consoleResponse.parse((await callRoute(getConsole, 'GET', '')).body);

@@ -37,7 +37,7 @@ test('each subtree of ten or more znodes is found once with its size, however th
   );
 });
 
-test('children that others deleted, or that were deleted long before, do not count', () => {
+test('ignores children that another session deleted or that were deleted long before', () => {
   const children = (session: bigint) =>
     Array.from({ length: 12 }, (_, index) => deletion(`/queue/${index}`, session));
   expect(largeIn([...children(1n), deletion('/queue', 1n)])).toEqual([['/queue', 13]]);

@@ -20,7 +20,7 @@ import { outageEntriesOf } from '@/lib/services/health/timeline/outage-entries';
 import { readTimeline } from '@/lib/services/health/timeline/timeline';
 import { cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 
-/** What happened to a cluster, from all that the console keeps, on one time axis. */
+/** The events of a cluster, from all the data that the console stores, on one time axis. */
 
 const now = Date.UTC(2026, 10, 22, 12, 0, 0);
 const minute = 60_000;
@@ -41,7 +41,7 @@ describe('members', () => {
       return `${what} ${(entry.at - now) / minute}${until}`;
     });
 
-  test('one that went and came back is one entry with its length; one that is away still lasts', () => {
+  test('merges down and up events into one entry, and shows a member that is still down as ongoing', () => {
     const events = [
       event(1, 'memberDown', { from: 'leader' }),
       event(2, 'memberDown', { member: 'zk2:2181' }),
@@ -51,20 +51,20 @@ describe('members', () => {
     expect(told(events)).toEqual(['away 1–5', 'restarted 6', 'away 2…']);
   });
 
-  test('changes of role within an election are left out; others are told', () => {
+  test('omits role changes during an election and reports the others', () => {
     const role = (from: string, to: string) => event(1, 'roleChanged', { from, to });
     expect(told([role('follower', 'looking'), role('looking', 'leader')])).toEqual([]);
     expect(told([role('observer', 'follower')])).toEqual(['role 1']);
   });
 
-  test('a session that was lost lasts until there is a new one', () => {
+  test('the entry for a lost session lasts until a new session is established', () => {
     expect(
       told([event(1, 'sessionLost', { member: null }), event(3, 'sessionBack', { member: null })]),
     ).toEqual(['console 1–3']);
   });
 });
 
-describe('the whole', () => {
+describe('combined timeline', () => {
   const problem: Problem = {
     ...{ kind: 'slowDisk', tone: 'danger', member: 'zk1:2181', since: now, value: 1_500, against: 4 },
     isCertain: true,
@@ -80,7 +80,7 @@ describe('the whole', () => {
     return { metrics, journal };
   }
 
-  test('elections, members, problems, changes and failed backups stand in order, with what reaches into the range', () => {
+  test('lists elections, outages, problems, changes and failed backups that overlap the range, in order', () => {
     const both = databases();
     const events = new EventStore(both.metrics);
     for (const one of [event(-40, 'memberDown'), event(-8, 'memberUp'), event(-200, 'memberRestarted')])
@@ -107,7 +107,7 @@ describe('the whole', () => {
     ]);
     expect(reply.entries[2]).toMatchObject({ before: 'zk2:2181', term: { leader: 'zk1:2181' } });
     expect(reply.cut).toEqual([]);
-    // A problem that nobody watched any more has an end.
+    // A problem that is no longer monitored gets an end time.
     const later = readTimeline(both, 'main', { range: '1h', to: now }, now + 10 * minute);
     expect(later.entries.find(({ kind }) => kind === 'problem')).toMatchObject({
       until: now - 5_000,
@@ -115,7 +115,7 @@ describe('the whole', () => {
     });
   });
 
-  test('of very many changes the newest are shown, and the reply says that there are more', () => {
+  test('returns only the newest of very many changes, and reports that there are more', () => {
     const both = databases();
     const store = new JournalStore(both.journal);
     store.addAll(
@@ -134,7 +134,7 @@ describe('the whole', () => {
     expect(plan[0]?.detail).toContain('changesByTime');
   });
 
-  test('problems are kept a while, a bounded number a cluster', () => {
+  test('prunes problems by age and by a limit per cluster', () => {
     const { metrics } = databases();
     const store = new PeriodStore(metrics);
     const at = (began: number) => ({ problem, began, seen: began, ended: began });
@@ -176,7 +176,7 @@ describe('notes', () => {
     );
   };
 
-  test('say who wrote them, can be corrected, removed and brought back, of a read-only cluster too', async () => {
+  test('record their author and can be edited, deleted and restored, also on a read-only cluster', async () => {
     const at = Date.now() - 5_000;
     for (const of of ['main', 'ro']) {
       expect((await call(add, of, { body: { at, text: ' Rack 4 lost power ' } })).status).toBe(200);
@@ -192,7 +192,7 @@ describe('notes', () => {
     }
   });
 
-  test('of one cluster cannot be reached from another, and hold no control characters', async () => {
+  test('cannot be edited through another cluster, and reject control characters and blank text', async () => {
     const { id } = (await notesOf('main'))[0]!;
     const elsewhere = await call(correct, 'ro', { id: String(id + 100), body: { at: 1, text: 'x' } });
     expect(elsewhere).toMatchObject({ status: 404, reply: { error: { code: 'UNKNOWN_NOTE' } } });

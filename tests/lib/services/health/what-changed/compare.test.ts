@@ -42,7 +42,7 @@ function membersOf(
   });
 }
 
-test('noise, single outliers, steady growth and restarts move nothing', () => {
+test('reports no change for noise, single outliers, steady growth and restarts', () => {
   forSeeds(50, (random, seed) => {
     const { changes, baseline, compared } = compareMembers(membersOf(random), range, true);
     expect({ changes, baseline, compared }, seed).toEqual({
@@ -53,7 +53,7 @@ test('noise, single outliers, steady growth and restarts move nothing', () => {
   });
 });
 
-test('the figure that was changed comes first, with its member, its start and both values', () => {
+test('reports the changed metric with its member, start time and previous value', () => {
   const faults = [
     ['watch_count', 'Watches', 900, (value: number) => value * 6],
     ['znode_count', 'Znodes', 204_500, (value: number) => value + 50_000],
@@ -83,7 +83,7 @@ test('the figure that was changed comes first, with its member, its start and bo
   });
 });
 
-test('without earlier readings the start of the range is the baseline, and with too few there is none', () => {
+test('uses the start of the range as baseline without earlier readings, and none with too few readings', () => {
   forSeeds(1, (random) => {
     const members = membersOf(random, (key, value, at) =>
       key === 'watch_count' && at > 600_000 ? 9_000 : value,
@@ -97,7 +97,7 @@ test('without earlier readings the start of the range is the baseline, and with 
   });
 });
 
-test('the keys of PrometheusMetricsProvider get the same names', () => {
+test('maps the keys of PrometheusMetricsProvider to the same metric names', () => {
   const reported = [
     ...[
       'fsynctime_sum',

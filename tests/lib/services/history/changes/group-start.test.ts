@@ -10,7 +10,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
 import { serviceScene } from '../../../../support/service-scene';
 
-/** "Before" a row that stands for several changes is before the first of them. */
+/** If a row represents several changes, "before" the row means before the first of them. */
 
 serviceScene('group-start', (port) => [cluster('main', [port])]);
 const startMs = Date.now() - 3_600_000;
@@ -18,7 +18,7 @@ const image = imageWith('1');
 const history: Told[] = [];
 let atMs = startMs;
 
-/** Returns the point before the new change. */
+/** Returns the point in time before the new change. */
 function add(kind: Told['kind'], znode: string, more: Partial<Told> = {}) {
   const zxid = BigInt(history.length + 100);
   atMs += 10;
@@ -76,7 +76,7 @@ test.each([
     ],
   ],
   ['/queue/other', [{ of: 'change', ...alone }]],
-])('the state before the row of %s', async (znode, expected) => {
+])('returns the points in time before the row of %s', async (znode, expected) => {
   const [row] = await list(znode);
   const { body } = await callRoute(change.GET, 'GET', 'main', {
     params: { id: String(row!.id) },
@@ -85,13 +85,13 @@ test.each([
   expect(pointsBefore(body.change, body.group)).toEqual(expected);
 });
 
-test('if the start of a row is unknown, the offer is for only one change', async () => {
+test('offers only the point before a single change if the start of the group is unknown', async () => {
   const [row] = await list('/orders');
   for (const group of [undefined, { kind: 'subtree', first: null } as const])
     expect(pointsBefore(row!, group)).toMatchObject([{ of: 'single' }]);
 });
 
-test('a gap says that the tree was replaced', async () => {
+test('a gap reports that the tree was replaced', async () => {
   const gaps = (await list('/count')).filter(({ kind }) => kind === 'gap');
   expect(gaps).toMatchObject([{ recorded: { replaced: true } }]);
 });

@@ -10,8 +10,8 @@ import { Random } from '../../../../sim/random';
 import { runModel, troubles, type Trouble } from './model/run';
 
 /**
- * Every answer about the past, and every undo, is held against a model (docs/testing.md). `HISTORY_SEEDS=100..199` runs other seeds,
- * each with troubles of its own.
+ * Checks every query about the past, and every undo, against a model (docs/testing.md). `HISTORY_SEEDS=100..199` runs
+ * other seeds, each with its own injected failures.
  */
 
 type Scene = readonly [seed: number, troubles: readonly Trouble[]];
@@ -35,18 +35,18 @@ function asked(range: string): Scene[] {
 }
 
 const range = process.env.HISTORY_SEEDS;
-/** With these alone, the history lacks nothing. */
+/** With only these, the history is complete. */
 const harmless: readonly Trouble[] = ['chroot', 'killed', 'leader'];
 
 test.each(range === undefined ? usual : asked(range))('seed %i with %j', async (seed, chosen) => {
   const { faults, right, unsure } = await runModel(seed, chosen);
   expect(faults).toEqual([]);
-  // Doubting everything would be no answer.
+  // Marking every answer as uncertain must not pass the test.
   expect(right).toBeGreaterThan(range === undefined ? 200 : 30);
   if (chosen.every((trouble) => harmless.includes(trouble))) expect(unsure).toBe(0);
 });
 
-describe('the model finds a planted bug', () => {
+describe('the model detects an injected bug', () => {
   afterEach(() => void vi.restoreAllMocks());
 
   const { thinned } = thin;
@@ -66,7 +66,7 @@ describe('the model finds a planted bug', () => {
         }),
     ],
     [
-      'thinning does not tell sessions apart',
+      'thinning does not distinguish sessions',
       [2, ['hot']],
       /^list of (a|the znodes of a) session/,
       () =>
@@ -92,7 +92,7 @@ describe('the model finds a planted bug', () => {
         }),
     ],
     [
-      'nobody looks for changes of ACLs that watches miss',
+      'ACL changes that watches miss are not detected',
       [6, ['watch']],
       /^read of the ACL/,
       () =>
@@ -101,7 +101,7 @@ describe('the model finds a planted bug', () => {
         }),
     ],
     [
-      'what nobody watches counts as unchanged',
+      'unwatched znodes count as unchanged',
       [7, ['subtree']],
       /^read of/,
       () => vi.spyOn(Coverage.prototype, 'of').mockReturnValue('all'),

@@ -15,7 +15,7 @@ import { imageWith, writeHistory, type Told } from '../../../../support/recorded
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** The previews, the marks of undone changes and the hiding filters of a list of changes. */
+/** Previews, "undone" markers and exclusion filters in the list of changes. */
 
 const access = rulesWith(
   [
@@ -77,7 +77,7 @@ beforeAll(async () => {
   ]);
 });
 
-test('a preview has the changed field or ACL entry, and no large value', async () => {
+test('a preview shows the changed field or ACL entry and omits large values', async () => {
   expect(await previewOf('/orders/db', ann)).toEqual({ field: 'pool', before: '5', after: '20' });
   expect(await previewOf('/acl')).toEqual({ after: '--r-- digest:alice' });
   expect(await previewOf('/orders/large')).toEqual({ omitted: 'tooLarge' });
@@ -126,13 +126,13 @@ test('a planned change of one znode shows its values like any other, unless they
   });
 });
 
-test('a request for previews is bounded, and skips unknown ids', async () => {
+test('limits the number of previews per request and skips unknown ids', async () => {
   expect((await ask('1,2')).body).toEqual({ previews: [] });
   const many = Array.from({ length: 31 }, (_, id) => id).join();
   for (const ids of [many, 'x', '9'.repeat(30)]) expect((await ask(ids)).status).toBe(400);
 });
 
-test('a list can hide subtrees and ephemerals, also those of the console', async () => {
+test('a list can hide subtrees and ephemerals, including those that the console created', async () => {
   const body = { path: '/mine', data: null, mode: 'ephemeral', acl: null };
   await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
   const paths = async (query: object) => [...new Set((await list(query)).map(({ path }) => path))].sort();
@@ -142,7 +142,7 @@ test('a list can hide subtrees and ephemerals, also those of the console', async
   expect([await paths({ ephemerals: 0 }), all.length]).toEqual([persistent, persistent.length + 2]);
 });
 
-test('an undone change says who undid it', async () => {
+test('an undone change records who undid it', async () => {
   const body = { path: '/single', data: null, mode: 'persistent', acl: null };
   await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
   const params = { id: String((await list({ path: '/single' }))[0]!.id) };
@@ -151,7 +151,7 @@ test('an undone change says who undid it', async () => {
   expect(undone).toMatchObject({ undoneBy: undoing!.id, undone: { at: undoing!.at, name: 'sam' } });
 });
 
-test('a plan marks exactly the changes that it undid, and its znodes name their job', async () => {
+test('a plan marks exactly the changes that it undid, and its own changes show the job kind', async () => {
   await runJob({ kind: 'undoChanges', path: '/orders/gone', session: '0x7' });
   const rows = (await list({ path: '/orders/gone' }, ann)).filter(({ items }) => items === null);
   expect(rows.map(({ kind, undone, jobKind }) => [kind, undone?.name, jobKind])).toEqual([
@@ -165,7 +165,7 @@ test('a plan marks exactly the changes that it undid, and its znodes name their 
   expect(body.undo.block).toBe('alreadyUndone');
 });
 
-test('the details of a change say in advance that its undo needs approval', async () => {
+test('the details of a change report in advance that its undo needs approval', async () => {
   const params = { id: String((await list({ path: '/guarded' }))[0]!.id) };
   expect((await callRoute(change.GET, 'GET', 'main', { params, headers: sam })).body.needsApproval).toBe(
     true,

@@ -10,13 +10,13 @@ async function* listOf(steps: readonly Step<Row>[], before: number): AsyncGenera
   for (const step of steps) if ((typeof step === 'number' ? step : step.id) < before) yield step;
 }
 
-/** Falling ids, with marks between them that say how far it was looked. */
+/** Descending ids, mixed with markers that say how far the list has been scanned. */
 function stepsOf(ids: readonly number[], random: Random): Step<Row>[] {
   const sorted = [...ids].sort((a, b) => b - a);
   return sorted.flatMap((id): Step<Row>[] => (random.chance(0.4) ? [{ id }, id] : [{ id }]));
 }
 
-test('pages have each row once and in order, however short each is', async () => {
+test('pages return each row once and in order, however short the pages are', async () => {
   for (let seed = 1; seed <= 60; seed += 1) {
     const random = new Random(seed);
     const ids = Array.from({ length: 40 }, (_, id) => id * 3 + 1);

@@ -15,7 +15,7 @@ import { imageWith, writeHistory, type Told } from '../../../../support/recorded
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-/** Everybody's changes over a history that a recorder might have written. */
+/** Lists the changes of all clients, using a history like one that a recorder writes. */
 
 const access = rulesWith([{ name: 'all', who: ['group:sre'], can: ['all'] }], {
   approval: [{ paths: ['/guarded/**'] }],
@@ -24,7 +24,7 @@ const scene = serviceScene('recorded-changes', (port) => [cluster('main', [port]
 const headers = asUser('op', 'sre');
 const now = Date.now();
 const times = { began: now - 500_000, gap: now - 400_000, level: now - 300_000, late: now - 60_000 };
-/** The console's own change, of which no answer came. */
+/** A change made by the console whose response was lost. */
 let lost: ChangeRow;
 
 const list = async (query: object): Promise<ChangeRow[]> =>
@@ -68,13 +68,13 @@ beforeAll(async () => {
   ]);
 });
 
-test('a change whose answer was lost is in the list once, and is given its transaction', async () => {
+test('lists a change whose response was lost once, with the zxid of its transaction', async () => {
   const rows = await list({ path: '/lost', kinds: 'create' });
   expect(rows).toMatchObject([{ id: lost.id, name: 'op', zxid: '0x63', kind: 'create' }]);
   expect(await list({ zxid: '0x63' })).toHaveLength(1);
 });
 
-test('a change of the console that was found behind a gap is in the list once', async () => {
+test('lists a console change once if it was also detected after a gap', async () => {
   const body = { path: '/behind', data: null, mode: 'persistent', acl: null };
   await callRoute(node.POST, 'POST', 'main', { body, headers });
   const { stat } = (await scene.client.getData('/behind')).value;
@@ -90,7 +90,7 @@ test('a change of the console that was found behind a gap is in the list once', 
   expect(await list({ path: '/behind', kinds: 'create' })).toMatchObject([{ name: 'op', recorded: null }]);
 });
 
-test('a gap is in each list that it may concern, and nothing before it is known', async () => {
+test('shows a gap in every list that it may affect, and rejects reads from before it', async () => {
   const gap = { kind: 'gap', at: times.level, recorded: { since: times.gap } };
   expect((await list({ path: '/guarded', below: 1 })).at(-1)).toMatchObject(gap);
   expect((await list({ path: '/guarded', below: 1, kinds: 'delete' })).map(({ path }) => path)).toEqual([
@@ -116,7 +116,7 @@ test('a gap is in each list that it may concern, and nothing before it is known'
   }
 });
 
-test('where an application writes all the time, undo says that it will not last', async () => {
+test('undo warns if an application writes to the znode constantly', async () => {
   const [last] = await list({ path: '/busy', limit: 1 });
   const { body } = await callRoute(change.GET, 'GET', 'main', { params: { id: String(last!.id) }, headers });
   expect(body.undo).toMatchObject({ does: 'set', block: null });
@@ -125,7 +125,7 @@ test('where an application writes all the time, undo says that it will not last'
   expect(plan).toMatchObject({ ops: { set: 1 }, busyCount: 1, busy: ['/busy'] });
 });
 
-test('an undo that needs a second person becomes a plan that does not tell the value', async () => {
+test('an undo that needs approval becomes a plan that does not expose the value', async () => {
   const [deleted] = await list({ path: '/guarded/db' });
   const params = { id: String(deleted!.id) };
   const refused = await callRoute(undo.POST, 'POST', 'main', { params, headers });

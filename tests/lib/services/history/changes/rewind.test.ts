@@ -4,7 +4,7 @@ import type { StoredChange, StoredImage } from '@/lib/data/history/changes';
 import { Rewind, type RewindOptions } from '@/lib/services/history/changes/rewind';
 import { Coverage } from '@/lib/services/history/recorder/coverage';
 
-/** What history-model.test.ts does not reach: histories of earlier releases, damage, and memory. */
+/** Cases that history-model.test.ts does not cover: histories from earlier releases, corruption, and memory use. */
 
 const image = (version: number, aversion = 0, czxid = 1n): StoredImage => ({
   ...{ value: 0, acl: 0 },
@@ -35,7 +35,7 @@ function rewound(options: Partial<RewindOptions>, ...changes: StoredChange[]): R
   return rewind;
 }
 
-test('a znode that an earlier release stored as created and then deleted during a gap was replaced', () => {
+test('treats a create and a delete that an earlier release stored for a gap as a replacement', () => {
   const gap = { sinceMs: 5 };
   const changes = [change(6, null, image(0, 0, 8n), gap), change(7, image(3), null, { ...gap, zxid: 0n })];
   expect(rewound({ fromMs: 2 }, ...changes).at('/a')).toMatchObject({
@@ -44,7 +44,7 @@ test('a znode that an earlier release stored as created and then deleted during 
   });
 });
 
-test('a session’s undo stops at an ACL across which an earlier release thinned', () => {
+test('undoing a session stops where an earlier release thinned writes across an ACL change', () => {
   const changes = [change(1, image(0), image(1)), change(9, image(8, 1), image(9, 1), { thinned: 7 })];
   expect(rewound({ chosenBy: 'session' }, ...changes).at('/a')).toMatchObject({
     level: 'approximate',
@@ -53,13 +53,13 @@ test('a session’s undo stops at an ACL across which an earlier release thinned
   });
 });
 
-test('with a damaged part of the history, no znode is certain', () => {
+test('marks a znode as approximate if part of the history is damaged', () => {
   const rewind = rewound({ fromMs: 1 });
   rewind.isDamaged = true;
   expect(rewind.at('/a')).toEqual({ level: 'approximate', reasons: ['damaged'], state: null });
 });
 
-test('a znode that came and went takes no memory, unless whoever asks may have seen it', () => {
+test('a created and deleted znode uses no memory, unless the caller may have seen it', () => {
   const life = () => [change(1, null, image(0)), change(2, image(0), null)];
   expect(rewound({ fromMs: 1 }, ...life()).size).toBe(0);
   expect(rewound({ fromMs: 1, settledZxid: 1n }, ...life()).at('/a')).toMatchObject({

@@ -9,7 +9,7 @@ import type { ChangeRow } from '@/lib/api/changes';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
-// Changes through the routes, over our own server in this process: what the journal says of them, and the way back.
+// Makes changes through the routes against our in-process server, then checks the journal entries and their undo.
 serviceScene('journal', (port) => [cluster('c', [port]), cluster('strict', [port], { requireReason: true })]);
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
@@ -29,7 +29,7 @@ const newest = async (path: string): Promise<ChangeRow> =>
   (await callRoute(changes.GET, 'GET', 'c', { query: { path } })).body.changes[0];
 const takeBack = (id: number) => callRoute(undo.POST, 'POST', 'c', { params: { id: String(id) } });
 
-test('who, where from, why, before and after of a change are kept', async () => {
+test('records the user, address, reason, and old and new state of a change', async () => {
   await create('/kept', 'one');
   await set('/kept', 'two', 0, headers('Tür\n klemmt'));
   const row = await newest('/kept');
@@ -48,13 +48,13 @@ test('who, where from, why, before and after of a change are kept', async () => 
   });
 });
 
-test('a refused change is kept as failed', async () => {
+test('records a rejected change as failed', async () => {
   await create('/refused', 'one');
   expect((await set('/refused', 'two', 7)).status).toBe(409);
   expect(await newest('/refused')).toMatchObject({ kind: 'set', outcome: 'failed', code: 'BADVERSION' });
 });
 
-test('a value, an ACL, a create and a delete are undone, each once', async () => {
+test('undoes a value change, an ACL change, a create and a delete, and rejects a second undo', async () => {
   await create('/back', 'one');
   await set('/back', 'two', 0);
   const written = await newest('/back');
@@ -82,7 +82,7 @@ test('a value, an ACL, a create and a delete are undone, each once', async () =>
   expect(child.body.data).toBe(base64('c'));
 });
 
-test('what somebody changed since is not overwritten by an undo', async () => {
+test('an undo does not overwrite a later change', async () => {
   await create('/since', 'one');
   await set('/since', 'two', 0);
   const mine = await newest('/since');
@@ -95,7 +95,7 @@ test('what somebody changed since is not overwritten by an undo', async () => {
   expect(read.body.data).toBe(base64('theirs'));
 });
 
-test('a cluster that asks for a reason refuses a change without, and one that is no text', async () => {
+test('a cluster that requires a reason rejects a missing, blank or invalid one', async () => {
   expect(await create('/strict', 'x', 'strict')).toMatchObject({
     status: 422,
     body: { error: { code: 'REASON_REQUIRED' } },
@@ -112,7 +112,7 @@ test('a cluster that asks for a reason refuses a change without, and one that is
   expect((await create('/strict', 'x', 'strict', headers('ticket 7'))).status).toBe(200);
 });
 
-test('a change of another cluster, one that is not there and one that is no number are told apart', async () => {
+test('returns 404 for an unknown change or one of another cluster, and 400 for a non-numeric id', async () => {
   await create('/mine', 'x');
   const { id } = await newest('/mine');
   const read = (clusterId: string, of: string) =>

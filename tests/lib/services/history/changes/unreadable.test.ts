@@ -3,7 +3,7 @@ import { openAcl, permissions } from '@/lib/protocol/data';
 import { Asker } from './model/asker';
 import { World } from './model/world';
 
-/** Watches record, and some znodes are closed to the console. */
+/** The history is recorded with watches, and the console cannot read some znodes. */
 
 const world = new World({ chroot: '', watched: [], hasGaps: false, historyBytes: 1e9, aheadMs: 0 });
 const closed = [{ scheme: 'ip', id: '192.0.2.1', perms: permissions.ALL }];
@@ -11,7 +11,7 @@ const closed = [{ scheme: 'ip', id: '192.0.2.1', perms: permissions.ALL }];
 beforeAll(() => world.start());
 afterAll(() => world.stop());
 
-test('answers are marked where closed znodes came or went', async () => {
+test('marks results as uncertain where unreadable znodes were created or deleted', async () => {
   const client = await world.connect();
   for (const path of ['/keys', '/later', '/calm']) await client.create(path, null, openAcl, 'persistent');
   await client.create('/keys/old', null, closed, 'persistent');

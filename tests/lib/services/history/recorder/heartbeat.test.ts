@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Heartbeat } from '@/lib/services/history/recorder/heartbeat';
 
-test('a process that hangs does not count as up to date until it is heard again', () => {
+test('reports a hung process as lagging until its next heartbeat', () => {
   const reported: string[] = [];
   const heartbeat = new Heartbeat(({ phase, behindSeconds = 0 }) =>
     reported.push(`${phase} ${behindSeconds}`),

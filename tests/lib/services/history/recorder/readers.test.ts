@@ -7,7 +7,8 @@ import { cluster, startServices, type ServicesHost } from '../../../../support/c
 import { type FakeMember, startFakeMember } from '../../../../support/fake-member';
 import { installTestClock } from '../../../../support/test-clock.mjs';
 
-// A real member cannot refuse a word only for a moment. tests/interop/console-recorder.test.ts reads real ones.
+// A real member cannot reject a four-letter word only temporarily. tests/interop/console-recorder.test.ts uses real
+// members.
 const clock = installTestClock();
 let members: FakeMember[];
 let host: ServicesHost;
@@ -15,7 +16,7 @@ let refusing: readonly number[];
 let serial = 0;
 let hasChanged: boolean;
 
-/** A session's id is its member's number, and then its true state. */
+/** A session id is the member's number followed by a letter for the session's actual state. */
 const trueStates = { a: 'again', b: 'notified', c: 'since' };
 const watchesOf = (id: number) => `/a\n\t0x${id}a\n\t0x${id}${hasChanged ? 'c' : 'b'}\n\n`;
 const startMember = (id: number) =>
@@ -52,7 +53,7 @@ const failedIn = (sources: readonly ReadingSource[]) =>
   sources.flatMap(({ fault }, index) => (fault === null ? [] : [index + 1]));
 
 test.each(subsets.flatMap((before) => subsets.map((after) => ({ before, after }))))(
-  'each state is true or unknown if $before refuse before the change and $after after it',
+  'each state is correct or unknown if $before reject wchp before the change and $after after it',
   async ({ before, after }) => {
     const result = await readersWhenRefusing(before, after);
     expect([failedIn(result.beforeSources), failedIn(result.after!.sources)]).toEqual([before, after]);

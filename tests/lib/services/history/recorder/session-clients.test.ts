@@ -21,7 +21,7 @@ afterEach(() => host.stop());
 const auditLine = (session: string, user: string, ip: string): string =>
   `2026-01-02 03:04:05,678 INFO audit.Slf4jAuditLogger: session=${session}\tuser=${user}\tip=${ip}\toperation=create\tznode=/a\tresult=success\n`;
 
-describe('clients of sessions', () => {
+describe('session clients', () => {
   test('are found by session and by address, with or without a port', () => {
     noteClients('main', [{ session: '0x1a', address: '10.0.0.7', user: null }]);
     noteClients('main', [{ session: '0x1a', address: null, user: 'bob' }]);
@@ -33,7 +33,7 @@ describe('clients of sessions', () => {
     expect(sessionsOf('main', '[::1]:4711')).toEqual(['0x1b']);
   });
 
-  test('a line of an audit log tells user and address of its session', () => {
+  test('parses the session, user and address from an audit log line', () => {
     expect(auditedClient(auditLine('0x100', 'bob,10.0.0.7', '10.0.0.7'))).toEqual({
       session: '0x100',
       user: 'bob,10.0.0.7',
@@ -42,7 +42,7 @@ describe('clients of sessions', () => {
     expect(auditedClient('user=zookeeper\toperation=serverStart\tresult=success')).toBeNull();
   });
 
-  test('audit logs are followed, also those that come later or begin anew', async () => {
+  test('follows audit logs, including new files and truncated ones', async () => {
     const file = path.join(host.dataDir, 'audit-1.log');
     await writeFile(file, auditLine('0x1', 'ann', '10.0.0.1'));
     const history = { ...defaultHistorySettings, auditLogs: [path.join(host.dataDir, 'audit-*.log')] };
@@ -61,7 +61,7 @@ describe('clients of sessions', () => {
   });
 });
 
-test('who watched before a change and watches again has read the new value', () => {
+test('classifies a reader by its watches before and after a change', () => {
   const before = { sessions: new Set([1n, 2n, 3n]), isComplete: true };
   const after = { sessions: new Set([1n, 4n]), isComplete: true };
   const stateOf = (session: bigint, isGone = false) => readerState(before, after, session, isGone);

@@ -5,7 +5,7 @@ import { idAfter } from '@/lib/services/history/recorder/transactions';
 import { Random } from '../../../../sim/random';
 import { someDrafts, withTempDir } from '../../../data/history/drafts';
 
-test('a transaction is found by its zxid without going through the history', () =>
+test('finds the position of a transaction in the history by its zxid', () =>
   withTempDir('transactions', async (folder) => {
     const start = Date.now() - 3_600_000;
     let nowMs = start;
@@ -23,7 +23,7 @@ test('a transaction is found by its zxid without going through the history', () 
       const after = idAfter(reader, zxid);
       expect(after).toBeGreaterThan(id);
       const [first] = reader.find({ before: after });
-      // At most a second of changes lies between.
+      // The position is at most one second of changes away.
       expect(
         first!.some((change) => change.zxid === zxid) ||
           first![0]!.atMs - 1_000 <= all.find((one) => one.id === id)!.atMs,

@@ -23,7 +23,7 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../../../.
 import { asUser, loginWith } from '../../../../support/people';
 import { until } from '../../../../support/wait';
 
-/** The routes read a recorder's files while the whole ensemble is down. An empty member had replaced the tree before. */
+/** The routes read a recorder's files while the whole ensemble is down. Before that, an empty member replaced the tree. */
 
 const roles = [
   { name: 'operators', who: ['user:op', 'user:other'], can: ['backups', 'reveal'] },
@@ -82,7 +82,7 @@ function download(id: string, user = 'op'): Promise<Response> {
   return getFile(request, { params: Promise.resolve({ cluster: 'main', id }) });
 }
 
-test('the spans are listed without any member, and the retention can be set unless the file sets it', async () => {
+test('lists spans while all members are down, and sets the retention unless the config file does', async () => {
   const { body } = await callRoute(getSpan, 'GET', 'main', { headers });
   expect(body).toMatchObject({ recorder: 'off', refusal: null, retention: { hours: 24, bytes: 2 ** 30 } });
   expect(body.spans).toMatchObject([
@@ -100,7 +100,7 @@ test('the spans are listed without any member, and the retention can be set unle
   expect((await set('rooted', 72)).body.error.message).toContain('history.restore');
 });
 
-test('a build needs both permissions for the whole cluster, no chroot, and a point in one span', async () => {
+test('a build requires both permissions on the whole cluster, no chroot, and a time within a span', async () => {
   const at = states[0]!.atMs;
   const codeOf = async (...request: Parameters<typeof start>) => (await start(...request)).body.error?.code;
   for (const user of ['masked', 'partial', 'reader'])
@@ -117,7 +117,7 @@ test('a build needs both permissions for the whole cluster, no chroot, and a poi
     expect(await codeOf(body), JSON.stringify(body)).toBe('BAD_REQUEST');
 });
 
-test('the archive has a folder for each member with the tree of that time, and is audited', async () => {
+test('the archive has a folder per member with the tree at that time, and is in the audit log', async () => {
   const { id } = (await start({ at: states[0]!.atMs + 500, ids: ['1', '2', '5'] })).body;
   expect((await start({ at: empty.atMs }, 'other')).body.error.code).toBe('TOO_MANY');
   const { plan, laterSpans, file, failure } = await ended(id);
@@ -153,7 +153,7 @@ test('the archive has a folder for each member with the tree of that time, and i
   for (const text of ['recoveryBuild', 'download', file!.name]) expect(lines).toContain(text);
 });
 
-test('a build that is abandoned, killed or overtaken by a purge leaves no process and no file', async () => {
+test('a build that is abandoned, killed or loses its source to a purge leaves no process or file', async () => {
   const started = vi.spyOn(consoleHost(), 'startProgram');
   const timers = vi.spyOn(clock, 'after');
   onTestFinished(() => void vi.restoreAllMocks());
@@ -183,7 +183,7 @@ test('a build that is abandoned, killed or overtaken by a purge leaves no proces
   await expect.poll(() => readdirSync(builds), { timeout: 60_000 }).toEqual([]);
 });
 
-test('a folder of an earlier release has a span before its recorder starts', async () => {
+test('a folder from an earlier release has a span before its recorder starts', async () => {
   const current = path.join(scene.folder, 'tree', 'version-2');
   rmSync(path.join(scene.folder, 'tree', 'earlier'), { recursive: true, force: true });
   for (const name of ['span.json', 'span-end.json']) rmSync(path.join(current, name));

@@ -13,7 +13,7 @@ afterEach(async () => {
   for (const stop of stops.splice(0).reverse()) await stop();
 });
 
-test('a long list that changes all the time is not fetched at each change, and every answer holds what was there when asked', async () => {
+test('throttles fetches of a busy child list, yet each reply has all children that existed when asked', async () => {
   const folder = await tempDir('children');
   stops.push(() => removeDir(folder));
   const server = await startInProcess(folder);
@@ -51,6 +51,6 @@ test('a long list that changes all the time is not fetched at each change, and e
     await new Promise((resolve) => setTimeout(resolve, 10));
   }
   await Promise.all(asked);
-  // A fetch and the pause after it take five times as long as the list.
+  // A fetch plus the pause after it takes five times as long as the fetch alone.
   expect(fetches).toBeLessThanOrEqual(2 + (Date.now() - began) / 250);
 });

@@ -8,12 +8,12 @@ import { type Acl, openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
-/** As since 3.8.4 and 3.9.2, our server tells the Stat of a znode only to those who may read it. */
+/** Like ZooKeeper since 3.8.4 and 3.9.2, our server returns a znode's Stat only to clients that may read it. */
 
 const scene = serviceScene('hidden-znodes', (port) => [cluster('c', [port])]);
 const only = (perms: number): Acl[] => [{ perms, scheme: 'world', id: 'anyone' }];
 
-test('a znode whose ACL may be changed but not read shows its ACL and takes another', async () => {
+test('shows and changes the ACL of a znode with ADMIN but no READ permission', async () => {
   const path = '/administered';
   await scene.client.create(path, Buffer.from('secret'), only(permissions.ADMIN), 'persistent');
   const ask = async () => (await callRoute(node.GET, 'GET', 'c', { query: { path } })).body;
@@ -31,7 +31,7 @@ test('a znode whose ACL may be changed but not read shows its ACL and takes anot
   expect(await ask()).toMatchObject({ data: Buffer.from('secret').toString('base64') });
 });
 
-test('a znode may have children made by those who may not read it', async () => {
+test('creates children of a znode with CREATE but no READ permission', async () => {
   await scene.client.create('/inbox', null, only(permissions.CREATE), 'persistent');
   const reply = await callRoute(createModes.GET, 'GET', 'c', { query: { path: '/inbox' } });
   expect(reply.body.modes[0]).toEqual({ mode: 'persistent', supported: true, enableWith: null });
@@ -39,7 +39,7 @@ test('a znode may have children made by those who may not read it', async () => 
   expect((await callRoute(node.POST, 'POST', 'c', { body })).status).toBe(200);
 });
 
-test('a lock that may not be read keeps its place, and the others are shown', async () => {
+test('an unreadable lock entry keeps its position in the queue, and the others are shown', async () => {
   const acls = [openAcl, only(permissions.DELETE), openAcl];
   await scene.client.create('/lock', null, openAcl, 'persistent');
   for (const each of acls)

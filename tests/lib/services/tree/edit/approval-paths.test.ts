@@ -26,7 +26,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('a user learns which paths need approval only within the part that they may read', async () => {
+test('a user sees only the approval paths within the subtree that they can read', async () => {
   const pathsOf = async (name: string) =>
     (await callRoute(clusters.GET, 'GET', 'a', { headers: asUser(name) })).body.clusters[0].approvalPaths;
   expect(await pathsOf('sam')).toEqual(['/app/*/live/**', '/payroll/**']);

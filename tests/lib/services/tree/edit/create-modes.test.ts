@@ -7,13 +7,13 @@ import { clusterProber } from '@/lib/services/core/probes/prober';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 
-// What the form of a new znode asks of a member, counted by the transactions that this leaves in its log.
+// Counts the probes that the create form sends to a member, by the transactions that they add to its log.
 const scene = serviceScene('create-modes', (port) =>
   ['unread', 'read', 'off'].map((id) => cluster(id, [port], { readOnly: id === 'off' })),
 );
 
 const zxid = async () => (await scene.client.exists('/')).zxid;
-/** Transactions that asking leaves, once the session that asks stands. */
+/** Counts the transactions that the request causes after the console's session is established. */
 async function cost(of: string): Promise<{ transactions: bigint; supported: readonly string[] }> {
   await clusterSession(findCluster(of)).use().exists('/');
   const before = await zxid();
@@ -24,7 +24,7 @@ async function cost(of: string): Promise<{ transactions: bigint; supported: read
   return { transactions: (await zxid()) - before, supported };
 }
 
-test('where a member’s version is not known, two refused creates tell what it has; once in five minutes', async () => {
+test('probes a member of unknown version with two failing creates, and caches the result', async () => {
   const first = await cost('unread');
   expect(first.transactions).toBe(2n);
   expect(first.supported).toContain('container');
@@ -32,13 +32,13 @@ test('where a member’s version is not known, two refused creates tell what it 
   expect(await cost('unread')).toMatchObject({ transactions: 0n, supported: first.supported });
 });
 
-test('a known version tells of containers, so that the TTL alone is asked for', async () => {
+test('infers container support from a known version, and probes only for TTL', async () => {
   await clusterProber(findCluster('read')).refresh(0);
   const { transactions, supported } = await cost('read');
   expect(transactions).toBe(1n);
   expect(supported).toContain('container');
 });
 
-test('a cluster that is marked read-only is asked nothing', async () => {
+test('sends no probe to a read-only cluster', async () => {
   expect(await cost('off')).toEqual({ transactions: 0n, supported: [] });
 });

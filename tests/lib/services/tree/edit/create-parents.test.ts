@@ -9,7 +9,7 @@ import { callRoute, cluster } from '../../../../support/console-host';
 import { serviceScene } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
-// A znode created together with the parents it lacks, over our own server in this process.
+// Creates a znode together with its missing parents, against our in-process server.
 const scene = serviceScene('create-parents', (port) => [cluster('a', [port])]);
 
 const there = async (path: string) => (await scene.client.exists(path)).value !== null;
@@ -23,7 +23,7 @@ const create = (path: string, more: object = {}) =>
     body: { path, data: 'bGVhZg==', mode: 'persistent', acl: readOnly, parents: true, ...more },
   });
 
-test('what is missing is told, made in one transaction with one ACL, and undone as one', async () => {
+test('reports missing parents, creates them in one transaction with one ACL, and undoes them together', async () => {
   await scene.client.create('/there', null, openAcl, 'persistent');
   expect(await missing('/there/x/y/leaf')).toEqual(['/there/x', '/there/x/y']);
   expect(await missing('/there/leaf')).toEqual([]);
@@ -56,7 +56,7 @@ test('a sequential znode gets its parents and its number', async () => {
   expect(reply).toMatchObject({ status: 200, body: { path: '/seq/q/n-0000000000' } });
 });
 
-test('where one of them is refused, none is made, and the journal says that it failed', async () => {
+test('creates nothing if one of the creates fails, and records the failure in the journal', async () => {
   await scene.client.create('/eph', null, openAcl, 'ephemeral');
   const reply = await create('/eph/a/b');
   expect(reply.body.error.code).toBe('NO_CHILDREN_FOR_EPHEMERALS');
@@ -66,7 +66,7 @@ test('where one of them is refused, none is made, and the journal says that it f
   expect((await create('/seq')).body.error.code).toBe('NODE_EXISTS');
 });
 
-test('more missing parents than one creation makes are refused', async () => {
+test('rejects a path with more than 50 missing parents', async () => {
   const deep = '/d'.repeat(52);
   const reply = await callRoute(missingParents.GET, 'GET', 'a', { query: { path: deep } });
   expect([reply.status, reply.body.error.code]).toEqual([429, 'TOO_MANY']);

@@ -83,7 +83,7 @@ describe.each([
   const write = (czxid?: string) => put(resource, { path, czxid, ...fields[op] });
   const interfere = () => scene.recreate(path, 'theirs');
 
-  test('checks the czxid after a sync, and answers with the new znode', async () => {
+  test('checks the czxid after a sync, and returns the new znode in the conflict', async () => {
     const czxid = await scene.recreate(path, 'old');
     await expect(scene.holding('sync', path, () => write(czxid), interfere)).rejects.toMatchObject({
       ...recreatedConflict,
@@ -112,7 +112,7 @@ describe.each([
     await expectRaceRecorded();
   });
 
-  test('is not undone in a new znode with the same version', async () => {
+  test('is not undone on a recreated znode with the same version', async () => {
     const { change } = await write(await scene.recreate(path, 'old'));
     const replace = async () => {
       await interfere();
@@ -141,7 +141,7 @@ describe.each([
 describe.each(['set', 'acl', 'delete'] as const)('a planned %s', (op) => {
   const path = `/live/${op}`;
 
-  test('is refused for a recreated znode', async () => {
+  test('is rejected for a recreated znode', async () => {
     const czxid = await scene.recreate(path, 'old');
     await scene.recreate(path, 'theirs');
     await expect(plan(jobOf(op, path, czxid))).rejects.toMatchObject({
@@ -162,7 +162,7 @@ describe.each(['set', 'acl', 'delete'] as const)('a planned %s', (op) => {
   });
 });
 
-test('one czxid is refused for several paths', async () => {
+test('rejects a single czxid for several paths', async () => {
   expect(await codeOf(plan({ kind: 'deleteTree', paths: ['/a', '/b'], czxid: '0x1' }))).toBe('BAD_REQUEST');
 });
 
@@ -196,7 +196,7 @@ test('ADMIN is enough to check the czxid', async () => {
   expect(await put('data', { path, czxid, ...fields.set })).toMatchObject({ change: null });
 });
 
-test('a recreated quota is another quota', async () => {
+test('a recreated quota counts as a different quota', async () => {
   const path = '/limited';
   const limits = { count: 5, bytes: null, countHard: null, bytesHard: null };
   const quota = () => ann<QuotaResponse>('quota', { query: { path } });
@@ -226,7 +226,7 @@ test.each(['set /typed mine', 'set -v 0 /typed mine', 'setAcl /typed world:anyon
   },
 );
 
-test('releasing a lock spares a later holder with the same name', async () => {
+test('releasing a lock does not delete a later holder with the same name', async () => {
   const path = '/election/ActiveStandbyElectorLock';
   await scene.recreate('/election', '');
   await scene.client().create(path, null, openAcl, 'ephemeral');
@@ -244,7 +244,7 @@ test('releasing a lock spares a later holder with the same name', async () => {
   ]);
 });
 
-test('reads say whether a mask covers the path, and a conflict keeps the mask', async () => {
+test('reads report whether a path is masked, and a conflict keeps the value masked', async () => {
   const path = '/secret/key';
   expect(await ann('missing-parents', { query: { path } })).toMatchObject({ masked: true });
   expect(await ann('missing-parents', { query: { path: '/plain' } })).toMatchObject({ masked: false });
@@ -278,4 +278,4 @@ test('a response offers an undo only if it would work', async () => {
   expect(await put('acl', lockout)).toMatchObject({ change: null });
 });
 
-test('no write reaches a recreated znode unreported', () => checkAgainstModel(scene));
+test('every write that reaches a recreated znode is reported', () => checkAgainstModel(scene));

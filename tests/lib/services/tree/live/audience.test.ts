@@ -12,7 +12,7 @@ const session: SessionView = {
 const subtree = (path: string): WatchTarget => ({ path, mode: 'subtree' });
 const node = (path: string): WatchTarget => ({ path, mode: 'node' });
 
-/** Streams as the hub has them, each with what it was sent. */
+/** Streams as the hub holds them, each with the messages that it was sent. */
 class Scene {
   readonly ring = new EventRing(10_000);
   readonly audience = new Audience();
@@ -51,7 +51,7 @@ class Scene {
       since,
       false,
     );
-    /** Place to resume from, and path, of each event. */
+    /** The resume position and path of each event. */
     const events = () =>
       sent.flatMap((text) => {
         const match = /^event: znode\nid: s:(\d+)\ndata: .*"path":"([^"]*)"/.exec(text);
@@ -64,7 +64,7 @@ class Scene {
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-test('an event reaches those who want it, once, and costs the others nothing', () => {
+test('delivers an event once to each subscriber, and does no work for the others', () => {
   const scene = new Scene();
   for (let index = 0; index < 500; index += 1)
     scene.browser(node(`/other/n${index}`), subtree(`/far/${index}`));
@@ -75,7 +75,7 @@ test('an event reaches those who want it, once, and costs the others nothing', (
   expect(scene.offers).toBe(2);
 });
 
-test('a burst below a subtree is thinned out once for all browsers, and its end reaches each', () => {
+test('throttles a burst in a subtree once for all browsers, and delivers the last event to each', () => {
   const scene = new Scene();
   const browsers = Array.from({ length: 100 }, () => scene.browser(subtree('/burst')));
   for (let change = 0; change < 10_000; change += 1) scene.publish(`/burst/n${change % 5_000}`);
@@ -89,7 +89,7 @@ test('a burst below a subtree is thinned out once for all browsers, and its end 
   }
 });
 
-test('a browser that comes back gets what waited for it, although it saw newer events of other znodes', () => {
+test('a reconnecting browser gets its queued events, even after newer events of other znodes', () => {
   const scene = new Scene();
   const first = scene.browser(subtree('/busy'), node('/open'));
   for (let index = 1; index <= 60; index += 1) scene.publish(`/busy/n${index}`);
@@ -106,7 +106,7 @@ test('a browser that comes back gets what waited for it, although it saw newer e
   expect(paths.size).toBe(201);
 });
 
-test('a clock that is put back holds no event', () => {
+test('does not delay events when the clock is set back', () => {
   const scene = new Scene();
   const { events } = scene.browser(subtree('/a'));
   scene.publish('/a/1');
@@ -115,7 +115,7 @@ test('a clock that is put back holds no event', () => {
   expect(events().map(({ path }) => path)).toEqual(['/a/1', '/a/2']);
 });
 
-test('who left is offered nothing more', () => {
+test('offers no events to a stream that has unsubscribed', () => {
   const scene = new Scene();
   const { stream } = scene.browser(subtree('/a'), node('/b'));
   scene.audience.leave(stream, stream.targets);

@@ -21,7 +21,7 @@ const stat = (version: number): Stat => ({
   pzxid: 1n,
 });
 
-/** A coalescer on a clock that moves only when told, with reads that answer at once. */
+/** A coalescer with a manual clock and reads that resolve at once. */
 function harness() {
   let now = 1_000;
   let timers: { at: number; run: () => void }[] = [];
@@ -47,14 +47,14 @@ function harness() {
   return { coalescer, reads, published, settle, advance, timers: () => timers.length };
 }
 
-test('the first change of a path goes out at once with the Stat read after it', async () => {
+test('publishes the first change of a path at once, with the Stat read after it', async () => {
   const { coalescer, published, settle } = harness();
   coalescer.push('/a', 'dataChanged', null);
   await settle();
   expect(published).toEqual([{ path: '/a', kind: 'dataChanged', zxids: [null], stat: stat(1) }]);
 });
 
-test('a flood costs one read a window, counts what it folded, and ends with the last state', async () => {
+test('a flood causes one read per window, counts the merged events, and ends with the last state', async () => {
   const { coalescer, reads, published, settle, advance, timers } = harness();
   for (let step = 0; step < 100; step += 1) {
     coalescer.push('/a', 'dataChanged', null);
@@ -69,7 +69,7 @@ test('a flood costs one read a window, counts what it folded, and ends with the 
   expect(timers()).toBe(0);
 });
 
-test('kinds stay apart and keep the order of their last notification', async () => {
+test('does not merge different event kinds, and orders them by their last notification', async () => {
   const { coalescer, published, settle, advance } = harness();
   coalescer.push('/a', 'dataChanged', null);
   await settle();
@@ -91,7 +91,7 @@ test('a deletion alone needs no read', async () => {
   expect(published).toHaveLength(1);
 });
 
-test('beyond the reads a second events still go out, without a Stat', async () => {
+test('publishes events without a Stat once the limit of reads per second is reached', async () => {
   const { coalescer, reads, published, settle } = harness();
   for (let index = 0; index < readsPerSecondMax + 50; index += 1)
     coalescer.push(`/n${index}`, 'created', null);

@@ -23,7 +23,7 @@ afterAll(async () => {
   await removeDir(dir);
 });
 
-test('subscriptions that arrive at once stay within the limit of watches, and each gets its event', async () => {
+test('concurrent subscriptions stay within the watch limit, and each gets its event', async () => {
   const session = clusterSession(cluster('c', [server.port]));
   const reported = new Set<string>();
   const watches = new UpstreamWatches(session, {

@@ -14,8 +14,8 @@ const event = (path: string, kind: ZnodeEvent['kind'] = 'dataChanged'): ZnodeEve
   own: false,
 });
 
-describe('the ring', () => {
-  test('gives what came after a place, in order, and says when some of it is gone', () => {
+describe('event ring', () => {
+  test('returns the events after a position in order, and reports when some were overwritten', () => {
     const ring = new EventRing(3);
     expect(ring.since(0)).toEqual({ entries: [], complete: true });
     for (const path of ['/1', '/2', '/3', '/4', '/5']) ring.push(event(path));
@@ -28,14 +28,14 @@ describe('the ring', () => {
   });
 });
 
-describe('the queue of a stream', () => {
+describe('stream queue', () => {
   const drained = (queue: StreamQueue) => {
     const taken = [];
     for (let entry = queue.take(); entry !== null; entry = queue.take()) taken.push(entry);
     return taken;
   };
 
-  test('folds what waits together, keeping the newest and its place', () => {
+  test('merges queued events of one znode, keeping the newest and its position', () => {
     const queue = new StreamQueue(() => 0);
     queue.push({ seq: 1, event: event('/a') });
     queue.push({ seq: 2, event: event('/b') });
@@ -47,7 +47,7 @@ describe('the queue of a stream', () => {
     ]);
   });
 
-  test('knows the first place that still waits, also where one came late', () => {
+  test('reports the lowest queued sequence number, also if events arrived out of order', () => {
     const queue = new StreamQueue(() => 0);
     expect(queue.waitingFrom).toBe(Infinity);
     for (const seq of [5, 7, 6]) queue.push({ seq, event: event(`/${seq}`) });
@@ -58,7 +58,7 @@ describe('the queue of a stream', () => {
     expect([queue.take()?.seq, queue.waitingFrom]).toEqual([6, Infinity]);
   });
 
-  test('lets no more than its pace through after a burst', () => {
+  test('enforces its rate limit after a burst', () => {
     let now = 0;
     const queue = new StreamQueue(() => now);
     for (let seq = 1; seq <= 400; seq += 1) queue.push({ seq, event: event(`/${seq}`) });
@@ -70,7 +70,7 @@ describe('the queue of a stream', () => {
     expect(drained(queue).length).toBeLessThanOrEqual(burst);
   });
 
-  test('is bounded: the oldest give way, are counted, and are told once', () => {
+  test('drops the oldest events when full, and reports their count once', () => {
     const queue = new StreamQueue(() => 0);
     for (let seq = 1; seq <= waitingMax + 7; seq += 1) queue.push({ seq, event: event(`/${seq}`) });
     expect(queue.size).toBe(waitingMax);
@@ -80,7 +80,7 @@ describe('the queue of a stream', () => {
   });
 });
 
-test('a node tells of itself and its list of children, a subtree of everything below but no list', () => {
+test('a node target matches its znode and child list; a subtree matches descendants but no child lists', () => {
   const by = (targets: readonly WatchTarget[], path: string, kind?: ZnodeEvent['kind']) =>
     targetForEvent(new Map(targets.map((target) => [targetKey(target), target])), event(path, kind));
   const node = { path: '/a', mode: 'node' } as const;

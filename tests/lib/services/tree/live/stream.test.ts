@@ -31,7 +31,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a browser that takes nothing any more is let go after a minute, and was sent nothing meanwhile', () => {
+test('disconnects a browser that stops reading after a minute, and sends it nothing meanwhile', () => {
   let ready = true;
   const { sink, sent, isClosed } = sinkOf(() => ready);
   const stream = new LiveStream('s', new EventRing(10));
@@ -47,7 +47,7 @@ test('a browser that takes nothing any more is let go after a minute, and was se
   expect([stream.hasReader, isClosed(), sent.length]).toEqual([false, true, before]);
 });
 
-test('a watch that could not be counted is tried again when it is asked for again', () => {
+test('retries a watch that could not be counted when it is requested again', () => {
   const stream = new LiveStream('s', new EventRing(10));
   const [a, b] = [{ path: '/a', mode: 'node' } as const, { path: '/b', mode: 'node' } as const];
   expect(stream.retarget([a, b]).added).toEqual([a, b]);
@@ -56,7 +56,7 @@ test('a watch that could not be counted is tried again when it is asked for agai
   expect(stream.retarget([a])).toEqual({ added: [], removed: [b] });
 });
 
-test('a brief answer ends with what there is, and the next one goes on from there', () => {
+test('a brief response closes after the available events, and the next one resumes from there', () => {
   const ring = new EventRing(10);
   const stream = new LiveStream('s', ring);
   const event = (path: string): ZnodeEvent => ({
@@ -78,7 +78,7 @@ test('a brief answer ends with what there is, and the next one goes on from ther
   expect(stream.hasReader).toBe(false);
 });
 
-test('a browser keeps three connections, and a program without a name as many as it likes', () => {
+test('limits a browser to three connections, but not a client without a browser cookie', () => {
   const held = new HeldStreams();
   const [one, other] = ['theme=dark; zoodeck_browser=one', 'zoodeck_browser=other'];
   const releases = [held.hold(one), held.hold(one), held.hold(one)];

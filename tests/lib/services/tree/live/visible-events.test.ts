@@ -17,7 +17,7 @@ const event = (kind: ZnodeEventKind, path: string): ZnodeEvent => ({
   ...{ kind, path, at: 0, zxid: '0x7', stat: {} as StatView, folded: 0, own: false },
 });
 
-test('of the way only names pass, and no news of a list with hidden children', () => {
+test('exposes only names for ancestors, and no events for a list with hidden children', () => {
   const orders = sight('/app/orders/**');
   const own = event('dataChanged', '/app/orders');
   expect(visibleEvent(orders, own)).toBe(own);
@@ -33,7 +33,7 @@ test('of the way only names pass, and no news of a list with hidden children', (
   expect(visibleEvent(sight('/app/*/x'), event('childrenChanged', '/app'))).toMatchObject({ zxid: null });
 });
 
-test('a part is watched by what roles name in it', () => {
+test('watches only the paths that the user’s roles name within a target', () => {
   const two = sight('/app/orders/**', '/app/bills');
   expect(visibleTargets(two, { path: '/app', mode: 'node' }).map(({ path }) => path)).toEqual([
     '/app',
@@ -49,7 +49,7 @@ test('a part is watched by what roles name in it', () => {
   expect(visibleTargets(two, { path: '/other', mode: 'node' })).toEqual([]);
 });
 
-test('places of events are read back, and tell nothing of how many there were', () => {
+test('encrypted event ids round-trip, and foreign or altered ids are rejected', () => {
   const places = encryptedEventIds();
   const [one, two] = [places.write(1), places.write(2)];
   expect([one, two].map(places.read)).toEqual([1, 2]);

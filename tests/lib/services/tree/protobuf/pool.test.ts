@@ -12,7 +12,7 @@ import {
   wholeSet,
 } from '../../../../support/protobuf';
 
-/** Files with messages, as people save them. */
+/** Protobuf schema files in the various forms that users save them. */
 
 const money = textFile('money.proto', moneyProto);
 const orders = textFile('orders.proto', ordersProto);
@@ -28,8 +28,8 @@ const encoded = (text: string, encoding: BufferEncoding, mark: readonly number[]
 
 test.each<[string, readonly ProtoFile[]]>([
   ['texts in any order', [money, orders]],
-  ['line ends of Windows', [money, textFile('orders.proto', ordersProto.replaceAll('\n', '\r\n'))]],
-  ['line ends of old Macs', [money, textFile('orders.proto', ordersProto.replaceAll('\n', '\r'))]],
+  ['Windows line endings', [money, textFile('orders.proto', ordersProto.replaceAll('\n', '\r\n'))]],
+  ['classic Mac line endings', [money, textFile('orders.proto', ordersProto.replaceAll('\n', '\r'))]],
   ['a byte order mark', [money, textFile('orders.proto', `\uFEFF${ordersProto}`)]],
   ['UTF-16', [money, { name: 'orders.proto', bytes: encoded(ordersProto, 'utf16le', [0xff, 0xfe]) }]],
   [
@@ -38,9 +38,9 @@ test.each<[string, readonly ProtoFile[]]>([
   ],
   ['text under another name', [money, textFile('orders.txt', ordersProto)]],
   ['a set with its imports', [wholeSet]],
-  ['a set without them, beside the text that it needs', [aloneSet, money]],
+  ['a set without its imports plus the imported file', [aloneSet, money]],
   ['the same messages twice', [wholeSet, { ...wholeSet, name: 'copy.desc' }]],
-])('%s give the same messages', (_, files) => {
+])('reads the same messages from %s', (_, files) => {
   expect(expected).toContain('"order_id": "A-17"');
   expect(read(files)).toBe(expected);
   expect(faultsOf(files)).toEqual([]);
@@ -48,12 +48,12 @@ test.each<[string, readonly ProtoFile[]]>([
 
 test.each<[string, readonly ProtoFile[], string]>([
   [
-    'a slip',
+    'a syntax error',
     [textFile('a.proto', 'syntax = "proto3";\r\nmessage A {\r\n  int32 a = ;\r\n}')],
     "a.proto, line 3: illegal id ';'",
   ],
   [
-    'two fields of one number',
+    'a duplicate field number',
     [textFile('a.proto', 'syntax = "proto3";\nmessage A {\n  int32 a = 1;\n  int32 b = 1;\n}\n')],
     'a.proto, line 4: duplicate id 1 in Type A',
   ],
@@ -68,17 +68,17 @@ test.each<[string, readonly ProtoFile[], string]>([
     'alone.desc: orders.proto needs shop.common.Money, which is not defined. Write the set with --include_imports, or add the missing file',
   ],
   [
-    'the same message, defined otherwise',
+    'a conflicting message definition',
     [money, textFile('b.proto', 'package shop.common; message Money {}')],
     'b.proto: shop.common.Money is defined in money.proto too',
   ],
   [
-    'other bytes',
+    'an unrecognized format',
     [{ name: 'a.desc', bytes: orderBytes }],
     'a.desc: it is neither a .proto text nor a descriptor set that protoc writes with --descriptor_set_out',
   ],
   ['an empty file', [textFile('a.proto', '')], 'a.proto: it defines no message'],
-])('%s is named with its file and the reason, and other files work', (_, files, fault) => {
+])('reports %s with the file name and reason, and still loads other files', (_, files, fault) => {
   expect(faultsOf(files)).toEqual([fault]);
   const fine = textFile('fine.proto', 'syntax = "proto3"; message Fine { string a = 1; }');
   expect(makePool([...files, fine]).messages.get('fine.proto')).toEqual(['Fine']);
@@ -86,17 +86,17 @@ test.each<[string, readonly ProtoFile[], string]>([
 
 test.each([
   [
-    'a message of too many fields',
+    'a message with too many fields',
     `message A {${'\n optional int32 a = 1;'.repeat(5_000)}}`,
     'a.proto, line 1002: a message has more than 1000 fields',
   ],
-  ['comments that do not end', '/* '.repeat(300_000), 'a.proto, line 1: illegal comment'],
-  ['messages in messages', 'message A { '.repeat(80_000), 'a.proto: max depth exceeded'],
-])('%s are refused at once', (_, text, fault) => {
+  ['unterminated comments', '/* '.repeat(300_000), 'a.proto, line 1: illegal comment'],
+  ['deeply nested messages', 'message A { '.repeat(80_000), 'a.proto: max depth exceeded'],
+])('rejects %s at once', (_, text, fault) => {
   expect(faultsOf([textFile('a.proto', text)])).toEqual([fault]);
 });
 
-test('a set of half a million empty messages is refused before it takes memory', () => {
+test('rejects a descriptor set of half a million empty messages', () => {
   const bytes = new Uint8Array(2_000_000).map((_, index) => [10, 2, 34, 0][index % 4]!);
   expect(faultsOf([{ name: 'a.desc', bytes }])[0]).toMatch(/^a.desc: it is neither/);
 });

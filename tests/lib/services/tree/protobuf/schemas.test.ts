@@ -14,7 +14,7 @@ afterEach(() => host.stop());
 
 const files = shopFiles.map(({ name, bytes }) => ({ name, data: toBase64(bytes) }));
 
-test('files and paths of the page work for everyone, on a read-only cluster too, until they are removed', async () => {
+test('uploaded files and path mappings apply until removed, also on a read-only cluster', async () => {
   const shop = cluster('shop', [1], { readOnly: true });
   host = startServices([shop]);
   const headers = { 'x-forwarded-user': 'ada' };
@@ -50,7 +50,7 @@ test('files and paths of the page work for everyone, on a read-only cluster too,
   expect(await protobufAt(shop, '/shop/orders/17')).toBeNull();
 });
 
-test('the configuration names files and folders, and a missing file does not hinder the others', async () => {
+test('loads configured files and folders, and a missing file does not affect the others', async () => {
   const folder = await tempDir('protobuf');
   mkdirSync(path.join(folder, 'protos', 'common'), { recursive: true });
   writeFileSync(path.join(folder, 'protos', 'orders.proto'), ordersProto);

@@ -37,7 +37,7 @@ async function matchOf(wanted: SearchCriteria, path: string, data: Buffer | null
 }
 const pathsOf = ({ results }: SearchView) => results.map(({ path }) => path);
 
-test('names, whole paths and values are searched, each only when asked, and only below the path', async () => {
+test('searches names, paths or values as requested, and only below the given path', async () => {
   expect(pathsOf(await search({ path: '/', text: 'PASS', places: ['name'] }))).toEqual(['/app/db/password']);
   expect(pathsOf(await search({ path: '/', text: '/db', places: ['path'] }))).toEqual([
     '/app/db',
@@ -52,7 +52,7 @@ test('names, whole paths and values are searched, each only when asked, and only
   expect(exact.results).toEqual([]);
 });
 
-test('a read-only cluster is searched too; what is no search is refused', async () => {
+test('searches a read-only cluster, and rejects invalid search requests', async () => {
   expect(pathsOf(await search({ path: '/app', text: 'db', places: ['name'] }, 'ro'))).toEqual(['/app/db']);
   const refused = async (body: object) => {
     const reply = await start(body);
@@ -66,7 +66,7 @@ test('a read-only cluster is searched too; what is no search is refused', async 
   expect(await callRoute(one.GET, 'GET', 'ro', { params: { id } })).toMatchObject({ status: 404 });
 });
 
-test('an excerpt is one line around the match, without what would disturb it', async () => {
+test('an excerpt is one line around the match, without control characters', async () => {
   const wanted = { text: 'needle', places: ['value' as const], matchCase: false };
   const data = Buffer.from(`${'a'.repeat(100)}\n\u202eNEEDLE\u0007${'b'.repeat(200)}`);
   const { excerpt } = (await matchOf(wanted, '/x', data))!;
@@ -74,7 +74,7 @@ test('an excerpt is one line around the match, without what would disturb it', a
   expect(await matchOf(wanted, '/needle', null)).toBeNull();
 });
 
-test('names match as they are read, and values by the text inside of what packs or encodes them', async () => {
+test('matches URL-decoded names and decompressed or decoded values', async () => {
   const name = '/dubbo%3A%2F%2F10.0.0.21%3A20880%2Fa';
   const find = (text: string, place: 'name' | 'value', path: string, data: Buffer | null) =>
     matchOf({ text, places: [place], matchCase: false }, path, data);

@@ -3,19 +3,19 @@ import { askRoute, routes, type Answered, type Asked } from '../../../../../supp
 import { until } from '../../../../../support/wait';
 import { wordsIn } from './decode';
 
-/** Routes and tools that have answered anybody with success. */
+/** Routes and tools that have succeeded for at least one user. */
 export const answered = new Set<string>();
 
-/** The last refusal of each route. */
+/** The last error response of each route. */
 export const refusals = new Map<string, string>();
 
 export const fullId = (id: string): string => id.replace(' ./', ' clusters/[cluster]/');
 
-/** One user. Every answer that they get is searched for the markers. */
+/** Sends requests as one user and searches every response for the markers. */
 export class Caller {
-  /** By marker: the requests whose answers had it. */
+  /** Maps each marker to the requests whose responses contained it. */
   readonly seen = new Map<string, Set<string>>();
-  /** By the first name of a route: the ids of what this user started. */
+  /** The IDs of the work that this user started, by the first segment of its route. */
   readonly ids: Record<string, string[]> = {};
 
   constructor(
@@ -23,7 +23,7 @@ export class Caller {
     private readonly markers: readonly string[],
   ) {}
 
-  /** `./` stands for the routes of a cluster. `echo` is a text of the request that an answer may repeat. */
+  /** `./` is short for a cluster's route prefix. `echo` is text from the request that an error response may repeat. */
   async ask(id: string, asked: Asked = {}, label = id, echo = ''): Promise<Answered> {
     const route = routes.find((one) => one.id === fullId(id))!;
     const answer = await askRoute(route, {
@@ -43,14 +43,14 @@ export class Caller {
       this.seen.set(word, (this.seen.get(word) ?? new Set<string>()).add(label));
   }
 
-  /** It must succeed. */
+  /** Sends a request that must succeed, and returns its parsed body. */
   async json(id: string, body: unknown = null, params: Asked['params'] = {}, query = '') {
     const answer = await this.ask(id, { body, params, query });
     expect(answer.status, `${id}: ${answer.text.slice(0, 300)}`).toBe(200);
     return JSON.parse(answer.text);
   }
 
-  /** Starts work in the background, keeps its id, and returns its last view. */
+  /** Starts background work, records its ID, and returns its final state. */
   async start(kind: string, body: unknown) {
     const { id } = await this.json(`POST ./${kind}`, body);
     (this.ids[kind] ??= []).push(id);

@@ -1,7 +1,7 @@
 import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
 
-/** Finds words in an answer, however they are encoded, and also in one encoding within another. */
+/** Finds words in a response in any encoding, including nested encodings. */
 
 const depthMax = 4;
 
@@ -11,14 +11,14 @@ function unpacked(bytes: Buffer): Buffer[] {
     if (bytes.toString('latin1', 0, 4) !== 'PK\x03\x04') return [];
     return Object.values(unzipSync(bytes)).map((file) => Buffer.from(file));
   } catch {
-    // An id can decode to the same first bytes.
+    // A decoded ID can start with the same magic bytes by chance.
     return [];
   }
 }
 
 const runsOf = (text: string): string[] => [...new Set(text.match(/[A-Za-z0-9+/_-]{10,}/g) ?? [])];
 
-/** A run may begin in the middle of a group, so each offset is tried. */
+/** A run may begin in the middle of a base64 or hex group, so each offset is tried. */
 function decoded(run: string): Buffer[] {
   const digits = run.match(/[0-9a-f]{12,}/gi) ?? [];
   return [
@@ -27,7 +27,7 @@ function decoded(run: string): Buffer[] {
   ];
 }
 
-/** Answers repeat the same paths and ids thousands of times. */
+/** A cache, because responses repeat the same paths and IDs thousands of times. */
 const known = new Map<string, string>();
 
 function textsIn(bytes: Buffer, depth: number): string[] {

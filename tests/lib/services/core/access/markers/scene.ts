@@ -13,7 +13,7 @@ import { imageWith, writeHistory } from '../../../../../support/recorded-history
 import { until } from '../../../../../support/wait';
 import type { Caller } from './caller';
 
-/** A console that uses every feature, with a unique word in all that somebody may not see. */
+/** A console that uses every feature, with a unique marker word in everything that some user may not see. */
 
 export const markers = {
   /** In names, values, ACLs, clients, jobs, backups, notes and settings outside of `own`. */
@@ -22,9 +22,9 @@ export const markers = {
   otherCluster: 'zeugma',
   masked: 'xmaskedvalue',
   credential: 'xkafkacredential',
-  /** Of a Kafka that only the history and a backup have. */
+  /** The credential of a Kafka cluster that exists only in the history and in a backup. */
   deletedCredential: 'xdeletedcredential',
-  /** Only the recorder has these two. */
+  /** These two exist only in the recorder's history. */
   closedValue: 'xclosedvalue',
   closedDigest: 'xcloseddigest',
 } as const;
@@ -43,7 +43,7 @@ export const paths = {
   credential: `${own}/kafka/config/users/billing`,
   deletedCredential: `${own}/old/config/users/billing`,
   closed: `${own}/closed`,
-  /** It had a closed ACL and value, and is open now. */
+  /** This znode had a restrictive ACL and a hidden value, and is now open. */
   opened: `${own}/opened`,
   lock: `${own}/masked/lock`,
 };
@@ -78,7 +78,7 @@ export async function plantTrees(client: ZooKeeperClient, other: ZooKeeperClient
     [`/${outside}-top`]: null,
   });
   await plant(other, { [`/${otherCluster}-path/limit`]: valueOf(otherCluster) });
-  // Members count what is read by the names of top-level znodes.
+  // Members report read metrics by the name of the top-level znode.
   await client.getData(`/${outside}-top`);
   const acl = [...openAcl, { perms: 1, scheme: 'digest', id: `${outside}-user:x` }];
   await client.create(payroll, Buffer.from(valueOf(outside)), acl, 'persistent');
@@ -191,7 +191,7 @@ export interface BackupFile {
 }
 
 async function makeBackups(operator: Caller, client: ZooKeeperClient): Promise<BackupFile[]> {
-  // Nothing but the backup knows of this Kafka.
+  // This Kafka tree will exist only in the backup.
   const brief = ['/config/users/billing', '/config/users', '/config', '/brokers', '/admin'].map(
     (path) => `${own}/empty${path}`,
   );
@@ -216,7 +216,7 @@ async function makeBackups(operator: Caller, client: ZooKeeperClient): Promise<B
   return files;
 }
 
-/** What an operator leaves behind in the console. */
+/** Uses the console's features as the operator, so that each one has stored data. */
 export async function useFeatures(operator: Caller, client: ZooKeeperClient): Promise<BackupFile[]> {
   const files = await makeBackups(operator, client);
   await changeZnodes(operator);
@@ -234,7 +234,7 @@ export async function useFeatures(operator: Caller, client: ZooKeeperClient): Pr
   return files;
 }
 
-/** What belongs to the user who starts it. */
+/** Starts work that belongs to the user who starts it, such as searches and comparisons. */
 export async function startOwnWork(user: Caller, files: readonly BackupFile[]): Promise<void> {
   await user.start('searches', { path: '/', text: valueStart, places: ['name', 'value'] });
   await user.start('sizes', { path: '/' });
@@ -258,7 +258,7 @@ export async function startOwnWork(user: Caller, files: readonly BackupFile[]): 
   }
 }
 
-/** Requests for plans that hold hidden values or names, with the user who may make them. */
+/** Returns plan requests that involve hidden values or names, each with the user who may send it. */
 export async function plansOf(user: Caller, operator: Caller): Promise<[Caller, object][]> {
   const { changes } = await user.json('GET ./changes', null, {}, `by=others&path=${own}&below=1`);
   const undos = (changes as { id: number; path: string }[]).filter(({ path }) =>

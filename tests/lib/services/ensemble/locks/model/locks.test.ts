@@ -37,11 +37,11 @@ test.each([
   ['ActiveStandbyElectorLock', 'hadoop', 'leader', false, null],
   ['serverUri=hive1.example:10000;version=3.1.3;sequence=0000000001', 'plain', 'member', false, 1],
   ['worker-0000000003', 'hive', 'member', false, 3],
-])('%s is of %s: %s', (name, family, kind, reads, sequence) => {
+])('recognises %s as %s: %s', (name, family, kind, reads, sequence) => {
   expect(recognise(name)).toEqual({ name, family, kind, reads, sequence });
 });
 
-// A time at the end, as in HBase's names of region servers, is no place in line.
+// A timestamp suffix, as in the names of HBase region servers, is not a sequence number.
 test.each([
   'rs2.prod,16020,1764460000000',
   'config',
@@ -50,14 +50,14 @@ test.each([
   '',
   `${hex}__lock__`,
   `_c_${uuid}-lock-1`,
-])('"%s" is of no recipe', (name) => expect(recognise(name)).toBe(null));
+])('"%s" matches no recipe', (name) => expect(recognise(name)).toBe(null));
 
-test('the counter goes on below zero after its largest number', () => {
+test('sequence numbers that wrapped to negative sort after the largest one', () => {
   const given = [2_147_483_646, 2_147_483_647, -2_147_483_648, -2_147_483_647];
   expect([...given].reverse().sort(compareSequence)).toEqual(given);
 });
 
-// The ephemerals that kazoo made on Apache's server, as dump lists them.
+// The ephemerals that kazoo created on Apache's server, as `dump` lists them.
 const text = (name: string) =>
   readFileSync(new URL(`../../../core/command-output/apache-3.8.0/${name}.txt`, import.meta.url), 'utf8');
 const [first, second, third, fourth] = [0, 1, 2, 3].map((last) => 0x100000e95a40000n + BigInt(last)) as [
@@ -75,7 +75,7 @@ function below(parent: string): Candidate[] {
 }
 const [orders] = queuesOf(below('orders'));
 
-test('a lock of kazoo: holder, queue in order, and whom each one watches', () => {
+test('a kazoo lock has a holder and an ordered queue that matches the watches', () => {
   expect(orders).toMatchObject({ family: 'kazoo', kind: 'lock' });
   expect(orders!.entries.map(({ owner, holds }) => [owner, holds])).toEqual([
     [first, true],
@@ -104,7 +104,7 @@ test('readers hold together, a writer waits for them, and a later reader for the
   expect(nextAfter(only, one!.name)).toEqual([writer!.name]);
 });
 
-test('latches and plain elections have one leader; seats and parties have no queue', () => {
+test('latches and plain elections have one leader, and leases and parties have no queue', () => {
   expect(queuesOf(below('latch'))).toMatchObject([
     {
       family: 'curator',
@@ -124,14 +124,14 @@ test('latches and plain elections have one leader; seats and parties have no que
   expect(queuesOf(below('party'))).toMatchObject([{ kind: 'member', entries: [{ holds: true }] }]);
 });
 
-test('after the holder comes the next in line, and after one that waits nobody', () => {
+test('nextAfter returns the holder’s successor, and nothing for the last waiter', () => {
   const [holder, next, last] = orders!.entries;
   expect(nextAfter(orders!, holder!.name)).toEqual([next!.name]);
   expect(nextAfter(orders!, last!.name)).toEqual([]);
   expect(nextAfter(orders!, 'nobody')).toEqual([]);
 });
 
-test('nodes that are not ephemeral are jobs, not holders', () => {
+test('persistent znodes are not treated as lock holders', () => {
   expect(queuesOf([{ name: 'task-0000000001', owner: 0n, createdAt: 0 }])).toEqual([]);
 });
 
@@ -142,7 +142,7 @@ const held = (path: string, owners: readonly bigint[], kind = 'lock-') => ({
   )[0]!,
 });
 
-test('what kazoo tied up is found: two sessions, each with what the other wants', () => {
+test('finds a deadlock between two kazoo sessions', () => {
   const locks = ['left', 'right', 'orders'].map((name) => ({ path: name, queue: queuesOf(below(name))[0]! }));
   expect(deadlocksOf(locks)).toEqual([
     [
@@ -152,7 +152,7 @@ test('what kazoo tied up is found: two sessions, each with what the other wants'
   ]);
 });
 
-test('a circle of three is found, also past one who only waits; a queue alone is none', () => {
+test('finds a cycle of three sessions past an uninvolved waiter, and none in plain queues', () => {
   const circle = deadlocksOf([held('/a', [1n, 9n, 2n]), held('/b', [2n, 3n]), held('/c', [3n, 1n])]);
   expect(circle).toEqual([
     [
@@ -165,12 +165,12 @@ test('a circle of three is found, also past one who only waits; a queue alone is
   expect(deadlocksOf([held('/a', [1n, 1n])])).toEqual([]);
 });
 
-test('leaders of one election that are candidates in another are no deadlock', () => {
+test('a cycle between leader elections is not a deadlock', () => {
   expect(deadlocksOf([held('/a', [1n, 2n], 'n_'), held('/b', [2n, 1n], 'n_')])).toEqual([]);
 });
 
 const sessionsMany = 10_000;
-/** Sessions in line, each with the prefix of its name. */
+/** Builds a queue from pairs of znode name prefix and session. */
 const lineOf = (path: string, entries: readonly (readonly [prefix: string, session: number])[]) => ({
   path,
   queue: queuesOf(
@@ -180,7 +180,7 @@ const lineOf = (path: string, entries: readonly (readonly [prefix: string, sessi
   )[0]!,
 });
 
-test('a circle is found through a queue of 10,000 sessions', () => {
+test('finds a cycle through a queue of 10,000 sessions', () => {
   const long = lineOf(
     '/a',
     Array.from({ length: sessionsMany }, (_, index) => ['lock-', index + 1]),
@@ -215,7 +215,7 @@ test('10,000 writers that wait for 10,000 readers take little time and memory', 
   expect(deadlocksOf([both, other])).toHaveLength(1);
 });
 
-test('instances that describe themselves by properties all serve', () => {
+test('treats instances with properties in their names as members, not as a queue', () => {
   const instance = (host: string, sequence: string) => ({
     name: `serverUri=${host}:10000;version=3.1.3;sequence=${sequence}`,
     owner: 1n,
@@ -225,7 +225,7 @@ test('instances that describe themselves by properties all serve', () => {
   expect(queue).toMatchObject({ kind: 'member', entries: [{ holds: true }, { holds: true }] });
 });
 
-test('the ephemerals of one dump name every lock with its holder, and nobody waits in a registry', () => {
+test('derives each lock and its holder from one dump, and finds no waiters in a registry', () => {
   const held = locksAmong(parseDump(text('dump')).ephemerals, (path) => path);
   const orders = held.find(({ path }) => path === '/locks/orders')!.queue;
   expect(orders.entries.map(({ owner, holds }) => [owner, holds])).toEqual([
@@ -245,7 +245,7 @@ test.each([
   ['0000000001', false],
   ['1610612736', true],
   ['-2147483648', true],
-])('a queue with the number %s may be at the end of the numbers: %s', (number, expected) => {
+])('a queue with sequence number %s may overflow: %s', (number, expected) => {
   const [queue] = queuesOf([{ name: `_c_${uuid}-lock-${number}`, owner: 1n, createdAt: null }]);
   expect(maySequenceOverflow(queue!)).toBe(expected);
 });

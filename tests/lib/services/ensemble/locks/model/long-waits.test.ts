@@ -17,10 +17,10 @@ const hex = 'a3df6dd0e6e94e5cbc8d0ccc82f7d8a9';
 interface Line {
   readonly path?: string;
   readonly kind?: string;
-  /** The number of the holder's znode. */
+  /** The sequence number of the holder's znode. */
   readonly first?: number;
   readonly waiting: number;
-  /** No session owns the first one. */
+  /** The first znode is persistent, so no session owns it. */
   readonly isOwnerless?: boolean;
 }
 
@@ -35,13 +35,13 @@ function line({ path = '/ledger/close', kind = `${hex}__lock__`, ...rest }: Line
 }
 
 interface Times {
-  /** How long ago each was created. */
+  /** How long ago each znode was created. */
   readonly holder: number;
   readonly waiting: number;
   readonly parent?: number;
 }
 
-/** Reads the line `seen` ago for the first time, and now again, with the ages of its znodes. */
+/** Simulates one reading of the queue `seen` ms ago and another now, with the ages of its znodes. */
 function used(lock: HeldLock, now: number, times: Times, seen = 30 * second): LockUses {
   const first = updateLockUses(new Map(), [lock], now - seen);
   const [key, use] = [...updateLockUses(first, [lock], now)][0]!;
@@ -59,38 +59,38 @@ const now = 1_000 * hour;
 const waitOf = (uses: LockUses, at = now) => longWaitOf([...uses.values()][0]!, uses, at);
 const minute = { holder: 300 * second, waiting: 60 * second };
 
-test('five that wait for a minute for one who holds a lock are a crowd that waits too long', () => {
+test('reports a one-minute wait, and flags five waiters as a crowd but not two', () => {
   const wait = { since: now - 60 * second, waiting: 5, isCrowd: true, isOwnerless: false, isSteady: true };
   expect(waitOf(used(line({ waiting: 5 }), now, minute))).toEqual(wait);
   expect(waitOf(used(line({ waiting: 2 }), now, minute))).toMatchObject({ waiting: 2, isCrowd: false });
 });
 
 test.each<[string, Line, Times]>([
-  ['one alone waits', { waiting: 1 }, minute],
-  ['they came just now', { waiting: 5 }, { holder: hour, waiting: 20 * second }],
-  ['an election by its path', { path: '/billing/leader', waiting: 5 }, minute],
-  ['an election by the path above', { path: '/elections/billing', waiting: 5 }, minute],
+  ['only one client waits', { waiting: 1 }, minute],
+  ['the waiters have just arrived', { waiting: 5 }, { holder: hour, waiting: 20 * second }],
+  ['the path indicates an election', { path: '/billing/leader', waiting: 5 }, minute],
+  ['the parent path indicates an election', { path: '/elections/billing', waiting: 5 }, minute],
   ['a latch', { kind: '_c_25f02f19-a4e2-4c2e-8421-8c532014ad12-latch-', waiting: 5 }, minute],
   ['nodes of no known recipe', { path: '/workers', kind: 'n_', waiting: 5 }, minute],
-  ['seats of a semaphore', { kind: 'lease-', waiting: 5 }, minute],
-  ['the lock beside kazoo’s seats', { path: '/seats-__lock__', waiting: 5 }, minute],
-  ['others stood by for weeks', { waiting: 6 }, { holder: 500 * hour, waiting: 499 * hour }],
-  ['a few stand by since this morning', { waiting: 2 }, { holder: 3 * hour, waiting: 3 * hour }],
+  ['the leases of a semaphore', { kind: 'lease-', waiting: 5 }, minute],
+  ['the internal lock of a kazoo semaphore', { path: '/seats-__lock__', waiting: 5 }, minute],
+  ['standbys have waited for weeks', { waiting: 6 }, { holder: 500 * hour, waiting: 499 * hour }],
+  ['a few standbys have waited for hours', { waiting: 2 }, { holder: 3 * hour, waiting: 3 * hour }],
   [
     'a turn usually takes a minute',
     { first: 100, waiting: 5 },
     { holder: 2 * 60 * second, waiting: 100 * second, parent: 102 * 60 * second },
   ],
-])('nobody waits too long where %s', (_, lock, times) => {
+])('does not report a long wait: %s', (_, lock, times) => {
   expect(waitOf(used(line(lock), now, times))).toBe(null);
 });
 
-test('a lock that passes on every few seconds is held too long after a minute, also for one that waits', () => {
+test('reports even a single waiter after a minute if the lock usually changes hands in seconds', () => {
   const times = { holder: 90 * second, waiting: 80 * second, parent: 1_000 * second };
   expect(waitOf(used(line({ first: 200, waiting: 1 }), now, times))).toMatchObject({ waiting: 1 });
 });
 
-test('the lock for those who want a seat of Curator is held by the next to get one', () => {
+test('does not report waiters on the internal lock of a Curator semaphore', () => {
   const gate = line({ path: '/seats/locks', kind: 'lock-', waiting: 5 });
   const alone = used(gate, now, minute);
   expect(waitOf(alone)).not.toBe(null);
@@ -99,17 +99,17 @@ test('the lock for those who want a seat of Curator is held by the next to get o
   expect(waitOf(uses)).toBe(null);
 });
 
-test('a holder that was seen only just now may be one of many that take turns', () => {
+test('a wait is not marked as steady if its holder was only just observed', () => {
   expect(waitOf(used(line({ waiting: 5 }), now, minute, 5 * second))).toMatchObject({ isSteady: false });
 });
 
-test('a persistent znode in front blocks an election, too, and for ever', () => {
+test('reports a persistent znode at the head of a queue, even in an old election', () => {
   const blocked = line({ path: '/billing/leader', waiting: 1, isOwnerless: true });
   expect(waitOf(used(blocked, now, minute))).toMatchObject({ isOwnerless: true, waiting: 1 });
   expect(waitOf(used(blocked, now, { holder: 900 * hour, waiting: 800 * hour }))).not.toBe(null);
 });
 
-test('turns are remembered: what took ten minutes each time is not too long after twenty', () => {
+test('with usual hold times of ten minutes, reports a wait after forty minutes but not twenty', () => {
   const turnMs = 600 * second;
   let at = now;
   let uses = updateLockUses(new Map(), [line({ waiting: 5 })], at);
@@ -131,7 +131,7 @@ test('turns are remembered: what took ten minutes each time is not too long afte
   expect(after(4 * turnMs)).toMatchObject({ since: at, isCrowd: true });
 });
 
-test('who comes into an empty line holds from then on, and not only since it was seen', () => {
+test('dates a wait from the creation of its znodes, not from when they were first seen', () => {
   const first = updateLockUses(new Map(), [line({ waiting: 0 })], now - 60 * second);
   const next = updateLockUses(first, [line({ first: 1, waiting: 5 })], now - 30 * second);
   const uses = used(line({ first: 1, waiting: 5 }), now, { holder: 59 * second, waiting: 58 * second });

@@ -1,7 +1,7 @@
 import type { Failure, Word } from './recording';
 import type { Member, Product, World } from './world';
 
-/** The answers that a member gives in a world, as text. recordings.test.ts compares them with those of real members. */
+/** The text responses of a member in a simulated world. recordings.test.ts compares them with those of real members. */
 
 export type Reply = { readonly text: string } | { readonly failure: Failure | 'noAddress' };
 
@@ -114,7 +114,7 @@ export function failureOf({ link, process, limit }: Member): Failure | 'noAddres
 /** Whether it reaches the leader, fails there, and closes all connections before it tries again. */
 export const flaps = ({ blocker }: Member): boolean => blocker === 'diskFull' || blocker === 'foreignData';
 
-/** `isUnlucky` decides what happens only at times. */
+/** `isUnlucky` triggers the intermittent failures. */
 export function replyOf(world: World, member: Member, word: Word, isUnlucky: boolean): Reply {
   const { product, whitelist } = world.setup;
   const failure = failureOf(member);

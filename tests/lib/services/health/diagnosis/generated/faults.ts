@@ -1,7 +1,7 @@
 import type { Random } from '../../../../../sim/random';
 import { type Blocker, type Member, memberOf, type Setup, World } from './world';
 
-/** Chooses an ensemble and the faults that happen to it. */
+/** Generates an ensemble and the faults that are injected into it. */
 
 export type Fault = (world: World, member: Member, random: Random) => void;
 
@@ -28,7 +28,7 @@ export const faults = {
   hostOff: (_, member) => void (member.process = 'hostOff'),
   cutOff: (world, member) => others(world, member).forEach((other) => world.cut(member, other)),
   cutLink: (world, member, random) => world.cut(member, random.pick(others(world, member))),
-  /** The console is on the side of this member. */
+  /** The console is on the same side of the partition as this member. */
   partition: (world, member) => {
     for (const other of others(world, member)) {
       world.cut(member, other);
@@ -72,7 +72,7 @@ export const faults = {
 
 export type FaultName = keyof typeof faults;
 
-/** The member is stopped for some seconds before these. */
+/** The member is stopped for a few seconds before each of these faults. */
 export const needsRestart: readonly FaultName[] = [
   'foreignData',
   'serverLines',

@@ -8,7 +8,7 @@ import type { Member, State, World } from './world';
 
 /** Compares the console's statements with the truth. */
 
-/** Whether each assumption that the console may state is true in this world. */
+/** Returns whether every assumption that the console states is true in this world. */
 function assumptionsHold(world: World, { quorum, problems }: Statements): boolean {
   const { members } = world;
   // Only a member that serves reports that it is an observer.
@@ -18,7 +18,7 @@ function assumptionsHold(world: World, { quorum, problems }: Statements): boolea
       problems.some(({ kind, member }) => kind === 'notServing' && member === nameOf(one)));
   const holds = {
     distinctIds: members.every(({ line, myid }) => line === myid),
-    // This excuses only a member that the console can never ask.
+    // The assumption fails only for a loading member that the console can never query.
     dataLoaded: !members.some((one) => keepsLoading(one) && (!one.isListed || failureOf(one) !== null)),
     equalVotes: world.setup.groups.length === 0,
     allListed: members.every((one) =>
@@ -29,8 +29,9 @@ function assumptionsHold(world: World, { quorum, problems }: Statements): boolea
 }
 
 /**
- * Returns the false statements. A statement may describe any second `since` the oldest reading in use. `history` has the
- * true and the believed state of each second, because the members notice a silent failure only after syncLimit.
+ * Returns the false statements. A statement counts as true if it held at any second from `since`, the time of the
+ * oldest reading in use. `history` has the actual and the believed state of each second, because members notice a
+ * silent failure only after syncLimit.
  */
 export function falseStatements(
   world: World,
@@ -123,7 +124,7 @@ function trueCauses(world: World, { kind, member: name }: Problem): readonly str
 
 export interface Explanation {
   readonly problem: string;
-  /** The place of the true cause among the remaining candidates, or -1. */
+  /** The index of the true cause among the remaining candidates, or -1. */
   readonly rank: number;
 }
 
@@ -137,7 +138,7 @@ export function explanations(world: World, { problems }: Statements): Explanatio
   });
 }
 
-/** Returns the faults that the settled console should show, and does not. */
+/** Returns the faults that the console should report once it has settled, but does not. */
 export function omissions(world: World, said: Statements): string[] {
   const listed = world.members.filter(({ isListed }) => isListed);
   const isNamed = (one: Member) =>

@@ -22,7 +22,7 @@ import { factsWith } from '../../../../../support/facts';
 import { failureOf, membership, type Reply, replyOf } from './answers';
 import type { Member, World } from './world';
 
-/** A console that watches a world. Its probes, parsers and diagnosis are the real ones; only the sockets are not. */
+/** A console that observes a simulated world. The probes, parsers and diagnosis are real, and only the sockets are fake. */
 
 const codes = {
   refused: 'ECONNREFUSED',
@@ -77,7 +77,7 @@ export const nameOf = ({ line }: Member): string => `zk${line}:2181`;
 const timeOf = ({ now }: World): number => 1_700_000_000_000 + now * 1_000;
 
 const sessionTimeoutSeconds = 30;
-/** A client gives up a connection that has been silent for two thirds of its timeout. */
+/** A client drops a connection that has been silent for two thirds of its timeout. */
 const sessionSilenceSeconds = 20;
 const staleSeconds = 60;
 
@@ -134,7 +134,10 @@ export class Observer {
       this.config ??= parseEnsembleConfig(membership(world).join('\n'));
   }
 
-  /** `isRead` decides which probes of this round arrive, and `isUnlucky` which meet a member as it closes connections. */
+  /**
+   * `isRead` decides which probes of this round complete. `isUnlucky` decides which of them reach a member while it is
+   * closing connections.
+   */
   async probe(isRead: () => boolean, isUnlucky: () => boolean): Promise<void> {
     const { world } = this;
     const at = timeOf(world);
@@ -150,7 +153,7 @@ export class Observer {
       one.readings.push(reading);
       one.readAt = world.now;
       this.data.add(one.row.name, reading);
-      // The settings watch asks a member that has begun to serve. Here it never misses a restart.
+      // The settings watch queries a member when it starts serving. In this model it never misses a restart.
       const isNew = one.report === undefined || one.report.at < at - (world.now - member.since) * 1_000;
       const conf = isNew && world.joined.has(member) ? replyOf(world, member, 'conf', false) : null;
       if (conf !== null && 'text' in conf && replyKind(conf.text) === 'answer')
@@ -158,7 +161,7 @@ export class Observer {
     }
   }
 
-  /** The second from which its information dates. */
+  /** The second of the oldest information that the console still uses. */
   get informedSince(): number {
     const read = Math.max(
       this.world.now - staleSeconds,

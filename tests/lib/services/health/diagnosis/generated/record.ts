@@ -13,9 +13,9 @@ import { until } from '../../../../../support/wait';
 import { type Answer, decisiveLines, type Recording, type SceneName, type Word, words } from './recording';
 
 /**
- * `node record.mjs 'apache 3.9'` stages each scene on three voters and an observer, and writes their answers to
- * recordings/. It needs root, for network namespaces and a small disk. Member 3 leads, and member 1 has the fault.
- * `SCENES=paused,cutOff` records only these again.
+ * `node record.mjs 'apache 3.9'` runs each scene on three voters and an observer, and writes their responses to
+ * recordings/. It needs root for network namespaces and a small disk. Member 3 leads, and member 1 has the fault.
+ * `SCENES=paused,cutOff` records only these scenes again.
  */
 
 const tickMs = 500;
@@ -37,7 +37,7 @@ function ask({ host, port }: EnsembleMember, word: Word): Promise<Answer> {
   });
 }
 
-/** Returns the different answers of each member to each word. */
+/** Returns the distinct responses of each member to each word. */
 async function sample(ensemble: MixedEnsemble, times: number): Promise<Recording[SceneName]> {
   const one = async (member: EnsembleMember, word: Word) => {
     const found = new Map<string, Answer>();
@@ -73,7 +73,7 @@ function isolate({ network }: Stage, others: readonly number[]): void {
   }
 }
 
-/** Starts member 1 again with an edited zoo.cfg, and waits until its port is open. */
+/** Restarts member 1 with an edited zoo.cfg and waits until its port is open. */
 async function restartWith({ ensemble }: Stage, edit: (text: string) => string): Promise<void> {
   const member = ensemble.member(1);
   await member.kill();
@@ -114,7 +114,7 @@ const scenes: Record<SceneName, (stage: Stage, first: EnsembleMember) => unknown
   majorityStopped: ({ ensemble }) => Promise.all([1, 2].map((id) => ensemble.member(id).kill())),
 };
 
-/** After these scenes, member 1 needs no fresh start. */
+/** After these scenes, member 1 does not need to be wiped and restarted. */
 const harmless: readonly SceneName[] = ['healthy', 'paused', 'cutOff', 'hostOff', 'connectionLimit'];
 
 /** Each of these builds on the one before. */

@@ -1,4 +1,4 @@
-/** The form in which recorded and simulated answers are compared. */
+/** The format in which recorded and simulated responses are compared. */
 
 export const words = ['srvr', 'mntr', 'conf'] as const;
 export type Word = (typeof words)[number];
@@ -23,7 +23,7 @@ export type SceneName =
   | 'diskFull'
   | 'majorityStopped';
 
-/** For each scene, member and word, the different answers. */
+/** The distinct responses for each scene, member and word. */
 export type Recording = Record<SceneName, Record<Word, Answer[]>[]>;
 
 /** Lines whose values decide the diagnosis. */

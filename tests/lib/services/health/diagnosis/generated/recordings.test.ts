@@ -6,7 +6,7 @@ import { type FaultName, faults, plainSetup } from './faults';
 import { decisiveLines, type Recording, type SceneName, words } from './recording';
 import { memberOf, type Product, World } from './world';
 
-/** The simulated answers are those that record.ts got from Apache's members in the same scenes. */
+/** Checks that the simulated responses match those that record.ts captured from Apache members in the same scenes. */
 
 const folder = new URL('./recordings/', import.meta.url);
 

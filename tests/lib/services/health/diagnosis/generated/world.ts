@@ -1,4 +1,7 @@
-/** A model of an ensemble with faults. It knows the truth, and what its members believe. One step is a second. */
+/**
+ * A model of an ensemble with faults. It tracks both the actual state and the state that its members believe. One step
+ * is one second.
+ */
 
 export type Product = '3.4' | '3.5' | '3.8' | '3.9' | 'keeper' | 'zoodeck';
 export type Blocker = 'diskFull' | 'foreignData' | 'serverLines' | 'peerAuth' | 'slowSync';
@@ -10,15 +13,15 @@ export interface Member {
   readonly isListed: boolean;
   myid: number;
   process: 'running' | 'stopped' | 'paused' | 'hostOff';
-  /** Why it cannot join, although it runs. */
+  /** Why the member cannot join although it is running. */
   blocker: Blocker | null;
   isStandalone: boolean;
   /** What happens to the console's new connections. `drop` and `relay` also stop its old ones. */
   link: 'open' | 'drop' | 'relay' | 'reject' | 'dns';
   limit: 'connectionLimit' | 'openFiles' | null;
-  /** Its files are nearly used up. */
+  /** The member is close to its limit of open files. */
   isCrowded: boolean;
-  /** Since when it has had its role. */
+  /** The second at which it took its current role. */
   since: number;
   elections: number;
 }
@@ -36,7 +39,7 @@ export interface Setup {
   readonly maxClientCnxns: number;
 }
 
-/** Which members form the quorum, and what follows from that. */
+/** The members that form the quorum, and the resulting availability. */
 export interface State {
   readonly members: ReadonlySet<Member>;
   readonly canCommit: boolean;
@@ -56,10 +59,10 @@ export class World {
   epoch = 3;
   counter = 500;
   znodes = 2_000;
-  /** When the members started from older data. */
+  /** The second at which the members restarted with older data. */
   lostDataAt: number | null = null;
   leader: Member | null;
-  /** The members that believe that they are in the quorum, and since when each has been out of touch. */
+  /** The members that believe that they are in the quorum, each with the second at which it lost contact. */
   readonly joined = new Map<Member, number | null>();
   readonly cuts = new Set<string>();
   private leaderlessSince = 0;
@@ -77,7 +80,7 @@ export class World {
     return this.members.filter(({ isObserver }) => !isObserver).map(({ line }) => line);
   }
 
-  /** Written apart from the console's rule, so that they check each other. */
+  /** Implemented independently of the console's rule, so that each checks the other. */
   isQuorum(ids: ReadonlySet<number>): boolean {
     const { groups, weights } = this.setup;
     if (groups.length === 0) return ids.size > this.voterIds.length / 2;
@@ -114,12 +117,12 @@ export class World {
     };
   }
 
-  /** What is true. */
+  /** The actual state. */
   actual(): State {
     return this.stateOf([...this.joined.keys()].filter((one) => this.reach(one, this.leader!)));
   }
 
-  /** What the members report until syncLimit has passed. */
+  /** The state that the members report until syncLimit has passed. */
   believed(): State {
     return this.stateOf([...this.joined.keys()]);
   }
@@ -142,7 +145,7 @@ export class World {
     );
   }
 
-  /** Its process ends or closes its connections, which the others notice at once. */
+  /** The member's process exits or closes its connections, which the others notice at once. */
   leave(member: Member): void {
     if (!this.joined.delete(member)) return;
     member.since = this.now;

@@ -18,7 +18,7 @@ import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, type RouteReply } from '../../../../../support/console-host';
 import { until } from '../../../../../support/wait';
 
-/** The console's routes. Null stands for a refusal because the history does not know. */
+/** Calls the console's routes. Null means that a request was rejected because the history lacks the data. */
 export class Asker {
   constructor(private readonly cluster: string) {}
 
@@ -64,7 +64,7 @@ export class Asker {
     return { view, rows: body.differences as DifferenceRow[] };
   }
 
-  /** Plans and runs. */
+  /** Plans a job and runs it. */
   async run(request: object): Promise<JobView | null> {
     const plan = await this.ended<JobView>(
       job.GET,

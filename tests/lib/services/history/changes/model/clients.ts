@@ -4,7 +4,7 @@ import type { Random } from '../../../../../sim/random';
 import { childrenIn, type Truth } from './truth';
 import type { World } from './world';
 
-/** Three clients that make random changes and get in each other's way. Each change that they make goes into the truth. */
+/** Three clients that make random, conflicting changes. Each change is recorded in the reference model (`Truth`). */
 
 export const root = '/t';
 const hotPaths = [`${root}/hot0`, `${root}/hot1`];
@@ -26,7 +26,7 @@ export class Clients {
     private readonly random: Random,
   ) {}
 
-  /** Before anything is recorded. Its session writes on, so that one is older than the history. */
+  /** Runs before recording starts. Its session keeps writing, so one session is older than the history. */
   async plant(): Promise<void> {
     const { chroot } = this.world.options;
     if (chroot !== '') await (await this.world.connect('')).create(chroot, null, openAcl, 'persistent');

@@ -1,10 +1,10 @@
-/** What the checks of one run found: wrong answers, and how many answers were certain. */
+/** The results of the checks of one run: the wrong answers, and the number of certain answers. */
 export class Findings {
   readonly faults: string[] = [];
   right = 0;
   unsure = 0;
 
-  /** `told` must be `truth`. */
+  /** Records a failure unless `told` equals `truth`. */
   hold(what: string, told: unknown, truth: unknown): void {
     const [one, other] = [told, truth].map((value) => JSON.stringify(value));
     if (one === other) this.right += 1;

@@ -8,7 +8,7 @@ import { root } from './clients';
 import type { Findings } from './findings';
 import { aclText, childrenIn, content, type Tree, type Truth } from './truth';
 
-/** Reads, comparisons and lists are right, refused, or marked. */
+/** Every read, comparison and list must be correct, rejected, or marked as uncertain. */
 
 export interface Checking {
   readonly truth: Truth;
@@ -20,7 +20,10 @@ export interface Checking {
 const textOf = (base64: string | null): string | null => base64 && Buffer.from(base64, 'base64').toString();
 const isAclAlone = ({ reasons }: Certainty): boolean => reasons.every((reason) => reason === 'acl');
 
-/** The body of an answer that claims to be right in all but the ACL; null for "no such znode"; undefined for a doubt. */
+/**
+ * Returns the body of a reply that claims to be exact except for the ACL; null for "no such znode"; undefined if it is
+ * uncertain.
+ */
 function claimed({ status, body }: RouteReply, findings: Findings) {
   if (status === 404) return null;
   if (status !== 200 && status !== 410) throw new Error(JSON.stringify(body));
@@ -91,7 +94,7 @@ export async function checkComparisons({ truth, ask, random, findings }: Checkin
   }
 }
 
-/** Writes that were left out count as writes. */
+/** Writes that thinning dropped still count as writes. */
 const kindsOf = (rows: readonly ChangeRow[]): string[] =>
   rows.flatMap(({ kind, recorded }) => [...Array<string>(recorded?.thinned ?? 0).fill('set'), kind]);
 
@@ -122,7 +125,7 @@ export async function checkLists({ truth, ask, findings }: Checking, isWhole: bo
     const lines = (some: readonly { path: string; kind: string }[]) =>
       some.map(({ kind, path }) => `${kind} ${path}`).sort();
     if (certainty.level === 'exact') findings.hold('list of a session', lines(own), lines(made));
-    // Its first and last write of each znode are never left out.
+    // Thinning never drops a session's first and last write of each znode.
     else if (isWhole)
       findings.hold('list of the znodes of a session', [...new Set(lines(own))], [...new Set(lines(made))]);
   }

@@ -7,7 +7,10 @@ import { readTree, Truth } from './truth';
 import { checkSessionUndo, checkSingleUndos, checkWayBack } from './undo-checks';
 import { World } from './world';
 
-/** One run: random changes under some troubles, then every answer about them is held against the truth. */
+/**
+ * One run: makes random changes under injected failures, then checks every answer about them against the reference
+ * model.
+ */
 
 export const troubles = [
   ...['hot', 'chroot', 'killed', 'leader', 'gap', 'full'],
@@ -36,7 +39,7 @@ async function work(
   }
 }
 
-/** It ends early once `isEnough`. */
+/** Stops early once `isEnough` returns true. */
 export async function runModel(
   seed: number,
   chosen: readonly Trouble[],
@@ -76,7 +79,7 @@ export async function runModel(
     };
     const ask = new Asker(world.cluster.id);
     const checking = { truth, ask, random, findings, follow };
-    // The console's session begins, which is a transaction too.
+    // Opens the console's session, which is also a transaction.
     await ask.node(root, world.nowMs);
     await follow();
     const session = random.pick(truth.log.slice(-20)).who;

@@ -2,7 +2,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl } from '@/lib/protocol/data';
 import { joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 
-/** What really happened: a tree in memory, and each change of it. */
+/** The reference model: an in-memory tree and every change made to it. */
 
 export interface Znode {
   readonly value: string | null;
@@ -26,7 +26,7 @@ export interface Change {
 
 export const aclText = (acl: readonly Pick<Acl, 'id'>[]): string => acl.map(({ id }) => id).join();
 
-/** What an undo can bring back of a znode. */
+/** The parts of a znode that an undo can restore. */
 export const content = (znode: Znode | undefined): string =>
   znode === undefined ? 'absent' : JSON.stringify([znode.value, znode.acl]);
 
@@ -67,7 +67,7 @@ export class Truth {
     this.note(who, path, 'acl', { ...old, acl: aclText(acl), aversion: old.aversion + 1 });
   }
 
-  /** Takes over what the console did, and returns the tree before it. */
+  /** Records the console's changes in the model, and returns the tree from before them. */
   follow(now: Tree): Tree {
     const before = new Map(this.tree);
     for (const path of new Set([...before.keys(), ...now.keys()])) {
@@ -80,7 +80,7 @@ export class Truth {
   }
 }
 
-/** The subtree as the member has it. */
+/** Reads the subtree from the member. */
 export async function readTree(
   client: ZooKeeperClient,
   path: string,

@@ -3,10 +3,13 @@ import { root } from './clients';
 import type { Checking } from './read-checks';
 import { content, type Change, type Tree, type Znode } from './truth';
 
-/** An undo brings back what was there, or names what it leaves. It never takes away what somebody else did later, and it can be undone. */
+/**
+ * An undo restores the earlier state or lists the znodes that it skips. It never reverts a later change by another
+ * session, and it can itself be undone.
+ */
 
 export interface Undoing extends Checking {
-  /** Reads what the console did into the truth, and returns the tree before it. */
+  /** Records the console's changes in the reference model, and returns the tree from before them. */
   readonly follow: () => Promise<Tree>;
 }
 
@@ -18,7 +21,7 @@ const aspects = {
 const named = ({ left, faults }: JobView): Set<string> =>
   new Set([...left, ...faults].map(({ path }) => path));
 
-/** Ephemerals cannot come back. */
+/** Ephemerals cannot be restored. */
 function holdTree({ truth, findings }: Undoing, what: string, wanted: Tree, job: JobView | null): void {
   const left = job === null ? new Set() : named(job);
   const isAclOpen = job?.certainty?.reasons.includes('acl') === true;
@@ -90,7 +93,7 @@ export async function checkSingleUndos(undoing: Undoing): Promise<void> {
       holdTree(undoing, 'refused undo', before, null);
       continue;
     }
-    // Without an index it is the sum of several changes, found behind a gap or by a watch.
+    // A row without an index combines several changes that were detected after a gap or by a watch.
     if (index >= 0 && row.kind !== 'delete') {
       const lost = own.slice(index + 1).filter(({ kind }) => row.kind === 'create' || kind === row.kind);
       findings.hold(`undo of the ${row.kind} of ${path} takes away later changes`, lost.length, 0);

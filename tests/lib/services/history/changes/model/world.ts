@@ -17,13 +17,13 @@ import { freePorts } from '../../../../../support/ports';
 import { removeDir, tempDir } from '../../../../../support/temp';
 import { until } from '../../../../../support/wait';
 
-/** A real member, a real recorder and the console's services in one process. Time passes only when the test says so. */
+/** A real member, a real recorder and the console's services in one process. The test controls the clock. */
 
 export interface WorldOptions {
   readonly chroot: string;
-  /** The member is standalone, so that watches record these subtrees, or all. */
+  /** If set, the member is standalone and watches record these subtrees (the whole tree if the list is empty). */
   readonly watched: readonly string[] | null;
-  /** A recorder that comes back gets the whole tree. */
+  /** A recorder that reconnects receives a full snapshot of the tree. */
   readonly hasGaps: boolean;
   readonly historyBytes: number;
   /** By how much the member's clock is ahead. */
@@ -97,7 +97,7 @@ export class World {
     return client;
   }
 
-  /** The next leader may have another clock. */
+  /** The next leader may have a different clock offset. */
   async replaceLeader(aheadMs: number): Promise<void> {
     await this.server.close();
     this.aheadMs = aheadMs;
@@ -142,7 +142,7 @@ export class World {
       },
       database: new Database(new SessionTracker(2_000, 0), true, () => 0, 'on'),
       ...{ storage: openStorage(folder, events), writer, warn: quiet, failed: fail, nowMs },
-      // The link takes no time, however busy this machine is.
+      // The connection has zero latency, however busy this machine is.
       monotonicMs: () => 0,
     });
     await recorder.start();
@@ -162,7 +162,7 @@ export class World {
     await this.recorded();
   }
 
-  /** One that is killed loses what it had not written to the history. */
+  /** A killed recorder loses the changes that it has not yet written to the history. */
   async stopRecorder(isKilled: boolean): Promise<void> {
     await clusterRecorder(this.cluster).stop();
     const recorder = this.recording?.recorder;
@@ -171,7 +171,7 @@ export class World {
     await recorder?.stop();
   }
 
-  /** Lets time pass once the recorder has what happened. */
+  /** Waits until the recorder has caught up, then advances the clock. */
   async pass(ms: number): Promise<void> {
     const notes = this.recording?.recorder.applier;
     const last = this.server.database.lastApplied;
@@ -180,13 +180,13 @@ export class World {
     this.nowMs += ms;
   }
 
-  /** The history has all that happened. */
+  /** Waits until the history contains every change so far. */
   async recorded(): Promise<void> {
     await this.pass(2);
     this.recording?.recorder.applier.flush();
   }
 
-  /** What a recorder does every ten seconds: it thins, packs and drops. */
+  /** Runs the recorder's ten-second maintenance: it thins, packs and drops history. */
   async tidy(): Promise<void> {
     await this.recorded();
     this.recording?.writer.tidy();
