@@ -3,16 +3,14 @@
 import type { ComponentType } from 'react';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
-import type { JobRequest, JobView } from '@/lib/api/jobs';
+import type { JobRequest, JobRequestOf, JobView } from '@/lib/api/jobs';
 import { usePlannedJob } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
-import { subjectOfRequest } from './job-subject';
 import { JobWindow } from './job-window';
+import { pathsToWarnAbout, subjectOfRequest } from './request-subject';
 import { useDoneToast } from './use-done-toast';
 
-const warnedMax = 3;
-
-type CleanupRequest = Extract<JobRequest, { kind: 'deleteChildren' }>;
+type CleanupRequest = JobRequestOf<'deleteChildren'>;
 
 export interface JobDialogProps {
   readonly cluster: ClusterView;
@@ -63,12 +61,4 @@ export function JobDialog(props: JobDialogProps) {
       ))}
     />
   );
-}
-
-/** Returns the first few paths that the job deletes from this cluster, to show warnings for them. */
-function pathsToWarnAbout(request: JobRequest, cluster: string): readonly string[] {
-  if (request.kind === 'deleteTree') return request.paths.slice(0, warnedMax);
-  if (request.kind === 'deleteChildren') return [request.path];
-  const isMoved = request.kind === 'moveTree' && request.from.cluster === cluster;
-  return isMoved ? request.from.paths.slice(0, warnedMax) : [];
 }

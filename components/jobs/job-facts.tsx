@@ -17,11 +17,11 @@ import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
-import { isDeletion } from './job-subject';
 import { jobOpNames } from './op-names';
 import { PathList, type Line } from './path-list';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 
 /** Shows the progress of planning: the znodes read so far, and the total if it is known. */
@@ -46,6 +46,7 @@ export function Planning({ read, expected }: Pick<JobView, 'read' | 'expected'>)
 export function JobFacts({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
+  const { ephemerals, createsText } = jobKindOf(view.kind);
   return (
     <div className="flex flex-col gap-3 text-sm">
       <Summary view={view} />
@@ -56,12 +57,8 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       <Warning
         icon={Zap}
         count={view.ephemeralCount}
-        words={t(`ephemerals.${ephemeralEffect(view)}`, { count: view.ephemeralCount })}
-        next={
-          ephemeralEffect(view) === 'delete' && tenseOf(view) === 'ahead'
-            ? t('ephemerals.deleteNext')
-            : undefined
-        }
+        words={t(`ephemerals.${ephemerals}`, { count: view.ephemeralCount })}
+        next={ephemerals === 'delete' && tenseOf(view) === 'ahead' ? t('ephemerals.deleteNext') : undefined}
       >
         {view.ephemerals.map(({ path, owner }) => ({ path, note: t('owner', { owner }) }))}
       </Warning>
@@ -73,8 +70,8 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       {view.lacksAcls && view.ops.create > 0 && tenseOf(view) === 'ahead' && (
         <p className="text-ink-2">{t('lacksAcls')}</p>
       )}
-      {view.kind === 'import' && view.ops.create > 0 && tenseOf(view) === 'ahead' && (
-        <p className="text-ink-2">{t('beginAnew')}</p>
+      {createsText !== undefined && view.ops.create > 0 && tenseOf(view) === 'ahead' && (
+        <p className="text-ink-2">{t(createsText)}</p>
       )}
       <Warning
         icon={ListRestart}
@@ -195,22 +192,17 @@ function tenseOf({ state, resumable }: JobView): 'ahead' | 'now' | 'over' | 'cut
   return state === 'planned' || state === 'waiting' || resumable ? 'ahead' : 'cut';
 }
 
-/** Returns what the job does with ephemerals. An import can delete them too; copies and moves leave them alone. */
-function ephemeralEffect({ kind }: Pick<JobView, 'kind'>): 'delete' | 'stay' {
-  return isDeletion({ kind }) || kind === 'import' ? 'delete' : 'stay';
-}
-
 function Summary({ view }: { readonly view: JobView }) {
   const t = useTranslations('jobs');
   const { locale } = useDisplay();
-  if (view.items === 0 && view.kind === 'deleteChildren')
-    return <p className="font-medium">{t('cleanup.nothing')}</p>;
+  const { isDeletion, emptyText } = jobKindOf(view.kind);
+  if (view.items === 0 && emptyText !== undefined) return <p className="font-medium">{t(emptyText)}</p>;
   if (view.items === 0) return <p className="font-medium">{t('nothing', { count: view.unchanged })}</p>;
   const bytes = formatBytes(view.bytes, locale);
   return (
     <p>
       <strong className="tnum font-semibold">
-        {isDeletion(view)
+        {isDeletion
           ? t('summaryDelete', { state: tenseOf(view), count: view.items, bytes })
           : t('summary', {
               counts: jobOpNames
@@ -247,7 +239,7 @@ function undoCoverage({ undo, ops, items, lostCount, ...view }: JobView) {
   // Undoing a create or an ACL change needs no stored values.
   const needsValues = ops.delete > 0 || ops.set > 0;
   if (undo.kept !== 'all' && (undo.kept !== 'versions' || needsValues)) return undo.kept;
-  const ephemerals = ephemeralEffect(view) === 'delete' ? view.ephemeralCount : 0;
+  const ephemerals = jobKindOf(view.kind).ephemerals === 'delete' ? view.ephemeralCount : 0;
   const lost = lostCount + ephemerals;
   return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
 }

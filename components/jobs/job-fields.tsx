@@ -4,8 +4,8 @@ import { useTranslations } from 'use-intl';
 import { Field, Input } from '@/components/ui/input';
 import { SubmitFields } from '@/components/ui/submit-fields';
 import { Switch } from '@/components/ui/switch';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
-import { isDeletion } from './job-subject';
 import type { JobForm } from './use-job-form';
 
 interface RunFieldsProps {
@@ -27,7 +27,7 @@ export function RunFields({ view, form }: RunFieldsProps) {
       {expected !== null && (
         <Field
           label={<span className="wrap-anywhere">{t('confirmLabel', { name: expected })}</span>}
-          help={isDeletion(view) ? undefined : t('confirmHelp', { count: view.ops.delete })}
+          help={jobKindOf(view.kind).isDeletion ? undefined : t('confirmHelp', { count: view.ops.delete })}
         >
           <Input mono value={form.typed} onChange={(event) => enter({ typed: event.target.value })} />
         </Field>

@@ -7,6 +7,7 @@ import { Button, buttonClass } from '@/components/ui/button';
 import { ConfirmButton } from '@/components/ui/confirm-button';
 import { SubmitButton } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import type { Downloads } from '@/lib/queries/download';
 import { jobPlanUrl, jobReportUrl } from '@/lib/queries/jobs';
@@ -90,7 +91,7 @@ function FileLink({ view, linkTo }: Pick<JobFooterProps, 'linkTo'> & { readonly 
   const t = useTranslations('jobs');
   const { cluster, id, kind, state, items } = view;
   // Copies and moves read their values when they run, so a saved plan would not contain them.
-  const isSavable = state === 'planned' && kind !== 'copyTree' && kind !== 'moveTree';
+  const isSavable = state === 'planned' && jobKindOf(kind).source === null;
   const wasDeclined = view.approval !== null && (view.approval.decided?.how ?? 'refused') === 'refused';
   if (items === 0 || !(isSavable || (!isAhead(view) && !wasDeclined))) return null;
   const link = isSavable

@@ -3,6 +3,7 @@
 import type { ComponentType } from 'react';
 import { SystemWarnings } from '@/components/lenses/system-warnings';
 import type { ClusterView } from '@/lib/api/clusters';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import { useJob, useJobStep } from '@/lib/queries/jobs';
 import { useJobEnd } from '@/lib/queries/planned-job';
 import type { ValueChangeProps } from '@/components/ui/value-change';
@@ -40,9 +41,7 @@ export function OpenedJob({ cluster, id, onClose, onUndo, valueChange }: OpenedJ
       warnings={
         (view?.state === 'planned' || view?.state === 'waiting') &&
         view.roots === 1 &&
-        ['deleteTree', 'deleteChildren', 'change'].includes(view.kind) && (
-          <SystemWarnings cluster={cluster.id} path={view.path} />
-        )
+        jobKindOf(view.kind).warnsWhenOpened && <SystemWarnings cluster={cluster.id} path={view.path} />
       }
     />
   );

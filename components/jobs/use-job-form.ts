@@ -4,6 +4,7 @@ import { useRef, useState } from 'react';
 import { reasonMissing } from '@/components/ui/reason-field';
 import type { SubmitState } from '@/components/ui/submit-fields';
 import type { ClusterView } from '@/lib/api/clusters';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobView } from '@/lib/api/jobs';
 import { confirms, nameToType } from '@/lib/base/typed-name';
 import { nodeName } from '@/lib/protocol/path';
@@ -12,7 +13,7 @@ import type { useJobStep } from '@/lib/queries/jobs';
 
 /** Returns the text that confirms a deletion to the server: the znode's name, or the number of roots. */
 function confirmOf(view: JobView): string | null {
-  if (view.ops.delete === 0 || view.kind === 'restore') return null;
+  if (view.ops.delete === 0 || !jobKindOf(view.kind).confirmsDeletes) return null;
   return view.roots === 1 ? nodeName(view.path) || '/' : String(view.roots);
 }
 

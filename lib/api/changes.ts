@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { aclEntry, base64, epochMs, hexId, znodePath } from './common';
 import { previewIdsMax } from './change-limits';
+import { jobKinds, type JobKind } from './job-kinds';
 import { changesPageMax } from './limits';
 
 /**
@@ -19,6 +20,11 @@ export const keptEntriesMax = 500_000;
 /** For the per-znode entries of all jobs. */
 export const keptJobBytesMax = 536_870_912;
 
+// The OpenAPI document lists the two deletions first.
+const undoOfJobs = Object.fromEntries(
+  ['deleteTree', 'deleteChildren', ...jobKinds].map((kind) => [kind, 'wholeJob']),
+) as Readonly<Record<JobKind, 'wholeJob'>>;
+
 /**
  * How each kind of change is undone: by another change of the znode, only with its whole job (`wholeJob`), or not at
  * all (`noWay`). An entry covers one znode, or summarizes a job or a znode created with its parents.
@@ -33,16 +39,7 @@ export const undoOf = {
   command: 'noWay',
   restart: 'noWay',
   createPath: 'wholeJob',
-  deleteTree: 'wholeJob',
-  deleteChildren: 'wholeJob',
-  aclTree: 'wholeJob',
-  copyTree: 'wholeJob',
-  moveTree: 'wholeJob',
-  import: 'wholeJob',
-  restore: 'wholeJob',
-  undoChanges: 'wholeJob',
-  bringOver: 'wholeJob',
-  change: 'wholeJob',
+  ...undoOfJobs,
   /** A period with unknown changes. Only the recorder reports it. */
   gap: 'noWay',
 } as const;

@@ -2,10 +2,11 @@ import { z } from 'zod';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
 import { readingHead } from './reading';
-import { changeKinds, changesFilter, copyEndpoints, nodeImage, shownKinds } from './changes';
-import { aclEntry, base64, epochMs, expectedCzxid, hexId, znodePath } from './common';
-import { comparisonLists, substitution } from './comparisons';
-import { cleanupDaysMax, syncPathsMax, jobRootsMax } from './limits';
+import { changeKinds, copyEndpoints, nodeImage, shownKinds } from './changes';
+import { epochMs, hexId, znodePath } from './common';
+import { substitution } from './comparisons';
+import { jobKinds } from './job-kinds';
+import { childAge } from './job-requests';
 import { treeOrigin } from './tree-origin';
 
 /**
@@ -16,125 +17,15 @@ import { treeOrigin } from './tree-origin';
  * full.
  */
 
+export { jobRequest, type JobRequest, type JobRequestOf, type PlannedChange } from './job-requests';
+
 /** The maximum number of znodes in one import or export file. */
 export const jobNodesMax = 100_000;
 /** The maximum length of the lists in a view. The counts include the rest. */
 export const jobListedMax = 100;
 
-export const jobKinds = [
-  'deleteTree',
-  'aclTree',
-  'copyTree',
-  'moveTree',
-  'import',
-  'restore',
-  'undoChanges',
-  'bringOver',
-  'change',
-  'deleteChildren',
-] as const;
-export type JobKind = (typeof jobKinds)[number];
 export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
 export type JobOp = (typeof jobOps)[number];
-
-const paths = z.array(znodePath).min(1).max(jobRootsMax);
-/** Without `into`, one znode is copied or moved to `to`. With it, any number become children of `to`. */
-const copyFields = {
-  from: z.object({ cluster: z.string().max(100), paths }),
-  to: znodePath,
-  into: z.boolean().default(false),
-};
-/** A change of one znode, conditional on the version that the user saw. */
-const plannedChange = z.discriminatedUnion('op', [
-  z.object({
-    op: z.literal('set'),
-    path: znodePath,
-    data: base64.nullable(),
-    version: z.int(),
-    czxid: expectedCzxid,
-  }),
-  z.object({
-    op: z.literal('acl'),
-    path: znodePath,
-    acl: z.array(aclEntry).min(1).max(1000),
-    aversion: z.int(),
-    czxid: expectedCzxid,
-  }),
-  /** Undoes the journal entry with this id. */
-  z.object({ op: z.literal('undo'), path: znodePath, id: z.int().positive() }),
-  /** Creates a persistent znode and its missing parents. */
-  z.object({
-    op: z.literal('create'),
-    path: znodePath,
-    data: base64.nullable(),
-    acl: z.array(aclEntry).min(1).max(1000).nullable(),
-  }),
-]);
-export type PlannedChange = z.output<typeof plannedChange>;
-
-/** A child's age is that of the last change in its subtree, or that of its own creation. */
-const childAge = z.enum(['subtree', 'creation']);
-
-export const jobRequest = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('change'), change: plannedChange }),
-  /** `czxid` needs a single path. */
-  z.object({ kind: z.literal('deleteTree'), paths, czxid: expectedCzxid }),
-  /** Deletes children with their subtrees, and keeps the znode. A mistyped key must not select all children. */
-  z.strictObject({
-    kind: z.literal('deleteChildren'),
-    path: znodePath,
-    /** Only older children, and none that is or has an ephemeral. */
-    olderThanDays: z.number().positive().max(cleanupDaysMax).optional(),
-    /** The default is `subtree`. */
-    ageOf: childAge.optional(),
-  }),
-  z.object({ kind: z.literal('aclTree'), paths, acl: z.array(aclEntry).min(1).max(1000) }),
-  z.object({ kind: z.literal('copyTree'), ...copyFields }),
-  z.object({ kind: z.literal('moveTree'), ...copyFields }),
-  /** Undoes a job, as far as the journal has the previous states. */
-  z.object({ kind: z.literal('restore'), job: z.string().max(100) }),
-  /**
-   * Undoes the changes in the subtree that match the filter, and keeps later changes by others. If the only filter is
-   * `from`, the subtree is restored to that time.
-   */
-  z.object({
-    kind: z.literal('undoChanges'),
-    path: znodePath,
-    ...changesFilter,
-    /** Only these kinds. For example, `delete` alone restores deleted znodes. */
-    kinds: z.array(z.enum(shownKinds)).optional(),
-  }),
-  /** Syncs a comparison from the current left side to the right side: whole `lists`, and single relative `paths`. */
-  z.object({
-    kind: z.literal('bringOver'),
-    /** The root of the right side. */
-    path: znodePath,
-    comparison: z.string().max(100),
-    lists: z.array(z.enum(comparisonLists).exclude(['unread'])).default([]),
-    paths: z.array(znodePath).max(syncPathsMax).default([]),
-  }),
-  z.object({
-    kind: z.literal('import'),
-    /** The import target. ZooNavigator's trees and zkui's absolute paths are created below it. */
-    path: znodePath,
-    /** Either the file itself, within the request size limit, or the id of an upload of any size (transfer.ts). */
-    file: base64.optional(),
-    upload: z.string().max(100).optional(),
-    /** Imports only this subtree to `path`. It is relative to the file's root. */
-    subtree: znodePath.optional(),
-    /** The file's name, for messages. */
-    name: z.string().max(1_000).optional(),
-    /** Whether the single top-level folder of a zip also becomes a znode. */
-    keepTop: z.boolean().default(false),
-    /** Stores the file unparsed, as one znode with the file's name. */
-    asItIs: z.boolean().optional(),
-    /** Whether a value or an ACL that differs is replaced. */
-    overwrite: z.boolean(),
-    /** Whether znodes below the path that are not in the file are deleted. */
-    prune: z.boolean(),
-  }),
-]);
-export type JobRequest = z.output<typeof jobRequest>;
 
 export const jobState = z.enum([
   'planning',

@@ -29,7 +29,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
   'They make plans, whose items leave through JobGate': [
     'bulk/jobs/plan-change',
     'bulk/jobs/plan-restore',
-    'bulk/jobs/requests',
+    'bulk/jobs/request-checks',
     'bulk/jobs/restore-forecast',
   ],
   'They use no value of what they read': [

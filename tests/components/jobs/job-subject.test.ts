@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { purposeOf, subjectOfRequest } from '@/components/jobs/job-subject';
+import { purposeOf } from '@/components/jobs/job-subject';
+import { subjectOfRequest } from '@/components/jobs/request-subject';
 import type { JobRequest } from '@/lib/api/jobs';
 
 const undo = (filter: object): JobRequest => ({ kind: 'undoChanges', path: '/app', ...filter });

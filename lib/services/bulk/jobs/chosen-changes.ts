@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { JobRequest } from '@/lib/api/jobs';
+import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { parseZxid } from '@/lib/protocol/zxid';
 import { matches, type HistoryQuery, type ReadChange } from '@/lib/data/history/reader';
@@ -21,7 +21,7 @@ import type { PlanBuilder } from './plan';
 
 /** Finds the recorded changes to undo, and records in the plan why the history may be incomplete. */
 
-export type UndoRequest = JobRequest & { readonly kind: 'undoChanges' };
+export type UndoRequest = JobRequestOf<'undoChanges'>;
 
 /** The maximum number of znodes in a plan. Each takes about 300 bytes of memory during planning. */
 const undoneMax = 300_000;

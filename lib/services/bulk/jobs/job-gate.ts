@@ -1,6 +1,7 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import { consoleHost } from '@/lib/config/host';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
@@ -52,7 +53,7 @@ export class JobGate {
 
   private async originOf({ cluster, path, args }: JobItem, side: 'before' | 'after'): Promise<ImageOrigin> {
     // Items that only set an ACL do not have `isRecorded`.
-    const isRecorded = args.isRecorded === true || this.job.kind === 'undoChanges';
+    const isRecorded = args.isRecorded === true || jobKindOf(this.job.kind).recordedValues === 'all';
     if (side === 'before' || args.recordedAcl === undefined) return { isRecorded };
     return { isRecorded, acls: [aclOf(args.recordedAcl), ...(await laterAcls(findCluster(cluster), path))] };
   }

@@ -1,4 +1,5 @@
 import 'server-only';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobState } from '@/lib/api/jobs';
 import { isConnectionFault } from '@/lib/client/faults';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -82,6 +83,7 @@ export class JobRun {
   async run(): Promise<JobState> {
     const { job, store, cancelled } = this.context;
     this.faults = store.counts(job.id).faults;
+    const isMove = jobKindOf(job.kind).source === 'deleted';
     await this.journal.reserve();
     for (;;) {
       if (cancelled()) return 'cancelled';
@@ -89,7 +91,7 @@ export class JobRun {
       const [first] = next;
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
       // A move deletes the source only after everything was copied.
-      if (job.kind === 'moveTree' && first.op === 'delete' && this.faults > 0) return 'failed';
+      if (isMove && first.op === 'delete' && this.faults > 0) return 'failed';
       const cluster = this.context.clusterOf(first.cluster);
       // The cluster may have become read-only since the run began, and its actor may have lost permissions.
       requireAllowed(cluster, 'prepare');

@@ -1,5 +1,6 @@
 import 'server-only';
-import type { JobKind, JobState, JobView } from '@/lib/api/jobs';
+import type { JobKind } from '@/lib/api/job-kinds';
+import type { JobState, JobView } from '@/lib/api/jobs';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 import { clock } from '@/lib/config/clock';
 import type { Actor } from '@/lib/services/core/access/actor';

@@ -1,6 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { ApiError, isApiError } from '@/lib/api/errors';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type { ApprovalRequest, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -23,8 +24,9 @@ import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './approval';
 import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
-import { originOf, undoneEntryOf } from './job-origin';
+import { undoneEntryOf } from './job-origin';
 import { PlanBuilder } from './plan';
+import { plannerOf } from './planners';
 import { readJob } from './read-jobs';
 import {
   findJob,
@@ -37,8 +39,7 @@ import {
   trackJobWork,
   type ActiveJob,
 } from './registry';
-import { checkRequest, copyOf, planOf, requireUndo, rootsOf } from './requests';
-import { requireItems, requireJobs, requireRequest } from './touched';
+import { isSingle, requireItems, requireJobs, requireNeeded } from './touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
@@ -69,14 +70,15 @@ export async function planJob(
   request: JobRequest,
   proposal?: JobView['proposal'],
 ): Promise<JobView> {
-  const touched = request.kind === 'restore' ? requireUndo(request.job) : requireRequest(cluster, request);
-  await checkRequest(cluster, request);
+  const planner = plannerOf(request.kind);
+  const touched = requireNeeded(request.kind, planner.needs(cluster, request));
+  await planner.check(cluster, request);
   const { store, busy } = jobs();
   const actor = currentActor();
   const id = randomUUID();
-  const origin = originOf(cluster, request);
+  const requestFacts = planner.facts?.(cluster, request);
   const active = takeSlot(id);
-  const roots = rootsOf(request);
+  const roots = planner.roots(request);
   const plan = new PlanBuilder(
     {
       add(items) {
@@ -89,8 +91,7 @@ export async function planJob(
     pathNeedsApproval,
   );
   plan.facts.roots = roots.length;
-  plan.facts.copy = copyOf(request);
-  Object.assign(plan.facts, origin);
+  Object.assign(plan.facts, requestFacts);
   if (proposal !== undefined) plan.facts.proposal = proposal;
   if (needsLogin()) plan.facts.touched = touched;
   const job: JobRecord = {
@@ -108,7 +109,8 @@ export async function planJob(
   store.put(job);
   // The facts are shown while they are collected.
   planning().set(id, plan);
-  const planned = planOf(cluster, request, plan)
+  const planned = planner
+    .plan(cluster, request, plan)
     .finally(() => plan.close())
     .then(async () => {
       plan.flush();
@@ -153,7 +155,7 @@ function saveJob(store: JobStore, job: JobRecord): void {
 }
 
 function requireConfirmed(job: JobRecord, run: JobRunRequest): void {
-  if (job.facts.ops.delete > 0 && job.kind !== 'restore') {
+  if (job.facts.ops.delete > 0 && jobKindOf(job.kind).confirmsDeletes) {
     const wanted = job.facts.roots === 1 ? nodeName(job.path) || '/' : String(job.facts.roots);
     if (run.confirm !== wanted) {
       throw new ApiError('BAD_REQUEST', `This deletes znodes; confirm must be ${JSON.stringify(wanted)}.`);
@@ -186,7 +188,7 @@ async function requireSameClusters(job: JobRecord): Promise<void> {
 function requireControl(job: JobRecord): void {
   Object.assign(currentAuditContext(), { act: 'jobs', paths: [job.path] } satisfies Partial<AuditContext>);
   requireJobs(job);
-  if (job.kind !== 'change' || !needsLogin() || isOwnJob(job)) return;
+  if (!isSingle(job.kind) || !needsLogin() || isOwnJob(job)) return;
   const items = [...jobs().store.items.all(job.id)];
   const unknown = { cluster: job.cluster, op: 'set', path: job.path, args: {} } as const;
   requireItems(items.length > 0 ? items : [unknown], currentActor(), job.kind);

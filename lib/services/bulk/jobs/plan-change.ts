@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { PlannedChange } from '@/lib/api/jobs';
+import type { JobRequestOf, PlannedChange } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl, type Stat } from '@/lib/protocol/data';
@@ -12,6 +12,7 @@ import { doubtsOfChange, wouldDisclose } from '@/lib/services/history/changes/un
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
+import { requirePath } from '@/lib/services/core/clusters/views';
 import { readMissingParents } from '@/lib/services/tree/edit/create-parents';
 import { journal } from '@/lib/services/core/journal/journal';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
@@ -21,6 +22,9 @@ import { keptChangeOf } from '@/lib/services/history/recorder/recorded-rows';
 import { undoesEntry } from './job-origin';
 import { zxidsOf, type PlanBuilder } from './plan';
 import { addCheckedItems, inverseOf, targetOf } from './plan-restore';
+import type { Planner } from './planner';
+import { requireAbsent, requireExpected } from './request-checks';
+import { permissionFor } from './touched';
 
 /** Plans a single change of one znode, so that a second person can review it. */
 
@@ -69,9 +73,9 @@ async function planUndo(
   await addCheckedItems([{ ...item, args }], await targetOf(cluster, plan), plan);
 }
 
-export async function planChange(
+async function planChange(
   cluster: ClusterSettings,
-  change: PlannedChange,
+  { change }: JobRequestOf<'change'>,
   plan: PlanBuilder,
 ): Promise<void> {
   plan.facts.read = 1;
@@ -96,3 +100,18 @@ export async function planChange(
   const item = { cluster: cluster.id, op: 'set', path, args: { version: seen, czxid }, data } as const;
   plan.add(item, plan.facts.bytes - stat.dataLength);
 }
+
+export const changePlanner: Planner<JobRequestOf<'change'>> = {
+  // The operation of an undo is only known after planning.
+  needs: ({ id }, { change: { op, path } }) => [
+    { cluster: id, paths: [path], permissions: [op === 'undo' ? 'read' : permissionFor[op]] },
+  ],
+  async check(cluster, { change }) {
+    requirePath(change.path);
+    if (change.op === 'create') return requireAbsent(cluster, change.path);
+    if (change.op === 'undo') return;
+    return requireExpected(cluster, change.op === 'set' ? change : { ...change, version: change.aversion });
+  },
+  roots: ({ change }) => [change.path],
+  plan: planChange,
+};

@@ -1,7 +1,8 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import type { JobRequest, JobView, PlanSkipReason } from '@/lib/api/jobs';
+import type { JobRequestOf, JobView, PlanSkipReason } from '@/lib/api/jobs';
 import { dayMs } from '@/lib/base/duration';
+import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -11,24 +12,25 @@ import { KeeperError } from '@/lib/protocol/errors';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { wideParentAdvice } from '@/lib/services/core/clusters/long-lists';
+import { requirePath } from '@/lib/services/core/clusters/views';
 import type { PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
+import { expectedReads } from './expected-reads';
+import type { Planner } from './planner';
+import { requireExists, requireNotSystem } from './request-checks';
 
 /**
  * Plans to delete the children of a znode, and keeps the znode itself. With an age, a child is deleted with its whole
  * subtree or not at all. Memory use does not grow with the number of children.
  */
 
-type CleanupRequest = JobRequest & { kind: 'deleteChildren' };
+type CleanupRequest = JobRequestOf<'deleteChildren'>;
 type Cleanup = NonNullable<JobView['cleanup']>;
 
 /** Why a child is kept. Recent children are only counted, and the others are listed. */
 type Kept = 'recent' | PlanSkipReason;
 
-export function cleanupOf(
-  { olderThanDays, ageOf = 'subtree' }: CleanupRequest,
-  now: number,
-): Cleanup | undefined {
+function cleanupOf({ olderThanDays, ageOf = 'subtree' }: CleanupRequest, now: number): Cleanup | undefined {
   if (olderThanDays === undefined) return undefined;
   return { before: Math.max(0, Math.round(now - olderThanDays * dayMs)), ageOf, recent: 0 };
 }
@@ -145,7 +147,12 @@ class OldChildren {
   }
 }
 
-export async function planCleanup(cluster: ClusterSettings, path: string, plan: PlanBuilder): Promise<void> {
+async function planCleanup(
+  cluster: ClusterSettings,
+  { path }: CleanupRequest,
+  plan: PlanBuilder,
+): Promise<void> {
+  plan.facts.expected = await expectedReads(cluster, [path], plan);
   const tree = await plan.treeOf(cluster);
   const { cleanup } = plan.facts;
   const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, tree), plan);
@@ -160,3 +167,23 @@ export async function planCleanup(cluster: ClusterSettings, path: string, plan: 
     if (plan.cancelled()) return;
   }
 }
+
+export const cleanupPlanner: Planner<CleanupRequest> = {
+  needs: ({ id }, { path }) => [{ cluster: id, paths: [path], permissions: ['delete'] }],
+  async check(cluster, { path, ageOf, olderThanDays }) {
+    requirePath(path);
+    if (ageOf !== undefined && olderThanDays === undefined)
+      throw new ApiError('BAD_REQUEST', 'ageOf needs olderThanDays. Omit both to delete all children.');
+    if (path === '/')
+      throw new ApiError(
+        'BAD_PATH',
+        'The children of / cannot be deleted together. Select them in the tree.',
+        { path },
+      );
+    requireNotSystem(cluster, path);
+    return requireExists(cluster, path);
+  },
+  facts: (_, request) => ({ cleanup: cleanupOf(request, clock.now()) }),
+  roots: ({ path }) => [path],
+  plan: planCleanup,
+};

@@ -5,18 +5,17 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import {
   aclCommands,
-  aclTreeCommands,
   bytesOf,
   createCommands,
   deleteCommands,
   joinCommandLists,
-  commandListOf,
   setCommands,
   noCommandsBecause,
 } from '@/lib/shell/changes';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { readItem } from './item-detail';
 import type { JobItem } from './job-items';
+import { plannerOf } from './planners';
 import { findJob, jobs } from './registry';
 
 /** Converts a plan to zkCli commands. Values come from the view of each item, so hidden values stay hidden. */
@@ -46,9 +45,9 @@ export async function readPlanCommands(cluster: ClusterSettings, id: string): Pr
   const { store } = jobs();
   const { items } = store.counts(id);
   if (facts.roots === 1 && facts.leftCount === 0 && items > 1) {
-    if (kind === 'deleteTree') return commandListOf(['deleteall', path]);
     const [first] = store.items.all(id);
-    if (kind === 'aclTree' && first?.args.acl !== undefined) return aclTreeCommands(path, first.args.acl);
+    const command = first && plannerOf(kind).subtreeCommand?.(path, first);
+    if (command) return command;
   }
   if (items > planCommandsMax) return noCommandsBecause('tooMany');
   const lists: CommandList[] = [];

@@ -1,5 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import { BackupError } from '@/lib/data/backup/error';
 import { planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -95,7 +96,7 @@ export async function planText(cluster: ClusterSettings, id: string): Promise<It
   const job = findJob(cluster, id);
   if (job.state !== 'planned' && job.state !== 'waiting')
     throw new ApiError('BAD_REQUEST', 'Only a plan that has not run can be saved.');
-  if (job.kind === 'copyTree' || job.kind === 'moveTree')
+  if (jobKindOf(job.kind).source !== null)
     throw new ApiError('BAD_REQUEST', 'A copy reads its values when it runs, so its plan cannot be saved.');
   setAuditPaths([job.path]);
   const revealed = new Revealed();

@@ -1,13 +1,16 @@
 import 'server-only';
 import type { AclEntry } from '@/lib/api/common';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { absolutePath, isDescendant } from '@/lib/protocol/path';
+import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { requirePath } from '@/lib/services/core/clusters/views';
 import { aclHash, partsOf, type ImageParts } from '@/lib/services/core/journal/image';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { ImportNode } from '@/lib/data/imports/imported';
@@ -19,10 +22,14 @@ import { pruneTrees } from './import-deletes';
 import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
+import { backupTimeOf, uploadedFile } from '../transfer/uploads';
+import { isPlanFile, planSaved } from './plan-file';
+import type { Planner } from './planner';
+import { isSystem, requireExists, requireNotSystem } from './request-checks';
 
 /** Plans an import by comparing the file with the current znodes: new, changed, unchanged and, on request, deleted. */
 
-export interface ImportPlan {
+interface ImportPlan {
   readonly path: string;
   readonly file: ImportFile;
   readonly subtree?: string | undefined;
@@ -35,11 +42,7 @@ export interface ImportPlan {
 
 const openEntries: readonly AclEntry[] = aclView(openAcl);
 
-export async function planImport(
-  cluster: ClusterSettings,
-  options: ImportPlan,
-  plan: PlanBuilder,
-): Promise<void> {
+async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
   const work = async (staged: StagedImport): Promise<void> => {
     const { staging, left, deletes, lacksAcls } = staged;
     const { path } = options;
@@ -183,3 +186,46 @@ class ImportComparison {
     }
   }
 }
+
+function fileOf(cluster: ClusterSettings, { file, upload }: JobRequestOf<'import'>): ImportFile {
+  if ((file === undefined) === (upload === undefined))
+    throw new ApiError('BAD_REQUEST', 'An import takes either a file or the id of an upload.');
+  return upload === undefined ? Buffer.from(file ?? '', 'base64') : uploadedFile(cluster, upload);
+}
+
+async function checkSubtree(file: ImportFile, subtree = '/'): Promise<void> {
+  requirePath(subtree);
+  if (subtree !== '/' && (await isPlanFile(file)))
+    throw new ApiError(
+      'BAD_REQUEST',
+      'A plan file runs as a whole. Omit subtree, or remove lines from the file.',
+    );
+}
+
+export const importPlanner: Planner<JobRequestOf<'import'>> = {
+  // The content of the file is only known later, and is checked by `requireItems`.
+  needs: ({ id }, { path, prune }) => [
+    { cluster: id, paths: [path], permissions: prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'] },
+  ],
+  async check(cluster, request) {
+    requirePath(request.path);
+    if (isSystem(cluster, request.path)) requireNotSystem(cluster, request.path);
+    const file = fileOf(cluster, request);
+    await checkSubtree(file, request.subtree);
+    // An upload may be large, so it is only validated during planning.
+    if (typeof file !== 'string' && !(await isPlanFile(file)))
+      await withStaged(file, request, async () => undefined);
+    return requireExists(cluster, parentPath(request.path));
+  },
+  facts(cluster, { upload }) {
+    const restoredTo = upload === undefined ? null : backupTimeOf(cluster, upload);
+    return restoredTo === null ? {} : { restoredTo };
+  },
+  roots: ({ path }) => [path],
+  async plan(cluster, request, plan) {
+    const file = fileOf(cluster, request);
+    if (await isPlanFile(file)) return planSaved(cluster, { file, path: request.path }, plan);
+    await plan.quotas.loadQuotas(cluster, await plan.treeOf(cluster));
+    return planImport(cluster, { ...request, file }, plan);
+  },
+};

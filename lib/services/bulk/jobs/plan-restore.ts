@@ -1,7 +1,10 @@
 import 'server-only';
 import type { NodeImage } from '@/lib/api/changes';
+import { ApiError } from '@/lib/api/errors';
+import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import { needsLogin } from '@/lib/services/core/access/person';
 import { journal } from '@/lib/services/core/journal/journal';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
@@ -11,6 +14,11 @@ import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
 import { RestoreForecast } from './restore-forecast';
+import { undoesEntry } from './job-origin';
+import type { Planner } from './planner';
+import { jobs } from './registry';
+import { requireExists } from './request-checks';
+import { isSingle, seesJob, touchedBy, type Needed } from './touched';
 
 /**
  * Plans the undo of a job: its changes in reverse order, each conditional on the version that the job left. Changes
@@ -57,7 +65,7 @@ export function inverseOf({ cluster, row, before, after }: JournalEntry): NewIte
   }
 }
 
-export async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
+async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
   const targets = new Map<string, Target>();
   const targetFor = async (id: string): Promise<Target> => {
     const target = targets.get(id) ?? (await targetOf(findCluster(id), plan));
@@ -125,3 +133,54 @@ export async function addCheckedItems(
     } else plan.skip(item.path, outlook);
   }
 }
+
+const unknownJob = (job: string) => new ApiError('UNKNOWN_CHANGE', 'The journal has no such job.', { job });
+
+function jobToUndo(job: string) {
+  const head = journal().head(job);
+  if (head === null) throw unknownJob(job);
+  if ((head.row.items ?? 0) > 0 && journal().jobItems(job, Number.MAX_SAFE_INTEGER, 1).length === 0)
+    throw new ApiError(
+      'CANNOT_UNDO',
+      'The changes of this job are no longer stored, because later jobs needed the space.',
+      {
+        job,
+      },
+    );
+  return { path: head.row.path, cluster: head.cluster, at: head.row.at };
+}
+
+/** Returns the subtrees that a job changed, with the permissions to undo it. A hidden job is reported as unknown. */
+function neededToUndo(id: string): Needed[] {
+  const head = journal().head(id);
+  const job =
+    jobs().store.get(id) ??
+    (head && {
+      cluster: head.cluster,
+      path: head.row.path,
+      kind: head.row.kind,
+      facts: { copy: head.row.copy },
+    });
+  if (job === null || !seesJob(job)) throw unknownJob(id);
+  const permissions = needsLogin() && !isSingle(job.kind) ? (['jobs'] as const) : [];
+  return touchedBy(job)
+    .filter(({ isSource }) => isSource !== true)
+    .map((touched) => ({ ...touched, permissions }));
+}
+
+export const jobUndoPlanner: Planner<JobRequestOf<'restore'>> = {
+  needs: (_, { job }) => neededToUndo(job),
+  async check(cluster, request) {
+    const job = jobToUndo(request.job);
+    if (job.cluster !== cluster.id)
+      throw new ApiError('UNKNOWN_CHANGE', `The journal has no such job of ${cluster.id}.`);
+    await requireExists(cluster, '/');
+    await lineageOf(cluster.id).requireSameSince(job.at, 'The job');
+  },
+  facts(_, { job }) {
+    const head = journal().head(job);
+    return head === null ? {} : { undoes: undoesEntry(head.row) };
+  },
+  roots: ({ job }) => [jobToUndo(job).path],
+  plan: (_, { job }, plan) => planJobUndo(job, plan),
+};

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ComparisonList, ComparisonRules, DifferenceRow } from '@/lib/api/comparisons';
 import { ApiError } from '@/lib/api/errors';
-import type { JobRequest } from '@/lib/api/jobs';
+import type { JobRequestOf } from '@/lib/api/jobs';
 import { planZnodeSync, type ZnodeSyncPlan } from '@/lib/data/compare/plan';
 import type { PlannedLine } from '@/lib/data/compare/plan-file';
 import { compareRules } from '@/lib/data/compare/rules';
@@ -15,13 +15,15 @@ import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from './job-items';
 import type { PlanBuilder } from './plan';
 import { addCheckedItems, targetOf } from './plan-restore';
+import type { Planner } from './planner';
+import { requireExists } from './request-checks';
 
 /**
  * Plans a sync of the right side of a comparison from the left side, for whole lists or single paths. Each item has the
  * version that was compared, so that later changes are not overwritten.
  */
 
-type SyncRequest = JobRequest & { kind: 'bringOver' };
+type SyncRequest = JobRequestOf<'bringOver'>;
 
 const pageItems = 500;
 /** A page ends early after this many substitutions or bytes of values, because rules can make values large. */
@@ -66,7 +68,7 @@ export function itemOf(cluster: ClusterSettings, root: string, line: PlannedLine
   };
 }
 
-export function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
+function requireTarget(cluster: ClusterSettings, { comparison, path }: SyncRequest): Comparison {
   const run = comparisonAnywhere(comparison);
   const { side } = run.side('right').state;
   const isTarget = side.kind === 'tree' && side.cluster === cluster.id && side.path === path;
@@ -119,11 +121,7 @@ async function* rowsOf(found: FoundList, is: ComparisonList): AsyncGenerator<Dif
   }
 }
 
-export async function planSync(
-  cluster: ClusterSettings,
-  request: SyncRequest,
-  plan: PlanBuilder,
-): Promise<void> {
+async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: PlanBuilder): Promise<void> {
   const run = requireTarget(cluster, request);
   const { certainty } = run.side('left').state;
   if (certainty !== undefined) plan.addDoubts(certainty.reasons);
@@ -159,3 +157,13 @@ export async function planSync(
       await addCheckedItems(page.items, target, plan);
     }
 }
+
+export const syncPlanner: Planner<SyncRequest> = {
+  needs: ({ id }, { path }) => [{ cluster: id, paths: [path], permissions: ['jobs'] }],
+  async check(cluster, request) {
+    requireTarget(cluster, request);
+    return requireExists(cluster, request.path);
+  },
+  roots: ({ path }) => [path],
+  plan: planSync,
+};

@@ -1,8 +1,10 @@
 import 'server-only';
+import type { UndoScope } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { isSystem, parentPath, pathDepth } from '@/lib/protocol/path';
+import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage } from '@/lib/data/history/changes';
 import {
@@ -13,14 +15,19 @@ import {
 } from '@/lib/services/history/changes/rewind';
 import { listedIdOf } from '@/lib/services/history/changes/undone';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
+import { requirePath } from '@/lib/services/core/clusters/views';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { busyPaths } from '@/lib/services/history/recorder/busy-paths';
+import { requireHistory } from '@/lib/services/history/recorder/history';
+import { clientOf } from '@/lib/services/history/recorder/session-clients';
+import { requirePast } from '@/lib/services/history/recorder/time-range';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
-import { chosenChanges, type UndoRequest } from './chosen-changes';
+import { chosenChanges, isPointInTimeRestore, type UndoRequest } from './chosen-changes';
 import type { NewItem } from './job-items';
 import type { PlanBuilder } from './plan';
 import { addCheckedItems, targetOf } from './plan-restore';
+import type { Planner } from './planner';
 
 /**
  * Plans the undo of recorded changes: each znode returns to its state before the first of them. Znodes that somebody
@@ -137,7 +144,7 @@ function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewIt
 const pageItems = 500;
 const pageBytes = 8 * 1_048_576;
 
-export async function planUndoChanges(
+async function planUndoChanges(
   cluster: ClusterSettings,
   request: UndoRequest,
   plan: PlanBuilder,
@@ -175,3 +182,29 @@ export async function planUndoChanges(
   }
   await add();
 }
+
+function scopeOf(
+  cluster: ClusterSettings,
+  { session, client, zxid, from, to, kinds }: UndoRequest,
+): UndoScope {
+  const id = session === undefined ? null : parseSessionId(session);
+  const address = id === null ? undefined : (clientOf(cluster.id, formatSessionId(id))?.address ?? undefined);
+  return { session, client, zxid, from, to, kinds, address };
+}
+
+export const undoChangesPlanner: Planner<UndoRequest> = {
+  needs({ id }, { path, session, client }) {
+    // Filtering by session or client reveals which znodes that client used.
+    const namesClient = session !== undefined || client !== undefined;
+    return [{ cluster: id, paths: [path], permissions: namesClient ? ['jobs', 'clients'] : ['jobs'] }];
+  },
+  async check(cluster, request) {
+    requirePath(request.path);
+    requireHistory(cluster);
+    if (isPointInTimeRestore(request)) await requirePast(cluster, request.path, request.from!);
+  },
+  facts: (cluster, request) =>
+    isPointInTimeRestore(request) ? { restoredTo: request.from } : { undoes: scopeOf(cluster, request) },
+  roots: ({ path }) => [path],
+  plan: planUndoChanges,
+};

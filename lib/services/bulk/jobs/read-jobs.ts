@@ -1,4 +1,5 @@
 import 'server-only';
+import { jobKindOf } from '@/lib/api/job-kinds';
 import type {
   JobItemRow,
   JobItemsQuery,
@@ -13,7 +14,7 @@ import { isDescendant, isWithin, parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { underWay, type JobRecord } from './job-store';
 import { findJob, jobs, unsavedJobs, viewOf } from './registry';
-import { seesJob } from './touched';
+import { isSingle, seesJob } from './touched';
 
 const shownMax = 20;
 /** More than the store keeps. */
@@ -41,7 +42,7 @@ export function jobsUnderWay(cluster: ClusterSettings): {
 function changesZnode({ id, cluster, kind, path: root, facts }: JobRecord, path: string): boolean {
   const { store } = jobs();
   if (store.counts(id).items > searchedItemsMax) return path === root;
-  const [first] = kind === 'change' ? store.items.sample(id, 1) : [];
+  const [first] = isSingle(kind) ? store.items.sample(id, 1) : [];
   if (first?.op === 'create' && parentPath(first.path) === path) return true;
   // A move has items outside its root, and a create may add parents above it.
   const isNear = facts.copy !== null || isWithin(path, root) || isDescendant(root, path);
@@ -80,7 +81,7 @@ export function plannedOf(
   return {
     clusters: items.clustersOf(job.id),
     changed: items.pending(job.id),
-    ephemerals: job.kind === 'deleteTree' || job.kind === 'deleteChildren' ? job.facts.ephemerals : [],
+    ephemerals: jobKindOf(job.kind).isDeletion ? job.facts.ephemerals : [],
   };
 }
 

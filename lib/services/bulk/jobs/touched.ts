@@ -1,12 +1,11 @@
 import 'server-only';
 import type { RolePermission } from '@/lib/access/permissions';
 import type { ClusterPermissions } from '@/lib/access/roles';
+import type { ChangeKind } from '@/lib/api/changes';
 import { ApiError } from '@/lib/api/errors';
-import type { JobKind, JobOp, JobRequest } from '@/lib/api/jobs';
+import { findJobKind, jobKindOf, type JobKind } from '@/lib/api/job-kinds';
+import type { JobOp } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
-import type { ClusterSettings } from '@/lib/config/settings';
-import { joinPath, nodeName } from '@/lib/protocol/path';
-import { topmost } from '@/lib/data/subtree/roots';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
 import { needsLogin } from '@/lib/services/core/access/person';
@@ -18,83 +17,28 @@ import type { JobRecord, Touched } from './job-store';
 
 /** The subtrees that a job touches, and the permissions needed to request it, to see it, and to run each item. */
 
-type Needed = Touched & { readonly rights: readonly RolePermission[] };
-type Planned = Exclude<JobRequest, { kind: 'restore' }>;
+export type Needed = Touched & { readonly permissions: readonly RolePermission[] };
 
-const permissionFor: Readonly<Record<JobOp, RolePermission>> = {
+export const permissionFor: Readonly<Record<JobOp, RolePermission>> = {
   create: 'edit',
   set: 'edit',
   acl: 'acl',
   delete: 'delete',
 };
 
-/** A single change is only a job so that it can wait for approval. It needs the same permissions as a direct change. */
-const isSingle = (kind: JobKind): boolean => kind === 'change';
-
-/** The permission that a kind of job needs for its changes. `delete` and `acl` also cover whole subtrees. */
-const permissionOfKind = (kind: JobKind): RolePermission =>
-  kind === 'deleteTree' || kind === 'deleteChildren' ? 'delete' : kind === 'aclTree' ? 'acl' : 'jobs';
-
-const copied = (paths: readonly string[], to: string, into: boolean): string[] =>
-  topmost(paths).map((path) => (into ? joinPath(to, nodeName(path)) : to));
-
-/** Filtering by session or client reveals which znodes that client used. */
-const clientsPermission = ({
-  session,
-  client,
-}: Planned & { kind: 'undoChanges' }): readonly RolePermission[] =>
-  session === undefined && client === undefined ? [] : ['clients'];
-
-/** The content of a file is only known later, and is checked by `requireItems`. */
-function neededBy({ id }: ClusterSettings, request: Planned): Needed[] {
-  switch (request.kind) {
-    case 'deleteTree':
-      return [{ cluster: id, paths: topmost(request.paths), rights: ['delete'] }];
-    case 'deleteChildren':
-      return [{ cluster: id, paths: [request.path], rights: ['delete'] }];
-    case 'aclTree':
-      return [{ cluster: id, paths: topmost(request.paths), rights: ['acl'] }];
-    case 'copyTree':
-    case 'moveTree': {
-      const { from, to, into, kind } = request;
-      const source = { cluster: from.cluster, paths: topmost(from.paths) };
-      return [
-        kind === 'copyTree'
-          ? { ...source, isSource: true, rights: ['read'] }
-          : { ...source, rights: ['jobs', 'delete'] },
-        { cluster: id, paths: copied(from.paths, to, into), rights: ['jobs', 'edit'] },
-      ];
-    }
-    case 'import':
-      return [
-        {
-          cluster: id,
-          paths: [request.path],
-          rights: request.prune ? ['jobs', 'edit', 'delete'] : ['jobs', 'edit'],
-        },
-      ];
-    case 'undoChanges':
-      return [{ cluster: id, paths: [request.path], rights: ['jobs', ...clientsPermission(request)] }];
-    case 'bringOver':
-      return [{ cluster: id, paths: [request.path], rights: ['jobs'] }];
-    case 'change': {
-      const { op, path } = request.change;
-      // The operation of an undo is only known after planning.
-      return [{ cluster: id, paths: [path], rights: [op === 'undo' ? 'read' : permissionFor[op]] }];
-    }
-  }
-}
+export const isSingle = (kind: ChangeKind): boolean => findJobKind(kind)?.access === 'singleChange';
 
 /** Checks the permissions for a request before anything is read. Returns the subtrees that it touches. */
-export function requireRequest(cluster: ClusterSettings, request: Planned): Touched[] {
-  const needed = neededBy(cluster, request);
-  for (const { cluster: id, paths, rights } of needed)
-    for (const right of rights)
-      requirePermission(findCluster(id), right, isSingle(request.kind) ? { at: paths } : { below: paths });
-  return needed.map(({ rights: _, ...touched }) => touched);
+export function requireNeeded(kind: JobKind, needed: readonly Needed[]): Touched[] {
+  for (const { cluster, paths, permissions } of needed)
+    for (const permission of permissions)
+      requirePermission(findCluster(cluster), permission, isSingle(kind) ? { at: paths } : { below: paths });
+  return needed.map(({ permissions: _, ...touched }) => touched);
 }
 
-type Job = Pick<JobRecord, 'cluster' | 'path' | 'kind'> & {
+/** A stored job, or the summary entry of the journal, which may also have the kind `createPath`. */
+type Job = Pick<JobRecord, 'cluster' | 'path'> & {
+  readonly kind: ChangeKind;
   readonly facts: Pick<JobRecord['facts'], 'copy' | 'touched'>;
 };
 
@@ -106,7 +50,7 @@ export function touchedBy({ cluster, path, kind, facts }: Job): readonly Touched
   const { from, to } = copy;
   return [
     { cluster, paths: [to] },
-    { cluster: from.cluster, paths: [from.path], isSource: kind === 'copyTree' },
+    { cluster: from.cluster, paths: [from.path], isSource: findJobKind(kind)?.source === 'kept' },
   ];
 }
 
@@ -120,11 +64,12 @@ export const hasJobPermission = (job: Job, right: RolePermission): boolean =>
 /** Whether the caller may read everything that the job touches. It is hidden from other users. */
 export const seesJob = (job: Job): boolean => !needsLogin() || hasJobPermission(job, 'read');
 
-/** Throws unless the caller may run, stop or undo the job in every subtree that it changes. */
-export function requireJobs(job: Job, right = permissionOfKind(job.kind)): void {
-  if (!needsLogin() || isSingle(job.kind)) return;
+/** Throws unless the caller may run or stop the job in every subtree that it changes. */
+export function requireJobs(job: JobRecord): void {
+  const { access } = jobKindOf(job.kind);
+  if (!needsLogin() || access === 'singleChange') return;
   for (const { cluster, paths, isSource } of touchedBy(job))
-    if (isSource !== true) requirePermission(findCluster(cluster), right, { below: paths });
+    if (isSource !== true) requirePermission(findCluster(cluster), access, { below: paths });
 }
 
 function isMasked(id: string, path: string): boolean {
@@ -155,8 +100,9 @@ export function requireItems(
     const message = `You don't have the "${right}" permission for ${path}.`;
     throw new ApiError('FORBIDDEN', message, { right, cluster });
   };
+  const kindAccess = jobKindOf(kind).access;
   for (const { cluster, op, path, args } of items) {
-    if (!isSingle(kind)) requireAt(cluster, permissionOfKind(kind), path);
+    if (kindAccess !== 'singleChange') requireAt(cluster, kindAccess, path);
     requireAt(cluster, permissionFor[op], path);
     const { source } = args;
     if (source === undefined) continue;

@@ -1,5 +1,6 @@
 import 'server-only';
 import type { ChangeRow } from '@/lib/api/changes';
+import { findJobKind } from '@/lib/api/job-kinds';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { journalDatabase } from '../databases/journal-database';
 import { columns, rowOf, type StoredRow } from './journal-store';
@@ -37,7 +38,7 @@ export const summaryOfJob = (job: string): ChangeRow | null =>
 
 /** Returns the one change of a job that exists only so that this change could be reviewed. */
 export const soleChangeOf = ({ kind, items, job }: ChangeRow): ChangeRow | null =>
-  kind === 'change' && items === 1 && job !== null
+  findJobKind(kind)?.access === 'singleChange' && items === 1 && job !== null
     ? rowWhere('c.job = ? AND c.head = 0 ORDER BY c.id DESC LIMIT 1', job)
     : null;
 

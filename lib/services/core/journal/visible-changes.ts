@@ -1,5 +1,6 @@
 import 'server-only';
-import { undoOf, type ChangeRow, type ChangesQuery, type ChangesResponse } from '@/lib/api/changes';
+import type { ChangeRow, ChangesQuery, ChangesResponse } from '@/lib/api/changes';
+import { findJobKind } from '@/lib/api/job-kinds';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { currentVisibility } from '../access/visibility';
 import { journalIsDurable } from '../databases/journal-database';
@@ -33,10 +34,10 @@ export function visibleChange(cluster: string, row: ChangeRow): ChangeRow | null
   const visibility = currentVisibility(cluster);
   if (visibility.isWhole) return row;
   const { path, kind, job, message } = row;
+  const jobKind = findJobKind(kind);
   // A command's path is a member. Older copies did not record their source.
-  if (!path.startsWith('/') || kind === 'copyTree' || kind === 'moveTree') return null;
-  const isTree = undoOf[kind] === 'wholeJob' && kind !== 'createPath';
-  if (!(isTree ? visibility.seesBelow(path) : visibility.sees(path))) return null;
+  if (!path.startsWith('/') || (jobKind !== null && jobKind.source !== null)) return null;
+  if (!(jobKind === null ? visibility.sees(path) : visibility.seesBelow(path))) return null;
   if (job === null || message === null) return row;
   // The error message of one znode in a job may name the job's other znodes.
   const head = row.items === null ? journal().head(job) : null;

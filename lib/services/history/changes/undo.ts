@@ -2,6 +2,7 @@ import 'server-only';
 import { certaintyOf, type Doubt } from '@/lib/api/certainty';
 import type { ChangeResponse, UndoBlock, UndoResponse } from '@/lib/api/changes';
 import { ApiError, isApiError } from '@/lib/api/errors';
+import { findJobKind } from '@/lib/api/job-kinds';
 import type { JobRequest } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf } from '@/lib/protocol/acl';
@@ -148,8 +149,10 @@ export async function withUndoOffer<Response extends { readonly change: number |
 export function isRecorded({ row }: JournalEntry): boolean {
   const { id, undoes, job } = row;
   if (makerOf(id) === 'recorder' || (undoes !== null && makerOf(undoes) === 'recorder')) return true;
-  const kind = job === null ? null : journal().head(job)?.row.kind;
-  return kind === 'undoChanges' || kind === 'change';
+  const head = job === null ? null : journal().head(job);
+  const jobKind = head && findJobKind(head.row.kind);
+  // The journal does not store which items were marked.
+  return jobKind !== null && jobKind.recordedValues !== 'none';
 }
 
 export function readChange(cluster: ClusterSettings, id: number): Promise<ChangeResponse> {

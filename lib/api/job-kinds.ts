@@ -1,0 +1,168 @@
+import type { RolePermission } from '@/lib/access/permissions';
+
+/**
+ * All kinds of job, with the facts that services and pages decide by. The browser loads this file, so a kind's schema
+ * is in job-requests.ts, and its planner in lib/services/bulk/jobs. No field concerns approval, the journal or the
+ * audit log: they apply to the items of every plan, and no kind can opt out.
+ */
+
+export interface JobKindDefinition {
+  /**
+   * The permission to run or stop the job, which is needed in all subtrees that it changes. Each item also needs that of
+   * its operation. A `singleChange` is only a job so that it can wait for approval, and needs what a direct change needs.
+   */
+  readonly access: Extract<RolePermission, 'jobs' | 'delete' | 'acl'> | 'singleChange';
+  /** Whether the user must type a name before a plan with deletes runs. */
+  readonly confirmsDeletes: boolean;
+  /** Whether it writes values from the recorder, which ignores ACLs. With `marked`, such items have `isRecorded`. */
+  readonly recordedValues: 'none' | 'marked' | 'all';
+  /** What happens to the subtrees that it copies. Their values are read when it runs, so its plan cannot be saved. */
+  readonly source: 'kept' | 'deleted' | null;
+  /** Whether the job does nothing but delete subtrees. */
+  readonly isDeletion: boolean;
+  /** What happens to the ephemerals that its plan lists. */
+  readonly ephemerals: 'delete' | 'stay';
+  /** The roots that the title names until the plan arrives. Empty if only the server knows them. */
+  readonly titlePaths: (request: never) => readonly string[];
+  /** The paths in `cluster` for which the dialog of a new plan warns about applications that use them. */
+  readonly warnedPaths: (request: never, cluster: string) => readonly string[];
+  /** Whether a plan that is opened later, without its request, shows these warnings for its root. */
+  readonly warnsWhenOpened: boolean;
+  /** The key in the `jobs` catalogue for a plan without items, if the general text does not fit. */
+  readonly emptyText?: 'cleanup.nothing';
+  /** The key in the `jobs` catalogue for a note about the znodes that a plan creates. */
+  readonly createsText?: 'beginAnew';
+}
+
+// The schemas import this file, so these name only the fields that they read. Their callers check them against the requests.
+type CopySource = { readonly from: { readonly cluster: string; readonly paths: readonly string[] } };
+const onePath = ({ path }: { readonly path: string }): readonly string[] => [path];
+const allPaths = ({ paths }: { readonly paths: readonly string[] }): readonly string[] => paths;
+const sourcePaths = ({ from }: CopySource): readonly string[] => from.paths;
+const noPaths = (): readonly string[] => [];
+
+export const jobKindTable = {
+  deleteTree: {
+    access: 'delete',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: true,
+    ephemerals: 'delete',
+    titlePaths: allPaths,
+    warnedPaths: allPaths,
+    warnsWhenOpened: true,
+  },
+  aclTree: {
+    access: 'acl',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: allPaths,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
+  copyTree: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: 'kept',
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: sourcePaths,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
+  moveTree: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: 'deleted',
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: sourcePaths,
+    warnedPaths: ({ from }: CopySource, cluster: string) => (from.cluster === cluster ? from.paths : []),
+    warnsWhenOpened: false,
+  },
+  import: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'delete',
+    titlePaths: onePath,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+    createsText: 'beginAnew',
+  },
+  restore: {
+    access: 'jobs',
+    // It deletes only what the undone job created.
+    confirmsDeletes: false,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: noPaths,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
+  undoChanges: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'all',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: onePath,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
+  bringOver: {
+    access: 'jobs',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: onePath,
+    warnedPaths: noPaths,
+    warnsWhenOpened: false,
+  },
+  change: {
+    access: 'singleChange',
+    confirmsDeletes: true,
+    recordedValues: 'marked',
+    source: null,
+    isDeletion: false,
+    ephemerals: 'stay',
+    titlePaths: ({ change }: { readonly change: { readonly path: string } }) => [change.path],
+    warnedPaths: noPaths,
+    warnsWhenOpened: true,
+  },
+  deleteChildren: {
+    access: 'delete',
+    confirmsDeletes: true,
+    recordedValues: 'none',
+    source: null,
+    isDeletion: true,
+    ephemerals: 'delete',
+    titlePaths: onePath,
+    warnedPaths: onePath,
+    warnsWhenOpened: true,
+    emptyText: 'cleanup.nothing',
+  },
+} as const satisfies Record<string, JobKindDefinition>;
+
+export type JobKind = keyof typeof jobKindTable;
+export const jobKinds = Object.keys(jobKindTable) as readonly JobKind[];
+
+export const jobKindOf = (kind: JobKind): JobKindDefinition => jobKindTable[kind];
+
+/** Returns null for a kind of change that is not a kind of job, such as `createPath`. */
+export function findJobKind(kind: string): JobKindDefinition | null {
+  return Object.hasOwn(jobKindTable, kind) ? jobKindOf(kind as JobKind) : null;
+}

@@ -1,0 +1,150 @@
+import 'server-only';
+import { ApiError } from '@/lib/api/errors';
+import { jobKindOf } from '@/lib/api/job-kinds';
+import type { JobRequestOf } from '@/lib/api/jobs';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
+import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
+import { aclView, hiddenDigest } from '@/lib/protocol/acl';
+import type { Acl } from '@/lib/protocol/data';
+import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
+import { requireAllowed } from '@/lib/services/core/access/decide';
+import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import { findCluster } from '@/lib/services/core/clusters/find';
+import { requirePath } from '@/lib/services/core/clusters/views';
+import { ValueGate } from '@/lib/services/core/redaction/gate';
+import { expectedReads } from './expected-reads';
+import { NewKinds } from './new-kinds';
+import { zxidsOf, type PlanBuilder } from './plan';
+import type { Planner } from './planner';
+import { requireAbsent, requireExists, requireNotSystem } from './request-checks';
+import { TreeDeletes } from './tree-deletes';
+
+/** Plans to copy or move subtrees. Znodes are streamed, not held in memory. */
+
+type CopyRequest = JobRequestOf<'copyTree' | 'moveTree'>;
+
+const isMove = ({ kind }: CopyRequest): boolean => jobKindOf(kind).source === 'deleted';
+
+interface Copied {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** The sources do not overlap. */
+function copiesOf({ from, to, into }: CopyRequest): Copied[] {
+  return topmost(from.paths).map((path) => ({ from: path, to: into ? joinPath(to, nodeName(path)) : to }));
+}
+
+const targetsOf = (request: CopyRequest): string[] => copiesOf(request).map(({ to }) => to);
+
+async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promise<void> {
+  const { from, to, into } = request;
+  const source = findCluster(from.cluster);
+  from.paths.forEach(requirePath);
+  requirePath(to);
+  for (const path of from.paths) requireNotSystem(source, path);
+  const copies = copiesOf(request);
+  if (!into && copies.length > 1) {
+    throw new ApiError(
+      'BAD_REQUEST',
+      `${copies.length} znodes cannot all have the path ${to}. Put them below it instead.`,
+    );
+  }
+  const names = new Set<string>();
+  for (const copy of copies) {
+    requireNotSystem(cluster, copy.to);
+    if (names.has(copy.to)) throw new ApiError('BAD_REQUEST', `Two znodes would have the path ${copy.to}.`);
+    names.add(copy.to);
+    if (source.id === cluster.id && isWithin(copy.to, copy.from)) {
+      throw new ApiError(
+        'BAD_REQUEST',
+        `${copy.to} is ${copy.from} itself or below it, so it cannot go there.`,
+      );
+    }
+  }
+  if (isMove(request)) requireAllowed(source, 'prepare');
+  await requireExists(source, copies[0]!.from);
+  await requireExists(cluster, parentPath(copies[0]!.to));
+  for (const copy of copies) await requireAbsent(cluster, copy.to);
+}
+
+interface Copy {
+  readonly path: string;
+  readonly acl: readonly Acl[];
+}
+
+async function planCopy(target: ClusterSettings, request: CopyRequest, plan: PlanBuilder): Promise<void> {
+  const source = findCluster(request.from.cluster);
+  const roots = new Map(copiesOf(request).map(({ from, to }) => [from, to]));
+  plan.facts.expected = await expectedReads(source, [...roots.keys()], plan);
+  const targetTree = await plan.treeOf(target);
+  await plan.quotas.loadQuotas(target, targetTree);
+  const acls = await PlannedAcls.of(target, targetTree);
+  const sourceAcls = await PlannedAcls.of(source, await plan.treeOf(source));
+  const kinds = new NewKinds(target, plan);
+  const deletes = isMove(request) ? new TreeDeletes(source, sourceAcls, plan) : null;
+  const gate = new ValueGate(source);
+  const copied = new WeakMap<WalkPosition, Copy>();
+
+  /** If a znode is skipped, records that in the plan and returns null. */
+  const copyOf = async ({
+    path,
+    place,
+    stat,
+    readable,
+    acl,
+    isTooWide,
+  }: WalkedZnode): Promise<Copy | null> => {
+    const parent = place.parent === null ? null : (copied.get(place.parent) ?? null);
+    if (isTooWide === true) plan.skip(path, 'tooWide');
+    else if (stat === null || acl === null || !readable) plan.skip(path, 'unreadable');
+    else if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
+    else if (place.parent !== null && parent === null) plan.skip(path, 'noParent');
+    else if (hiddenDigest(acl) !== null) plan.skip(path, 'aclHidden');
+    else if (!(await sourceAcls.mayRead(path, acl))) plan.skip(path, 'unreadable');
+    else {
+      const at = parent === null ? roots.get(path)! : parent.path + path.slice(path.lastIndexOf('/'));
+      const isAllowed =
+        parent === null ? await acls.parentAllows(at, 'CREATE') : acls.grants(parent.acl, 'CREATE');
+      if (!isAllowed) plan.noteDenied(at);
+      await gate.recognise(path);
+      plan.facts.bytes += stat.dataLength;
+      const args = {
+        acl: aclView(acl),
+        source: { cluster: source.id, path, ...zxidsOf(stat) },
+        ...(await kinds.argsOf(nodeKindOf(stat.ephemeralOwner))),
+      };
+      plan.addFound({ cluster: target.id, op: 'create', path: at, args }, stat.dataLength);
+      return { path: at, acl };
+    }
+    return null;
+  };
+
+  await plan.visit(source, [...roots.keys()], { acl: true }, async (node) => {
+    plan.facts.read += 1;
+    const copy = await copyOf(node);
+    if (copy !== null) copied.set(node.place, copy);
+    if (copy === null) deletes?.keep(node.place);
+    else await deletes?.add(node);
+  });
+}
+
+export const copyPlanner: Planner<CopyRequest> = {
+  needs({ id }, request) {
+    const source = { cluster: request.from.cluster, paths: topmost(request.from.paths) };
+    return [
+      isMove(request)
+        ? { ...source, permissions: ['jobs', 'delete'] }
+        : { ...source, isSource: true, permissions: ['read'] },
+      { cluster: id, paths: targetsOf(request), permissions: ['jobs', 'edit'] },
+    ];
+  },
+  check: checkCopy,
+  facts: (_, { from, to, into }) => ({
+    copy: { from: { cluster: from.cluster, path: commonAncestorOf(topmost(from.paths)) }, to, into },
+  }),
+  roots: (request) => (isMove(request) ? topmost(request.from.paths) : targetsOf(request)),
+  plan: planCopy,
+};

@@ -1,0 +1,28 @@
+import 'server-only';
+import type { JobKind } from '@/lib/api/job-kinds';
+import type { JobRequestOf } from '@/lib/api/jobs';
+import { changePlanner } from './plan-change';
+import { cleanupPlanner } from './plan-cleanup';
+import { copyPlanner } from './plan-copy';
+import { importPlanner } from './plan-import';
+import { jobUndoPlanner } from './plan-restore';
+import { syncPlanner } from './plan-sync';
+import { aclTreePlanner, deleteTreePlanner } from './plan-trees';
+import { undoChangesPlanner } from './plan-undo-changes';
+import type { Planner } from './planner';
+
+/** A kind in lib/api/job-kinds.ts that lacks a schema or a planner fails to compile here. */
+const planners: { readonly [Kind in JobKind]: Planner<JobRequestOf<Kind>> } = {
+  deleteTree: deleteTreePlanner,
+  aclTree: aclTreePlanner,
+  copyTree: copyPlanner,
+  moveTree: copyPlanner,
+  import: importPlanner,
+  restore: jobUndoPlanner,
+  undoChanges: undoChangesPlanner,
+  bringOver: syncPlanner,
+  change: changePlanner,
+  deleteChildren: cleanupPlanner,
+};
+
+export const plannerOf = <Kind extends JobKind>(kind: Kind): Planner<JobRequestOf<Kind>> => planners[kind];
