@@ -64,3 +64,9 @@ export const fileHeaderBytes = 16;
 export const logMagic = 0x5a4b4c47;
 export const snapshotMagic = 0x5a4b534e;
 export const fileVersion = 2;
+
+/** Returns the logs that can have transactions after `zxid`. A log is named after its first one. Both lists are oldest first. */
+export function logsAfter<Log extends { readonly zxid: bigint }>(logs: readonly Log[], zxid: bigint): Log[] {
+  const first = logs.findLastIndex((log) => log.zxid <= zxid + 1n);
+  return logs.slice(Math.max(first, 0));
+}

@@ -6,7 +6,6 @@ import {
   currentSpanFolder,
   earlierSpanFolders,
   earlierSpansFolder,
-  logsAfter,
   nextEarlierSpanFolder,
   readSpan,
   spanFileName,
@@ -16,6 +15,7 @@ import {
   type Span,
   type SpanBase,
 } from '@/lib/data/history/spans';
+import { logsAfter } from '@/lib/protocol/txn';
 import { replaceFile, syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import { systemDisk } from '@/server/storage/disk';
 import { StorageError } from '@/server/storage/errors';

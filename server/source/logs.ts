@@ -2,10 +2,10 @@ import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { JuteError } from '@/lib/jute/error';
 import { formatZxid, zxidCounter, zxidEpoch } from '@/lib/protocol/zxid';
-import { StorageError } from '@/server/storage/errors';
 import type { Jump } from '@/server/storage/jumps';
+import { LogWalk, type LogVisitor } from '@/server/storage/loader';
 import { entryStart } from '@/server/storage/log-format';
-import { readLog } from '@/server/storage/log-reader';
+import type { LogEnd } from '@/server/storage/log-reader';
 import { readTxn, type Txn } from '@/server/tree/txn';
 import { searchLog } from './log-search';
 import type { LogFile } from './source';
@@ -14,8 +14,6 @@ import type { LogFile } from './source';
 
 /** Whether a new server or ensemble begins with this transaction. */
 export const isFirstEver = (zxid: bigint): boolean => zxidCounter(zxid) === 1n && zxidEpoch(zxid) <= 1n;
-
-class Stop extends Error {}
 
 /** The entry before a transaction does not have the preceding zxid. */
 export interface LogJump extends Jump {
@@ -26,45 +24,54 @@ export interface LogJump extends Jump {
 /** Returns false to stop. The transaction's data is valid only during the call. */
 export type TxnVisitor = (txn: Txn, jump: LogJump | null, file: string) => boolean;
 
-class LogsReader {
+class LogsReader implements LogVisitor<LogFile> {
   readonly notes: SourceNote[] = [];
+  readonly walk: LogWalk<LogFile>;
   private isAfterDamage = false;
   /** The end and the zxid of the last entry that was read in the current log. */
   private offset = 0;
   private lastRead: bigint | null = null;
+  /** The end of the entry that is being visited. */
+  private endOffset = 0;
 
   constructor(
-    private last: bigint,
+    logs: readonly LogFile[],
+    from: bigint,
     private readonly visit: TxnVisitor,
-  ) {}
-
-  private entry(file: string, payload: Buffer, next: bigint, endOffset: number): void {
-    const { last, isAfterDamage } = this;
-    const offset = (this.offset = entryStart(payload, endOffset));
-    if (next > last) {
-      const jump = next === last + 1n ? null : { file, offset, last, next, isAfterDamage };
-      if (!this.visit(readTxn(payload), jump, file)) throw new Stop();
-      this.last = next;
-    }
-    if (next >= last) this.isAfterDamage = false;
-    this.lastRead = next;
-    this.offset = endOffset;
+  ) {
+    this.walk = new LogWalk(logs, from, this);
   }
 
-  read(log: LogFile, isNewest: boolean): void {
-    [this.offset, this.lastRead] = [0, null];
-    let kind: 'logCutOff' | 'logDamaged' | null = 'logDamaged';
-    let hidesEntries = true;
-    try {
-      const end = readLog(
-        log.path,
-        (payload, next, end) => this.entry(log.path, payload, next, end),
-        isNewest,
-      );
-      [this.offset, kind, hidesEntries] = [end.offset, end.isTorn ? 'logCutOff' : null, end.isGuess];
-    } catch (error) {
-      if (!(error instanceof StorageError || error instanceof JuteError)) throw error;
-    }
+  onEntry(_log: LogFile, payload: Buffer, zxid: bigint, last: bigint, endOffset: number): void {
+    this.offset = entryStart(payload, endOffset);
+    this.endOffset = endOffset;
+    if (zxid <= last) this.pass(zxid, zxid === last);
+  }
+
+  onTxn(log: LogFile, payload: Buffer, zxid: bigint, jump: Jump | null): boolean {
+    const { isAfterDamage } = this;
+    if (!this.visit(readTxn(payload), jump && { ...jump, isAfterDamage }, log.path)) return false;
+    this.pass(zxid, true);
+    return true;
+  }
+
+  onEnd(log: LogFile, end: LogEnd): void {
+    this.offset = end.offset;
+    this.finish(log, end.isTorn ? 'logCutOff' : null, end.isGuess);
+  }
+
+  onDamage(log: LogFile): void {
+    this.finish(log, 'logDamaged', true);
+  }
+
+  /** Earlier damage hides nothing once an entry has the latest zxid. */
+  private pass(zxid: bigint, isLatest: boolean): void {
+    if (isLatest) this.isAfterDamage = false;
+    this.lastRead = zxid;
+    this.offset = this.endOffset;
+  }
+
+  private finish(log: LogFile, kind: 'logCutOff' | 'logDamaged' | null, hidesEntries: boolean): void {
     if (kind !== null && log.isSearched === true) {
       const { offset } = this;
       const written = this.search(log);
@@ -72,8 +79,9 @@ class LogsReader {
         [kind, hidesEntries] = written > this.offset ? ['logDamaged', true] : [null, false];
     }
     this.isAfterDamage ||= hidesEntries;
-    const zxid = formatZxid(this.lastRead ?? this.last);
+    const zxid = formatZxid(this.lastRead ?? this.walk.last);
     if (kind !== null) this.notes.push({ kind, file: path.basename(log.path), offset: this.offset, zxid });
+    [this.offset, this.lastRead] = [0, null];
   }
 
   private search(log: LogFile): number {
@@ -83,7 +91,7 @@ class LogsReader {
       const isNext = next === log.zxid || entryStart(payload, endOffset) === this.offset;
       this.isAfterDamage ||= isUnknownType || !isNext;
       try {
-        this.entry(log.path, payload, next, endOffset);
+        this.walk.take(log, payload, next, endOffset);
         isUnknownType = false;
       } catch (error) {
         if (!(error instanceof JuteError)) throw error;
@@ -95,13 +103,8 @@ class LogsReader {
 
 /** Visits each transaction after `from` once. Returns the damage that it passed. */
 export function readLogs(logs: readonly LogFile[], from: bigint, visit: TxnVisitor): SourceNote[] {
-  const first = logs.findLastIndex((log) => log.zxid <= from + 1n);
-  const reader = new LogsReader(from, visit);
-  try {
-    for (const log of logs.slice(Math.max(first, 0))) reader.read(log, log === logs.at(-1));
-  } catch (error) {
-    if (!(error instanceof Stop)) throw error;
-  }
+  const reader = new LogsReader(logs, from, visit);
+  reader.walk.run();
   return reader.notes;
 }
 

@@ -3,7 +3,8 @@ import path from 'node:path';
 import { isDamage, type SourceNote } from '@/lib/api/snapshots';
 import { formatZxid, zxidCounter } from '@/lib/protocol/zxid';
 import type { DataFile } from '@/server/storage/files';
-import { SnapshotDamage } from '@/server/storage/snapshot-reader';
+import { loadFirstReadable, snapshotsForState } from '@/server/storage/loader';
+import type { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { damageOf, emptyBase, loadBase, salvageBase, type BaseTree } from './base-tree';
 import { isFirstEver, lastZxidAt } from './logs';
 import { noLimit, replay, type Replayed } from './replay';
@@ -51,7 +52,7 @@ class Loader {
     // A strict load checks whether the transactions fit the empty tree.
     const mayBeFirst = this.options.isStrict === true ? zxidCounter(first) === 1n : isFirstEver(first);
     const hasEmpty = snapshots.length === 0 || (mayBeFirst && !hasOlder);
-    return [...snapshots.toReversed(), ...(hasEmpty ? [null] : [])];
+    return [...snapshotsForState(snapshots), ...(hasEmpty ? [null] : [])];
   }
 
   private load(start: DataFile | null): Promise<BaseTree> {
@@ -60,20 +61,26 @@ class Loader {
   }
 
   /** Returns null if the snapshot is damaged, or has parts of transactions after `limit`. */
-  private async from(start: DataFile | null, limit: bigint): Promise<Loaded | null> {
-    if (start !== null && (start.zxid > limit || this.skipped.has(start))) return null;
-    try {
-      const base = await this.load(start);
-      if (base.endZxid > limit) return null;
-      const replayed = await replay(base, () => this.load(start), this.files, limit, this.options);
-      if (start === null && this.options.isStrict === true && !this.beginsEmpty(replayed)) return null;
-      return { ...replayed, isExact: this.isExact(replayed) };
-    } catch (error) {
-      if (!(error instanceof SnapshotDamage) || start === null) throw error;
+  private from(start: DataFile | null, limit: bigint): Promise<Loaded | null> {
+    return this.fromFirst([start], limit);
+  }
+
+  private fromFirst(starts: readonly (DataFile | null)[], limit: bigint): Promise<Loaded | null> {
+    const skip = (damage: SnapshotDamage, start: DataFile | null): void => {
+      if (start === null) throw damage;
       const file = path.basename(start.path);
-      this.skipped.set(start, { kind: 'snapshotSkipped', file, detail: damageOf(error) });
-      return null;
-    }
+      this.skipped.set(start, { kind: 'snapshotSkipped', file, detail: damageOf(damage) });
+    };
+    return loadFirstReadable(starts, (start) => this.loadAndReplay(start, limit), skip);
+  }
+
+  private async loadAndReplay(start: DataFile | null, limit: bigint): Promise<Loaded | null> {
+    if (start !== null && (start.zxid > limit || this.skipped.has(start))) return null;
+    const base = await this.load(start);
+    if (base.endZxid > limit) return null;
+    const replayed = await replay(base, () => this.load(start), this.files, limit, this.options);
+    if (start === null && this.options.isStrict === true && !this.beginsEmpty(replayed)) return null;
+    return { ...replayed, isExact: this.isExact(replayed) };
   }
 
   private beginsEmpty({ base, beginsEmpty, count }: Replayed): boolean {
@@ -94,10 +101,8 @@ class Loader {
   }
 
   async latest(): Promise<LoadedSource> {
-    for (const start of this.starts) {
-      const loaded = await this.from(start, noLimit);
-      if (loaded !== null) return this.result(loaded, []);
-    }
+    const loaded = await this.fromFirst(this.starts, noLimit);
+    if (loaded !== null) return this.result(loaded, []);
     if (this.options.isStrict === true) throw await this.unreachable('its end');
     this.skipped.clear();
     // A crash leaves an empty snapshot, so the largest is likely to have the most.
@@ -160,7 +165,7 @@ class Loader {
 
   /** For a time before the logs: a snapshot that no transaction has changed until then. */
   private async snapshotAt(timeMs: number, snapshots: readonly DataFile[]): Promise<Loaded | null> {
-    for (const start of snapshots.toReversed()) {
+    for (const start of snapshotsForState(snapshots)) {
       const loaded = await this.from(start, start.zxid < 0n ? noLimit : start.zxid);
       if (loaded !== null && loaded.timeMs > 0 && loaded.timeMs <= timeMs) return loaded;
     }

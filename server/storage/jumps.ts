@@ -28,6 +28,10 @@ export interface Jump {
   readonly next: bigint;
 }
 
+/** Judges a jump without digests and snapshots. A single missing zxid is then assumed to be skipped. */
+export const isHoleByZxids = ({ last, next }: Pick<Jump, 'last' | 'next'>): boolean =>
+  skippedBetween(last, next) > 1n;
+
 interface TrackedJump extends Jump {
   readonly driftBefore: bigint | null;
   /** The last known drift after the jump, or null if there is none. */
@@ -84,8 +88,7 @@ export class Jumps {
     if (isAccounted) return false;
     const skipped = skippedBetween(last, next);
     if (skipped === 0n) return between.length > 0 && driftAfter !== null;
-    // Without digests, a single missing zxid is assumed to be skipped.
-    return driftAfter !== null || skipped > 1n;
+    return driftAfter !== null || isHoleByZxids({ last, next });
   }
 }
 

@@ -4,10 +4,10 @@ import type { Replayable, Snapshotable } from './contract';
 import { readFrom, withFile, type Disk } from './disk';
 import { diskError, recoveryAdvice, StorageError } from './errors';
 import { listLogs, listSnapshots, type DataFile, type Folders, truncateFile, removeFile } from './files';
-import { describeJump, Jumps, type Jump } from './jumps';
-import { entryStart } from './log-format';
+import { describeJump, type Jump } from './jumps';
+import { loadFirstReadable, replayLogs, snapshotsForState } from './loader';
 import { readLog, type LogEnd } from './log-reader';
-import { loadSnapshot, SnapshotDamage, type CrcHelper } from './snapshot-reader';
+import { loadSnapshot, type CrcHelper } from './snapshot-reader';
 
 /**
  * Restores the state from disk (Apache's FileTxnSnapLog.restore): the newest readable snapshot, then every later logged
@@ -61,7 +61,7 @@ export async function recover(
     state.beginRestore().finish(from);
   }
   const replayStartedMs = options.disk.nowMs();
-  const replayed = tryReplayLogs(state, logs, from, options);
+  const replayed = tryReplay(state, logs, from, options);
   if (typeof replayed === 'string') return startWithoutData(state, replayed, options, startedMs);
   const { zxid, txnCount, hole } = replayed;
   if (hole !== null) return startWithoutData(state, holeMessage(hole, options), options, startedMs);
@@ -118,17 +118,16 @@ function zxidOfEmptyFolder(options: RecoveryOptions): bigint {
 }
 
 async function restoreNewest(state: Snapshotable, options: RecoveryOptions): Promise<bigint | null> {
-  const snapshots = listSnapshots(options.snapDir, options.disk).reverse();
-  for (const snapshot of snapshots.slice(0, snapshotsTriedMax)) {
-    try {
+  const snapshots = snapshotsForState(listSnapshots(options.snapDir, options.disk));
+  const zxid = await loadFirstReadable(
+    snapshots.slice(0, snapshotsTriedMax),
+    async (snapshot) => {
       await loadSnapshot(snapshot, state.beginRestore(), options.disk, options.crcHelper);
       return snapshot.zxid;
-    } catch (error) {
-      if (!(error instanceof SnapshotDamage)) throw error;
-      options.warn(`${error.message}; trying an older one.`);
-    }
-  }
-  if (snapshots.length === 0) return null;
+    },
+    ({ message }) => options.warn(`${message}; trying an older one.`),
+  );
+  if (zxid !== null || snapshots.length === 0) return zxid;
   throw new StorageError(
     `None of the ${snapshots.length} snapshots in ${options.snapDir} can be read; the newest is ${snapshots[0]!.path}. ${recoveryAdvice}`,
   );
@@ -147,11 +146,11 @@ function holeMessage(hole: Jump, { isMember }: RecoveryOptions): string {
 class Overlap extends StorageError {}
 
 /** On a member, returns the error message if the logs overlap, because a leader can replace its data. */
-function tryReplayLogs(
-  ...[state, logs, from, options]: Parameters<typeof replayLogs>
-): ReturnType<typeof replayLogs> | string {
+function tryReplay(
+  ...[state, logs, from, options]: Parameters<typeof replayAndRepair>
+): ReturnType<typeof replayAndRepair> | string {
   try {
-    return replayLogs(state, logs, from, options);
+    return replayAndRepair(state, logs, from, options);
   } catch (error) {
     if (error instanceof Overlap && options.isMember) return error.message;
     throw error;
@@ -171,45 +170,36 @@ function startWithoutData(
   return { zxid: zxidNone, snapshotZxid: null, snapshotMs, txnCount: 0, txnMs: 0 };
 }
 
-function replayLogs(
+function replayAndRepair(
   state: Replayable,
   logs: readonly DataFile[],
   from: bigint,
   options: RecoveryOptions,
 ): { zxid: bigint; txnCount: number; hole: Jump | null } {
   const { warn, snapDir, disk } = options;
-  const jumps = new Jumps(state, listSnapshots(snapDir, disk));
-  const first = logs.findLastIndex((log) => log.zxid <= from + 1n);
-  let last = from;
-  let txnCount = 0;
-  for (const log of logs.slice(Math.max(first, 0))) {
-    let before: bigint | null = null;
-    const end = readLog(
-      log.path,
-      (payload, zxid, endOffset) => {
-        checkOrder(log, before, zxid, zxid <= from ? null : last);
-        before = zxid;
-        if (zxid <= from) return;
-        if (zxid !== last + 1n)
-          jumps.add({ file: log.path, offset: entryStart(payload, endOffset), last, next: zxid });
-        state.replay(payload);
-        jumps.replayed();
-        last = zxid;
-        txnCount += 1;
-      },
-      log === logs.at(-1),
-      disk,
-    );
-    if (end.repeats > 0) {
-      warn(
-        `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; the duplicates are skipped.`,
-      );
-    }
-    if (end.isTorn) dropTornEnd(log, end, log === logs.at(-1), options);
-  }
+  let before: bigint | null = null;
+  const { zxid, txnCount, jumps } = replayLogs(state, {
+    logs,
+    snapshots: listSnapshots(snapDir, disk),
+    from,
+    disk,
+    onEntry(log, _payload, next, last) {
+      checkOrder(log, before, next, next <= from ? null : last);
+      before = next;
+    },
+    onEnd(log, end, isNewest) {
+      before = null;
+      if (end.repeats > 0) {
+        warn(
+          `${log.path} holds ${end.repeats} transactions twice, as Apache's followers write them; the duplicates are skipped.`,
+        );
+      }
+      if (end.isTorn) dropTornEnd(log, end, isNewest, options);
+    },
+  });
   const hole = jumps.hole();
   if (hole === null) warnOfSkips(jumps.skips(), warn);
-  return { zxid: last, txnCount, hole };
+  return { zxid, txnCount, hole };
 }
 
 function warnOfSkips(skips: readonly Jump[], warn: (sentence: string) => void): void {

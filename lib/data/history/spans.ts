@@ -101,12 +101,6 @@ export function spanFiles(folder: string, kind: 'snapshot' | 'log'): SpanFile[] 
 export const bytesOfFiles = (files: readonly SpanFile[]): number =>
   files.reduce((sum, { bytes }) => sum + bytes, 0);
 
-/** Returns the logs that have the transactions after `zxid`. */
-export function logsAfter(logs: readonly SpanFile[], zxid: bigint): SpanFile[] {
-  const first = logs.findLastIndex((log) => log.zxid <= zxid + 1n);
-  return logs.slice(Math.max(first, 0));
-}
-
 const zxidKeys = new Set(['zxid', 'snapshot']);
 
 const textOf = (value: object): string =>

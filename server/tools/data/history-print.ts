@@ -2,12 +2,11 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { StorageError } from '@/server/storage/errors';
 import { listLogs, listSnapshots } from '@/server/storage/files';
-import { skippedBetween } from '@/server/storage/jumps';
-import { readLog } from '@/server/storage/log-reader';
-import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
+import { isHoleByZxids } from '@/server/storage/jumps';
+import { loadFirstReadable, LogWalk, snapshotsForHistory } from '@/server/storage/loader';
 import type { Database } from '@/server/processors/database';
 import { readTxn, type Txn } from '@/server/tree/txn';
-import { emptyDatabase } from './empty-database';
+import { initialDatabase, snapshotDatabase } from './empty-database';
 import type { LineOutput } from './output';
 import type { DataLocation } from './data-location';
 import type { Touch } from '@/server/tree/touched';
@@ -25,27 +24,12 @@ export interface HistoryOptions {
 
 type Complain = (sentence: string) => void;
 
-/**
- * Loads the oldest readable snapshot that the logs continue, which gives the longest history. A member that got its
- * tree from a leader also has older ones, such as the empty snapshot of its first start.
- */
 async function oldestTree(location: DataLocation, complain: Complain): Promise<Database> {
-  const snapshots = listSnapshots(location.snapDir);
-  const firstLogged = listLogs(location.logDir)[0]?.zxid ?? 0n;
-  const first = snapshots.findLastIndex(({ zxid }) => zxid < firstLogged);
-  for (const snapshot of snapshots.slice(Math.max(first, 0))) {
-    const database = emptyDatabase();
-    try {
-      await readSnapshot(snapshot, database.beginRestore());
-      return database;
-    } catch (error) {
-      if (!(error instanceof SnapshotDamage)) throw error;
-      complain(`${error.message}; a newer one is used.`);
-    }
-  }
-  const database = emptyDatabase();
-  database.beginRestore().finish(0n);
-  return database;
+  const snapshots = snapshotsForHistory(listSnapshots(location.snapDir), listLogs(location.logDir));
+  const database = await loadFirstReadable(snapshots, snapshotDatabase, ({ message }) =>
+    complain(`${message}; a newer one is used.`),
+  );
+  return database ?? initialDatabase();
 }
 
 const shownMax = 80;
@@ -108,21 +92,21 @@ export async function printHistory(
   const history = new ZnodeHistory(database, options.path);
   const logs = listLogs(location.logDir);
   if (logs.length === 0) throw new StorageError(`${location.logDir} holds no transaction log.`);
-  let [last, isComplete] = [0n, true];
-  const visit = (payload: Buffer, zxid: bigint): void => {
-    // Two logs may share transactions.
-    if (zxid <= last) return;
-    if (last > 0n && skippedBetween(last, zxid) > 1n) {
-      isComplete = false;
-      complain(`Transactions between ${formatZxid(last)} and ${formatZxid(zxid)} are missing.`);
-      if (zxid > begin) history.missed(zxid);
-    }
-    last = zxid;
-    const txn = readTxn(payload);
-    const changes = zxid > begin ? history.apply(txn) : history.earlier(txn);
-    if (zxid < options.from || zxid > options.to) return;
-    for (const change of changes) out.line(options.isJson ? jsonOf(txn, change) : lineOf(txn, change));
-  };
-  for (const log of logs) readLog(log.path, visit, log === logs.at(-1));
+  let isComplete = true;
+  // The walk begins before the snapshot, because earlier transactions are printed too.
+  new LogWalk(logs, 0n, {
+    onTxn(_log, payload, zxid, jump) {
+      if (jump !== null && jump.last > 0n && isHoleByZxids(jump)) {
+        isComplete = false;
+        complain(`Transactions between ${formatZxid(jump.last)} and ${formatZxid(zxid)} are missing.`);
+        if (zxid > begin) history.missed(zxid);
+      }
+      const txn = readTxn(payload);
+      const changes = zxid > begin ? history.apply(txn) : history.earlier(txn);
+      if (zxid >= options.from && zxid <= options.to)
+        for (const change of changes) out.line(options.isJson ? jsonOf(txn, change) : lineOf(txn, change));
+      return true;
+    },
+  }).run();
   return isComplete;
 }

@@ -2,8 +2,8 @@ import fs from 'node:fs';
 import { diskError, StorageError } from '@/server/storage/errors';
 import { listSnapshots, type SnapshotFile } from '@/server/storage/files';
 import { purgeable } from '@/server/storage/purge';
-import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
-import { emptyDatabase } from './empty-database';
+import { SnapshotDamage } from '@/server/storage/snapshot-reader';
+import { snapshotDatabase } from './empty-database';
 import type { LineOutput } from './output';
 import type { DataLocation } from './data-location';
 
@@ -22,7 +22,7 @@ export async function runPurge(
   for (const snapshot of listSnapshots(location.snapDir).reverse()) {
     if (kept.length === retainCount) break;
     try {
-      await readSnapshot(snapshot, emptyDatabase().beginRestore());
+      await snapshotDatabase(snapshot);
       kept.push(snapshot);
     } catch (error) {
       if (!(error instanceof SnapshotDamage)) throw error;

@@ -4,12 +4,12 @@ import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import type { Database } from '@/server/processors/database';
 import { StorageError } from '@/server/storage/errors';
 import { listLogs, listSnapshots, type DataFile, type SnapshotFile } from '@/server/storage/files';
-import { readLog, type LogEnd } from '@/server/storage/log-reader';
+import type { LogEnd } from '@/server/storage/log-reader';
 import { describeJump, Jumps, skippedBetween, type Jump } from '@/server/storage/jumps';
-import { entryStart } from '@/server/storage/log-format';
+import { LogWalk, type LogVisitor } from '@/server/storage/loader';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
-import { emptyDatabase } from './empty-database';
+import { emptyDatabase, initialDatabase, snapshotDatabase } from './empty-database';
 import type { DataLocation } from './data-location';
 import { checkNames } from './verify-names';
 import type { Level } from './verify-names';
@@ -59,8 +59,8 @@ export async function verify(
       'error',
       `None of the ${snapshots.length} snapshots in ${location.snapDir} can be read: the server cannot start.`,
     );
-  const check = new LogCheck({ snapshots, readable, digests, checksumsOnly, report });
-  const { transactions, zxid } = await check.run(logs);
+  const check = new LogCheck({ logs, snapshots, readable, digests, checksumsOnly, report });
+  const { transactions, zxid } = await check.run();
   if (snapshots.length === 0 && transactions > 0) {
     report(
       'error',
@@ -110,6 +110,7 @@ function skipNode(_path: string, reader: { buffer(): unknown; offset: number }):
 }
 
 interface LogCheckOptions {
+  readonly logs: readonly DataFile[];
   readonly snapshots: readonly SnapshotFile[];
   readonly readable: readonly SnapshotFile[];
   readonly digests: ReadonlyMap<bigint, SnapshotDigest>;
@@ -117,19 +118,15 @@ interface LogCheckOptions {
   readonly report: Report;
 }
 
-/** Interrupts a log at a gap that a snapshot covers. The log is then read again with that snapshot's tree. */
-class GapCovered extends Error {
-  constructor(readonly snapshot: SnapshotFile) {
-    super();
-  }
-}
-
 const noDigests = { drift: (): null => null };
 
-class LogCheck {
+class LogCheck implements LogVisitor<DataFile> {
   private database: Database | null = null;
-  /** The zxid of the snapshot that the logs are applied to. */
-  private from = -1n;
+  private readonly walk: LogWalk<DataFile>;
+  /** The snapshot that covers the gap at which the walk stopped. The log is read again with its tree. */
+  private covering: SnapshotFile | undefined;
+  /** The zxid of the last entry that was counted in the current log. */
+  private counted: bigint | null = null;
   private lastLogged = -1n;
   private transactions = 0;
   private mismatches = 0;
@@ -139,12 +136,13 @@ class LogCheck {
 
   constructor(private readonly options: LogCheckOptions) {
     this.jumps = new Jumps(noDigests, []);
+    this.walk = new LogWalk(options.logs, -1n, this);
   }
 
-  async run(logs: readonly DataFile[]): Promise<{ transactions: number; zxid: bigint }> {
-    const { readable } = this.options;
+  async run(): Promise<{ transactions: number; zxid: bigint }> {
+    const { readable, logs } = this.options;
     await this.startFrom(readable[0]);
-    for (const log of logs) await this.checkLog(log, log === logs.at(-1));
+    for (const log of logs) await this.checkLog(log);
     this.reportJumps();
     this.checkOwners();
     const newest = readable.at(-1)?.zxid ?? 0n;
@@ -162,14 +160,11 @@ class LogCheck {
   /** Applies further transactions to this snapshot's tree, or to an empty tree without a snapshot. */
   private async startFrom(snapshot: SnapshotFile | undefined): Promise<void> {
     const { checksumsOnly, snapshots } = this.options;
-    this.from = snapshot?.zxid ?? -1n;
+    this.walk.last = snapshot?.zxid ?? -1n;
     this.isApplying = true;
     this.jumps = new Jumps(noDigests, snapshots);
     if (checksumsOnly) return;
-    const database = emptyDatabase();
-    const restore = database.beginRestore();
-    if (snapshot === undefined) restore.finish(0n);
-    else await readSnapshot(snapshot, restore);
+    const database = snapshot === undefined ? initialDatabase() : await snapshotDatabase(snapshot);
     database.onDigestMismatch = (zxid) => {
       if (this.mismatches === 0) this.firstMismatch = zxid;
       this.mismatches += 1;
@@ -178,7 +173,7 @@ class LogCheck {
     this.jumps = new Jumps(database, snapshots);
   }
 
-  private async checkLog(log: DataFile, isNewest: boolean): Promise<void> {
+  private async checkLog(log: DataFile): Promise<void> {
     const { report } = this.options;
     if (log.zxid <= this.lastLogged) {
       report(
@@ -186,57 +181,46 @@ class LogCheck {
         `${log.path} overlaps the previous log: its name says that it begins with ${formatZxid(log.zxid)}, but the previous log ends with ${formatZxid(this.lastLogged)}.`,
       );
     }
-    for (let passed = 0, isRead = false; !isRead;) {
-      let index = 0;
-      try {
-        const end = readLog(
-          log.path,
-          (payload, zxid, endOffset) => {
-            index += 1;
-            if (index <= passed) return;
-            if (index === 1 && zxid !== log.zxid)
-              report(
-                'error',
-                `${log.path} begins with transaction ${formatZxid(zxid)}, which does not match its name.`,
-              );
-            this.visit(log, payload, zxid, entryStart(payload, endOffset));
-            passed = index;
-          },
-          isNewest,
-        );
-        this.reportEnd(log, end);
-        isRead = true;
-      } catch (error) {
-        if (error instanceof GapCovered) {
-          await this.startFrom(error.snapshot);
-          continue;
-        }
-        if (!(error instanceof StorageError)) throw error;
-        report('error', error.message);
-        this.isApplying = false;
-        isRead = true;
-      }
-    }
+    this.counted = null;
+    while (!this.walk.read(log)) await this.startFrom(this.covering);
   }
 
-  private visit(log: DataFile, payload: Buffer, zxid: bigint, offset: number): void {
-    const last = this.lastLogged > this.from ? this.lastLogged : this.from;
-    if (last >= 0n && zxid > last + 1n) this.jump({ file: log.path, offset, last, next: zxid });
+  onEntry(log: DataFile, payload: Buffer, zxid: bigint): void {
+    if (this.counted !== null && zxid <= this.counted) return;
+    if (this.counted === null && zxid !== log.zxid)
+      this.options.report(
+        'error',
+        `${log.path} begins with transaction ${formatZxid(zxid)}, which does not match its name.`,
+      );
     this.transactions += 1;
-    this.lastLogged = zxid;
-    this.apply(log, payload, zxid);
-    this.jumps.replayed();
+    this.counted = this.lastLogged = zxid;
+    if (this.options.checksumsOnly) this.apply(log, payload, zxid);
   }
 
-  /** Continues from a snapshot that covers the gap, if there is one. */
-  private jump(jump: Jump): void {
-    const { last, next } = jump;
-    const snapshot = this.options.readable.find(
+  onTxn(log: DataFile, payload: Buffer, zxid: bigint, jump: Jump | null): boolean {
+    if (jump !== null && jump.last >= 0n) {
+      this.covering = this.snapshotCovering(jump);
+      if (this.covering !== undefined) {
+        this.options.report('note', `${describeJump(jump)}; ${this.covering.path} covers the gap.`);
+        return false;
+      }
+      this.jumps.add(jump);
+    }
+    if (!this.options.checksumsOnly) this.apply(log, payload, zxid);
+    this.jumps.replayed();
+    return true;
+  }
+
+  onDamage(_log: DataFile, error: Error): void {
+    this.options.report('error', error.message);
+    this.isApplying = false;
+  }
+
+  private snapshotCovering({ last, next }: Jump): SnapshotFile | undefined {
+    if (skippedBetween(last, next) === 0n) return undefined;
+    return this.options.readable.find(
       ({ zxid }) => zxid > last && (zxid >= next || skippedBetween(zxid, next) === 0n),
     );
-    if (snapshot === undefined || skippedBetween(last, next) === 0n) return this.jumps.add(jump);
-    this.options.report('note', `${describeJump(jump)}; ${snapshot.path} covers the gap.`);
-    throw new GapCovered(snapshot);
   }
 
   private reportJumps(): void {
@@ -260,7 +244,7 @@ class LogCheck {
     );
   }
 
-  private reportEnd(log: DataFile, end: LogEnd): void {
+  onEnd(log: DataFile, end: LogEnd): void {
     if (end.repeats > 0)
       this.options.report(
         'note',
@@ -279,6 +263,7 @@ class LogCheck {
     }
   }
 
+  /** Without a tree, only checks that the transaction can be decoded. */
   private apply(log: DataFile, payload: Buffer, zxid: bigint): void {
     const { database } = this;
     if (database !== null && (!this.isApplying || zxid <= database.lastApplied)) return;
