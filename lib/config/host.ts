@@ -1,4 +1,5 @@
 import type { ChildProcess, SerializationType } from 'node:child_process';
+import type { Log } from './log';
 import type { ConsoleSettings } from './settings';
 import type { StopHook, StopHooks, StopPhase } from './stop-hooks';
 
@@ -6,12 +7,6 @@ import type { StopHook, StopHooks, StopPhase } from './stop-hooks';
  * The launcher passes the settings, the log and lifecycle hooks to the code that Next runs. The launcher and Next's
  * bundles have separate copies of this module, so they share the host through a registered symbol on `globalThis`.
  */
-
-export interface Log {
-  info(fields: object, message: string): void;
-  warn(fields: object, message: string): void;
-  error(fields: object, message: string): void;
-}
 
 export interface ConsoleHost {
   readonly version: string;

@@ -1,4 +1,4 @@
-import type { Log } from './host';
+import type { Log } from './log';
 
 /**
  * The phases of the console's shutdown, in order, with the time that each may take. The total is three seconds, which

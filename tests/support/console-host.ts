@@ -1,7 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { installHost, type Log } from '@/lib/config/host';
+import { installHost } from '@/lib/config/host';
+import type { Log } from '@/lib/config/log';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import { defaultAudit } from '@/lib/config/audit-schema';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
