@@ -1,3 +1,5 @@
+import { consoleHost } from './host';
+
 /**
  * The services' only source of the time of day and of periodic timers. Tests install a clock that they advance
  * (tests/support/test-clock.mjs). Timeouts of requests do not use it: they measure real waiting with `performance.now()`.
@@ -9,10 +11,15 @@ export interface Clock {
   after(delayMs: number, run: () => Promise<void> | void): () => void;
 }
 
+/** Nothing awaits a timer's work, so its failure would be an unhandled rejection. */
+function logFailure(error: unknown): void {
+  consoleHost().log.error({ event: 'timerFailed', err: error }, 'scheduled work failed');
+}
+
 const systemClock: Clock = {
   now: () => Date.now(),
   after(delayMs, run) {
-    const timer = setTimeout(run, delayMs).unref();
+    const timer = setTimeout(() => void Promise.resolve(run()).catch(logFailure), delayMs).unref();
     return () => clearTimeout(timer);
   },
 };

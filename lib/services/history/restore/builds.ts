@@ -102,7 +102,13 @@ function makeRoom(): void {
       'TOO_MANY',
       'The console is building other data folders, and builds one set at a time.',
     );
-  for (const oldest of all.slice(0, Math.max(all.length + 1 - retainedMax, 0))) void remove(oldest);
+  for (const oldest of all.slice(0, Math.max(all.length + 1 - retainedMax, 0)))
+    remove(oldest).catch((error: unknown) =>
+      consoleHost().log.error(
+        { event: 'buildNotRemoved', err: error },
+        'old data folders could not be removed',
+      ),
+    );
 }
 
 export function startBuild(cluster: ClusterSettings, request: RecoveryBuildRequest): RecoveryBuild {
