@@ -43,7 +43,7 @@ export function UndoScope({ cluster, subject }: { readonly cluster: string; read
       purposeOf(subject) !== 'restoreDeleted' && kinds?.map((one) => action(one).label).join(' · '),
     ],
   ];
-  const given = facts.filter(([, value]) => value);
+  const given = facts.filter(([, value]) => Boolean(value));
   if (given.length === 0) return null;
   return (
     <dl className="flex flex-wrap gap-x-4 gap-y-1 text-sm">

@@ -75,7 +75,7 @@ declare module 'node-zookeeper-client' {
     options: { retries: number };
     connectionManager: ConnectionManager;
     connect(): void;
-    close(): void;
+    close(): unknown;
     addAuthInfo(scheme: string, auth: Buffer): void;
     onConnectionManagerState(state: number): void;
   }
@@ -180,7 +180,7 @@ declare module 'node-zookeeper-client/lib/ConnectionManager.js' {
     registerExistenceWatcher(path: string, watcher: Watcher): void;
     setState(state: number): void;
     connect(): void;
-    close(): void;
+    close(): unknown;
     queue(request: OutgoingRequest, callback?: Packet['callback']): void;
     addAuthInfo(scheme: string, auth: Buffer): void;
     onSocketConnected(): void;

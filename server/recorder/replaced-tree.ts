@@ -42,12 +42,12 @@ export class ReplacedTree implements ZabStorage, ZabState {
   }
 
   whenReplaceable(done: () => void): void {
-    this.disk.whenReplaceable(() =>
+    this.disk.whenReplaceable(() => {
       this.applier.saveTree().then(
         () => this.handle(done),
         (error: unknown) => this.failed(error as Error),
-      ),
-    );
+      );
+    });
   }
 
   /**

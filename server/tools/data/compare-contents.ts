@@ -158,7 +158,7 @@ function liveSide(given: string, options: ContentsOptions, refused: (path: strin
       yield [{ ...contentOf(record, record.path, false), versions }];
     }
   }
-  return { batches: contents(), close: () => client.close() };
+  return { batches: contents(), close: () => void client.close() };
 }
 
 function sideOf(

@@ -18,7 +18,7 @@ async function sessionsOf(
   if (sessionsBytes((await visibleOverview(cluster)).members) > ownReadBytesMax) {
     const next =
       'Sessions are old or missing: reading so many makes members pause. Ask the person to load them on the Sessions page.';
-    return { ...(await lastSessions(cluster)), next };
+    return { ...lastSessions(cluster), next };
   }
   const { reading } = await readSessions(cluster);
   if (reading?.sources.every(({ fault }) => fault === null)) return { reading };
@@ -42,7 +42,7 @@ const sessions = clusterTool(
   },
   async (cluster, { id, address, limit }) => {
     const { reading, next } = await sessionsOf(cluster);
-    if (id !== undefined) return { data: await readSession(cluster, id), next };
+    if (id !== undefined) return { data: readSession(cluster, id), next };
     if (reading === null) return { data: null, next };
     const matching = reading.sessions
       .filter((session) => (session.address ?? '').includes(address))

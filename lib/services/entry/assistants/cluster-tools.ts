@@ -28,7 +28,7 @@ const clusters: Tool = {
     'Lists the ZooKeeper clusters with their worst problem and your permissions there. Start here.',
   input: z.strictObject({}),
   async run() {
-    const all = (await listClusters()).clusters.map(
+    const all = listClusters().clusters.map(
       ({ id, label, production, readOnly, members, health, grants }) => ({
         id,
         label,
