@@ -8,19 +8,11 @@ import { useProblemText } from '@/components/ui/problem-text';
 import { RecoveryLink } from '@/components/ui/recovery-link';
 import { Since } from '@/components/ui/values';
 import type { ClusterHealth } from '@/lib/api/clusters';
-import type { ProblemKind } from '@/lib/api/problem-kinds';
+import { problemKinds } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import type { FleetRow } from './fleet-rows';
-
-/** The texts of these problems already name the unreachable members. */
-const kindsThatNameMembers: ReadonlySet<ProblemKind> = new Set([
-  'noneAnswers',
-  'noLeader',
-  'memberDown',
-  'outOfReach',
-]);
 
 /** Shows each problem of a cluster with its age, or why its state is unknown. */
 export function FleetStatus({ row }: { readonly row: FleetRow }) {
@@ -38,7 +30,7 @@ export function FleetStatus({ row }: { readonly row: FleetRow }) {
   const isSilent = health.problem?.kind === 'noneAnswers';
   // If no member answers, a line for each member would only repeat that.
   const shown = health.problems.filter(
-    ({ kind, member }) => !(isSilent && member !== null && kindsThatNameMembers.has(kind)),
+    ({ kind, member }) => !(isSilent && member !== null && problemKinds[kind].namesAbsent),
   );
   const more = health.problemCount - shown.length;
   // The width gives the list a line of its own on a phone.
@@ -96,7 +88,7 @@ function Notes({ row, health }: { readonly row: FleetRow; readonly health: Clust
         <li className={stateTextClass.warn}>{t(`redundancy.${redundancy}`)}</li>
       )}
       {row.restart !== null && <li className={stateTextClass.restarting}>{t('restarting')}</li>}
-      {down.length > 0 && !problems.some(({ kind }) => kindsThatNameMembers.has(kind)) && (
+      {down.length > 0 && !problems.some(({ kind }) => problemKinds[kind].namesAbsent) && (
         <li className={stateTextClass.warn}>{t('down', { members: down.join(', ') })}</li>
       )}
       {looking && problems.length === 0 && <li className={stateTextClass.warn}>{t('looking')}</li>}

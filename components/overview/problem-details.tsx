@@ -14,7 +14,7 @@ import { CopyLine } from '@/components/ui/values';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { originSentences, problemCommand, type OriginSentence } from '@/lib/api/problem-figures';
-import { problemKinds, type ProblemKind } from '@/lib/api/problem-kinds';
+import { problemKinds } from '@/lib/api/problem-kinds';
 import { problemPage } from '@/lib/api/problem-page';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
@@ -22,19 +22,11 @@ import { usePermissions } from '@/lib/queries/permissions';
 import { useRecorder } from '@/lib/queries/recorder';
 import { SilenceButton } from './silence-button';
 
-/** The problems that znode changes cause, with the kind of change. Null means any kind. */
-const causingChangeKinds: Partial<Record<ProblemKind, 'create' | 'set' | null>> = {
-  moreZnodes: 'create',
-  newZnodes: 'create',
-  moreEphemerals: 'create',
-  moreData: null,
-  watchStorm: 'set',
-};
-
 /** Returns the link to the changes that caused a problem, from the time it began. */
 function causingChangesLink(cluster: string, { kind, origin, since }: Problem): string {
+  const { causedBy } = problemKinds[kind];
   return pagePaths.changes(cluster, origin?.place?.path, {
-    kinds: causingChangeKinds[kind] ?? undefined,
+    kinds: causedBy === 'any' ? undefined : causedBy,
     from: Math.round(since),
   });
 }
@@ -83,7 +75,7 @@ function ProblemButtons({
   const pages = useTranslations('overview.problems.pages');
   const kerberos = useTranslations('members.kerberos');
   const mayTest = usePermissions(cluster).hasAll('members');
-  const { page } = problemKinds[problem.kind];
+  const { page, causedBy } = problemKinds[problem.kind];
   const isKerberos = problem.kind === 'loginFailed' && problem.words?.['method'] === 'kerberos';
   return (
     <div className="mt-0.5 flex flex-wrap gap-2">
@@ -94,9 +86,7 @@ function ProblemButtons({
       </Link>
       <RecoveryLink cluster={cluster} problems={[problem]} />
       <WhatChanged cluster={cluster} subject={problem} />
-      {causingChangeKinds[problem.kind] !== undefined && (
-        <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />
-      )}
+      {causedBy !== undefined && <ChangesLink cluster={cluster} problem={problem} label={t('makers')} />}
       {silences !== null && problem.tone !== 'note' && (
         <SilenceButton cluster={cluster} problem={problem} silences={silences} />
       )}

@@ -81,27 +81,15 @@ export interface Verdict {
 
 /** Whether a problem is about the members, and not about the console, a client or the data of an application. */
 function isOfMembers({ kind, member }: Problem): boolean {
-  if (kind === 'slowConsole' || kind === 'loginFailed' || kind === 'restartStopped') return false;
-  if (kind === 'certificateNearEnd') return member !== null;
-  const { page } = problemKinds[kind];
-  return page === 'members' || page === 'metrics' || kind === 'filesNearLimit';
+  const { verdict } = problemKinds[kind];
+  return verdict === 'members' || (verdict === 'namedMember' && member !== null);
 }
-
-/** These harm ZooKeeper itself, or show that it does not keep its clients' sessions. */
-const harmfulKinds: readonly ProblemKind[] = [
-  'largeSession',
-  'expiringSessions',
-  'breakingConnections',
-  'moreConnections',
-  'moreEphemerals',
-  'moreData',
-];
 
 /** Returns what grows. A note counts too: it needs no alert, but the cluster is not simply healthy. */
 export function growthOf({ problems, notes = [] }: Health): 'znodes' | 'watches' | null {
-  const kinds = [...problems, ...notes].map(({ kind }) => kind);
-  if (kinds.includes('newZnodes') || kinds.includes('moreZnodes')) return 'znodes';
-  return kinds.includes('growingWatches') || kinds.includes('moreWatches') ? 'watches' : null;
+  const verdicts = [...problems, ...notes].map(({ kind }) => problemKinds[kind].verdict);
+  if (verdicts.includes('znodes')) return 'znodes';
+  return verdicts.includes('watches') ? 'watches' : null;
 }
 
 /** Whether the running restart explains every member that does not serve. */
@@ -152,7 +140,7 @@ export function verdictOf(health: Health & Pick<OverviewResponse, 'restart'>): V
     return { title: 'restarting', detail, tone: 'planned' };
   if (own.length > 0) return { title: kind === 'safe' ? 'troubled' : kind, detail, tone: 'warn' };
   if (kind !== 'safe' && kind !== 'standaloneUp') return { title: kind, detail, tone: 'warn' };
-  if (health.problems.some((problem) => harmfulKinds.includes(problem.kind)))
+  if (health.problems.some((problem) => problemKinds[problem.kind].verdict === 'harm'))
     return { title: 'troubled', detail, tone: 'warn' };
   return growthOf(health) === null
     ? { title: kind, detail, tone: 'good' }

@@ -1,19 +1,11 @@
 'use client';
 
 import { useTranslations } from 'use-intl';
+import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { pagePaths } from '@/lib/queries/paths';
 import { buttonClass } from './button';
 import { Link } from './link';
-
-const kinds: readonly Problem['kind'][] = [
-  'noneAnswers',
-  'noLeader',
-  'dataLost',
-  'crashLoop',
-  'memberDown',
-  'notJoined',
-];
 
 export interface RecoveryLinkProps {
   readonly cluster: string;
@@ -24,7 +16,7 @@ export interface RecoveryLinkProps {
 
 export function RecoveryLink({ cluster, problems, className = buttonClass() }: RecoveryLinkProps) {
   const t = useTranslations('frame.pages');
-  const problem = problems?.find(({ kind }) => kinds.includes(kind));
+  const problem = problems?.find(({ kind }) => problemKinds[kind].offersRecovery);
   if (problems !== undefined && problem === undefined) return null;
   return (
     <Link href={pagePaths.recovery(cluster, problem?.member ?? undefined)} className={className}>

@@ -82,10 +82,10 @@ export function originSentences({ kind, origin }: Problem, locale: string): Orig
   const format = formatterOf(kind);
   const sentences: OriginSentence[] = [];
   const { place = null, client = null } = origin ?? {};
-  const { place: placeKey = 'has' } = problemKinds[kind];
+  const { place: placeKey = 'has', client: clientKey } = problemKinds[kind];
   if (place !== null && placeKey !== null) {
     const { path, count: figure, watches } = place;
-    const isSmall = kind === 'watchStorm' && figure < 10;
+    const isSmall = placeKey === 'changes' && figure < 10;
     const values = {
       count: isSmall ? formatNumber(figure, locale, 1) : format(figure, locale),
       watches: count(watches ?? 0, locale),
@@ -99,16 +99,11 @@ export function originSentences({ kind, origin }: Problem, locale: string): Orig
   if (client !== null && (placeKey !== null || client.session !== null)) {
     const { address: text, session, count: figure, isCertain } = client;
     const values = { count: count(figure ?? 0, locale), watches: '' };
-    const key = kind === 'answerNearLimit' ? 'reads' : isCertain ? 'owns' : 'mayWatch';
+    const key = clientKey === 'reads' ? clientKey : isCertain ? 'owns' : 'mayWatch';
     if (session === null) sentences.push({ key, values, subject: { kind: 'host', text } });
     else
       sentences.push({
-        key:
-          kind === 'largeSession' || kind === 'breakingConnections'
-            ? 'session'
-            : isCertain
-              ? 'writes'
-              : 'mayWrite',
+        key: clientKey === 'session' ? clientKey : isCertain ? 'writes' : 'mayWrite',
         values,
         subject: { kind: 'session', text, session },
       });

@@ -1,6 +1,6 @@
 /**
- * All kinds of problem, in display order: outages first, and causes before their effects. Each row defines the format
- * of the value, the page with details, and the message that names the znode.
+ * The descriptors of all kinds of problem, in display order: outages first, and causes before their effects. Browsers
+ * load this half. `problemRules` and `consoleRules` in lib/services/health detect each kind and decide who may see it.
  */
 
 type ValueFormat = 'millis' | 'duration' | 'count' | 'bytes';
@@ -22,78 +22,130 @@ type Page =
 /** A catalogue key below `problems.origin`. */
 export type OriginMessageKey = 'changes' | 'newZnodes' | 'newData' | 'at' | 'has';
 
-interface KindDefinition {
+export type PageQuery = Readonly<Record<string, string | null | undefined>>;
+
+interface LinkValues {
+  /** The znode that causes the problem. */
+  readonly path: string | undefined;
+  readonly words: Readonly<Record<string, string>> | undefined;
+}
+
+interface ProblemDescriptor {
+  /** The format of `value`. */
   readonly figure: ValueFormat;
   /** The format of `against`, if it differs from `figure`. */
   readonly against?: ValueFormat;
+  /** The page with the evidence. */
   readonly page: Page;
-  /** Null if the problem's own message already names the znode and the host. */
+  /** Replaces the usual query in the link to that page. */
+  readonly query?: (values: LinkValues) => PageQuery;
+  /**
+   * How it changes ZooKeeper's own verdict on the Overview.
+   * - `members`: it is about the members. `namedMember`: the same, but only if it has a `member`.
+   * - `harm`: clients harm ZooKeeper, or do not keep their sessions.
+   * - `znodes`, `watches`: their number grows.
+   * - `none`: it is about the console, one client or the data of an application.
+   */
+  readonly verdict: 'members' | 'namedMember' | 'harm' | 'znodes' | 'watches' | 'none';
+  /** The message that names the znode. Null if the problem's own message already names the znode and the host. */
   readonly place?: OriginMessageKey | null;
+  /** The message that names the client, if it does not write, own or watch: `reads` for a host, or `session`. */
+  readonly client?: 'reads' | 'session';
+  /** The field that distinguishes problems of this kind in silences, if it is not `member`. */
+  readonly subject?: 'check' | 'target';
+  /** The meaning of `since`, if it is not the start of the problem: the time of a baseline, or of the last reading. */
+  readonly since?: 'baseline' | 'reading';
+  /** The changes of znodes that cause it. The problem links to them. */
+  readonly causedBy?: 'create' | 'set' | 'any';
+  /** The guided recovery may solve it. */
+  readonly offersRecovery?: true;
+  /** Its text already names the unreachable members. */
+  readonly namesAbsent?: true;
+  /** It is about the console itself. Such a problem exists once, and every cluster's pages show it. */
+  readonly isOfConsole?: true;
 }
 
-const lensFinding = { figure: 'count', page: 'systems', place: null } as const;
+const lensFinding = { figure: 'count', page: 'systems', verdict: 'none', place: null } as const;
 
 const kinds = {
   /** A jump host or proxy fails, so the console cannot reach the members. */
-  tunnel: { figure: 'duration', page: 'members' },
+  tunnel: { figure: 'duration', page: 'members', verdict: 'members' },
   /** The configured members do not belong to one ensemble. */
-  strangers: { figure: 'count', page: 'members' },
+  strangers: { figure: 'count', page: 'members', verdict: 'members' },
   /** None of the ensemble's members responds to the console. */
-  noneAnswers: { figure: 'count', page: 'members' },
+  noneAnswers: {
+    figure: 'count',
+    page: 'members',
+    verdict: 'members',
+    offersRecovery: true,
+    namesAbsent: true,
+  },
   /** The members that respond have no leader, for example because too few voters are up. */
-  noLeader: { figure: 'count', page: 'members' },
+  noLeader: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true, namesAbsent: true },
   /** The cluster has older data than before, an empty tree, or another ensemble's data. */
-  dataLost: { figure: 'count', page: 'members' },
+  dataLost: { figure: 'count', page: 'members', verdict: 'members', offersRecovery: true },
   /** Several members report the same id, so they have one vote. */
-  duplicateId: { figure: 'count', page: 'members' },
-  crashLoop: { figure: 'count', against: 'duration', page: 'members' },
+  duplicateId: { figure: 'count', page: 'members', verdict: 'members' },
+  crashLoop: {
+    figure: 'count',
+    against: 'duration',
+    page: 'members',
+    verdict: 'members',
+    offersRecovery: true,
+  },
   /** The member does not answer. If `words.known` is `no`, it may still take part in the ensemble. */
-  memberDown: { figure: 'duration', page: 'members' },
+  memberDown: {
+    figure: 'duration',
+    page: 'members',
+    verdict: 'members',
+    offersRecovery: true,
+    namesAbsent: true,
+  },
   /** The member has not served requests since it started, while others do. */
-  notJoined: { figure: 'duration', page: 'members' },
+  notJoined: { figure: 'duration', page: 'members', verdict: 'members', offersRecovery: true },
   /** The member stopped serving requests without a restart. */
-  notServing: { figure: 'duration', page: 'members' },
+  notServing: { figure: 'duration', page: 'members', verdict: 'members' },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
-  outOfReach: { figure: 'duration', page: 'members' },
+  outOfReach: { figure: 'duration', page: 'members', verdict: 'members', namesAbsent: true },
   /** The value is the number of members already restarted. */
-  restartStopped: { figure: 'count', page: 'members' },
+  restartStopped: { figure: 'count', page: 'members', verdict: 'none' },
   /** The console's own login fails. */
-  loginFailed: { figure: 'count', page: 'members' },
+  loginFailed: { figure: 'count', page: 'members', verdict: 'none' },
   /** All members respond slowly to the console at the same time. */
-  slowConsole: { figure: 'millis', page: 'metrics' },
+  slowConsole: { figure: 'millis', page: 'metrics', verdict: 'none' },
   /** The paths of one session's ephemerals are nearly too large for the transaction that ends it. */
-  largeSession: { figure: 'bytes', page: 'sessions', place: null },
+  largeSession: { figure: 'bytes', page: 'sessions', verdict: 'harm', place: null, client: 'session' },
   /** One client repeatedly reads a large value or list. The value is bytes per second. */
-  heavyReads: { figure: 'bytes', page: 'tree', place: null },
+  heavyReads: { figure: 'bytes', page: 'tree', verdict: 'none', place: null },
   /** One client keeps opening and closing sessions. The value is sessions per second. */
-  passingSessions: { figure: 'count', page: 'hosts', place: null },
-  slowDisk: { figure: 'millis', page: 'metrics' },
+  passingSessions: { figure: 'count', page: 'hosts', verdict: 'none', place: null },
+  slowDisk: { figure: 'millis', page: 'metrics', verdict: 'members' },
   /** Every response of the member has the same delay, although its own latency is low. */
-  slowNetwork: { figure: 'millis', page: 'metrics' },
+  slowNetwork: { figure: 'millis', page: 'metrics', verdict: 'members' },
   /** The member responds late, or not at all for seconds. */
-  hangs: { figure: 'millis', page: 'metrics' },
+  hangs: { figure: 'millis', page: 'metrics', verdict: 'members' },
   /** Writes or reads are slow, and no member's disk or pause explains it. */
-  slowWrites: { figure: 'millis', page: 'metrics' },
-  slowReads: { figure: 'millis', page: 'metrics' },
-  filesNearLimit: { figure: 'count', page: 'hosts' },
+  slowWrites: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  slowReads: { figure: 'millis', page: 'metrics', verdict: 'members' },
+  filesNearLimit: { figure: 'count', page: 'hosts', verdict: 'members', since: 'reading' },
   /** One change sends very many notifications, or many changes do. */
-  watchStorm: { figure: 'count', page: 'watches', place: 'changes' },
+  watchStorm: { figure: 'count', page: 'watches', verdict: 'none', place: 'changes', causedBy: 'set' },
   /** The member rejected clients with too many connections (maxClientCnxns). */
-  refusesClients: { figure: 'count', page: 'hosts' },
+  refusesClients: { figure: 'count', page: 'hosts', verdict: 'none' },
   /** A client's session keeps reconnecting. */
-  breakingConnections: { figure: 'count', page: 'hosts', place: null },
+  breakingConnections: { figure: 'count', page: 'hosts', verdict: 'harm', place: null, client: 'session' },
   /** Sessions expire again and again. The value is their number, and `against` the time in which they did. */
-  expiringSessions: { figure: 'count', against: 'duration', page: 'hosts', place: null },
+  expiringSessions: { figure: 'count', against: 'duration', page: 'hosts', verdict: 'harm', place: null },
   /** A client and a member do not agree on TLS. */
-  failedHandshakes: { figure: 'count', page: 'members' },
-  refusedLogins: { figure: 'count', page: 'members' },
-  deadlock: { figure: 'count', page: 'locks', place: null },
+  failedHandshakes: { figure: 'count', page: 'members', verdict: 'members' },
+  refusedLogins: { figure: 'count', page: 'members', verdict: 'members' },
+  deadlock: { figure: 'count', page: 'locks', verdict: 'none', place: null },
   /** A persistent znode holds the lock, so it is never released. */
-  ownerlessLock: { figure: 'count', page: 'locks', place: null },
+  ownerlessLock: { figure: 'count', page: 'locks', verdict: 'none', place: null },
   /** One client holds a lock for which others wait longer than usual. */
-  stuckLock: { figure: 'count', page: 'locks', place: null },
+  stuckLock: { figure: 'count', page: 'locks', verdict: 'none', place: null },
   /** Entries are added to a queue, but none are consumed. */
-  stuckQueue: { figure: 'count', page: 'tree', place: null },
+  stuckQueue: { figure: 'count', page: 'tree', verdict: 'none', place: null },
   clickhouse: lensFinding,
   kafka: lensFinding,
   curator: lensFinding,
@@ -109,45 +161,77 @@ const kinds = {
   druid: lensFinding,
   flink: lensFinding,
   /** A user-defined check fails, or cannot read its znodes. */
-  check: { figure: 'count', page: 'checks', place: null },
+  check: { figure: 'count', page: 'checks', verdict: 'none', place: null, subject: 'check' },
   /** An ACL denies access to a subtree for the console, and for applications without the required user. */
-  closedSubtree: { figure: 'count', page: 'tree', place: null },
+  closedSubtree: { figure: 'count', page: 'tree', verdict: 'none', place: null },
   /** A saved comparison finds differences that no rule allows. */
-  drift: { figure: 'count', page: 'compare' },
+  drift: { figure: 'count', page: 'compare', verdict: 'none' },
   /** A saved comparison could not run. */
-  notCompared: { figure: 'count', page: 'compare' },
+  notCompared: { figure: 'count', page: 'compare', verdict: 'none' },
   /** Members differ in a setting that must be the same on all. */
-  settingsDiffer: { figure: 'count', page: 'members' },
+  settingsDiffer: { figure: 'count', page: 'members', verdict: 'members' },
   /** Data folders have only grown for more than a day. The value is their size, and `against` the growth per day. */
-  growingFolders: { figure: 'bytes', page: 'metrics' },
+  growingFolders: {
+    figure: 'bytes',
+    page: 'metrics',
+    verdict: 'members',
+    query: ({ words }) => ({ range: '7d', chart: words?.['folder'] }),
+  },
   /** A member's certificate expires soon, or the console's if `member` is null. */
-  certificateNearEnd: { figure: 'duration', page: 'members' },
+  certificateNearEnd: { figure: 'duration', page: 'members', verdict: 'namedMember' },
   /** The numbers of sequential children are nearly used up. */
-  sequenceNearEnd: { figure: 'count', page: 'tree', place: 'at' },
+  sequenceNearEnd: { figure: 'count', page: 'tree', verdict: 'none', place: 'at' },
   /** A value or a list of children is nearly as large as jute.maxbuffer allows by default. */
-  answerNearLimit: { figure: 'bytes', page: 'tree', place: 'at' },
-  quotaZnodesNearLimit: { figure: 'count', page: 'tree', place: 'at' },
-  quotaDataNearLimit: { figure: 'bytes', page: 'tree', place: 'at' },
+  answerNearLimit: { figure: 'bytes', page: 'tree', verdict: 'none', place: 'at', client: 'reads' },
+  quotaZnodesNearLimit: { figure: 'count', page: 'tree', verdict: 'none', place: 'at', since: 'reading' },
+  quotaDataNearLimit: { figure: 'bytes', page: 'tree', verdict: 'none', place: 'at', since: 'reading' },
   /** Far more than an hour or a day ago. */
-  moreConnections: { figure: 'count', page: 'hosts' },
-  moreWatches: { figure: 'count', page: 'watches' },
+  moreConnections: { figure: 'count', page: 'hosts', verdict: 'harm', since: 'baseline' },
+  moreWatches: { figure: 'count', page: 'watches', verdict: 'watches', since: 'baseline' },
   /** A member's watches have only grown for a while. */
-  growingWatches: { figure: 'count', page: 'watches' },
-  moreZnodes: { figure: 'count', page: 'usage', place: 'newZnodes' },
+  growingWatches: { figure: 'count', page: 'watches', verdict: 'watches' },
+  moreZnodes: {
+    figure: 'count',
+    page: 'usage',
+    verdict: 'znodes',
+    place: 'newZnodes',
+    since: 'baseline',
+    causedBy: 'create',
+  },
   /** The number of znodes grew within minutes. */
-  newZnodes: { figure: 'count', page: 'usage', place: 'newZnodes' },
-  moreData: { figure: 'bytes', page: 'usage', place: 'newData' },
-  moreEphemerals: { figure: 'count', page: 'sessions' },
-  /** The console's own problems belong to no cluster. */
-  consoleOverloaded: { figure: 'millis', page: 'console' },
+  newZnodes: { figure: 'count', page: 'usage', verdict: 'znodes', place: 'newZnodes', causedBy: 'create' },
+  moreData: {
+    figure: 'bytes',
+    page: 'usage',
+    verdict: 'harm',
+    place: 'newData',
+    since: 'baseline',
+    causedBy: 'any',
+    query: ({ path }) => ({ path, by: 'bytes' }),
+  },
+  moreEphemerals: {
+    figure: 'count',
+    page: 'sessions',
+    verdict: 'harm',
+    since: 'baseline',
+    causedBy: 'create',
+  },
+  /** The console's event loop is late, or it lacks resources such as open files. */
+  consoleOverloaded: { figure: 'millis', page: 'console', verdict: 'none', isOfConsole: true },
   /** The value is the number of errors in the file. */
-  configurationInvalid: { figure: 'count', page: 'settings' },
+  configurationInvalid: { figure: 'count', page: 'settings', verdict: 'none', isOfConsole: true },
   /** The value is the number of the target's addresses or recipients that fail. */
-  alertTargetFailing: { figure: 'count', page: 'targets' },
-} as const satisfies Readonly<Record<string, KindDefinition>>;
+  alertTargetFailing: {
+    figure: 'count',
+    page: 'targets',
+    verdict: 'none',
+    subject: 'target',
+    isOfConsole: true,
+  },
+} as const satisfies Readonly<Record<string, ProblemDescriptor>>;
 
 export type ProblemKind = keyof typeof kinds;
-export const problemKinds: Readonly<Record<ProblemKind, KindDefinition>> = kinds;
+export const problemKinds: Readonly<Record<ProblemKind, ProblemDescriptor>> = kinds;
 export const problemKindNames = Object.keys(kinds) as readonly ProblemKind[];
 
 /** Distinguishes problems of the same kind: by their check or alert target, or else by their member. */
@@ -157,6 +241,16 @@ export const subjectOf = (problem: {
   readonly target?: string | undefined;
 }): string | null => problem.check ?? problem.target ?? problem.member;
 
-/** Whether a kind is about the console itself. Such a problem exists once, and every cluster's pages show it. */
-export const isConsoleKind = (kind: string): boolean =>
-  kind === 'consoleOverloaded' || kind === 'configurationInvalid' || kind === 'alertTargetFailing';
+export type ConsoleKind = {
+  [Kind in ProblemKind]: (typeof kinds)[Kind] extends { readonly isOfConsole: true } ? Kind : never;
+}[ProblemKind];
+export type ClusterKind = Exclude<ProblemKind, ConsoleKind>;
+
+/** Silences are stored, so their kind may be one that this release does not know. */
+const storedKinds: Readonly<Partial<Record<string, ProblemDescriptor>>> = kinds;
+
+export const isConsoleKind = (kind: string): kind is ConsoleKind => storedKinds[kind]?.isOfConsole === true;
+
+/** Returns what the `member` of a silence names. */
+export const silenceSubject = (kind: string): 'member' | 'check' | 'target' =>
+  storedKinds[kind]?.subject ?? 'member';

@@ -1,11 +1,9 @@
-import { problemKinds } from './problem-kinds';
+import { problemKinds, type PageQuery } from './problem-kinds';
 import type { Problem } from './problems';
 
 /** The addresses of the pages that problems and alerts link to. Services cannot import those in lib/queries. */
 
-type Query = Readonly<Record<string, string | null | undefined>>;
-
-function address(cluster: string, page: string, query: Query = {}): string {
+function address(cluster: string, page: string, query: PageQuery = {}): string {
   const given = Object.entries(query).filter((pair): pair is [string, string] => typeof pair[1] === 'string');
   const pairs = given.map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
   const search = pairs.length === 0 ? '' : `?${pairs.join('&')}`;
@@ -16,24 +14,24 @@ export const targetsPage = (cluster: string): string => address(cluster, 'alerts
 
 /** Returns the page with the evidence for a problem. */
 export function problemPage(cluster: string, { kind, member, origin, words }: Problem): string {
-  const { page } = problemKinds[kind];
+  const { page, query } = problemKinds[kind];
   const path = origin?.place?.path;
+  const link = (to: string, usual?: PageQuery): string =>
+    address(cluster, to, query?.({ path, words }) ?? usual);
   switch (page) {
     case 'members':
-      return address(cluster, member === null ? page : `${page}/${encodeURIComponent(member)}`);
+      return link(member === null ? page : `${page}/${encodeURIComponent(member)}`);
     case 'metrics':
-      if (kind === 'growingFolders') return address(cluster, page, { range: '7d', chart: words?.['folder'] });
-      return address(cluster, page, { members: member });
+      return link(page, { members: member });
     case 'hosts':
     case 'watches':
-      return address(cluster, 'sessions', { view: page });
+      return link('sessions', { view: page });
     case 'locks':
     case 'tree':
-      return address(cluster, page, { path });
     case 'usage':
-      return address(cluster, page, { path, by: kind === 'moreData' ? 'bytes' : null });
+      return link(page, { path });
     case 'systems':
-      return address(cluster, page, { system: kind, root: path });
+      return link(page, { system: kind, root: path });
     case 'settings':
       return '/settings/clusters';
     case 'targets':
@@ -42,7 +40,7 @@ export function problemPage(cluster: string, { kind, member, origin, words }: Pr
     case 'sessions':
     case 'compare':
     case 'checks':
-      return address(cluster, page);
+      return link(page);
   }
 }
 

@@ -1,3 +1,4 @@
+import { problemKinds } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import type { MetricsOptions } from '@/lib/queries/metrics';
@@ -17,7 +18,7 @@ const onsetMs = 15 * minuteMs;
 export function periodOf(subject: Problem | Period, now: number): Period {
   if (!('kind' in subject)) return { range: subject.range, from: subject.from, to: subject.to };
   const from = Math.round(subject.since) - leadMs;
-  // The `since` of these is the time of an old sample. They began at some time after it.
-  const isOpenEnded = subject.kind.startsWith('more') || now - from <= onsetMs;
+  // A baseline is an old sample. The problem began at some time after it.
+  const isOpenEnded = problemKinds[subject.kind].since === 'baseline' || now - from <= onsetMs;
   return { range: '15m', from, to: isOpenEnded ? null : from + onsetMs };
 }

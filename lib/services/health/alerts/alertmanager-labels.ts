@@ -1,3 +1,4 @@
+import { silenceSubject } from '@/lib/api/problem-kinds';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { noCluster, type Condition } from './rounds';
 import type { ClusterSilence } from './silences';
@@ -68,7 +69,7 @@ export function postableAlert(condition: Condition, names: ClusterNames, console
 
 /** Returns the labels of the alerts that a silence covers. An empty value matches an absent label. */
 export function silencedLabels({ cluster, kind, member }: ClusterSilence, console: string): Labels {
-  const subject = kind === 'check' ? 'check' : kind === 'alertTargetFailing' ? 'target' : 'member';
+  const subject = silenceSubject(kind);
   return { ...(cluster === noCluster ? { console } : { cluster }), kind, [subject]: member ?? '' };
 }
 

@@ -1,6 +1,6 @@
 import 'server-only';
 import { ApiError } from '@/lib/api/errors';
-import { isConsoleKind } from '@/lib/api/problem-kinds';
+import { isConsoleKind, silenceSubject } from '@/lib/api/problem-kinds';
 import type { Silence } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
@@ -36,7 +36,7 @@ const maySilenceConsole = (): boolean =>
 /** The silence of a check reveals the check's name. */
 function seesSilence(cluster: ClusterSettings, { kind, member }: Silence): boolean {
   if (isConsoleKind(kind)) return maySilenceConsole();
-  if (kind !== 'check') return true;
+  if (silenceSubject(kind) !== 'check') return true;
   const viewer = currentViewer(cluster.id);
   const known = clusterChecks(cluster).checks.find(({ check }) => check.name === member);
   return known === undefined ? viewer.readsAll : seesCheck(viewer, known.check);

@@ -1,4 +1,4 @@
-import { subjectOf, type ProblemKind } from '@/lib/api/problem-kinds';
+import { problemKinds, subjectOf } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 
 /** Derives the start and end of each problem from successive diagnoses. Pure. */
@@ -20,17 +20,6 @@ const downtimeMaxMs = 900_000;
 /** The console needs up to this long after its start to find a problem again. */
 const findAgainMs = 90_000;
 
-/** Their `since` is the time of a baseline, not the start of the problem. */
-const comparedKinds: readonly ProblemKind[] = [
-  'moreConnections',
-  'moreWatches',
-  'moreZnodes',
-  'moreData',
-  'moreEphemerals',
-];
-/** Their `since` is the time of the last reading. */
-const sampledKinds: readonly ProblemKind[] = ['filesNearLimit', 'quotaZnodesNearLimit', 'quotaDataNearLimit'];
-
 /** The fields that identify a problem and its start. */
 export type Onset = Pick<Problem, 'kind' | 'member' | 'check' | 'since' | 'origin'>;
 
@@ -45,15 +34,16 @@ function mayContinue({ seen }: Period, now: number, startedAt: number): boolean 
 /** Returns the start of a problem's period, if the problem's own `since` only says when the console noticed it. */
 export function sinceOf(problem: Onset, tracked: readonly Period[], now: number, startedAt: number): number {
   const { kind, since, origin } = problem;
-  if (!sampledKinds.includes(kind) && Math.abs(since - startedAt) > findAgainMs) return since;
+  const meaning = problemKinds[kind].since;
+  if (meaning !== 'reading' && Math.abs(since - startedAt) > findAgainMs) return since;
   const period = tracked.find(
     (one) => keyOf(one.problem) === keyOf(problem) && mayContinue(one, now, startedAt),
   );
-  if (period === undefined || comparedKinds.includes(kind)) return since;
+  if (period === undefined || meaning === 'baseline') return since;
   // One problem represents all znodes of its kind, and the viewer may see a different one than the console.
   const isSame =
     origin?.place?.path === undefined || origin.place.path === period.problem.origin?.place?.path;
-  const isEarlier = sampledKinds.includes(kind) || period.began < startedAt;
+  const isEarlier = meaning === 'reading' || period.began < startedAt;
   return isSame && isEarlier ? Math.min(since, period.began) : since;
 }
 
@@ -74,7 +64,7 @@ export function trackPeriods(
     const before = known.get(keyOf(problem));
     if (before !== undefined)
       return { ...before, problem: worse(before.problem, problem), seen: now, ended: null };
-    const began = comparedKinds.includes(problem.kind) ? now : Math.min(now, problem.since);
+    const began = problemKinds[problem.kind].since === 'baseline' ? now : Math.min(now, problem.since);
     return { problem, began, seen: now, ended: null };
   });
   const continued = new Set(found.map((problem) => known.get(keyOf(problem))));
