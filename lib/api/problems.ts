@@ -60,6 +60,7 @@ export const problem = z.object({
   ...reasoning.shape,
 });
 export type Problem = z.infer<typeof problem>;
+export type ProblemOf<Kind extends ProblemKind> = Problem & { kind: Kind };
 
 /** A metric of the busiest member, now, an hour ago and a day ago. */
 export const difference = z.object({

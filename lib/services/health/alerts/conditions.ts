@@ -5,6 +5,7 @@ import type { Problem } from '@/lib/api/problems';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { backgroundProblemsOf } from '../diagnosis/background';
 import { problemsOf } from '../diagnosis/diagnosis';
+import { ruleOf } from '../diagnosis/problem-rules';
 import { approvalConditions } from './approval-alerts';
 import { linkTo } from './links';
 import type { Condition } from './rounds';
@@ -34,13 +35,12 @@ export const conditionsOf = (cluster: ClusterSettings, viewer?: Viewer): Conditi
   problemsOf(cluster, viewer).map((problem) => conditionOf(cluster.id, problem));
 
 /**
- * These rest on response times, which an overloaded console cannot measure. An outage is different: the prober drops a
- * reading that it cannot judge, so a member that is recorded as down is down.
+ * Returns everything that may cause an alert for a cluster. An overloaded console leaves out what it cannot measure. An
+ * outage is different: the prober drops a reading that it cannot judge, so a member that is recorded as down is down.
  */
-const timedKinds: ReadonlySet<Problem['kind']> = new Set(['slowConsole', 'slowNetwork', 'hangs'] as const);
-
-/** Returns everything that may cause an alert for a cluster. An overloaded console leaves out what it cannot prove. */
 export function allConditions(cluster: ClusterSettings, isOverloaded = false): Condition[] {
-  const problems = backgroundProblemsOf(cluster).filter(({ kind }) => !isOverloaded || !timedKinds.has(kind));
+  const problems = backgroundProblemsOf(cluster).filter(
+    ({ kind }) => !isOverloaded || !ruleOf(kind)?.isTimed,
+  );
   return [...problems.map((problem) => conditionOf(cluster.id, problem)), ...approvalConditions(cluster)];
 }

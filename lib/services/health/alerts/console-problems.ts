@@ -1,7 +1,8 @@
 import 'server-only';
 import type { ConfigurationStatus } from '@/lib/api/configuration';
 import { shortened } from '@/lib/api/errors';
-import type { Problem } from '@/lib/api/problems';
+import { isConsoleKind, type ConsoleKind } from '@/lib/api/problem-kinds';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { reloader } from '@/lib/config/reloader';
@@ -21,7 +22,7 @@ import { trackedPeriods } from '../periods/tracked-periods';
 const issuesShown = 3;
 const common = { tone: 'warn', member: null, against: null, isCertain: true } as const;
 
-function overloadProblems(): Problem[] {
+function overloadProblems(): ProblemOf<'consoleOverloaded'>[] {
   const found = overload();
   return found === null
     ? []
@@ -36,7 +37,7 @@ function overloadProblems(): Problem[] {
       ];
 }
 
-function configurationProblems(): Problem[] {
+function configurationProblems(): ProblemOf<'configurationInvalid'>[] {
   const { invalid } = reloader().status;
   if (invalid === null) return [];
   const words = { atLine: String(invalid.issues[0]?.line ?? 'no'), errors: 'no' };
@@ -45,8 +46,8 @@ function configurationProblems(): Problem[] {
   ];
 }
 
-function targetProblems(): Problem[] {
-  return activeTargets().flatMap(({ name, delivery }): Problem[] => {
+function targetProblems(): ProblemOf<'alertTargetFailing'>[] {
+  return activeTargets().flatMap(({ name, delivery }): ProblemOf<'alertTargetFailing'>[] => {
     const { failing, lastResult } = delivery.results.view();
     if (failing === null) return [];
     const { since, count, total } = failing;
@@ -68,22 +69,41 @@ function targetProblems(): Problem[] {
   });
 }
 
+interface ConsoleRule<Kind extends ConsoleKind> {
+  readonly detect: () => ProblemOf<Kind>[];
+  /** Returns what a caller without the `settings` permission sees on the pages of a cluster, or null for nothing. */
+  readonly within: (problem: Problem, viewed: string) => Problem | null;
+}
+
+/** The server's half of the descriptors in lib/api/problem-kinds.ts, for the console's own problems. */
+const consoleRules: { readonly [Kind in ConsoleKind]: ConsoleRule<Kind> } = {
+  consoleOverloaded: { detect: overloadProblems, within: (problem) => problem },
+  configurationInvalid: {
+    detect: configurationProblems,
+    within: (problem, viewed) =>
+      currentPermissions(viewed).hasAll('read')
+        ? { ...problem, value: 1, words: { atLine: 'no', errors: 'no' } }
+        : null,
+  },
+  alertTargetFailing: {
+    detect: targetProblems,
+    within: (problem, viewed) => {
+      const active = activeTargets().find(({ name }) => name === problem.target);
+      return active !== undefined && seesTarget(active.target, viewed) ? problem : null;
+    },
+  },
+};
+
 /** The errors of the configuration file are left out, because they may quote it and these problems leave the console. */
-export const consoleProblems = (): Problem[] => [
-  ...overloadProblems(),
-  ...configurationProblems(),
-  ...targetProblems(),
-];
+export const consoleProblems = (): Problem[] =>
+  Object.values(consoleRules).flatMap(({ detect }): Problem[] => detect());
 
 /** Returns a problem as the caller may see it on the pages of a cluster, or null if it is hidden. */
 export function consoleProblemWithin(problem: Problem, viewed: string): Problem | null {
-  if (problem.kind === 'consoleOverloaded' || mayChangeSettings(currentActor().person)) return problem;
-  if (problem.kind === 'configurationInvalid')
-    return currentPermissions(viewed).hasAll('read')
-      ? { ...problem, value: 1, words: { atLine: 'no', errors: 'no' } }
-      : null;
-  const active = activeTargets().find(({ name }) => name === problem.target);
-  return active !== undefined && seesTarget(active.target, viewed) ? problem : null;
+  const { kind } = problem;
+  if (!isConsoleKind(kind)) return null;
+  const { within } = consoleRules[kind];
+  return mayChangeSettings(currentActor().person) ? problem : within(problem, viewed);
 }
 
 function errorsText({ issues }: NonNullable<ConfigurationStatus['invalid']>): string {

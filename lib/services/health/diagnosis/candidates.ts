@@ -1,5 +1,6 @@
 import type { Candidate } from '@/lib/api/evidence';
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemKind } from '@/lib/api/problem-kinds';
+import type { ProblemOf } from '@/lib/api/problems';
 import { localizeKey, type ServerTexts } from '@/lib/i18n/localize';
 import { type Observation, observed } from '@/lib/services/core/probes/observations';
 import { evidenceOf } from './evidence';
@@ -64,12 +65,12 @@ const weightOf = ({ supporting }: Candidate): number =>
   supporting.reduce((sum, { source }) => sum + (source === 'log' ? 10 : 1), 0);
 
 /** Adds the evidence for a problem and its candidates. List the more common hypotheses first: that order breaks ties. */
-export function withReasoning(
-  problem: Problem,
+export function withReasoning<Kind extends ProblemKind>(
+  problem: ProblemOf<Kind>,
   evidence: Seen,
   hypotheses: readonly Hypothesis[],
   logs: readonly LogFinding[],
-): Problem {
+): ProblemOf<Kind> {
   const { member, since } = problem;
   const own = logs.filter(
     (finding) => (member ?? finding.member) === finding.member && finding.at >= since - logLeadMs,

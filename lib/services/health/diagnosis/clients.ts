@@ -1,4 +1,4 @@
-import type { Problem, ProblemOrigin } from '@/lib/api/problems';
+import type { Problem, ProblemOf, ProblemOrigin } from '@/lib/api/problems';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import { observed } from '@/lib/services/core/probes/observations';
@@ -18,6 +18,8 @@ import { heavyNamespace, mostReadZnode, type HeavyNamespace } from './heavy-read
 import { averagesOf } from '@/lib/services/core/probes/intervals';
 
 /** Diagnoses clients that are expensive or cannot keep their connection: which host, how often, and where. Pure. */
+
+type Kind = 'heavyReads' | 'passingSessions' | 'breakingConnections' | 'failedHandshakes' | 'refusedLogins';
 
 /** Other clients notice requests that take longer. */
 const slowMs = 100;
@@ -54,7 +56,7 @@ const rateSeen = (what: 'bytes' | 'sessions', member: string, perSecond: number,
   evidenceOf([observed('rate', member, 'mntr', at, { what, count: Math.round(perSecond) })]);
 
 /** Returns null until the top-level znode has been searched. */
-function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): Problem | null {
+function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): ProblemOf<Kind> | null {
   const below = facts.clients.large.get(heavy.name);
   if (below === undefined) return null;
   const { bytesPerSecond } = heavy;
@@ -79,7 +81,7 @@ function heavyAt(facts: Facts, { member, since }: Hint, heavy: HeavyNamespace): 
   };
 }
 
-type FromHints = (facts: Facts, hints: ClientHints) => Problem[];
+type FromHints = (facts: Facts, hints: ClientHints) => ProblemOf<Kind>[];
 
 const heavyReads: FromHints = (facts, { heavy: hints }) =>
   hints.flatMap((hint) => {
@@ -93,7 +95,7 @@ const shortLivedMs = 15_000;
 const warnRate = 20;
 
 const passingSessions: FromHints = (facts, { shortLived: hints }) =>
-  hints.flatMap(({ member, since, value }): Problem[] => {
+  hints.flatMap(({ member, since, value }): ProblemOf<Kind>[] => {
     if (facts.now - since < shortLivedMs) return [];
     const { snapshots, ownSession: own } = facts.clients;
     const host = shortSessionHost(snapshots, member, own);
@@ -139,7 +141,7 @@ const breakingConnections: FromHints = ({ trails, clients, answerLimit, now, log
   if (!isProven && (value < unnamed.count || lastedMs < unnamed.forMs)) return [];
   const largest = Math.max(...trails.map(({ readings }) => readings.at(-1)?.largestAnswer ?? 0));
   const isLarge = largest >= answerLimit;
-  const problem: Problem = {
+  const problem: ProblemOf<Kind> = {
     kind: 'breakingConnections',
     tone: client === null ? 'note' : 'warn',
     member: null,
@@ -172,7 +174,7 @@ const breakingConnections: FromHints = ({ trails, clients, answerLimit, now, log
 const handshakesMin = 20;
 
 const failedHandshakes: FromHints = (_, { unencrypted }) =>
-  unencrypted.flatMap(({ member, since, value }): Problem[] => {
+  unencrypted.flatMap(({ member, since, value }): ProblemOf<Kind>[] => {
     if (value < handshakesMin) return [];
     const problem = { kind: 'failedHandshakes', tone: 'note', member, since, value } as const;
     return [{ ...problem, against: null, isCertain: true }];
@@ -184,7 +186,7 @@ const refusedLogins: FromHints = (_, { refused }) =>
     return { ...problem, against: null, isCertain: true };
   });
 
-export const clientProblems: ProblemDetector = (facts) => {
+export const clientProblems: ProblemDetector<Kind> = (facts) => {
   const hints = clientHints(facts.trails, facts.now);
   const found = [heavyReads, passingSessions, breakingConnections, failedHandshakes, refusedLogins];
   return found.flatMap((detect) => detect(facts, hints));
@@ -202,4 +204,17 @@ export function withReaders(problems: readonly Problem[]): Problem[] {
     const client = problem.kind === 'answerNearLimit' && place !== null ? readers.get(place.path) : null;
     return client ? { ...problem, origin: { place, client } } : problem;
   });
+}
+
+/** Rewords a problem of one client for a viewer who may not see that client. */
+export const withoutClient = (problem: Problem, seen: { readonly client: boolean }): Problem =>
+  seen.client ? problem : { ...problem, words: { ...problem.words, who: 'unknown' } };
+
+/** The `against` of heavy reads is the size of the znode, so it is hidden with the znode. */
+export function withoutReadZnode(
+  problem: Problem,
+  seen: { readonly place: boolean; readonly client: boolean },
+): Problem {
+  const known = withoutClient(problem, seen);
+  return seen.place ? known : { ...known, against: null, words: { ...known.words, what: 'some' } };
 }

@@ -1,13 +1,13 @@
 import type { Problem } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
-import type { ClosedSubtree } from './closed-facts';
+import type { ProblemDetector } from './facts';
 
 /** Reports subtrees that the console may not read, because applications without the right login fail there too. Pure. */
 
 const readersMax = 3;
 
 /** The earliest subtree represents all. It is only a note, because it matters only if an application is denied access. */
-export function closedSubtrees(closed: readonly ClosedSubtree[]): Problem[] {
+export const closedSubtrees: ProblemDetector<'closedSubtree'> = ({ closed }) => {
   const [first] = [...closed].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];
   const { path, since, readers } = first;
@@ -26,4 +26,7 @@ export function closedSubtrees(closed: readonly ClosedSubtree[]): Problem[] {
       origin: { place: { path, count: 0, watches: null }, client: null },
     },
   ];
-}
+};
+
+/** The value counts hidden subtrees too. */
+export const withoutOtherSubtrees = (problem: Problem): Problem => ({ ...problem, value: 1 });

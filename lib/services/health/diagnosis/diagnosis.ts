@@ -28,7 +28,7 @@ import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now
 import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
 import { driftFacts } from '@/lib/services/core/databases/comparison-store';
 import { metricsDatabase } from '@/lib/services/core/databases/database';
-import { origins } from './find-origin';
+import { originFinders } from './find-origin';
 import { clientFacts } from './client-facts';
 import { closedFacts } from './closed-facts';
 import { diagnose } from './diagnose';
@@ -38,6 +38,7 @@ import type { Baseline, Facts } from './facts';
 import { limitFacts } from './limit-facts';
 import { latestLoss, lossAfterRebuild } from './lost-data';
 import { Origins } from './origins';
+import { ruleOf } from './problem-rules';
 import { growingQueues } from './queue-watch';
 import { recentRestarts } from './restart-facts';
 import { factsWithin, seesAllProblems, problemWithin } from './shown-problems';
@@ -92,8 +93,9 @@ const originsOf = perCluster(
   (cluster: ClusterSettings) =>
     new Origins(
       (problem) => {
-        const find = origins[problem.kind];
-        return find === undefined ? null : () => asPurpose(cluster.id, 'holds', () => find(cluster, problem));
+        const finder = ruleOf(problem.kind)?.origin;
+        if (finder === undefined) return null;
+        return () => asPurpose(cluster.id, 'holds', () => originFinders[finder](cluster, problem));
       },
       ({ kind }, error) => {
         const fields = { event: 'originNotFound', cluster: cluster.id, kind, err: error };

@@ -1,5 +1,5 @@
 import type { DriftRow } from '@/lib/api/members';
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import type { ProblemDetector } from './facts';
 
 /** Finds settings that must be equal on all members but are not. Pure. */
@@ -34,7 +34,7 @@ interface Difference {
   readonly others: string;
 }
 
-export const differentSettings: ProblemDetector = ({ settings, rows, now }) => {
+export const differentSettings: ProblemDetector<'settingsDiffer'> = ({ settings, rows, now }) => {
   const { members, since } = settings;
   const isSettled = members.map((name) => {
     const startedAt = rows.find((row) => row.name === name)?.starts.at(-1) ?? 0;
@@ -57,7 +57,7 @@ export const differentSettings: ProblemDetector = ({ settings, rows, now }) => {
     for (const { member, own } of others === null ? [{ member: null, own: reported }] : found)
       outliers.set(member, [...(outliers.get(member) ?? []), { name: row.name, own, others: others ?? '' }]);
   }
-  return [...outliers].map(([member, differences]): Problem => {
+  return [...outliers].map(([member, differences]): ProblemOf<'settingsDiffer'> => {
     const [first, ...rest] = differences;
     const { name, own, others } = first!;
     const what = member === null ? 'all' : !/^(server|group|weight)\./.test(name) ? 'value' : 'line';

@@ -1,10 +1,13 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import type { DriftFact } from '@/lib/services/core/databases/comparison-store';
+import type { ProblemDetector } from './facts';
+
+type Kind = 'drift' | 'notCompared';
 
 /** Reports saved comparisons that find differences or cannot run. The oldest one represents all. Pure. */
-export function driftProblems(drifts: readonly DriftFact[]): Problem[] {
+export const driftProblems: ProblemDetector<Kind> = ({ drifts }) => {
   const oldest = [...drifts].sort((left, right) => left.since - right.since);
-  const problemOf = (kind: 'drift' | 'notCompared', found: readonly DriftFact[]): Problem[] => {
+  const problemOf = (kind: Kind, found: readonly DriftFact[]): ProblemOf<Kind>[] => {
     const [first, ...others] = found;
     if (first === undefined) return [];
     const { name, since, differences, fault } = first;
@@ -44,4 +47,4 @@ export function driftProblems(drifts: readonly DriftFact[]): Problem[] {
       oldest.filter(({ fault }) => fault !== null),
     ),
   ];
-}
+};

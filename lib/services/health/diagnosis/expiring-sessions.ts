@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { groupBy } from '@/lib/base/group-by';
 import type { Interval } from '@/lib/services/core/probes/intervals';
@@ -82,7 +82,7 @@ function originOf({ host, endings, isCertain }: Suspect): Problem['origin'] {
   };
 }
 
-export const expiringSessions: ProblemDetector = ({ trails, now, clients, logs }) => {
+export const expiringSessions: ProblemDetector<'expiringSessions'> = ({ trails, now, clients, logs }) => {
   const expiries = expiriesOf(trails, now);
   if (expiries.length < occasionsMin || !isStillRecurring(expiries, now)) return [];
   const [first, last] = [expiries[0]!, expiries.at(-1)!];
@@ -90,7 +90,7 @@ export const expiringSessions: ProblemDetector = ({ trails, now, clients, logs }
   const suspect = suspectOf(clients.endings, expiries, readAt);
   if (suspect === null && last.from - first.to < unnamedSpanMs) return [];
   const value = sumOf(expiries);
-  const problem: Problem = {
+  const problem: ProblemOf<'expiringSessions'> = {
     kind: 'expiringSessions',
     // Among many clients, some always end without closing their sessions.
     tone: suspect === null ? 'note' : 'warn',

@@ -1,5 +1,6 @@
 import type { GaugeName } from '@/lib/api/measures';
-import type { Problem } from '@/lib/api/problems';
+import type { ClusterKind } from '@/lib/api/problem-kinds';
+import type { ProblemOf } from '@/lib/api/problems';
 import type { KnownCheck } from '../checks/rounds';
 import type { FolderGrowth } from '@/lib/services/ensemble/folders/folder-growth';
 import type { SettingsSeen } from '@/lib/services/ensemble/members/settings-watch';
@@ -101,5 +102,5 @@ export interface Facts {
   readonly clients: ClientFacts;
 }
 
-/** Finds problems of some kinds. Pure. */
-export type ProblemDetector = (facts: Facts) => readonly Problem[];
+/** Finds the problems of these kinds. Pure. */
+export type ProblemDetector<Kind extends ClusterKind> = (facts: Facts) => readonly ProblemOf<Kind>[];

@@ -1,11 +1,11 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { rootOf } from '@/lib/api/check-grammar';
 import { otherSources } from '../checks/sources';
 import type { ProblemDetector } from './facts';
 
 /** One problem for each check that fails or cannot read its znodes. Pure. */
-export const failedChecks: ProblemDetector = ({ checks }) =>
-  checks.flatMap(({ check, last, since }): Problem[] => {
+export const failedChecks: ProblemDetector<'check'> = ({ checks }) =>
+  checks.flatMap(({ check, last, since }): ProblemOf<'check'>[] => {
     const { name, path, severity } = check;
     const first = last?.findings[0];
     if (last === null || first === undefined || since === null) return [];

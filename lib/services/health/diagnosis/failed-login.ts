@@ -1,7 +1,7 @@
 import type { ProblemDetector } from './facts';
 
 /** Probes need no login, so the members can look healthy while the console can read no znode. Pure. */
-export const failedLogin: ProblemDetector = ({ failedLogin: login }) => {
+export const failedLogin: ProblemDetector<'loginFailed'> = ({ failedLogin: login }) => {
   if (login === null) return [];
   const { since, reason, method } = login;
   const words = { method, reason: reason?.replace(/\.$/, '') ?? 'no' };

@@ -1,6 +1,5 @@
 import 'server-only';
 import pMap from 'p-map';
-import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem, ProblemOrigin } from '@/lib/api/problems';
 import { readingEveryMs } from '@/lib/api/reading';
 import { hostOf } from '@/lib/services/core/command-output/connections';
@@ -327,15 +326,13 @@ async function growingWatchesOrigin(cluster: ClusterSettings, problem: Problem):
 
 type OriginFinder = (cluster: ClusterSettings, problem: Problem) => Promise<ProblemOrigin>;
 
-export const origins: Readonly<Partial<Record<ProblemKind, OriginFinder>>> = {
-  watchStorm: stormOrigin,
-  refusesClients: connectionsOrigin,
-  moreConnections: connectionsOrigin,
-  moreWatches: watchesOrigin,
+/** A kind of problem selects one with `origin` in its rule. */
+export const originFinders = {
+  storm: stormOrigin,
+  connections: connectionsOrigin,
+  watches: watchesOrigin,
   growingWatches: growingWatchesOrigin,
-  moreEphemerals: ephemeralsOrigin,
-  stuckQueue: queueOrigin,
-  moreZnodes: treeOrigin,
-  newZnodes: treeOrigin,
-  moreData: treeOrigin,
-};
+  ephemerals: ephemeralsOrigin,
+  queue: queueOrigin,
+  tree: treeOrigin,
+} satisfies Readonly<Record<string, OriginFinder>>;

@@ -4,7 +4,7 @@ import type { ProblemDetector } from './facts';
  * Reports data folders that only grow. Members usually share the cause, so the fastest one represents all. The problem
  * has no `member`, so that its alert and its silence last while the members are purged one by one. Pure.
  */
-export const growingFolderProblems: ProblemDetector = ({ folders }) => {
+export const growingFolderProblems: ProblemDetector<'growingFolders'> = ({ folders }) => {
   const [worst, ...others] = [...folders].sort(
     (left, right) =>
       Number(right.needsAction) - Number(left.needsAction) || right.bytesPerDay - left.bytesPerDay,

@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed, sourceOf } from '@/lib/services/core/probes/observations';
@@ -48,7 +48,7 @@ function growsThroughout(run: readonly Counted[], figure: 'watches' | 'connectio
   );
 }
 
-function growingAt({ name: member, readings }: MemberTrail): Problem[] {
+function growingAt({ name: member, readings }: MemberTrail): ProblemOf<'growingWatches'>[] {
   if ((readings.at(-1)?.watches ?? 0) < gainMin) return [];
   const run = risingRun(readings);
   if (run.length <= parts) return [];
@@ -74,4 +74,5 @@ function growingAt({ name: member, readings }: MemberTrail): Problem[] {
   ];
 }
 
-export const growingWatches = (trails: readonly MemberTrail[]): Problem[] => trails.flatMap(growingAt);
+export const growingWatches = (trails: readonly MemberTrail[]): ProblemOf<'growingWatches'>[] =>
+  trails.flatMap(growingAt);

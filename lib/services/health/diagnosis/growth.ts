@@ -1,5 +1,4 @@
 import type { GaugeName } from '@/lib/api/measures';
-import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
 import { evidenceOf } from './evidence';
@@ -8,8 +7,10 @@ import { growingWatches } from './growing-watches';
 
 /** Finds metrics that grew far above their baseline. Pure. */
 
+type Kind = 'moreConnections' | 'moreWatches' | 'moreEphemerals' | 'moreZnodes' | 'moreData';
+
 /** The minimum factor and the minimum increase for each metric. It is normal for a small cluster to double. */
-const growths: readonly (readonly [ProblemKind, GaugeName, times: number, least: number])[] = [
+const growths: readonly (readonly [Kind, GaugeName, times: number, least: number])[] = [
   ['moreConnections', 'connections', 3, 200],
   ['moreWatches', 'watches', 3, 20_000],
   ['moreEphemerals', 'ephemerals', 3, 2_000],
@@ -25,7 +26,7 @@ export function figureOf(trails: readonly MemberTrail[], name: GaugeName): numbe
 const grew = (what: GaugeName, from: number, to: number, at: number) =>
   evidenceOf([observed('grew', null, 'console', at, { what, from: Math.round(from), to })]);
 
-const sinceBaseline: ProblemDetector = ({ trails, baselines, now }) =>
+const sinceBaseline: ProblemDetector<Kind> = ({ trails, baselines, now }) =>
   growths.flatMap(([kind, name, times, least]) => {
     const value = figureOf(trails, name);
     // The most recent baseline comes first, because growth within an hour is more significant than within a day.
@@ -56,7 +57,7 @@ const recentShare = 0.1;
 const recentMany = 40_000;
 
 /** Finds growth within the last minutes, at the member with the most znodes. */
-const recentGrowth: ProblemDetector = ({ trails, now }) => {
+const recentGrowth: ProblemDetector<'newZnodes'> = ({ trails, now }) => {
   const most = figureOf(trails, 'znodes');
   const busiest = trails.find(({ readings }) => readings.at(-1)?.znodes === most);
   if (most === null || busiest === undefined) return [];
@@ -81,9 +82,9 @@ const recentGrowth: ProblemDetector = ({ trails, now }) => {
 };
 
 /** Growth over an hour or a day takes precedence over growth within minutes. */
-export const growth: ProblemDetector = (facts) => {
+export const growth: ProblemDetector<Kind | 'newZnodes' | 'growingWatches'> = (facts) => {
   const found = sinceBaseline(facts);
-  const has = (wanted: ProblemKind) => found.some(({ kind }) => kind === wanted);
+  const has = (wanted: Kind) => found.some(({ kind }) => kind === wanted);
   return [
     ...found,
     ...(has('moreZnodes') ? [] : recentGrowth(facts)),

@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { areDisjoint } from '@/lib/services/core/probes/ensemble-config';
 import {
   mayBeSameProcess,
@@ -13,6 +13,8 @@ import { servedAs } from './hypotheses';
 import { outageProblem } from './outages';
 
 /** Finds members that are not what the connection string suggests: standalone, of another ensemble, or twins. Pure. */
+
+type Kind = 'strangers' | 'duplicateId';
 
 /** During an election, two members can briefly both be read as leaders. */
 const twoLeadersMs = 10_000;
@@ -43,7 +45,7 @@ function areUnrelated(one: JudgedMember, other: JudgedMember): boolean {
   return left !== null && right !== null && (left[1] < right[0] || right[1] < left[0]);
 }
 
-function otherEnsembles({ availability: { members }, now, logs }: Facts): Problem[] {
+function otherEnsembles({ availability: { members }, now, logs }: Facts): ProblemOf<Kind>[] {
   const pairs = members.flatMap((one, index) =>
     members.slice(index + 1).flatMap((other) => (areUnrelated(one, other) ? [[one, other] as const] : [])),
   );
@@ -58,7 +60,7 @@ function otherEnsembles({ availability: { members }, now, logs }: Facts): Proble
   return [withReasoning(outageProblem(now, { kind: 'strangers', since, words }), evidence, hypotheses, logs)];
 }
 
-function strangers({ availability: { members, leaders }, now, logs }: Facts): Problem[] {
+function strangers({ availability: { members, leaders }, now, logs }: Facts): ProblemOf<Kind>[] {
   const alone = members.length > 1 ? members.filter((one) => servingRole(one) === 'standalone') : [];
   const leading = leaders.length > 1 ? members.filter(({ name }) => leaders.includes(name)) : [];
   const overlapMs =
@@ -79,7 +81,7 @@ function strangers({ availability: { members, leaders }, now, logs }: Facts): Pr
   return [withReasoning(outageProblem(now, { kind: 'strangers', since, words }), evidence, hypotheses, logs)];
 }
 
-function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): Problem {
+function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): ProblemOf<Kind> {
   const first = twins[0]!;
   const other = twins.find((one) => one !== first && !mayBeSameProcess(first, one));
   const differs =
@@ -100,7 +102,7 @@ function twinProblem(twins: readonly JudgedMember[], { now, logs }: Facts): Prob
   return withReasoning(problem, ids, hypotheses, logs);
 }
 
-function duplicateIds(facts: Facts): Problem[] {
+function duplicateIds(facts: Facts): ProblemOf<Kind>[] {
   const { members, leaders } = facts.availability;
   // Separate ensembles use the same ids.
   if (leaders.length > 1) return [];
@@ -113,7 +115,7 @@ function duplicateIds(facts: Facts): Problem[] {
   });
 }
 
-export const identities: ProblemDetector = (facts) => {
+export const identities: ProblemDetector<Kind> = (facts) => {
   const others = otherEnsembles(facts);
   return others.length > 0 ? others : [...strangers(facts), ...duplicateIds(facts)];
 };

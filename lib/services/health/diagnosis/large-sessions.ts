@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { kindOfVersion } from '@/lib/client/capabilities';
 import { parentPath } from '@/lib/protocol/path';
@@ -82,14 +82,18 @@ function listsAllPaths({ readings }: MemberTrail): boolean {
   return major > 3 || minor >= 6;
 }
 
-export const largeSessions: ProblemDetector = ({ trails, clients: { largest }, answerLimit }) => {
+export const largeSessions: ProblemDetector<'largeSession'> = ({
+  trails,
+  clients: { largest },
+  answerLimit,
+}) => {
   if (largest === null || !isLargeSession(largest.bytes, answerLimit)) return [];
   const { at, id, count, bytes, path, address } = largest;
   // The session has ended or deleted its znodes since the reading.
   if ((figureOf(trails, 'ephemerals') ?? count) < count * warnShare) return [];
   const isAffected = trails.some(listsAllPaths);
   const session = formatSessionId(id);
-  const problem: Problem = {
+  const problem: ProblemOf<'largeSession'> = {
     kind: 'largeSession',
     tone: !isAffected ? 'note' : bytes >= answerLimit ? 'danger' : 'warn',
     member: null,

@@ -1,5 +1,5 @@
 import { median } from '@/lib/base/median';
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { formatNumber } from '@/lib/base/format';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
@@ -21,6 +21,8 @@ import {
  * Diagnoses slow probes: a member hangs, the network to it is slow, or the console itself is slow. Compares all members
  * that answer, and subtracts the console's own delay. Pure.
  */
+
+export type LateAnswerKind = 'slowConsole' | 'slowNetwork' | 'hangs';
 
 const lateMs = 100;
 const veryLateMs = 1_000;
@@ -111,7 +113,7 @@ function timesSeen({ name, readings, minute }: ProbeTimes) {
   return observed('probeTimes', name, 'console', readings.at(-1)!.at, values);
 }
 
-function slowConsole(all: readonly ProbeTimes[], facts: Facts): Problem[] {
+function slowConsole(all: readonly ProbeTimes[], facts: Facts): ProblemOf<LateAnswerKind>[] {
   const { host } = facts;
   const late = all.flatMap((one) => (median(one.last)! >= lateMs ? (one.late ?? []) : []));
   // With a single member, blame the console only if it is busy, and the delay is one that load explains.
@@ -143,7 +145,11 @@ function lateAlone({ minute }: ProbeTimes, others: readonly ProbeTimes[], leastM
   }).length;
 }
 
-function hangingMember(one: ProbeTimes, others: readonly ProbeTimes[], facts: Facts): Problem[] {
+function hangingMember(
+  one: ProbeTimes,
+  others: readonly ProbeTimes[],
+  facts: Facts,
+): ProblemOf<LateAnswerKind>[] {
   const { name: member, times, often, readings } = one;
   const leastMs = isHostBusy(facts) ? busyLateMs : lateMs;
   if (one.late === null || lateAlone(one, others, leastMs) < probesMin) return [];
@@ -159,7 +165,7 @@ function hangingMember(one: ProbeTimes, others: readonly ProbeTimes[], facts: Fa
   return [withReasoning({ ...problem, words: leads(readings) }, evidence, hypotheses, facts.logs)];
 }
 
-function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): Problem {
+function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): ProblemOf<LateAnswerKind> {
   const { name: member, late, last, readings } = one;
   const against = median(others.flatMap((other) => median(other.last) ?? []));
   // Observers are far away by design.
@@ -173,7 +179,7 @@ function slowNetwork(one: ProbeTimes, others: readonly ProbeTimes[]): Problem {
   return { kind: 'slowNetwork', tone, member, ...figures, isCertain: true, words: leads(readings) };
 }
 
-export const lateAnswers: ProblemDetector = (facts) => {
+export const lateAnswers: ProblemDetector<LateAnswerKind> = (facts) => {
   // A member that does not answer at all is a different problem.
   const answers = ({ readings }: MemberTrail) =>
     readings.at(-1)?.up === true && !isUnconnectable(readings.at(-1)!);

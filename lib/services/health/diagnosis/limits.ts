@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { dayMs } from '@/lib/base/duration';
 import type { NearLimit } from '@/lib/services/core/clusters/large-znodes';
 import type { Validity } from '@/lib/services/core/clusters/certificates';
@@ -6,6 +6,13 @@ import type { ProbeReading } from '@/lib/services/core/probes/reading';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 
 /** Warns about limits before they are reached. Pure. */
+
+export type LimitKind =
+  | 'certificateNearEnd'
+  | 'sequenceNearEnd'
+  | 'answerNearLimit'
+  | 'quotaZnodesNearLimit'
+  | 'quotaDataNearLimit';
 
 export interface QuotaUse {
   readonly path: string;
@@ -38,8 +45,8 @@ function worst<Of extends { readonly value: number; readonly against: number }>(
   return [...all].sort((left, right) => right.value / right.against - left.value / left.against).slice(0, 1);
 }
 
-function certificates({ certificates: all }: LimitFacts, now: number): Problem[] {
-  return all.flatMap(({ member, validity: { from, to } }): Problem[] => {
+function certificates({ certificates: all }: LimitFacts, now: number): ProblemOf<LimitKind>[] {
+  return all.flatMap(({ member, validity: { from, to } }): ProblemOf<LimitKind>[] => {
     const near = Math.min(certificateMs, (to - from) * certificateShare);
     if (to - now > near) return [];
     return [
@@ -56,10 +63,10 @@ function certificates({ certificates: all }: LimitFacts, now: number): Problem[]
   });
 }
 
-function znodes({ znodes: all }: LimitFacts): Problem[] {
+function znodes({ znodes: all }: LimitFacts): ProblemOf<LimitKind>[] {
   const problem =
     (kind: 'sequenceNearEnd' | 'answerNearLimit') =>
-    (near: NearLimit): Problem & { against: number } => ({
+    (near: NearLimit): ProblemOf<LimitKind> & { against: number } => ({
       kind,
       tone: 'warn',
       member: null,
@@ -76,13 +83,13 @@ function znodes({ znodes: all }: LimitFacts): Problem[] {
   ];
 }
 
-function quotas({ quotas: all, quotasAt }: LimitFacts): Problem[] {
+function quotas({ quotas: all, quotasAt }: LimitFacts): ProblemOf<LimitKind>[] {
   const near = all.filter(isNearLimit);
   return (['znodes', 'bytes'] as const).flatMap((wanted) =>
     worst(
       near
         .filter(({ unit }) => unit === wanted)
-        .map(({ path, used, limit }): Problem & { against: number } => ({
+        .map(({ path, used, limit }): ProblemOf<LimitKind> & { against: number } => ({
           kind: wanted === 'znodes' ? 'quotaZnodesNearLimit' : 'quotaDataNearLimit',
           member: null,
           tone: used >= limit ? 'danger' : 'warn',
@@ -114,9 +121,9 @@ export function largeAnswers(trails: readonly MemberTrail[], limit: number): Lar
   });
 }
 
-const answers = (trails: readonly MemberTrail[], limit: number): Problem[] =>
+const answers = (trails: readonly MemberTrail[], limit: number): ProblemOf<LimitKind>[] =>
   worst(
-    largeAnswers(trails, limit).map(({ member, at, bytes }): Problem & { against: number } => ({
+    largeAnswers(trails, limit).map(({ member, at, bytes }): ProblemOf<LimitKind> & { against: number } => ({
       kind: 'answerNearLimit',
       tone: 'warn',
       member,
@@ -132,7 +139,7 @@ export function limitProblems(
   trails: readonly MemberTrail[],
   answerLimit: number,
   now: number,
-): Problem[] {
+): ProblemOf<LimitKind>[] {
   const ofZnodes = znodes(facts);
   // A known znode is more useful than the size of a reply.
   const isKnown = ofZnodes.some(({ kind }) => kind === 'answerNearLimit');

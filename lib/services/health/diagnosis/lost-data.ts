@@ -44,7 +44,7 @@ export function lossAfterRebuild(loss: DataLoss | null, rebuilt: OutageRecord['r
   return loss.at < rebuilt.at ? null : loss;
 }
 
-export const lostData: ProblemDetector = ({ dataLoss, now, logs }) => {
+export const lostData: ProblemDetector<'dataLost'> = ({ dataLoss, now, logs }) => {
   if (dataLoss === null || now - dataLoss.at >= noteMs) return [];
   const { at: since, evidence } = dataLoss;
   if (dataLoss.isExpected === true) {

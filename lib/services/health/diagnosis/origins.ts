@@ -1,4 +1,5 @@
 import type { Problem, ProblemOrigin } from '@/lib/api/problems';
+import { ruleOf } from './problem-rules';
 
 /** Caches the origin of each problem. Members are queried when a problem appears, for one problem at a time. */
 
@@ -22,14 +23,17 @@ interface Known {
   seenAt: number;
 }
 
+const isStorm = ({ kind }: Problem): boolean => ruleOf(kind)?.origin === 'storm';
+
 /** Only watch storms are retried without a suspect: a subtree or a queue may have stopped growing. */
-function isWriterUnproven({ kind }: Problem, origin: ProblemOrigin | null): boolean {
+function isWriterUnproven(problem: Problem, origin: ProblemOrigin | null): boolean {
   if (origin === null) return false;
-  return origin.client === null ? kind === 'watchStorm' : !origin.client.isCertain;
+  return origin.client === null ? isStorm(problem) : !origin.client.isCertain;
 }
 
 /** All members report the same watch storm. */
-const keyOf = ({ kind, member }: Problem): string => (kind === 'watchStorm' ? kind : `${kind} ${member}`);
+const keyOf = (problem: Problem): string =>
+  isStorm(problem) ? problem.kind : `${problem.kind} ${problem.member}`;
 
 export class Origins {
   private readonly known = new Map<string, Known>();

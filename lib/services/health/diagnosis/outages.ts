@@ -1,6 +1,6 @@
 import { explainedWords } from '@/lib/api/problem-figures';
 import type { ProblemKind } from '@/lib/api/problem-kinds';
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { notServing, type MemberTrail, type NonServingMember } from '@/lib/services/core/probes/not-serving';
 import {
   hasJustLooked,
@@ -15,12 +15,17 @@ import { onsetOf, whyNoLeader, whyNotServing, whyQuiet } from './hypotheses';
 
 /** Reports the conclusions about members and the quorum as problems, each with its evidence and candidates. Pure. */
 
+type Kind = 'tunnel' | 'noneAnswers' | 'noLeader' | 'memberDown' | 'notJoined' | 'notServing' | 'outOfReach';
+
 /** A member closes connections for a moment whenever it starts or loses its leader. */
 const closesForMs = 8_000;
 
-type Outage = Pick<Problem, 'kind' | 'since'> & Partial<Problem>;
+type Outage<Of extends ProblemKind> = Pick<ProblemOf<Of>, 'kind' | 'since'> & Partial<Omit<Problem, 'kind'>>;
 
-export const outageProblem = (now: number, { kind, since, ...more }: Outage): Problem => ({
+export const outageProblem = <Of extends ProblemKind>(
+  now: number,
+  { kind, since, ...more }: Outage<Of>,
+): ProblemOf<Of> => ({
   kind,
   tone: 'danger',
   member: null,
@@ -57,11 +62,11 @@ function isQuiet(one: JudgedMember): boolean {
   return contact.at - quietSince >= closesForMs && (presence === 'serving' || !hasJustLooked(one));
 }
 
-function quietProblem(one: JudgedMember, { availability, now, logs }: Facts): Problem {
+function quietProblem(one: JudgedMember, { availability, now, logs }: Facts): ProblemOf<Kind> {
   const { name: member, presence, session, contact, because, isCounted = false } = one;
   const since = one.row.reading?.moved?.since ?? one.quietSince!;
   const isRunning = presence === 'unknown' && (contact.kind === 'closes' || (isCounted && !isRefused(one)));
-  const kind: ProblemKind = presence === 'serving' || isRunning ? 'outOfReach' : 'memberDown';
+  const kind = presence === 'serving' || isRunning ? 'outOfReach' : 'memberDown';
   const known =
     presence === 'unknown' ? 'no' : session !== null && because.length === 1 ? 'session' : 'members';
   const tone = kind === 'outOfReach' ? 'warn' : 'danger';
@@ -70,7 +75,7 @@ function quietProblem(one: JudgedMember, { availability, now, logs }: Facts): Pr
   return withReasoning(problem, [contact, ...because], whyQuiet(one, availability), logs);
 }
 
-function idleProblem(one: JudgedMember, idle: NonServingMember, facts: Facts): Problem {
+function idleProblem(one: JudgedMember, idle: NonServingMember, facts: Facts): ProblemOf<Kind> {
   const { name: member, since, after } = idle;
   const words = { after, readOnly: one.contact.kind === 'readOnly' ? 'yes' : 'no' };
   const kind = after === 'serving' ? 'notServing' : 'notJoined';
@@ -80,7 +85,7 @@ function idleProblem(one: JudgedMember, idle: NonServingMember, facts: Facts): P
 }
 
 /** Finds the members that run, but have not served for a while although others did. */
-function idleMembers(facts: Facts): Problem[] {
+function idleMembers(facts: Facts): ProblemOf<Kind>[] {
   const { trails, rows, availability } = facts;
   const session = availability.members.find((one) => one.session !== null)?.session;
   return notServing(trails, rows, session?.at).flatMap((idle) => {
@@ -97,7 +102,7 @@ function idleMembers(facts: Facts): Problem[] {
 }
 
 /** A failing jump host or proxy is a single problem. The members behind it may be fine. */
-function failedHop({ rows, trails, now }: Facts): Problem[] {
+function failedHop({ rows, trails, now }: Facts): ProblemOf<Kind>[] {
   const row = rows.find(({ reading }) => reading?.hop !== undefined);
   if (row?.reading?.hop === undefined) return [];
   const readings = trails.find(({ name }) => name === row.name)?.readings ?? [];
@@ -106,7 +111,7 @@ function failedHop({ rows, trails, now }: Facts): Problem[] {
   return [outageProblem(now, { kind: 'tunnel', since, words: explainedWords(row.reading.hop) })];
 }
 
-function noneAnswers({ availability, now, logs }: Facts): Problem {
+function noneAnswers({ availability, now, logs }: Facts): ProblemOf<Kind> {
   const { members } = availability;
   const hows = new Set(members.map(howOf));
   const since = Math.max(...members.map(({ quietSince }) => quietSince!));
@@ -122,7 +127,7 @@ function noneAnswers({ availability, now, logs }: Facts): Problem {
   );
 }
 
-function noLeader(facts: Facts, missing: readonly Problem[]): Problem {
+function noLeader(facts: Facts, missing: readonly ProblemOf<Kind>[]): ProblemOf<Kind> {
   const { availability, trails, now, logs } = facts;
   const { quorum, members, evidence } = availability;
   const since = servedUntil(trails);
@@ -142,7 +147,7 @@ function noLeader(facts: Facts, missing: readonly Problem[]): Problem {
 }
 
 /** Reports nothing until each member has been read once. */
-export function outages(facts: Facts): Problem[] {
+export function outages(facts: Facts): ProblemOf<Kind>[] {
   const { members } = facts.availability;
   const isWell = ({ contact }: JudgedMember) => contact.kind === 'serves';
   if (members.every(isWell) || facts.rows.some(({ reading }) => reading === null)) return [];

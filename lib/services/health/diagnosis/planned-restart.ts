@@ -1,4 +1,3 @@
-import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import { openStep, type Plan } from '@/lib/services/ensemble/restarts/plan';
@@ -17,8 +16,11 @@ const electionMs = 20_000;
 /** Slow answers and reconnects are counted over the last minute, so they are still found after a step. */
 const settleMs = 70_000;
 
-const absences: readonly ProblemKind[] = ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'crashLoop'];
-const delays: readonly ProblemKind[] = ['hangs', 'slowNetwork', 'slowDisk', 'slowWrites', 'slowReads'];
+/**
+ * Why a restart may cause a problem: the member is away, it is slow, writes also wait for the leader, the leader is
+ * elected again, clients reconnect, or only some members have the new settings.
+ */
+export type RestartEffect = 'absence' | 'delay' | 'writeDelay' | 'election' | 'reconnects' | 'newSettings';
 
 /** A step that is within its time, or that has finished. */
 interface PlannedStep {
@@ -70,27 +72,37 @@ function reconnectedBefore({ trails }: Facts, at: number): boolean {
   return clientHints(earlier, at).reconnecting.length > 0;
 }
 
-function isExpected(problem: Problem, all: readonly PlannedStep[], facts: Facts): boolean {
-  const { kind, member, since, words } = problem;
+function isExpected(
+  problem: Problem,
+  effect: RestartEffect,
+  all: readonly PlannedStep[],
+  facts: Facts,
+): boolean {
+  const { member, since, words } = problem;
   const { now, restarts } = facts;
   const recent = all.filter(({ doneAt }) => doneAt === null || now - doneAt <= settleMs);
   const steps = recent.filter(({ beganAt }) => since >= beganAt - readingSlackMs);
   const open = steps.filter(({ doneAt }) => doneAt === null);
-  if (absences.includes(kind)) return open.some((step) => step.member === member);
-  if (delays.includes(kind))
-    return steps.some((step) => step.member === member || (kind === 'slowWrites' && step.wasLeader));
-  if (kind === 'noLeader')
-    return words?.['lost'] === 'no' && now - since <= electionMs && open.some(({ wasLeader }) => wasLeader);
-  if (kind === 'breakingConnections')
-    return recent.length > 0 && !reconnectedBefore(facts, Math.min(...all.map(({ beganAt }) => beganAt)));
-  if (kind === 'settingsDiffer')
-    return restarts.some(
-      ({ state, options, startedAt }) => state === 'running' && options.newSettings && since >= startedAt,
-    );
-  return false;
+  switch (effect) {
+    case 'absence':
+      return open.some((step) => step.member === member);
+    case 'delay':
+      return steps.some((step) => step.member === member);
+    case 'writeDelay':
+      return steps.some((step) => step.member === member || step.wasLeader);
+    case 'election':
+      return words?.['lost'] === 'no' && now - since <= electionMs && open.some(({ wasLeader }) => wasLeader);
+    case 'reconnects':
+      return recent.length > 0 && !reconnectedBefore(facts, Math.min(...all.map(({ beganAt }) => beganAt)));
+    case 'newSettings':
+      return restarts.some(
+        ({ state, options, startedAt }) => state === 'running' && options.newSettings && since >= startedAt,
+      );
+  }
 }
 
-export function withoutPlanned(problems: readonly Problem[], facts: Facts): Problem[] {
+/** Returns a function that checks whether a restart explains a problem. `effect` is that of the problem's kind. */
+export function expectedByRestart(facts: Facts): (problem: Problem, effect?: RestartEffect) => boolean {
   const steps = plannedSteps(facts);
-  return problems.filter((problem) => !isExpected(problem, steps, facts));
+  return (problem, effect) => effect !== undefined && isExpected(problem, effect, steps, facts);
 }

@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { observed } from '@/lib/services/core/probes/observations';
 import { restartLoop } from '@/lib/services/core/probes/restart-loop';
 import { withReasoning } from './candidates';
@@ -10,8 +10,8 @@ import { withoutPlannedStarts } from './planned-restart';
 
 const startsShown = 5;
 
-export const crashLoops: ProblemDetector = (facts) =>
-  withoutPlannedStarts(facts).flatMap((row, _, rows): Problem[] => {
+export const crashLoops: ProblemDetector<'crashLoop'> = (facts) =>
+  withoutPlannedStarts(facts).flatMap((row, _, rows): ProblemOf<'crashLoop'>[] => {
     const { now, logs } = facts;
     const loop = restartLoop(row, rows, now);
     if (loop === null) return [];

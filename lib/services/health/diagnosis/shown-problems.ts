@@ -1,10 +1,10 @@
 import type { ClusterPermissions } from '@/lib/access/roles';
 import { seesSources, type Viewer } from '@/lib/access/viewer';
-import type { ProblemKind } from '@/lib/api/problem-kinds';
 import type { Problem } from '@/lib/api/problems';
 import { seesCheck } from '../checks/sources';
 import { reasoningWithin } from './evidence';
 import type { Facts } from './facts';
+import { ruleOf } from './problem-rules';
 
 /** Filters problems for a user with partial access. Znodes and clients need permission; member metrics do not. Pure. */
 
@@ -56,119 +56,39 @@ export function factsWithin(facts: Facts, viewer: Viewer): Facts {
   return within;
 }
 
-/**
- * What the text of a problem can name. `members`: no znode and no client, except in its origin. `subtree`: any znode
- * below its path. `sources`: also the znodes of its sources.
- */
-type Subject = 'members' | 'znode' | 'subtree' | 'sources' | 'clients';
-
-const subjects: Readonly<Record<ProblemKind, Subject>> = {
-  tunnel: 'members',
-  strangers: 'members',
-  noneAnswers: 'members',
-  noLeader: 'members',
-  dataLost: 'members',
-  duplicateId: 'members',
-  crashLoop: 'members',
-  memberDown: 'members',
-  notJoined: 'members',
-  notServing: 'members',
-  outOfReach: 'members',
-  restartStopped: 'members',
-  loginFailed: 'members',
-  slowConsole: 'members',
-  heavyReads: 'members',
-  passingSessions: 'members',
-  slowDisk: 'members',
-  slowNetwork: 'members',
-  hangs: 'members',
-  slowWrites: 'members',
-  slowReads: 'members',
-  filesNearLimit: 'members',
-  watchStorm: 'members',
-  refusesClients: 'members',
-  breakingConnections: 'members',
-  expiringSessions: 'members',
-  largeSession: 'members',
-  growingWatches: 'members',
-  failedHandshakes: 'members',
-  refusedLogins: 'members',
-  settingsDiffer: 'members',
-  growingFolders: 'members',
-  certificateNearEnd: 'members',
-  moreConnections: 'members',
-  moreWatches: 'members',
-  moreZnodes: 'members',
-  newZnodes: 'members',
-  moreData: 'members',
-  moreEphemerals: 'members',
-  consoleOverloaded: 'members',
-  configurationInvalid: 'members',
-  alertTargetFailing: 'members',
-  stuckQueue: 'znode',
-  closedSubtree: 'znode',
-  sequenceNearEnd: 'znode',
-  answerNearLimit: 'znode',
-  quotaZnodesNearLimit: 'znode',
-  quotaDataNearLimit: 'znode',
-  clickhouse: 'subtree',
-  kafka: 'subtree',
-  curator: 'subtree',
-  dubbo: 'subtree',
-  springcloud: 'subtree',
-  solr: 'subtree',
-  hbase: 'subtree',
-  hadoop: 'subtree',
-  patroni: 'subtree',
-  pulsar: 'subtree',
-  bookkeeper: 'subtree',
-  nifi: 'subtree',
-  druid: 'subtree',
-  flink: 'subtree',
-  check: 'sources',
-  drift: 'sources',
-  notCompared: 'sources',
-  deadlock: 'clients',
-  ownerlessLock: 'clients',
-  stuckLock: 'clients',
-};
-
 /** Earlier releases stored no sources, so their problems may name any cluster. */
-function seesAllSources({ kind, sources, origin }: Problem, viewer: Viewer): boolean {
-  if (sources === undefined) return viewer.readsAll;
-  if (kind === 'check' && !viewer.reach.below('read', origin?.place?.path ?? '/')) return false;
-  return seesSources(viewer, sources);
-}
+const seesAllSources = ({ sources }: Problem, viewer: Viewer): boolean =>
+  sources === undefined ? viewer.readsAll : seesSources(viewer, sources);
 
 /** Removes the count of similar problems, because it includes hidden ones. */
 function withoutOthers(problem: Problem): Problem {
-  const { kind, words } = problem;
-  const shown = kind === 'closedSubtree' ? { ...problem, value: 1 } : problem;
-  return words?.['others'] === undefined ? shown : { ...shown, words: { ...words, others: 'no' } };
+  const { words } = problem;
+  return words?.['others'] === undefined ? problem : { ...problem, words: { ...words, others: 'no' } };
 }
 
 /** Removes hidden znodes and clients from a problem. Returns null if the whole problem is hidden. */
 export function problemWithin(whole: Problem, viewer: Viewer): Problem | null {
   const { reach } = viewer;
   const problem = reasoningWithin(whole, reach);
-  const { kind, words, origin } = problem;
-  const subject = subjects[kind];
-  if (subject === 'sources') return seesAllSources(problem, viewer) ? problem : null;
-  if (seesAllProblems(reach)) return problem;
+  const { kind, words, origin, sources } = problem;
+  // The console's own problems name no znode and no client. `consoleProblemWithin` decides who sees them.
+  const { reveals, redact } = ruleOf(kind) ?? {};
   const { place = null, client = null } = origin ?? {};
+  const isSubtreeSeen = (): boolean => reach.below('read', place?.path ?? '/');
+  if (reveals === 'subtreeAndSources' && sources !== undefined && !isSubtreeSeen()) return null;
+  if (reveals === 'sources' || reveals === 'subtreeAndSources')
+    return seesAllSources(problem, viewer) ? problem : null;
+  if (seesAllProblems(reach)) return problem;
   const isPlaceSeen = place !== null && reach.at('read', place.path);
   const isClientSeen = reach.hasAll('clients') || (place !== null && reach.at('clients', place.path));
-  if (subject === 'clients') {
+  if (reveals === 'clients') {
     // A deadlock names a znode for each of its clients.
     const paths = words?.['paths']?.split(', ') ?? [];
     return isClientSeen && paths.every((path) => reach.at('clients', path)) ? withoutOthers(problem) : null;
   }
-  if (subject === 'subtree' && !reach.below('read', place?.path ?? '/')) return null;
-  if (subject === 'znode' && !(place === null ? reach.hasAll('read') : isPlaceSeen)) return null;
+  if (reveals === 'subtree' && !isSubtreeSeen()) return null;
+  if (reveals === 'znode' && !(place === null ? reach.hasAll('read') : isPlaceSeen)) return null;
   const left = { place: isPlaceSeen ? place : null, client: isClientSeen ? client : null };
   const shown = origin === undefined ? withoutOthers(problem) : { ...withoutOthers(problem), origin: left };
-  if (kind !== 'heavyReads' && kind !== 'passingSessions') return shown;
-  const known = isClientSeen ? shown : { ...shown, words: { ...words, who: 'unknown' } };
-  if (kind !== 'heavyReads' || isPlaceSeen) return known;
-  return { ...known, against: null, words: { ...known.words, what: 'some' } };
+  return redact?.(shown, { place: isPlaceSeen, client: isClientSeen }) ?? shown;
 }

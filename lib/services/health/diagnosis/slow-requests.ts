@@ -1,5 +1,5 @@
 import { spans } from '@/lib/api/measures';
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { minuteMs } from '@/lib/base/duration';
 import { median } from '@/lib/base/median';
 import { averagesOf, growthOf, sustainedCondition } from '@/lib/services/core/probes/intervals';
@@ -8,9 +8,11 @@ import { observed, sourceOf, type Observation } from '@/lib/services/core/probes
 import { withReasoning } from './candidates';
 import { evidenceOf } from './evidence';
 import type { Facts, ProblemDetector } from './facts';
-import { isHostBusy, lateAnswers } from './late-answers';
+import { isHostBusy, lateAnswers, type LateAnswerKind } from './late-answers';
 
 /** Finds slow disks, writes and reads from the members' own counters. A few slow requests prove nothing. Pure. */
+
+type Kind = 'slowDisk' | 'slowWrites' | 'slowReads';
 
 /** Clients notice writes and reads that take longer. */
 const slowMs = 100;
@@ -61,13 +63,13 @@ function slownessOf({ name: member, readings }: MemberTrail, what: Span, facts: 
   return { member, ...found, seen };
 }
 
-function problemOf(kind: Problem['kind'], { seen, ...found }: Slowness, against: number | null): Problem {
+function problemOf(kind: Kind, { seen, ...found }: Slowness, against: number | null): ProblemOf<Kind> {
   const tone = found.value >= verySlowMs ? 'danger' : 'warn';
   return { kind, tone, ...found, against, isCertain: true, evidence: evidenceOf([seen]) };
 }
 
 /** Finds members whose log writes stay above the threshold, and take far longer than the others'. */
-const slowDisks: ProblemDetector = (facts) =>
+const slowDisks: ProblemDetector<Kind> = (facts) =>
   facts.trails.flatMap((trail) => {
     const found = slownessOf(trail, 'fsync', facts);
     if (found === null) return [];
@@ -79,7 +81,7 @@ const slowDisks: ProblemDetector = (facts) =>
     return others !== null && found.value < others * slowFactor ? [] : [problemOf('slowDisk', found, others)];
   });
 
-function slowestMember(kind: Problem['kind'], what: Span, facts: Facts): Problem[] {
+function slowestMember(kind: Kind, what: Span, facts: Facts): ProblemOf<Kind>[] {
   const [top] = facts.trails
     .flatMap((trail) => slownessOf(trail, what, facts) ?? [])
     .sort((left, right) => right.value - left.value);
@@ -87,7 +89,7 @@ function slowestMember(kind: Problem['kind'], what: Span, facts: Facts): Problem
 }
 
 /** If most disks are slow, none stands out, and yet every write waits for one of them. */
-function withSlowStorage(problem: Problem, facts: Facts, isPrompt: boolean): Problem {
+function withSlowStorage(problem: ProblemOf<Kind>, facts: Facts, isPrompt: boolean): ProblemOf<Kind> {
   const disks = facts.trails.flatMap((trail) => slownessOf(trail, 'fsync', facts) ?? []);
   if (disks.length * 2 <= facts.trails.length) return problem;
   // Waiting for a CPU lengthens log writes too, but not by seconds in a process that answers promptly.
@@ -100,7 +102,7 @@ function withSlowStorage(problem: Problem, facts: Facts, isPrompt: boolean): Pro
 }
 
 /** Slow writes and reads are reported only if no single member explains them. */
-export const slowness: ProblemDetector = (facts) => {
+export const slowness: ProblemDetector<Kind | LateAnswerKind> = (facts) => {
   const late = lateAnswers(facts);
   // A pause of the process also counts towards the time of its log writes.
   const disks = slowDisks(facts).map((disk) => ({

@@ -6,7 +6,7 @@ import type { ProblemDetector } from './facts';
  * A rolling restart that stopped is a problem until somebody continues or ends it. Everybody sees problems, so this one leaves out the
  * reason, which may quote a command's output. Pure.
  */
-export const stoppedRestart: ProblemDetector = ({ restart: plan, rows }) => {
+export const stoppedRestart: ProblemDetector<'restartStopped'> = ({ restart: plan, rows }) => {
   if (plan?.state !== 'stopped' || plan.isClosed) return [];
   const open = rows.find(({ name }) => name === openStep(plan)?.member);
   const missing = open?.reading && !serves(open.reading) && open.reading.silence !== 'hop' ? open.name : null;

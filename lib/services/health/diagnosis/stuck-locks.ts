@@ -1,11 +1,13 @@
 import { hostOf } from '@/lib/services/core/command-output/connections';
-import type { Problem } from '@/lib/api/problems';
+import type { Problem, ProblemOf } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
 import type { ProblemDetector } from './facts';
 
 /** Locks for which clients wait longer than usual, and those that nobody will ever release. Pure. */
+
+type Kind = 'deadlock' | 'ownerlessLock' | 'stuckLock';
 
 const nameMax = 60;
 
@@ -23,7 +25,7 @@ const byWeight = ({ wait: left }: WaitedLock, { wait: right }: WaitedLock): numb
   Number(right.isCrowd) - Number(left.isCrowd) || right.waiting - left.waiting || left.since - right.since;
 
 /** The lock with the most waiters represents all. */
-function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLock[]): Problem[] {
+function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLock[]): ProblemOf<Kind>[] {
   const [worst] = [...locks].sort(byWeight);
   if (worst === undefined) return [];
   const { path, wait, holder } = worst;
@@ -51,7 +53,7 @@ function problemOf(kind: 'ownerlessLock' | 'stuckLock', locks: readonly WaitedLo
 }
 
 /** The oldest deadlock represents all. */
-function deadlocks(cycles: readonly StuckDeadlock[]): Problem[] {
+function deadlocks(cycles: readonly StuckDeadlock[]): ProblemOf<Kind>[] {
   const [first] = [...cycles].sort((left, right) => left.since - right.since);
   if (first === undefined) return [];
   const { since, paths, clients } = first;
@@ -72,7 +74,7 @@ function deadlocks(cycles: readonly StuckDeadlock[]): Problem[] {
 }
 
 /** A session that is about to expire releases its lock, so nobody has to act. */
-export const stuckLocks: ProblemDetector = ({ locks, deadlocks: cycles }) => [
+export const stuckLocks: ProblemDetector<Kind> = ({ locks, deadlocks: cycles }) => [
   ...deadlocks(cycles),
   ...problemOf(
     'ownerlessLock',

@@ -1,4 +1,4 @@
-import type { Problem } from '@/lib/api/problems';
+import type { ProblemOf } from '@/lib/api/problems';
 import { visibleName } from '@/lib/base/visible-name';
 import type { ProblemDetector } from './facts';
 import type { QueueUse } from './queue-uses';
@@ -21,13 +21,13 @@ const isStuck = (
   now - oldestSince >= waitMinMs &&
   now - addedAt < stillAddsMs;
 
-export const stuckQueues: ProblemDetector = ({ queues, now }) => {
+export const stuckQueues: ProblemDetector<'stuckQueue'> = ({ queues, now }) => {
   const stuck = queues.filter((use) => isStuck(use, now)).sort((left, right) => right.entries - left.entries);
   const [worst] = stuck;
   if (worst === undefined) return [];
   const { path, oldestSince, entries, added, addedFirst, at, firstAt } = worst;
   const perMinute = ((added - addedFirst) * 60_000) / (at - firstAt);
-  const problem: Problem = {
+  const problem: ProblemOf<'stuckQueue'> = {
     kind: 'stuckQueue',
     tone: now - oldestSince >= warnsAfterMs ? 'warn' : 'note',
     member: null,

@@ -1,5 +1,5 @@
-import { systems } from '@/lib/base/systems';
-import type { Problem } from '@/lib/api/problems';
+import { systems, type System } from '@/lib/base/systems';
+import type { ProblemOf } from '@/lib/api/problems';
 import type { LocalizedText } from '@/lib/base/localized-text';
 import { localize } from '@/lib/i18n/localize';
 import type { SystemFinding } from '../lenses/problems';
@@ -36,8 +36,8 @@ function namedIn({ label, is }: SystemFinding): 'yes' | 'root' | 'no' {
   return label === name ? 'yes' : 'root';
 }
 
-export const systemProblems: ProblemDetector = ({ systems: findings }) =>
-  systems.flatMap((system): Problem[] => {
+export const systemProblems: ProblemDetector<System> = ({ systems: findings }) =>
+  systems.flatMap((system): ProblemOf<System>[] => {
     const found = findings.filter((one) => one.system === system);
     const [worst] = [...found].sort(
       (left, right) => tones[left.tone] - tones[right.tone] || left.since - right.since,

@@ -13,6 +13,7 @@ import type { Availability, JudgedMember } from '@/lib/services/core/probes/quor
 import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { firstSettings } from '@/lib/services/ensemble/members/settings-watch';
 import { findingsOf } from '../diagnosis/diagnosis';
+import { ruleOf } from '../diagnosis/problem-rules';
 import type { EnsembleLayout } from '../recovery/layout';
 import {
   epochStep,
@@ -28,7 +29,7 @@ import { recoveryWatch } from '../recovery/watch';
 /** How long a stop or an outage without consequences is shown after its end. */
 const recentMs = 3_600_000;
 
-const failures: ReadonlySet<ProblemKind> = new Set(['memberDown', 'crashLoop', 'notJoined', 'notServing']);
+const isMemberFailure = ({ kind }: Problem): boolean => ruleOf(kind)?.isMemberFailure === true;
 
 function stateOf({ row: { reading }, presence }: JudgedMember): RecoveryMember['state'] {
   if (reading === null) return 'unknown';
@@ -46,7 +47,7 @@ function situationOf({ members, quorum }: Availability, problems: readonly Probl
   if (!states.includes('serving')) return 'unreachable';
   if (has('dataLost')) return 'dataLost';
   const isComplete = states.every((state) => state === 'serving');
-  return isComplete && !problems.some(({ kind }) => failures.has(kind)) ? 'healthy' : 'memberFailing';
+  return isComplete && !problems.some(isMemberFailure) ? 'healthy' : 'memberFailing';
 }
 
 function shownOutage({ open, last }: OutageRecord, now: number) {
@@ -127,7 +128,7 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
       dataDir: seesFolders ? dataDir : null,
       dataLogDir: seesFolders ? dataLogDir : null,
       state: stateOf(one),
-      isFailing: problems.some(({ kind, member }) => member === name && failures.has(kind)),
+      isFailing: problems.some((problem) => problem.member === name && isMemberFailure(problem)),
       lastServed: shown(record.served[name]),
       beforeOutage: shown(outage?.before[name]),
       stoppedAt: stop !== undefined && now - (stop.until ?? now) < recentMs ? stop.at : null,

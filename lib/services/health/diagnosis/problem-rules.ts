@@ -1,0 +1,172 @@
+import { isConsoleKind, type ClusterKind, type ProblemKind } from '@/lib/api/problem-kinds';
+import type { Problem } from '@/lib/api/problems';
+import { clientProblems, withoutClient, withoutReadZnode } from './clients';
+import { closedSubtrees, withoutOtherSubtrees } from './closed-subtrees';
+import { differentSettings } from './different-settings';
+import { driftProblems } from './drift';
+import { expiringSessions } from './expiring-sessions';
+import type { ProblemDetector } from './facts';
+import { failedChecks } from './failed-checks';
+import { failedLogin } from './failed-login';
+import type { originFinders } from './find-origin';
+import { growingFolderProblems } from './growing-folders';
+import { growth } from './growth';
+import { identities } from './identities';
+import { largeSessions } from './large-sessions';
+import { limitProblems, type LimitKind } from './limits';
+import { lostData } from './lost-data';
+import { outages } from './outages';
+import { overloadProblems } from './overload';
+import type { RestartEffect } from './planned-restart';
+import { crashLoops } from './restarts';
+import { slowness } from './slow-requests';
+import { stoppedRestart } from './stopped-restart';
+import { stuckLocks } from './stuck-locks';
+import { stuckQueues } from './stuck-queues';
+import { systemProblems } from './systems';
+
+/** The server's half of the descriptors in lib/api/problem-kinds.ts, for the problems of a cluster. Pure. */
+
+interface ProblemRule {
+  /** Kinds may share a detector. It runs once. */
+  readonly detect: ProblemDetector<ClusterKind>;
+  /**
+   * What its text can name, which decides who may see it. Its origin is always filtered by the viewer's permissions.
+   * - `members`: no znode and no client. Everybody sees it.
+   * - `znode`, `subtree`: the znode of its origin, or any znode below that. Needs `read` there.
+   * - `clients`: the clients of that znode. Needs `clients` there.
+   * - `sources`, `subtreeAndSources`: the znodes of its `sources`, which may be in other clusters. Needs `read` on all.
+   */
+  readonly reveals: 'members' | 'znode' | 'subtree' | 'clients' | 'sources' | 'subtreeAndSources';
+  /** For `members`, `znode` and `subtree`: changes the figures and words that depend on parts that the viewer may not see. */
+  readonly redact?: (
+    problem: Problem,
+    seen: { readonly place: boolean; readonly client: boolean },
+  ) => Problem;
+  /** Problems of the same member that follow from this one, and are not reported with it. */
+  readonly explains?: readonly ProblemKind[];
+  /** How the console's own rolling restart causes it. It is not reported then. */
+  readonly inRestart?: RestartEffect;
+  /** The query that finds the znode or the client behind it. */
+  readonly origin?: keyof typeof originFinders;
+  /** It rests on response times, which an overloaded console cannot measure. */
+  readonly isTimed?: true;
+  /** The guided recovery treats its member as failing. */
+  readonly isMemberFailure?: true;
+}
+
+const nearLimits: ProblemDetector<LimitKind> = ({ limits, trails, answerLimit, now }) =>
+  limitProblems(limits, trails, answerLimit, now);
+
+const lensRule = { detect: systemProblems, reveals: 'subtree' } as const;
+
+const rules = {
+  tunnel: { detect: outages, reveals: 'members' },
+  strangers: { detect: identities, reveals: 'members' },
+  noneAnswers: { detect: outages, reveals: 'members' },
+  noLeader: { detect: outages, reveals: 'members', inRestart: 'election' },
+  dataLost: { detect: lostData, reveals: 'members' },
+  duplicateId: { detect: identities, reveals: 'members' },
+  crashLoop: {
+    detect: crashLoops,
+    reveals: 'members',
+    explains: ['memberDown', 'outOfReach', 'notJoined', 'notServing', 'hangs', 'slowNetwork'],
+    inRestart: 'absence',
+    isMemberFailure: true,
+  },
+  memberDown: {
+    detect: outages,
+    reveals: 'members',
+    explains: ['hangs'],
+    inRestart: 'absence',
+    isMemberFailure: true,
+  },
+  notJoined: {
+    detect: outages,
+    reveals: 'members',
+    explains: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
+    inRestart: 'absence',
+    isMemberFailure: true,
+  },
+  notServing: {
+    detect: outages,
+    reveals: 'members',
+    explains: ['memberDown', 'outOfReach', 'hangs', 'slowNetwork'],
+    inRestart: 'absence',
+    isMemberFailure: true,
+  },
+  outOfReach: { detect: outages, reveals: 'members', explains: ['hangs'], inRestart: 'absence' },
+  restartStopped: { detect: stoppedRestart, reveals: 'members' },
+  loginFailed: { detect: failedLogin, reveals: 'members' },
+  slowConsole: { detect: slowness, reveals: 'members', isTimed: true },
+  largeSession: { detect: largeSessions, reveals: 'members' },
+  heavyReads: { detect: clientProblems, reveals: 'members', redact: withoutReadZnode },
+  passingSessions: { detect: clientProblems, reveals: 'members', redact: withoutClient },
+  slowDisk: { detect: slowness, reveals: 'members', inRestart: 'delay' },
+  slowNetwork: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
+  hangs: { detect: slowness, reveals: 'members', inRestart: 'delay', isTimed: true },
+  slowWrites: { detect: slowness, reveals: 'members', inRestart: 'writeDelay' },
+  slowReads: { detect: slowness, reveals: 'members', inRestart: 'delay' },
+  filesNearLimit: { detect: overloadProblems, reveals: 'members' },
+  watchStorm: { detect: overloadProblems, reveals: 'members', origin: 'storm' },
+  refusesClients: { detect: overloadProblems, reveals: 'members', origin: 'connections' },
+  breakingConnections: { detect: clientProblems, reveals: 'members', inRestart: 'reconnects' },
+  expiringSessions: { detect: expiringSessions, reveals: 'members' },
+  failedHandshakes: { detect: clientProblems, reveals: 'members' },
+  refusedLogins: { detect: clientProblems, reveals: 'members' },
+  deadlock: { detect: stuckLocks, reveals: 'clients' },
+  ownerlessLock: { detect: stuckLocks, reveals: 'clients' },
+  stuckLock: { detect: stuckLocks, reveals: 'clients' },
+  stuckQueue: { detect: stuckQueues, reveals: 'znode', origin: 'queue' },
+  clickhouse: lensRule,
+  kafka: lensRule,
+  curator: lensRule,
+  dubbo: lensRule,
+  springcloud: lensRule,
+  solr: lensRule,
+  hbase: lensRule,
+  hadoop: lensRule,
+  patroni: lensRule,
+  pulsar: lensRule,
+  bookkeeper: lensRule,
+  nifi: lensRule,
+  druid: lensRule,
+  flink: lensRule,
+  check: { detect: failedChecks, reveals: 'subtreeAndSources' },
+  closedSubtree: { detect: closedSubtrees, reveals: 'znode', redact: withoutOtherSubtrees },
+  drift: { detect: driftProblems, reveals: 'sources' },
+  notCompared: { detect: driftProblems, reveals: 'sources' },
+  settingsDiffer: { detect: differentSettings, reveals: 'members', inRestart: 'newSettings' },
+  growingFolders: { detect: growingFolderProblems, reveals: 'members' },
+  certificateNearEnd: { detect: nearLimits, reveals: 'members' },
+  sequenceNearEnd: { detect: nearLimits, reveals: 'znode' },
+  answerNearLimit: { detect: nearLimits, reveals: 'znode' },
+  quotaZnodesNearLimit: { detect: nearLimits, reveals: 'znode' },
+  quotaDataNearLimit: { detect: nearLimits, reveals: 'znode' },
+  moreConnections: { detect: growth, reveals: 'members', origin: 'connections' },
+  moreWatches: { detect: growth, reveals: 'members', origin: 'watches' },
+  growingWatches: { detect: growth, reveals: 'members', origin: 'growingWatches' },
+  moreZnodes: { detect: growth, reveals: 'members', origin: 'tree' },
+  newZnodes: { detect: growth, reveals: 'members', origin: 'tree' },
+  moreData: { detect: growth, reveals: 'members', origin: 'tree' },
+  moreEphemerals: { detect: growth, reveals: 'members', origin: 'ephemerals' },
+} as const satisfies Readonly<Record<ClusterKind, ProblemRule>>;
+
+type ReportedWith<Kind extends ClusterKind> = ReturnType<(typeof rules)[Kind]['detect']>[number]['kind'];
+
+/** A row compiles only if its detector declares the row's kind. Declaring all kinds does not count. */
+export const problemRules: {
+  readonly [Kind in ClusterKind]: ClusterKind extends ReportedWith<Kind>
+    ? 'the detector must list its kinds'
+    : Kind extends ReportedWith<Kind>
+      ? ProblemRule
+      : 'the detector does not report this kind';
+} = rules;
+
+export const problemDetectors: readonly ProblemDetector<ClusterKind>[] = [
+  ...new Set(Object.values(problemRules).map(({ detect }) => detect)),
+];
+
+/** Returns null for the console's own problems, whose rules are in alerts/console-problems.ts. */
+export const ruleOf = (kind: ProblemKind): ProblemRule | null =>
+  isConsoleKind(kind) ? null : problemRules[kind];
