@@ -19,15 +19,24 @@ import { BackgroundReads } from '@/lib/services/core/running/background-reads';
 import { sessionsIfCheap, growthTreeReader } from './find-origin';
 import { clientHints, keysOf, type ClientHints } from './client-hints';
 import type { ClientsSnapshot } from './client-hosts';
-import type { ClientFacts } from './facts';
 import { largeAnswers, type LargeAnswer } from './limits';
-import { sessionWatchOf } from './session-facts';
+import { sessionWatchOf, type SessionFacts } from './session-facts';
 import { heavyNamespace, largeBelow, type LargeBelow, type NamespaceSnapshot } from './heavy-reads';
 
 /**
  * Queries members about their clients while the regular readings suggest an expensive or failing client. The cheap
  * query runs first, and after 90 seconds all queries run less often.
  */
+
+/** Details about clients that were queried after a hint. Empty while nothing is wrong. */
+export interface ClientFacts extends SessionFacts {
+  /** Oldest first. */
+  readonly snapshots: readonly ClientsSnapshot[];
+  readonly namespaces: readonly NamespaceSnapshot[];
+  /** Large znodes, by the name of their top-level ancestor. */
+  readonly large: ReadonlyMap<string, LargeBelow>;
+  readonly ownSession: bigint | null;
+}
 
 const everyMs = 4_000;
 const fastPhaseMs = 90_000;
@@ -64,7 +73,7 @@ class ClientWatch {
     this.reads = new BackgroundReads(cluster, { event: 'clientsNotRead', message });
   }
 
-  facts(): Omit<ClientFacts, 'endings' | 'largest'> {
+  facts(): Omit<ClientFacts, keyof SessionFacts> {
     const { snapshots, namespaces, large } = this;
     const own = clusterSession(this.cluster).view().sessionId;
     return { snapshots, namespaces, large, ownSession: own === null ? null : parseSessionId(own) };

@@ -1,7 +1,7 @@
+import type { GaugeName } from '@/lib/api/measures';
 import type { Difference } from '@/lib/api/problems';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import { figureOf } from './growth';
-import type { Baseline } from './facts';
+import type { Baseline } from './baselines';
 
 /** Finds the metrics that differ greatly from their baselines. Pure. */
 
@@ -14,6 +14,11 @@ const minChanges: readonly (readonly [Difference['name'], number])[] = [
   ['ephemerals', 100],
   ['dataBytes', 10_000_000],
 ];
+
+export function figureOf(trails: readonly MemberTrail[], name: GaugeName): number | null {
+  const values = trails.flatMap(({ readings }) => readings.at(-1)?.[name] ?? []);
+  return values.length === 0 ? null : Math.max(...values);
+}
 
 export function differences(trails: readonly MemberTrail[], baselines: readonly Baseline[]): Difference[] {
   return minChanges.flatMap(([name, by]) => {

@@ -4,9 +4,8 @@ import { groupBy } from '@/lib/base/group-by';
 import type { Interval } from '@/lib/services/core/probes/intervals';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
-import { withReasoning } from './candidates';
+import { withReasoning, type LogFinding } from './candidates';
 import { isStillRecurring, recentRises } from './client-hints';
-import type { ProblemDetector } from './facts';
 import { mainHolder } from './holders';
 import type { SessionEnding } from './session-endings';
 
@@ -82,7 +81,20 @@ function originOf({ host, endings, isCertain }: Suspect): Problem['origin'] {
   };
 }
 
-export const expiringSessions: ProblemDetector<'expiringSessions'> = ({ trails, now, clients, logs }) => {
+/** The part of `Facts` that is needed here. Importing that type would be circular, because its readers import this file. */
+interface ExpiryFacts {
+  readonly now: number;
+  readonly trails: readonly MemberTrail[];
+  readonly clients: { readonly endings: readonly SessionEnding[] };
+  readonly logs: readonly LogFinding[];
+}
+
+export function expiringSessions({
+  trails,
+  now,
+  clients,
+  logs,
+}: ExpiryFacts): ProblemOf<'expiringSessions'>[] {
   const expiries = expiriesOf(trails, now);
   if (expiries.length < occasionsMin || !isStillRecurring(expiries, now)) return [];
   const [first, last] = [expiries[0]!, expiries.at(-1)!];
@@ -112,4 +124,4 @@ export const expiringSessions: ProblemDetector<'expiringSessions'> = ({ trails, 
   const evidence = [observed('expiredSessions', null, 'mntr', last.to, { count: value }), ended];
   const hypotheses = causes.map((cause) => ({ cause }));
   return [withReasoning(problem, evidence, hypotheses, logs)];
-};
+}

@@ -1,32 +1,70 @@
-import type { GaugeName } from '@/lib/api/measures';
+import 'server-only';
+import os from 'node:os';
+import { seesSources, type Viewer } from '@/lib/access/viewer';
 import type { ClusterKind } from '@/lib/api/problem-kinds';
 import type { ProblemOf } from '@/lib/api/problems';
-import type { KnownCheck } from '../checks/rounds';
-import type { FolderGrowth } from '@/lib/services/ensemble/folders/folder-growth';
-import type { SettingsSeen } from '@/lib/services/ensemble/members/settings-watch';
+import { kerberosFailed } from '@/lib/client/sasl-login';
+import type { ClusterSettings } from '@/lib/config/settings';
+import { lineageOf } from '@/lib/services/core/clusters/lineage';
+import { knownRequestLimit } from '@/lib/services/core/clusters/request-limit';
+import { clusterSession } from '@/lib/services/core/clusters/sessions';
+import { driftFacts } from '@/lib/services/core/databases/comparison-store';
+import { processFigures } from '@/lib/services/core/meter/process-figures';
 import type { MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
-import type { DataLoss } from '@/lib/services/core/probes/data-loss';
+import { clusterProber, ensembleHistoryOf } from '@/lib/services/core/probes/prober';
 import type { Availability } from '@/lib/services/core/probes/quorum';
-import type { StuckDeadlock, WaitedLock } from '@/lib/services/ensemble/locks/lock-watch';
+import { availabilityNow, trailsOf } from '@/lib/services/core/probes/quorum-now';
+import { growingFolders } from '@/lib/services/ensemble/folders/folder-watch';
+import { stuckDeadlocks, waitedLocks } from '@/lib/services/ensemble/locks/lock-watch';
+import { logFindings } from '@/lib/services/ensemble/logs/member-logs';
+import { settingsSeen } from '@/lib/services/ensemble/members/settings-watch';
+import { clusterRestarts } from '@/lib/services/ensemble/restarts/runs';
+import { clusterChecks } from '../checks/rounds';
+import { seesCheck } from '../checks/sources';
+import { systemFindings } from '../lenses/problems';
+import { recoveryWatch } from '../recovery/watch';
+import { baselinesOf } from './baselines';
 import type { LogFinding } from './candidates';
-import type { ClientsSnapshot } from './client-hosts';
-import type { LargeBelow, NamespaceSnapshot } from './heavy-reads';
-import type { SessionEnding } from './session-endings';
-import type { LimitFacts } from './limits';
-import type { ClosedSubtree } from './closed-facts';
-import type { SystemFinding } from '../lenses/problems';
-import type { Plan } from '@/lib/services/ensemble/restarts/plan';
-import type { DriftFact } from '@/lib/services/core/databases/comparison-store';
-import type { QueueUse } from './queue-uses';
+import { clientFacts } from './client-facts';
+import { closedFacts } from './closed-facts';
+import { limitFacts } from './limit-facts';
+import { latestLoss, lossAfterRebuild } from './loss-facts';
+import { growingQueues } from './queue-watch';
+import { recentRestarts } from './restart-facts';
 
-/** The inputs of the diagnosis, which reads nothing itself. */
+/** The inputs of the diagnosis. Detectors read nothing themselves, and import only types from this file. */
 
-/** The metrics of the cluster's busiest member at an earlier time. */
-export interface Baseline {
-  readonly at: number;
-  readonly figures: Partial<Record<GaugeName, number>>;
+/** The probes of the members, from which other facts are derived. Everybody may see them. */
+interface ProbeFacts {
+  readonly now: number;
+  readonly rows: readonly MemberRow[];
+  readonly trails: readonly MemberTrail[];
+  /** What the members' answers prove about the quorum and about each member. */
+  readonly availability: Availability;
 }
+
+interface FactSource<Value> {
+  readonly read: (cluster: ClusterSettings, now: number, trails: readonly MemberTrail[]) => Value;
+  /** Returns the part that a viewer may see. */
+  readonly within: (value: NoInfer<Readonly<Value>>, viewer: Viewer) => NoInfer<Readonly<Value>>;
+  /** The value while there is nothing to report. */
+  readonly empty: (now: number) => NoInfer<Value>;
+  /**
+   * It takes time to derive, and is kept until the next reading. Other facts are read for each diagnosis, so that a
+   * user's action takes effect at once. They must be small, cheap and plain JSON.
+   */
+  readonly isDerived?: true;
+}
+
+const fact = <Value>(source: FactSource<Value>): FactSource<Value> => source;
+
+const everybody = <Value>(value: Value): Value => value;
+
+const readable = <Item extends { readonly path: string }>(
+  items: readonly Item[],
+  { reach }: Viewer,
+): Item[] => items.filter(({ path }) => reach.at('read', path));
 
 export interface HostLoad {
   /** The load average of the last minute. */
@@ -36,31 +74,11 @@ export interface HostLoad {
   readonly loopMs: number;
 }
 
-/** The session whose ephemerals have the longest paths together. */
-export interface LargestSession {
-  readonly at: number;
-  readonly id: bigint;
-  readonly count: number;
-  /** The size of its paths in a transaction. It is a lower bound if the member's reply was truncated. */
-  readonly bytes: number;
-  /** The subtree with most of its ephemerals. */
-  readonly path: string | null;
-  readonly address: string | null;
-}
-
-/** Details about clients that were queried after a hint. Empty while nothing is wrong. */
-export interface ClientFacts {
-  /** Oldest first. */
-  readonly snapshots: readonly ClientsSnapshot[];
-  readonly namespaces: readonly NamespaceSnapshot[];
-  /** Large znodes, by the name of their top-level ancestor. */
-  readonly large: ReadonlyMap<string, LargeBelow>;
-  readonly ownSession: bigint | null;
-  /** The sessions that ended while some were expiring, oldest first. */
-  readonly endings: readonly SessionEnding[];
-  /** Set only if its ephemerals are near the limit. */
-  readonly largest: LargestSession | null;
-}
+const hostLoad = (): HostLoad => ({
+  load: os.loadavg()[0]!,
+  cores: os.availableParallelism(),
+  loopMs: processFigures().loopDelay().p99Ms,
+});
 
 /** The console's own login to the members fails. */
 interface FailedLogin {
@@ -69,38 +87,165 @@ interface FailedLogin {
   readonly method: 'kerberos' | 'other';
 }
 
-export interface Facts {
-  readonly now: number;
-  readonly rows: readonly MemberRow[];
-  readonly trails: readonly MemberTrail[];
-  /** What the members' answers prove about the quorum and about each member. */
-  readonly availability: Availability;
-  readonly dataLoss: DataLoss | null;
-  /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
-  readonly logs: readonly LogFinding[];
-  readonly baselines: readonly Baseline[];
-  readonly limits: LimitFacts;
-  /** Locks that clients wait for longer than usual. */
-  readonly locks: readonly WaitedLock[];
-  readonly deadlocks: readonly StuckDeadlock[];
-  /** Queues that grew recently. */
-  readonly queues: readonly QueueUse[];
-  readonly systems: readonly SystemFinding[];
-  readonly drifts: readonly DriftFact[];
-  /** The newest rolling restart of this cluster. */
-  readonly restart: Plan | null;
-  /** The running and recent rolling restarts of all configured clusters with these members. */
-  readonly restarts: readonly Plan[];
-  readonly failedLogin: FailedLogin | null;
-  readonly checks: readonly KnownCheck[];
-  readonly closed: readonly ClosedSubtree[];
-  /** The largest reply that clients accept. */
-  readonly answerLimit: number;
-  readonly host: HostLoad;
-  readonly settings: SettingsSeen;
-  readonly folders: readonly FolderGrowth[];
-  readonly clients: ClientFacts;
+function failedLoginOf(cluster: ClusterSettings): FailedLogin | null {
+  const { state, since, fault } = clusterSession(cluster).view();
+  const lacksKdc = state === 'disconnected' && fault?.includes(kerberosFailed) === true;
+  if (state !== 'authFailed' && !lacksKdc) return null;
+  return { since, reason: fault, method: cluster.kerberos === null ? 'other' : 'kerberos' };
 }
+
+const sources = {
+  baselines: fact({ read: baselinesOf, within: everybody, empty: () => [], isDerived: true }),
+  /** Queues that grew recently. */
+  queues: fact({
+    read: (cluster, now, trails) => growingQueues(cluster, trails, now),
+    within: readable,
+    empty: () => [],
+    isDerived: true,
+  }),
+  /** The largest reply that clients accept. */
+  answerLimit: fact({
+    read: ({ id }) => knownRequestLimit(id),
+    within: everybody,
+    empty: () => 1_048_576,
+    isDerived: true,
+  }),
+  host: fact({
+    read: hostLoad,
+    within: everybody,
+    empty: () => ({ load: 0, cores: 1, loopMs: 0 }),
+    isDerived: true,
+  }),
+  clients: fact({
+    read: (cluster, now, trails) => clientFacts(cluster, trails, knownRequestLimit(cluster.id), now),
+    // Their load concerns everybody. `problemWithin` removes the client and the znode.
+    within: everybody,
+    empty: () => ({
+      snapshots: [],
+      namespaces: [],
+      large: new Map(),
+      ownSession: null,
+      endings: [],
+      largest: null,
+    }),
+    isDerived: true,
+  }),
+  dataLoss: fact({
+    read: (cluster) =>
+      lossAfterRebuild(
+        latestLoss(ensembleHistoryOf(cluster).data, lineageOf(cluster.id).lossIn(cluster.members)),
+        recoveryWatch.made(cluster.id)?.record.rebuilt ?? null,
+      ),
+    // `problemWithin` removes zxids from the evidence.
+    within: everybody,
+    empty: () => null,
+  }),
+  /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
+  logs: fact<readonly LogFinding[]>({
+    read: logFindings,
+    // `problemWithin` removes the lines from the evidence.
+    within: everybody,
+    empty: () => [],
+  }),
+  limits: fact({
+    read: limitFacts,
+    within: ({ certificates, quotasAt, znodes, quotas }, viewer) => ({
+      certificates,
+      quotasAt,
+      znodes: readable(znodes, viewer),
+      quotas: readable(quotas, viewer),
+    }),
+    empty: (now) => ({ znodes: [], certificates: [], quotas: [], quotasAt: now }),
+  }),
+  /** Locks that clients wait for longer than usual. */
+  locks: fact({
+    read: waitedLocks,
+    within: (locks, { reach }) => locks.filter(({ path }) => reach.at('clients', path)),
+    empty: () => [],
+  }),
+  deadlocks: fact({
+    read: stuckDeadlocks,
+    within: (cycles, { reach }) =>
+      cycles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
+    empty: () => [],
+  }),
+  closed: fact({ read: closedFacts, within: readable, empty: () => [] }),
+  systems: fact({
+    read: systemFindings,
+    within: (findings, { reach }) => findings.filter(({ root }) => reach.below('read', root)),
+    empty: () => [],
+  }),
+  drifts: fact({
+    read: ({ id }) => driftFacts(id),
+    within: (drifts, viewer) => drifts.filter((drift) => seesSources(viewer, drift.sources)),
+    empty: () => [],
+  }),
+  /** The newest rolling restart of this cluster. */
+  restart: fact({
+    read: (cluster) => clusterRestarts(cluster).plans[0] ?? null,
+    within: everybody,
+    empty: () => null,
+  }),
+  /** The running and recent rolling restarts of all configured clusters with these members. */
+  restarts: fact({ read: recentRestarts, within: everybody, empty: () => [] }),
+  failedLogin: fact({ read: failedLoginOf, within: everybody, empty: () => null }),
+  checks: fact({
+    read: ({ id }) => clusterChecks.made(id)?.checks ?? [],
+    within: (checks, viewer) => checks.filter(({ check }) => seesCheck(viewer, check)),
+    empty: () => [],
+  }),
+  settings: fact({
+    read: settingsSeen,
+    within: everybody,
+    empty: (now) => ({ members: [], rows: [], since: now }),
+  }),
+  folders: fact({ read: growingFolders, within: everybody, empty: () => [] }),
+};
+
+type FactName = keyof typeof sources;
+type FactValues = { [Name in FactName]: ReturnType<(typeof sources)[Name]['read']> };
+type SourcedFacts = { readonly [Name in FactName]: Readonly<FactValues[Name]> };
+
+export type Facts = ProbeFacts & SourcedFacts;
+export type DerivedFacts = ProbeFacts & Partial<SourcedFacts>;
 
 /** Finds the problems of these kinds. Pure. */
 export type ProblemDetector<Kind extends ClusterKind> = (facts: Facts) => readonly ProblemOf<Kind>[];
+
+const factSources: { readonly [Name in FactName]: FactSource<FactValues[Name]> } = sources;
+const factNames = Object.keys(sources) as FactName[];
+
+const eachFact = (valueOf: <Name extends FactName>(name: Name) => unknown): SourcedFacts =>
+  Object.fromEntries(factNames.map((name) => [name, valueOf(name)])) as SourcedFacts;
+
+/** Reads the facts that are kept until the next reading. */
+export function derivedFacts(cluster: ClusterSettings, now: number): DerivedFacts {
+  const trails = trailsOf(cluster);
+  const probes = { now, rows: clusterProber(cluster).list(), trails, availability: availabilityNow(cluster) };
+  const names = factNames.filter((name) => factSources[name].isDerived);
+  return {
+    ...probes,
+    ...Object.fromEntries(names.map((name) => [name, factSources[name].read(cluster, now, trails)])),
+  };
+}
+
+/** Reads the other facts, and returns all. */
+export const currentFacts = (cluster: ClusterSettings, now: number, derived: DerivedFacts): Facts => ({
+  ...derived,
+  ...eachFact((name) =>
+    factSources[name].isDerived ? derived[name] : factSources[name].read(cluster, now, derived.trails),
+  ),
+  now,
+});
+
+/** Filters the facts before the diagnosis, so that the worst visible znode represents its kind, and not a hidden one. */
+export function factsWithin(facts: Facts, viewer: Viewer): Facts {
+  const sourced: SourcedFacts = facts;
+  return { ...facts, ...eachFact((name) => factSources[name].within(sourced[name], viewer)) };
+}
+
+/** Returns the facts of a cluster of which only the probes are known. */
+export const factsOfProbes = (probes: ProbeFacts): Facts => ({
+  ...probes,
+  ...eachFact((name) => factSources[name].empty(probes.now)),
+});

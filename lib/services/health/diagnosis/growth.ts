@@ -1,6 +1,6 @@
 import type { GaugeName } from '@/lib/api/measures';
-import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
+import { figureOf } from './differences';
 import { evidenceOf } from './evidence';
 import type { ProblemDetector } from './facts';
 import { growingWatches } from './growing-watches';
@@ -17,11 +17,6 @@ const growths: readonly (readonly [Kind, GaugeName, times: number, least: number
   ['moreZnodes', 'znodes', 2, 50_000],
   ['moreData', 'dataBytes', 2, 100_000_000],
 ];
-
-export function figureOf(trails: readonly MemberTrail[], name: GaugeName): number | null {
-  const values = trails.flatMap(({ readings }) => readings.at(-1)?.[name] ?? []);
-  return values.length === 0 ? null : Math.max(...values);
-}
 
 const grew = (what: GaugeName, from: number, to: number, at: number) =>
   evidenceOf([observed('grew', null, 'console', at, { what, from: Math.round(from), to })]);

@@ -5,15 +5,26 @@ import { parentPath } from '@/lib/protocol/path';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { observed } from '@/lib/services/core/probes/observations';
+import { figureOf } from './differences';
 import { evidenceOf } from './evidence';
-import type { LargestSession, ProblemDetector } from './facts';
-import { figureOf } from './growth';
 import { mainSubtree } from './holders';
 
 /**
  * Finds a session whose end would be too large a transaction. Since 3.6, Apache's leader lists the paths of all its
  * ephemerals in one record, which no member can read beyond a limit (ZOOKEEPER-4306). Pure.
  */
+
+/** The session whose ephemerals have the longest paths together. */
+export interface LargestSession {
+  readonly at: number;
+  readonly id: bigint;
+  readonly count: number;
+  /** The size of its paths in a transaction. It is a lower bound if the member's reply was truncated. */
+  readonly bytes: number;
+  /** The subtree with most of its ephemerals. */
+  readonly path: string | null;
+  readonly address: string | null;
+}
 
 /** The last `dump`, and the member's count of ephemerals at that time. */
 export interface EphemeralsRead {
@@ -82,11 +93,18 @@ function listsAllPaths({ readings }: MemberTrail): boolean {
   return major > 3 || minor >= 6;
 }
 
-export const largeSessions: ProblemDetector<'largeSession'> = ({
+/** The part of `Facts` that is needed here. Importing that type would be circular, because its readers import this file. */
+interface SizeFacts {
+  readonly trails: readonly MemberTrail[];
+  readonly clients: { readonly largest: LargestSession | null };
+  readonly answerLimit: number;
+}
+
+export function largeSessions({
   trails,
   clients: { largest },
   answerLimit,
-}) => {
+}: SizeFacts): ProblemOf<'largeSession'>[] {
   if (largest === null || !isLargeSession(largest.bytes, answerLimit)) return [];
   const { at, id, count, bytes, path, address } = largest;
   // The session has ended or deleted its znodes since the reading.
@@ -109,4 +127,4 @@ export const largeSessions: ProblemDetector<'largeSession'> = ({
     evidence: evidenceOf([observed('ephemeralPaths', null, 'dump', at, { count, bytes })]),
   };
   return [problem];
-};
+}

@@ -17,13 +17,25 @@ import {
   clusterSessions,
   type SessionReading,
 } from '@/lib/services/ensemble/sessions/session-reading';
+import { figureOf } from './differences';
 import { expectsExpiries } from './expiring-sessions';
-import type { ClientFacts, LargestSession } from './facts';
-import { figureOf } from './growth';
-import { isLargeSession, largestSessionOf, needsEphemerals, type EphemeralsRead } from './large-sessions';
-import { SessionEndings, type SessionSighting } from './session-endings';
+import {
+  isLargeSession,
+  largestSessionOf,
+  needsEphemerals,
+  type EphemeralsRead,
+  type LargestSession,
+} from './large-sessions';
+import { SessionEndings, type SessionEnding, type SessionSighting } from './session-endings';
 
 /** Reads the sessions while the regular readings suggest that some expire, or that one has too many ephemerals. */
+
+export interface SessionFacts {
+  /** The sessions that ended while some were expiring, oldest first. */
+  readonly endings: readonly SessionEnding[];
+  /** Set only if its ephemerals are near the limit. */
+  readonly largest: LargestSession | null;
+}
 
 /** The pause between readings is longer after the first minutes, and grows with the size of the replies. */
 const pace = { fastMs: 4_000, fastForMs: 2 * minuteMs, slowMs: 20_000, bytesPerMs: 20 };
@@ -70,11 +82,7 @@ class SessionWatch {
     this.reads = new BackgroundReads(cluster, { event: 'sessionsNotRead', message });
   }
 
-  facts(
-    trails: readonly MemberTrail[],
-    limit: number,
-    now: number,
-  ): Pick<ClientFacts, 'endings' | 'largest'> {
+  facts(trails: readonly MemberTrail[], limit: number, now: number): SessionFacts {
     if (expectsExpiries(trails, now)) this.followedSince ??= now;
     else if (this.followedSince !== null) {
       this.followedSince = null;

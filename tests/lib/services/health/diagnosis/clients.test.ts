@@ -3,7 +3,7 @@ import type { ConnectionFacts } from '@/lib/services/core/command-output/connect
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import type { ClientsSnapshot } from '@/lib/services/health/diagnosis/client-hosts';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
-import type { ClientFacts } from '@/lib/services/health/diagnosis/facts';
+import type { ClientFacts } from '@/lib/services/health/diagnosis/client-facts';
 import { largeBelow, type NamespaceSnapshot } from '@/lib/services/health/diagnosis/heavy-reads';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { nothingMeasured, type ProbeReading } from '@/lib/services/core/probes/reading';

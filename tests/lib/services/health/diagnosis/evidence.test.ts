@@ -7,7 +7,7 @@ import { nextStepOf, sentenceOf } from '@/lib/services/health/alerts/sentences';
 import type { LogFinding } from '@/lib/services/health/diagnosis/candidates';
 import { diagnose } from '@/lib/services/health/diagnosis/diagnose';
 import { reasoningWithin } from '@/lib/services/health/diagnosis/evidence';
-import { latestLoss } from '@/lib/services/health/diagnosis/lost-data';
+import { latestLoss } from '@/lib/services/health/diagnosis/loss-facts';
 import { factsWith } from '../../../../support/facts';
 
 const now = 1_000_000;

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { sentenceOf } from '@/lib/services/health/alerts/sentences';
 import { expectsExpiries } from '@/lib/services/health/diagnosis/expiring-sessions';
-import type { ClientFacts } from '@/lib/services/health/diagnosis/facts';
+import type { ClientFacts } from '@/lib/services/health/diagnosis/client-facts';
 import { largestSessionOf, needsEphemerals } from '@/lib/services/health/diagnosis/large-sessions';
 import { SessionEndings } from '@/lib/services/health/diagnosis/session-endings';
 import { closeSessionTxn } from '@/lib/protocol/txn';
