@@ -3,16 +3,17 @@
 import { Users } from 'lucide-react';
 import dynamic from 'next/dynamic';
 import { useTranslations } from 'use-intl';
-import { Button } from '@/components/ui/button';
+import { Button, buttonClass } from '@/components/ui/button';
+import { Link } from '@/components/ui/link';
 import { Page, PageHeader, Panel, Skeleton } from '@/components/ui/panel';
 import { ReadingNotes } from '@/components/ui/reading-notes';
-import { RecoveryLink } from '@/components/ui/recovery-link';
 import { RefreshControl } from '@/components/ui/refresh-control';
 import { ErrorNote, ErrorState } from '@/components/ui/states';
 import { blindGroups, ensembleBlindGroups } from '@/lib/api/blind-spots';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { useCluster } from '@/lib/queries/clusters';
 import { overviewPollMs, useOverview } from '@/lib/queries/overview';
+import { pagePaths } from '@/lib/queries/paths';
 import { setRefreshChoice, useRefreshChoice } from '@/lib/queries/refresh';
 import { BlindSpots } from './blind-spots';
 import { EventList } from './event-list';
@@ -54,6 +55,7 @@ const MembersDialog = dynamic(
 export function MembersPage({ cluster }: { readonly cluster: string }) {
   const t = useTranslations('members');
   const reconfig = useTranslations('reconfig');
+  const pages = useTranslations('frame.pages');
   const url = useMembersUrlState();
   const view = useCluster(cluster);
   const mayManage = useMayManage(cluster);
@@ -80,7 +82,9 @@ export function MembersPage({ cluster }: { readonly cluster: string }) {
             </Button>
           </>
         )}
-        <RecoveryLink cluster={cluster} />
+        <Link href={pagePaths.recovery(cluster)} className={buttonClass()}>
+          {pages('recovery')}
+        </Link>
         <RefreshControl
           at={overview?.refreshedAt}
           busy={isFetching || members.isReading}

@@ -9,17 +9,17 @@ import { Link } from './link';
 
 export interface RecoveryLinkProps {
   readonly cluster: string;
-  /** If given, the link is for the first that a recovery may solve, and is hidden if there is none. */
-  readonly problems?: readonly Problem[];
+  /** The link is for the first that a recovery may solve, and is hidden if there is none. */
+  readonly problems: readonly Problem[];
   readonly className?: string;
 }
 
 export function RecoveryLink({ cluster, problems, className = buttonClass() }: RecoveryLinkProps) {
   const t = useTranslations('frame.pages');
-  const problem = problems?.find(({ kind }) => problemKinds[kind].offersRecovery);
-  if (problems !== undefined && problem === undefined) return null;
+  const problem = problems.find(({ kind }) => problemKinds[kind].offersRecovery);
+  if (problem === undefined) return null;
   return (
-    <Link href={pagePaths.recovery(cluster, problem?.member ?? undefined)} className={className}>
+    <Link href={pagePaths.recovery(cluster, problem.member ?? undefined)} className={className}>
       {t('recovery')}
     </Link>
   );
