@@ -1,4 +1,4 @@
-import { factsOfProbes, type Facts } from '@/lib/services/health/diagnosis/facts';
+import type { Facts } from '@/lib/services/health/diagnosis/facts';
 import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/probes/member-row';
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
@@ -20,10 +20,35 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
   }));
   const holder = rows.find(({ reading }) => reading?.up === true && reading.silence !== undefined);
   const session = holder && { member: holder.name, at: known.now, timeoutMs: 30_000 };
-  const availability = known.availability ?? availabilityOf(members, null, { session });
   return {
-    ...factsOfProbes({ now: known.now, rows, trails: known.trails, availability }),
+    rows,
+    availability: known.availability ?? availabilityOf(members, null, { session }),
+    dataLoss: null,
+    logs: [],
+    baselines: [],
+    limits: { znodes: [], certificates: [], quotas: [], quotasAt: known.now },
+    locks: [],
+    deadlocks: [],
+    queues: [],
+    systems: [],
+    closed: [],
+    drifts: [],
+    restart: null,
+    restarts: [],
+    failedLogin: null,
+    checks: [],
+    answerLimit: 1_048_576,
+    settings: { members: [], rows: [], since: known.now },
+    folders: [],
     host: { load: 0.4, cores: 2, loopMs: 1 },
+    clients: {
+      snapshots: [],
+      namespaces: [],
+      large: new Map(),
+      ownSession: null,
+      endings: [],
+      largest: null,
+    },
     ...known,
   };
 }

@@ -48,8 +48,6 @@ interface FactSource<Value> {
   readonly read: (cluster: ClusterSettings, now: number, trails: readonly MemberTrail[]) => Value;
   /** Returns the part that a viewer may see. */
   readonly within: (value: NoInfer<Readonly<Value>>, viewer: Viewer) => NoInfer<Readonly<Value>>;
-  /** The value while there is nothing to report. */
-  readonly empty: (now: number) => NoInfer<Value>;
   /**
    * It takes time to derive, and is kept until the next reading. Other facts are read for each diagnosis, so that a
    * user's action takes effect at once. They must be small, cheap and plain JSON.
@@ -95,39 +93,20 @@ function failedLoginOf(cluster: ClusterSettings): FailedLogin | null {
 }
 
 const sources = {
-  baselines: fact({ read: baselinesOf, within: everybody, empty: () => [], isDerived: true }),
+  baselines: fact({ read: baselinesOf, within: everybody, isDerived: true }),
   /** Queues that grew recently. */
   queues: fact({
     read: (cluster, now, trails) => growingQueues(cluster, trails, now),
     within: readable,
-    empty: () => [],
     isDerived: true,
   }),
   /** The largest reply that clients accept. */
-  answerLimit: fact({
-    read: ({ id }) => knownRequestLimit(id),
-    within: everybody,
-    empty: () => 1_048_576,
-    isDerived: true,
-  }),
-  host: fact({
-    read: hostLoad,
-    within: everybody,
-    empty: () => ({ load: 0, cores: 1, loopMs: 0 }),
-    isDerived: true,
-  }),
+  answerLimit: fact({ read: ({ id }) => knownRequestLimit(id), within: everybody, isDerived: true }),
+  host: fact({ read: hostLoad, within: everybody, isDerived: true }),
   clients: fact({
     read: (cluster, now, trails) => clientFacts(cluster, trails, knownRequestLimit(cluster.id), now),
     // Their load concerns everybody. `problemWithin` removes the client and the znode.
     within: everybody,
-    empty: () => ({
-      snapshots: [],
-      namespaces: [],
-      large: new Map(),
-      ownSession: null,
-      endings: [],
-      largest: null,
-    }),
     isDerived: true,
   }),
   dataLoss: fact({
@@ -138,14 +117,12 @@ const sources = {
       ),
     // `problemWithin` removes zxids from the evidence.
     within: everybody,
-    empty: () => null,
   }),
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
   logs: fact<readonly LogFinding[]>({
     read: logFindings,
     // `problemWithin` removes the lines from the evidence.
     within: everybody,
-    empty: () => [],
   }),
   limits: fact({
     read: limitFacts,
@@ -155,51 +132,37 @@ const sources = {
       znodes: readable(znodes, viewer),
       quotas: readable(quotas, viewer),
     }),
-    empty: (now) => ({ znodes: [], certificates: [], quotas: [], quotasAt: now }),
   }),
   /** Locks that clients wait for longer than usual. */
   locks: fact({
     read: waitedLocks,
     within: (locks, { reach }) => locks.filter(({ path }) => reach.at('clients', path)),
-    empty: () => [],
   }),
   deadlocks: fact({
     read: stuckDeadlocks,
     within: (cycles, { reach }) =>
       cycles.filter(({ paths }) => paths.every((path) => reach.at('clients', path))),
-    empty: () => [],
   }),
-  closed: fact({ read: closedFacts, within: readable, empty: () => [] }),
+  closed: fact({ read: closedFacts, within: readable }),
   systems: fact({
     read: systemFindings,
     within: (findings, { reach }) => findings.filter(({ root }) => reach.below('read', root)),
-    empty: () => [],
   }),
   drifts: fact({
     read: ({ id }) => driftFacts(id),
     within: (drifts, viewer) => drifts.filter((drift) => seesSources(viewer, drift.sources)),
-    empty: () => [],
   }),
   /** The newest rolling restart of this cluster. */
-  restart: fact({
-    read: (cluster) => clusterRestarts(cluster).plans[0] ?? null,
-    within: everybody,
-    empty: () => null,
-  }),
+  restart: fact({ read: (cluster) => clusterRestarts(cluster).plans[0] ?? null, within: everybody }),
   /** The running and recent rolling restarts of all configured clusters with these members. */
-  restarts: fact({ read: recentRestarts, within: everybody, empty: () => [] }),
-  failedLogin: fact({ read: failedLoginOf, within: everybody, empty: () => null }),
+  restarts: fact({ read: recentRestarts, within: everybody }),
+  failedLogin: fact({ read: failedLoginOf, within: everybody }),
   checks: fact({
     read: ({ id }) => clusterChecks.made(id)?.checks ?? [],
     within: (checks, viewer) => checks.filter(({ check }) => seesCheck(viewer, check)),
-    empty: () => [],
   }),
-  settings: fact({
-    read: settingsSeen,
-    within: everybody,
-    empty: (now) => ({ members: [], rows: [], since: now }),
-  }),
-  folders: fact({ read: growingFolders, within: everybody, empty: () => [] }),
+  settings: fact({ read: settingsSeen, within: everybody }),
+  folders: fact({ read: growingFolders, within: everybody }),
 };
 
 type FactName = keyof typeof sources;
@@ -243,9 +206,3 @@ export function factsWithin(facts: Facts, viewer: Viewer): Facts {
   const sourced: SourcedFacts = facts;
   return { ...facts, ...eachFact((name) => factSources[name].within(sourced[name], viewer)) };
 }
-
-/** Returns the facts of a cluster of which only the probes are known. */
-export const factsOfProbes = (probes: ProbeFacts): Facts => ({
-  ...probes,
-  ...eachFact((name) => factSources[name].empty(probes.now)),
-});
