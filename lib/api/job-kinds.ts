@@ -6,7 +6,7 @@ import type { RolePermission } from '@/lib/access/permissions';
  * audit log: they apply to the items of every plan, and no kind can opt out.
  */
 
-export interface JobKindDefinition {
+interface JobKindDefinition {
   /**
    * The permission to run or stop the job, which is needed in all subtrees that it changes. Each item also needs that of
    * its operation. A `singleChange` is only a job so that it can wait for approval, and needs what a direct change needs.
