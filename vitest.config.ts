@@ -20,6 +20,7 @@ function project({ step, timeoutMs, sharesModules = false, ...own }: Project) {
     test: {
       ...own,
       isolate: false,
+      tags: [{ name: 'long', description: 'Rows of a matrix that only the long tier runs.' }],
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
       maxWorkers: steps[step]!.workers,
@@ -46,7 +47,6 @@ const longest = [
   'fuzz/fuzz',
   'process/signals',
   'process/faults',
-  'process/releases',
   'process/start',
   'process/many-connections',
   'process/proxies-configured',

@@ -11,7 +11,7 @@ export interface Project {
 }
 
 export interface Step {
-  /** `npm test` runs `fast`, `npm run test:system` runs `system`, and `npm run lenses` runs `long`. */
+  /** `npm test` runs `fast`, `npm run test:system` runs `system`, and `npm run test:long` runs `long`. */
   readonly tier: 'fast' | 'system' | 'long';
   readonly workers: number;
   /** It must not share a network with other steps: as root it gets a network namespace, otherwise it runs alone. */

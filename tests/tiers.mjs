@@ -20,6 +20,7 @@ const comparesLatencies = 'tests/e2e/incidents.test.ts';
 const hasDeadlines = 'tests/field/console-backend.test.ts';
 const installedInBrowser = 'tests/install/installed.test.ts';
 const moreSeeds = 'tests/sim/more-seeds.test.ts';
+const otherReleases = 'tests/process/releases.test.ts';
 const buildsImage = 'tests/install/image.test.ts';
 const buildsFromGit = 'tests/install/project.test.ts';
 
@@ -47,8 +48,13 @@ export const projects = [
   },
   { name: 'api', step: 'node', include: ['tests/api/**/*.test.ts'], timeoutMs: 120_000 },
 
-  { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
-  { name: 'process', step: 'servers', include: ['tests/process/**/*.test.ts'], timeoutMs: hangMs },
+  {
+    name: 'process',
+    step: 'servers',
+    include: ['tests/process/**/*.test.ts'],
+    exclude: [otherReleases],
+    timeoutMs: hangMs,
+  },
   {
     name: 'interop',
     step: 'servers',
@@ -70,7 +76,6 @@ export const projects = [
     exclude: [installedInBrowser, buildsImage, buildsFromGit],
     timeoutMs: hangMs,
   },
-  { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
   { name: 'install-git', step: 'background', include: [buildsFromGit], timeoutMs: hangMs },
   { name: 'lenses', step: 'servers', include: ['tests/lenses/*.test.ts'], timeoutMs: hangMs },
   {
@@ -93,6 +98,10 @@ export const projects = [
   },
   { name: 'field-heavy', step: 'heavy', include: [hasDeadlines], timeoutMs: hangMs },
 
+  // The long tier also runs some rows of the system tier's files (tests/support/matrix.ts).
+  { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
+  { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
+  { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
   { name: 'lenses-long', step: 'lenses', include: ['tests/lenses/long/*.test.ts'], timeoutMs: 400_000 },
 ];
 
@@ -108,8 +117,8 @@ export const steps = {
   node: { tier: 'fast', workers: Math.min(cores + 2, 8) },
   servers: { tier: 'system', workers: Math.min(cores + 1, 10) },
   // These three compute for minutes without a deadline. They do so at the lowest priority, while the tests beside them wait.
-  image: { tier: 'system', workers: 1 },
-  seeds: { tier: 'system', workers: 1 },
+  image: { tier: 'long', workers: 1 },
+  seeds: { tier: 'long', workers: 1 },
   background: { tier: 'system', workers: 1 },
   // `field` and then `background` run beside it.
   browser: { tier: 'system', workers: Math.min(cores, 6) },
@@ -121,5 +130,7 @@ export const steps = {
   heavy: { tier: 'system', workers: 1, hasOwnNetwork: true },
   // The console blames a member only if it answers several times slower than the others. On an overloaded machine all are slow.
   alone: { tier: 'system', workers: 1 },
-  lenses: { tier: 'long', workers: 1 },
+  releases: { tier: 'long', workers: 1 },
+  // Several systems listen on every address and on fixed ports.
+  lenses: { tier: 'long', workers: 1, hasOwnNetwork: true },
 };

@@ -3,6 +3,7 @@ import type { ChecksResponse } from '@/lib/api/checks';
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { TimelineResponse } from '@/lib/api/timeline';
 import { pagePaths } from '@/lib/queries/paths';
+import { testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { axeFaults } from './axe';
 import { pageUrl, problemsOn } from './pages';
@@ -12,7 +13,7 @@ let scene: Scene;
 beforeAll(async () => void (scene = await setScene()));
 afterAll(() => scene?.stop());
 
-test.each(memberKinds)(
+testMatrix(memberKinds, { long: ['zoodeck'] })(
   'a check shows what is wrong before it is saved, and then becomes a problem (%s)',
   async (kind) => {
     for (const path of ['/app', '/app/a', '/app/a/leader', '/app/<b>'])

@@ -10,6 +10,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startConsole, type RunningConsole } from '../support/console';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { createChildren, otherClient } from '../support/other-client';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
@@ -213,7 +214,7 @@ describe('what listens where a member should', () => {
   });
 });
 
-describe.each(memberKinds)('a tree on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('a tree on %s', (kind) => {
   const client = () => clients.get(kind)!;
 
   test('with null data, and children that may not be read, is shown with what is what', async () => {

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Child } from '../support/child';
 import { fourLetter } from '../support/four-letter';
 import { startLocks } from '../support/locks';
@@ -13,6 +13,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
+import { describeMatrix } from '../support/matrix';
 
 // Who holds this: real locks of kazoo, on Apache's server and on ours, as an operator meets them in the browser.
 let scene: Scene;
@@ -64,7 +65,7 @@ async function goByPalette(page: Page, path: string): Promise<void> {
   await page.getByRole('region', { name: path, exact: true }).waitFor();
 }
 
-describe.each(memberKinds)('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   /** The owner and the name of one in line for the lock, the holder by itself, as the server itself tells them. */
   async function inLine(place = 0): Promise<{ id: string; name: string }> {
     const lines = (await fourLetter(scene.members[kind].port, 'dump')).split('\n');

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { harmless, hostileImage, setHostileScene, type HostileScene } from './hostile-scene';
 import { hostileNames, hostileValues } from './hostile-znodes';
@@ -15,7 +16,7 @@ afterAll(async () => {
   await hostile?.stop();
 });
 
-describe.each(memberKinds)('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   // Each value at one of the two servers, and one of them on a phone: what the console does does not hang on which.
   const isApache = kind === 'apache';
   const own = Object.keys(hostileValues).filter((_, index) => (index % 2 === 0) === isApache);

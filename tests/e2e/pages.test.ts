@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { describeMatrix, inLongTier } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
 import { sharedPage } from './navigation';
@@ -74,7 +75,7 @@ test.each(pageNames)(
 );
 
 // Their accessibility over our server is in bundled.test.ts.
-describe('over our server, each page has what it asked for', () => {
+describe('over our server, each page has what it asked for', inLongTier, () => {
   const visit = sharedPage(() => scene.open());
 
   test.each(pageNames)('%s', (name) =>
@@ -82,7 +83,7 @@ describe('over our server, each page has what it asked for', () => {
   );
 });
 
-describe.each(memberKinds)('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   const visit = sharedPage(() => scene.open());
 
   test('the overview tells the member’s state', () =>

@@ -1,12 +1,13 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { MetricRange, MetricsResponse } from '@/lib/api/metrics';
 import { pagePaths } from '@/lib/queries/paths';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { runToEnd, startChild, type Child } from '../support/child';
 import { startConsole, type RunningConsole } from '../support/console';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
@@ -126,7 +127,7 @@ async function znodes(kind: MemberKind, range: MetricRange): Promise<readonly (n
   return told[0]!.series.znodes ?? [];
 }
 
-describe.each(memberKinds)('of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('of %s', (kind) => {
   test('weeks before the console began are drawn, and said to be Prometheus’s', async () => {
     const told = await znodes(kind, '30d');
     expect(told.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);

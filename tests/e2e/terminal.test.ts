@@ -1,7 +1,8 @@
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { pagePaths } from '@/lib/queries/paths';
 import { runToEnd } from '../support/child';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { axeFaultsLightAndDark } from './axe';
 import { replaceValue } from './pages';
@@ -38,7 +39,7 @@ async function runCopied(within: Locator): Promise<void> {
   await runToEnd('sh', ['-c', await copied()], { env });
 }
 
-describe.each(memberKinds)('on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
   test('the terminal completes, reads, watches, changes and remembers', async () => {
     const writer = scene.writers[kind];
     const { page, faults, close } = await scene.open({}, [/status of 404.*shop%2Fnew/]);

@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Page } from 'playwright-core';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds, type MemberKind } from '../support/member';
 import { until } from '../support/wait';
 import { beginEdit, pageUrl, replaceValue, valueText } from './pages';
@@ -78,7 +79,7 @@ test('a znode chosen just before the person leaves does not call them back, and 
   });
 });
 
-describe.each(memberKinds)('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   const writer = () => scene.writers[kind];
 
   test('a person walks the tree by keyboard alone', async () => {

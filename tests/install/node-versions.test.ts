@@ -1,7 +1,8 @@
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect } from 'vitest';
 import { oldestNode } from '@/lib/launch/node-version.mjs';
 import { pageUrl } from '../e2e/pages';
 import { type Child, runToEnd, startChild } from '../support/child';
+import { testMatrix } from '../support/matrix';
 import { root } from '../support/member';
 import { newestNode, nodeOfVersion } from '../support/node-versions';
 import { userEnv } from '../support/packed';
@@ -45,7 +46,9 @@ async function expectItServes(here: {
   expect(await runToEnd('server/bin/zkCli', [...member, 'get', '/kept'], here)).toBe('yes\n');
 }
 
-test.each([`${oldestNode.join('.')}.0`, newestNode])('`npm start` on Node %s', async (version) => {
+const versions = [`${oldestNode.join('.')}.0`, newestNode];
+
+testMatrix(versions, { long: [newestNode] })('`npm start` on Node %s', async (version) => {
   const env = { ...userEnv, PATH: `${await nodeOfVersion(version)}:${process.env.PATH}` };
   expect(await runToEnd('node', ['--version'], { cwd: root, env })).toMatch(new RegExp(`^v${version}\\.?`));
   await expectItServes({ cwd: root, env });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
 import * as createModes from '@/app/api/clusters/[cluster]/create-modes/route';
@@ -6,12 +6,13 @@ import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as quota from '@/app/api/clusters/[cluster]/quota/route';
 import { runToEnd } from '../support/child';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
+import { describeMatrix } from '../support/matrix';
 import { apacheCliCommand, memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
 /** What the console's forms do on members that have what is off by default: znodes with a time to live, hard quotas. */
 
-describe.each(memberKinds)('the forms on %s with everything enabled', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everything enabled', (kind) => {
   let member: Member;
   let host: ServicesHost;
 

@@ -1,10 +1,11 @@
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as stats from '@/app/api/clusters/[cluster]/stats/route';
 import { openAcl } from '@/lib/protocol/data';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute } from '../support/console-host';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 
@@ -13,7 +14,7 @@ import { recordedConsole } from '../support/recorded-console';
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
 
-describe.each(memberKinds)('a moment on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('a moment on %s', (kind) => {
   const scene = recordedConsole(kind, { chroot: '/top' });
   const make = (path: string, text: string | null = null) =>
     scene.client.create(path, text === null ? null : bytes(text), openAcl, 'persistent');

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as node from '@/app/api/clusters/[cluster]/node/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
@@ -10,6 +10,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { describeMatrix, testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
@@ -25,7 +26,7 @@ const readers: AclEntry[] = [
   { scheme: 'ip', id: '127.0.0.1', permissions: ['READ'] },
 ];
 
-describe.each(memberKinds)('on three members of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (kind) => {
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;
@@ -145,7 +146,7 @@ describe.each(memberKinds)('on three members of %s', (kind) => {
   });
 });
 
-test.each(memberKinds)(
+testMatrix(memberKinds, { long: ['zoodeck'] })(
   'a read-only %s that opens no session without a quorum is understood',
   async (kind) => {
     const ensemble = await startEnsemble({

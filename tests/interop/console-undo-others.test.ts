@@ -13,6 +13,7 @@ import { openAcl } from '@/lib/protocol/data';
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { callRoute } from '../support/console-host';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
@@ -54,7 +55,7 @@ function undoing(kind: string, scene: RecordedConsole) {
   return { newest, read, takeBack, plan, run };
 }
 
-describe.each(memberKinds)('undo on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
   const scene = recordedConsole(kind);
   const { newest, read, takeBack, plan, run } = undoing(kind, scene);
   const valueAt = async (path: string): Promise<string | undefined> =>

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as children from '@/app/api/clusters/[cluster]/children/route';
 import * as createModes from '@/app/api/clusters/[cluster]/create-modes/route';
@@ -21,13 +21,14 @@ import {
   type CallOptions,
   type ServicesHost,
 } from '../support/console-host';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const world = (permissions: string[]) => ({ scheme: 'world', id: 'anyone', permissions });
 
-describe.each(memberKinds)('the console on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let other: ZooKeeperClient;

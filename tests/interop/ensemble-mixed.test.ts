@@ -5,6 +5,7 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { errorCodes } from '@/lib/protocol/errors';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
+import { testMatrix } from '../support/matrix';
 import type { ServerKind } from '../support/member';
 import { Stage } from '../support/stage';
 import { startEnsemble } from '../support/test-ensemble';
@@ -171,16 +172,20 @@ async function changeLeader(ensemble: MixedEnsemble): Promise<void> {
 /** With equal histories the highest id leads: ours and each release lead and follow one another. */
 const splits: readonly (readonly ServerKind[])[] = [
   ['zoodeck', 'zoodeck', 'zoodeck'],
-  ['zoodeck', 'zoodeck', 'apache'],
   ['zoodeck', 'apache', 'apache'],
-  ['apache', 'apache', 'zoodeck'],
   ['apache', 'zoodeck', 'zoodeck'],
+];
+const moreSplits: typeof splits = [
+  ['zoodeck', 'zoodeck', 'apache'],
+  ['apache', 'apache', 'zoodeck'],
   ['apache 3.8.0', 'zoodeck', 'apache 3.8'],
   ['zoodeck', 'apache 3.8', 'apache 3.8.0'],
   ['apache 3.8.0', 'apache 3.8', 'zoodeck'],
 ];
 
-test.each(splits.map((kinds) => [short(kinds), kinds] as const))(
+const namedSplits = [...splits, ...moreSplits].map((kinds) => [short(kinds), kinds] as const);
+
+testMatrix(namedSplits, { long: moreSplits.map(short) })(
   '%s: writes, watches, ephemerals, TTLs, sessions and a change of leader are one ensemble’s',
   async (_name, kinds) => {
     const ensemble = await startEnsemble({

@@ -1,6 +1,7 @@
-import { expect, test } from 'vitest';
+import { expect } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { testMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { Stage } from '../support/stage';
 import { untilTestEnds } from '../support/test-ensemble';
@@ -8,7 +9,7 @@ import { until } from '../support/wait';
 
 /** leaderServes=no, ours and Apache's: the leader takes no clients in, and does all else that a leader does. */
 
-test.each(memberKinds)(
+testMatrix(memberKinds, { long: ['apache'] })(
   'a leader (%s) that does not serve lets clients go, and ends sessions',
   async (kind) => {
     const ensemble = untilTestEnds(

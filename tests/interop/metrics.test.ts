@@ -5,6 +5,7 @@ import { connectTo } from '../support/connect';
 import { MixedEnsemble } from '../support/ensemble-members';
 import { mntr } from '../support/four-letter';
 import { HostClient } from '../support/host-client';
+import { testMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member, type MemberKind } from '../support/member';
 import { until } from '../support/wait';
 
@@ -155,7 +156,7 @@ test('a follower and a leader: the same figures move', async () => {
   for (const index of [0, 1]) compare(apache[index]!, ours[index]!);
 });
 
-test.each(memberKinds)(
+testMatrix(memberKinds, { long: ['apache'] })(
   'a client that ends its connection and not its session is dropped: %s',
   async (kind) => {
     const member = await startMember(kind);

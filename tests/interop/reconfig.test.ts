@@ -9,6 +9,7 @@ import { runToEnd } from '../support/child';
 import { ConnectionFault } from '@/lib/client/faults';
 import type { EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { mntr } from '../support/four-letter';
+import { testMatrix } from '../support/matrix';
 import { apacheCliCommand, memberKinds, root, startMember, type MemberKind } from '../support/member';
 import { freePorts } from '../support/ports';
 import { runKazoo } from '../support/python';
@@ -52,7 +53,7 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['Apache’s that ours leads', ['apache', 'apache', 'zoodeck', 'apache']],
 ];
 
-test.each(mixtures)('members of %s join, change and leave', async (_name, kinds) => {
+testMatrix(mixtures, { long: ['Apache’s'] })('members of %s join, change and leave', async (_name, kinds) => {
   const ensemble = await startReconfigurable(kinds, { joiners: [4] });
   const lines = ensemble.members.map((member) => serverLine(member));
   expect(await untilMembers(ensemble, lines.slice(0, 3))).toMatch(/\nversion=100000000$/);
@@ -216,7 +217,7 @@ function hasOwnLine(ensemble: MixedEnsemble, member: EnsembleMember): boolean {
     .includes(`server.${member.id}=`);
 }
 
-test.each(memberKinds)('what a reconfig is refused for (%s)', async (kind) => {
+testMatrix(memberKinds, { long: ['apache'] })('what a reconfig is refused for (%s)', async (kind) => {
   const ensemble = await startReconfigurable([kind, kind, kind]);
   const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
   const far = (id: number): string => `server.${id}=127.0.0.1:${id}1:${id}2;127.0.0.1:${id}3`;
@@ -287,26 +288,29 @@ test('a reconfig in the form of 3.10 moves the port for clients over TLS', async
   await removeDir(home);
 });
 
-test.each(memberKinds)('without reconfigEnabled, and on a server of its own (%s)', async (kind) => {
-  const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
-  await expect(superClient(ensemble).reconfig({ leaving: '5' })).rejects.toThrow('RECONFIGDISABLED');
-  expect((await ensemble.client().getConfig()).value.data?.toString()).toMatch(/\nversion=0$/);
-  const member = await startMember(kind, { config: { reconfigEnabled: true, skipACL: 'yes' } });
-  try {
-    const output = await runToEnd(path.join(root, 'server/bin/zkCli'), [
-      '-server',
-      member.address,
-      'reconfig',
-      '-remove',
-      '1',
-    ]).catch(String);
-    expect(output).toContain('KeeperErrorCode = Unimplemented');
-  } finally {
-    await member.stop();
-  }
-});
+testMatrix(memberKinds, { long: ['apache'] })(
+  'without reconfigEnabled, and on a server of its own (%s)',
+  async (kind) => {
+    const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
+    await expect(superClient(ensemble).reconfig({ leaving: '5' })).rejects.toThrow('RECONFIGDISABLED');
+    expect((await ensemble.client().getConfig()).value.data?.toString()).toMatch(/\nversion=0$/);
+    const member = await startMember(kind, { config: { reconfigEnabled: true, skipACL: 'yes' } });
+    try {
+      const output = await runToEnd(path.join(root, 'server/bin/zkCli'), [
+        '-server',
+        member.address,
+        'reconfig',
+        '-remove',
+        '1',
+      ]).catch(String);
+      expect(output).toContain('KeeperErrorCode = Unimplemented');
+    } finally {
+      await member.stop();
+    }
+  },
+);
 
-test.each(memberKinds)('one reconfig at a time (%s)', async (kind) => {
+testMatrix(memberKinds, { long: ['apache'] })('one reconfig at a time (%s)', async (kind) => {
   const ensemble = await startReconfigurable([kind, kind, kind]);
   const client = superClient(ensemble, [3]);
   await client.getConfig();
@@ -329,37 +333,45 @@ test.each(memberKinds)('one reconfig at a time (%s)', async (kind) => {
   );
 });
 
-test.each([
+const trios: [string, readonly MemberKind[]][] = [
   ['ours', ['zoodeck', 'zoodeck', 'zoodeck']],
   ['ours and Apache’s', ['zoodeck', 'apache', 'zoodeck']],
   ['Apache’s and ours', ['apache', 'zoodeck', 'apache']],
-] as const)('a leader dies over a reconfig (%s): it holds everywhere or nowhere', async (_name, kinds) => {
-  const ensemble = await startReconfigurable(kinds);
-  const client = superClient(ensemble, [3]);
-  await client.getConfig();
-  const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
-  await suspendAll([one, two]);
-  const [port] = await freePorts(1);
-  const moved = [serverLine(one), serverLine(two), serverLine(three, three.line('participant', port))];
-  const lost = client.reconfig({ joining: moved[2]! }).catch(() => undefined);
-  await until('it is logged', () => fs.existsSync(`${three.configFile}.dynamic.next`) || undefined);
-  await until('it is proposed', async () => /Outstanding: [1-9]/.test(await three.word('srvr')) || undefined);
-  await three.kill();
-  one.resume();
-  two.resume();
-  await lost;
-  client.close();
-  // Who has not noticed yet that the leader is dead says it follows; once one of the two leads, neither follows the dead one.
-  await ensemble.leader();
-  await ensemble.allServing();
-  const text = (await ensemble.client([1]).getConfig()).value.data!.toString();
-  if (text.includes(moved[2]!)) three.port = port!;
-  three.restart();
-  await three.serving();
-  const lines = [serverLine(one), serverLine(two), serverLine(three)];
-  await untilMembers(ensemble, lines);
-  await change(ensemble, { leaving: '3' }, lines.slice(0, 2));
-});
+];
+
+testMatrix(trios, { long: ['ours and Apache’s'] })(
+  'a leader dies over a reconfig (%s): it holds everywhere or nowhere',
+  async (_name, kinds) => {
+    const ensemble = await startReconfigurable(kinds);
+    const client = superClient(ensemble, [3]);
+    await client.getConfig();
+    const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
+    await suspendAll([one, two]);
+    const [port] = await freePorts(1);
+    const moved = [serverLine(one), serverLine(two), serverLine(three, three.line('participant', port))];
+    const lost = client.reconfig({ joining: moved[2]! }).catch(() => undefined);
+    await until('it is logged', () => fs.existsSync(`${three.configFile}.dynamic.next`) || undefined);
+    await until(
+      'it is proposed',
+      async () => /Outstanding: [1-9]/.test(await three.word('srvr')) || undefined,
+    );
+    await three.kill();
+    one.resume();
+    two.resume();
+    await lost;
+    client.close();
+    // Who has not noticed yet that the leader is dead says it follows; once one of the two leads, neither follows the dead one.
+    await ensemble.leader();
+    await ensemble.allServing();
+    const text = (await ensemble.client([1]).getConfig()).value.data!.toString();
+    if (text.includes(moved[2]!)) three.port = port!;
+    three.restart();
+    await three.serving();
+    const lines = [serverLine(one), serverLine(two), serverLine(three)];
+    await untilMembers(ensemble, lines);
+    await change(ensemble, { leaving: '3' }, lines.slice(0, 2));
+  },
+);
 
 test('kazoo asks ours for reconfigs as it asks Apache’s', async () => {
   const printed = await Promise.all(

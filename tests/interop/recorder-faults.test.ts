@@ -1,8 +1,9 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { describeMatrix } from '../support/matrix';
 import type { MemberKind } from '../support/member';
 import { startReconfigurable, superClient } from '../support/reconfig';
 import { TestRecorder } from '../support/recorder';
@@ -26,7 +27,7 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['both, Apache’s leading', ['zoodeck', 'zoodeck', 'apache']],
 ];
 
-describe.each(mixtures)('members of %s', (_name, kinds) => {
+describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kinds) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

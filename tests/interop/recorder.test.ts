@@ -1,7 +1,8 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { TestRecorder } from '../support/recorder';
 import { removeDir, tempDir } from '../support/temp';
@@ -10,7 +11,7 @@ import { removeDir, tempDir } from '../support/temp';
 
 const bytes = (value: string): Buffer => Buffer.from(value);
 
-describe.each(memberKinds)('behind three members of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('behind three members of %s', (kind) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

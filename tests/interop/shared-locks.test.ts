@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { Lock, type LockOptions } from '@/lib/recipes/lock';
@@ -7,6 +7,7 @@ import { Semaphore } from '@/lib/recipes/semaphore';
 import { ensurePath } from '@/lib/recipes/waiting';
 import { runToEnd, startChild } from '../support/child';
 import { connectTo } from '../support/connect';
+import { describeMatrix } from '../support/matrix';
 import { curatorClassPath, root, startMember, type Member, type MemberKind } from '../support/member';
 import { runKazoo } from '../support/python';
 import { until } from '../support/wait';
@@ -38,7 +39,7 @@ async function contend(client: ZooKeeperClient, lock: Lock, options: LockOptions
   return met;
 }
 
-describe.each<MemberKind>(['apache', 'zoodeck'])('at a member of %s', (kind) => {
+describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('at a member of %s', (kind) => {
   let member: Member;
   beforeAll(async () => {
     member = await startMember(kind);

@@ -1,6 +1,6 @@
 import type { ChildProcess } from 'node:child_process';
 import { gzipSync } from 'node:zlib';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import * as oneSearch from '@/app/api/clusters/[cluster]/searches/[id]/route';
 import * as searches from '@/app/api/clusters/[cluster]/searches/route';
 import { pathPattern } from '@/lib/access/path-pattern';
@@ -21,6 +21,7 @@ import { setRecorder } from '@/lib/services/history/recorder/recorder';
 import { Random } from '../sim/random';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { describeMatrix } from '../support/matrix';
 import { until } from '../support/wait';
 
 /** The recorder's copy and the members give the same answers. */
@@ -110,7 +111,7 @@ const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
     return tree.origin.source === 'recorder' ? tree : undefined;
   });
 
-describe.each(['zoodeck', 'apache'] as const)('with a member of %s', (kind) => {
+describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a member of %s', (kind) => {
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;

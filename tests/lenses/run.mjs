@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process';
 import { buildBundles } from '../../lib/launch/build.mjs';
 import { install, needs, needsOf, reportMissing } from '../runner/needs.mjs';
 import { projectFiles } from '../support/project-files.mjs';
-import { classPathOf, releases } from './long/archives.mjs';
 
 const args = process.argv.slice(2).filter((arg) => arg !== '--install');
 const used = projectFiles()
@@ -14,7 +13,7 @@ const wanted = needs.filter((need) => used.includes(need));
 if (process.argv.includes('--install')) await install(wanted, console.log);
 if (reportMissing(wanted, console.log).length > 0) process.exit(1);
 console.log('Maven fetches the systems that are missing. The first run takes some minutes.');
-for (const release of Object.keys(releases)) await classPathOf(release);
+await import('./long/fetch.mjs');
 
 await buildBundles();
 

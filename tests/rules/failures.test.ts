@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { excerpt, failuresOf } from '../runner/failures.mjs';
+import { excerpt, failuresOf, withoutOtherRows } from '../runner/failures.mjs';
 
 // What `npm test` names again at its end.
 const titles = { ancestorTitles: ['over Apache’s server'], title: 'its path is copied' };
@@ -31,4 +31,14 @@ test('a long output is cut in its middle', () => {
   const lines = Array.from({ length: 50 }, (_, index) => `line ${index}`);
   const shown = excerpt(lines.join('\n'));
   expect(shown).toEqual([...lines.slice(0, 4), '…', ...lines.slice(-6)]);
+});
+
+test('a skipped row fails only the tier that should have run it', () => {
+  const skipped = (title: string, tags: string[]) => ({ ancestorTitles: [], title, status: 'skipped', tags });
+  const assertionResults = [skipped('apache', []), skipped('zoodeck', ['long'])];
+  const report = { testResults: [{ name: '/zoodeck/a.test.ts', message: '', assertionResults }] };
+  const failed = (rows: 'long' | '!long') =>
+    failuresOf(withoutOtherRows(report, rows), '/zoodeck').map(({ name }) => name);
+  expect(failed('!long')).toEqual(['a.test.ts > apache']);
+  expect(failed('long')).toEqual(['a.test.ts > zoodeck']);
 });

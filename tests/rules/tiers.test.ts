@@ -3,9 +3,10 @@ import { expect, test } from 'vitest';
 import { testFiles } from '../runner/files.mjs';
 import { needs, needsOf } from '../runner/needs.mjs';
 import { projectFiles } from '../support/project-files.mjs';
+import { sources } from '../support/sources';
 
 const files = await testFiles();
-const inTier = (tier: string) => files.filter((one) => one.tier === tier).map(({ file }) => file);
+const inTier = (tier: string) => files.filter((one) => one.tiers.includes(tier)).map(({ file }) => file);
 
 test('every test file is in exactly one project, and so in exactly one tier', () => {
   const onDisk = projectFiles().filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file));
@@ -29,8 +30,28 @@ test('no file of `npm test` needs another program, root or ../shared', () => {
 });
 
 test('each need is one of some system test', () => {
-  const used = new Set(inTier('system').flatMap((file) => needsOf(file)));
+  const used = new Set([...inTier('system'), ...inTier('long')].flatMap((file) => needsOf(file)));
   expect(needs.filter((need) => !used.has(need)).map(({ name }) => name)).toEqual([]);
+});
+
+test('CI does not run the long tier, or install what only that tier needs', () => {
+  expect(readFileSync('.ci/run', 'utf8')).not.toMatch(/test:long|run-long|lenses/);
+  const inCi = new Set(inTier('system').flatMap((file) => needsOf(file)));
+  expect(needs.filter((need) => !inCi.has(need)).map(({ name }) => name)).toEqual([
+    'the systems of the lenses',
+    'containers',
+  ]);
+});
+
+// Otherwise a row would run in two tiers, or in none.
+test('only files of the system tier have rows for the long tier, and the runner finds each of them', () => {
+  const own = ['tests/support/matrix.ts', 'tests/rules/tiers.test.ts'];
+  const tagging = sources(/^tests\/.*\.tsx?$/)
+    .filter(({ file, text }) => !own.includes(file) && /support\/matrix'|tags: \[?'long'/.test(text))
+    .map(({ file }) => file);
+  const shared = files.filter(({ tiers }) => tiers.join() === 'system,long').map(({ file }) => file);
+  expect(tagging.length).toBeGreaterThan(0);
+  expect(tagging).toEqual(shared.sort());
 });
 
 test('a file has the needs of the test modules that it imports, and no others', () => {

@@ -1,4 +1,4 @@
-// What both test commands check before they run anything. It loads no package, because they may not be installed yet.
+// The checks that every test command makes before it runs anything. It loads no package, because they may not be installed yet.
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nodeFault } from '../../lib/launch/node-version.mjs';
@@ -31,19 +31,20 @@ export function readCommandLine(usage, flags = []) {
   return { flags: parsed.values, filters: parsed.positionals };
 }
 
-const commands = { fast: 'npm test', system: 'npm run test:system', long: 'npm run lenses' };
+export const commands = { fast: 'npm test', system: 'npm run test:system', long: 'npm run test:long' };
 
 /** The tier's files that match any filter; all of them without a filter. A filter that matches none ends the process. */
 export async function chooseFiles(tier, filters) {
   const { matches, testFiles } = await import('./files.mjs');
   const all = await testFiles();
   for (const filter of filters) {
-    const tiers = all.filter((one) => matches(filter, one)).map((one) => one.tier);
+    const tiers = all.filter((one) => matches(filter, one)).flatMap((one) => one.tiers);
     if (tiers.includes(tier)) continue;
     const hint = tiers.length === 0 ? 'See --help.' : `Run: ${commands[tiers[0]]} -- ${filter}`;
     refuse(`No test of \`${commands[tier]}\` matches "${filter}". ${hint}`, 2);
   }
   return all.filter(
-    (one) => one.tier === tier && (filters.length === 0 || filters.some((filter) => matches(filter, one))),
+    (one) =>
+      one.tiers.includes(tier) && (filters.length === 0 || filters.some((filter) => matches(filter, one))),
   );
 }

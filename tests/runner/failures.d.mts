@@ -4,3 +4,4 @@ export interface Failure {
 }
 export function excerpt(text: string): string[];
 export function failuresOf(report: object, root: string): Failure[];
+export function withoutOtherRows(report: object, rows: 'long' | '!long'): object;

@@ -41,3 +41,13 @@ export function failuresOf(report, root) {
     return [...outside, ...tests];
   });
 }
+
+/** Vitest reports the tests that a filter of tags left out as skipped. They belong to the other tier, and have not failed. */
+export function withoutOtherRows(report, rows) {
+  const isOwn = ({ tags }) => tags.includes('long') === (rows === 'long');
+  const testResults = report.testResults.map((file) => ({
+    ...file,
+    assertionResults: file.assertionResults.filter(isOwn),
+  }));
+  return { testResults };
+}

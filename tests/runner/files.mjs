@@ -1,8 +1,10 @@
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { createVitest } from 'vitest/node';
 import { root } from '../support/project-files.mjs';
 import { projects, steps } from '../tiers.mjs';
+
+const hasLongRows = (file) => /^import .*\/support\/matrix';$/m.test(readFileSync(file, 'utf8'));
 
 /** Every test file as vitest finds it, once for each project that includes it. */
 export async function testFiles() {
@@ -10,7 +12,8 @@ export async function testFiles() {
   try {
     return (await vitest.globTestSpecifications()).map(({ moduleId, project }) => {
       const { name, step } = projects.find((one) => one.name === project.name);
-      return { file: path.relative(root, moduleId), project: name, step, tier: steps[step].tier };
+      const tiers = [steps[step].tier, ...(hasLongRows(moduleId) ? ['long'] : [])];
+      return { file: path.relative(root, moduleId), project: name, step, tiers };
     });
   } finally {
     await vitest.close();

@@ -1,4 +1,4 @@
-// What the system tests need besides Node, and how it is installed.
+// The programs that the system tier and the long tier need besides Node, and how they are installed.
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -13,6 +13,7 @@ import { projects } from '../tiers.mjs';
  * @property {Record<string, string>} [debian] Package -> a file that shows it is there, however it was installed.
  * @property {Record<string, string>} [conda] The same for conda-forge. Each package gets the folder above the file's `bin`.
  * @property {boolean} [releases] Releases from Maven Central and PyPI (tests/support/releases.mjs).
+ * @property {boolean} [lensSystems] The run fetches them itself (tests/lenses/long/fetch.mjs).
  * @property {boolean} [root]
  */
 
@@ -114,6 +115,13 @@ export const needs = [
     name: 'Patroni',
     sign: /bin\/patroni/,
     debian: { patroni: '/usr/bin/patroni', postgresql: '/usr/share/doc/postgresql/copyright' },
+    root: true,
+  },
+  {
+    name: 'the systems of the lenses',
+    sign: /dependency:build-classpath/,
+    debian: { maven: '/usr/bin/mvn', iproute2: '/usr/bin/ip' },
+    lensSystems: true,
     root: true,
   },
   {

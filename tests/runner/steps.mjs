@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { root } from '../support/project-files.mjs';
-import { excerpt, failuresOf } from './failures.mjs';
+import { excerpt, failuresOf, withoutOtherRows } from './failures.mjs';
 
 /**
  * @typedef {{ name: string, lines: string[] }} Failure What failed, and the first lines of its error. A whole step has no name.
@@ -47,13 +47,19 @@ export const classArchivesStep = commandStep('class archives', [
   'tests/support/class-archives.mjs',
 ]);
 
+export const lensSystemsStep = commandStep('systems of the lenses', [
+  process.execPath,
+  'tests/lenses/long/fetch.mjs',
+]);
+
 /**
  * A skipped test counts as failed, and so does an error outside of tests. `wrap` has words to put before the command.
+ * `rows` is `long` or `!long`, and chooses among the rows of matrices (tests/support/matrix.ts).
  *
  * @param {readonly import('./files.d.mts').TestFile[]} files
  * @returns {Step}
  */
-export function vitestStep(name, files, { wrap = [], hasCoverage = false } = {}) {
+export function vitestStep(name, files, { wrap = [], hasCoverage = false, rows } = {}) {
   const run = async () => {
     mkdirSync(scratch, { recursive: true });
     const [reportFile, timesFile] = [`${scratch}/${name}.json`, `${scratch}/${name}-times.json`];
@@ -65,6 +71,7 @@ export function vitestStep(name, files, { wrap = [], hasCoverage = false } = {})
         `--outputFile.json=${reportFile}`,
       ],
       ...['--experimental.fsModuleCache', `--experimental.fsModuleCachePath=${scratch}/modules`],
+      ...(rows === undefined ? [] : [`--tagsFilter=${rows}`]),
       ...(hasCoverage ? ['--coverage.enabled'] : []),
     ];
     const command = [
@@ -86,12 +93,14 @@ export function vitestStep(name, files, { wrap = [], hasCoverage = false } = {})
         failures: [{ name: '', lines: excerpt(`It ended without a report.\n${output}`) }],
       };
     }
-    const inTests = report.numFailedTests + report.numPendingTests + report.numTodoTests;
-    const failures = failuresOf(report, root);
+    const own = rows === undefined ? report : withoutOtherRows(report, rows);
+    const tests = own.testResults.flatMap((file) => file.assertionResults);
+    const inTests = tests.filter(({ status }) => status !== 'passed').length;
+    const failures = failuresOf(own, root);
     const outside = code !== 0 && inTests === 0 ? 1 : 0;
     if (outside > 0 && failures.length === 0)
       failures.push({ name: '', lines: ['An error outside of tests; its lines are above.'] });
-    return { passed: report.numPassedTests, failed: inTests + outside, failures, times };
+    return { passed: tests.length - inTests, failed: inTests + outside, failures, times };
   };
   return { name, run };
 }

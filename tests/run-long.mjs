@@ -1,0 +1,8 @@
+// `npm run test:long`: the slow tests that CI does not run (docs/testing.md).
+import { runTier } from './runner/tier-with-needs.mjs';
+
+await runTier('long', {
+  about: 'Runs the image, more seeds, the other rows of matrices, and all real systems under their lenses.',
+  projects: 'install, sim-more, process, interop, e2e, lenses',
+  paths: 'install/image or kafka',
+});
