@@ -26,7 +26,7 @@ import {
   startServices,
 } from '../support/console-host';
 import { exported, plan, run } from '../support/import-jobs';
-import { hasKeeper, type Keeper, startKeeper } from '../support/keeper';
+import { type Keeper, startKeeper } from '../support/keeper/server';
 import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
@@ -38,7 +38,6 @@ let proxy: TcpProxy;
 let host: ServicesHost;
 
 beforeAll(async () => {
-  if (!hasKeeper) return;
   for (const release of releases) keepers.set(release, await startKeeper(release));
   keepers.set('leaderless', await startKeeper('old', 'noleader'));
   proxy = await startTcpProxy(keepers.get('old')!.port);
@@ -54,7 +53,7 @@ afterAll(async () => {
 const open = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] }];
 const value = Buffer.from('v').toString('base64');
 
-describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
+describe.each(releases)('%s ClickHouse Keeper', (id) => {
   const ask = async (handler: RouteHandler, method: string, options: CallOptions = {}) => {
     const { status, body } = await callRoute(handler, method, id, options);
     return status === 200 ? body : { status, code: body.error.code, message: body.error.message };
@@ -157,7 +156,7 @@ describe.skipIf(!hasKeeper).each(releases)('%s ClickHouse Keeper', (id) => {
   });
 });
 
-describe.skipIf(!hasKeeper)('ClickHouse Keeper', () => {
+describe('ClickHouse Keeper', () => {
   test('without a leader is reported as such by the overview and the tree', async () => {
     const ask = (handler: RouteHandler, options: CallOptions) =>
       callRoute(handler, 'GET', 'leaderless', options);

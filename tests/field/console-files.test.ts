@@ -2,24 +2,14 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { openAcl, type Acl } from '@/lib/protocol/data';
-import * as data from '@/app/api/clusters/[cluster]/data/route';
-import { startLearningLimits } from '@/lib/services/core/probes/member-limits';
-import { runToEnd } from '../support/child';
-import { connectTo } from '../support/connect';
-import { callRoute, cluster } from '../support/console-host';
+import { cluster } from '../support/console-host';
 import { fieldCases } from '../support/field-cases.mjs';
-import { exported, plan, run, upload } from '../support/import-jobs';
-import { startMember } from '../support/member';
-import { freePorts } from '../support/ports';
+import { plan, run, upload } from '../support/import-jobs';
 import { serviceScene } from '../support/service-scene';
 
 /** Tests importing users' files and exporting trees, through the console and a server. */
 
-const [apachePort, apacheAdmin] = (await freePorts(2)) as [number, number];
-const scene = serviceScene('console-files', (port) => [
-  cluster('c', [port]),
-  cluster('apache', [apachePort], { adminServer: `http://{host}:${apacheAdmin}/commands` }),
-]);
+const scene = serviceScene('console-files', (port) => [cluster('c', [port])]);
 const folder = path.join(fieldCases, 'console');
 
 const make = async (nodes: Readonly<Record<string, string>>): Promise<void> => {
@@ -46,19 +36,6 @@ async function created(name: string, to: string): Promise<Record<string, string 
     if (at !== to) rows.push([at.slice(to.length + 1), await valueOf(at)]);
   return Object.fromEntries(rows);
 }
-/** Runs the case's program, which fills the server with data. */
-const fill = (name: string, port = scene.server.port) =>
-  runToEnd('/usr/bin/python3', [path.join(folder, name, 'make.py'), `127.0.0.1:${port}`]);
-
-test('delete-unreadable', async () => {
-  await fill('delete-unreadable');
-  const view = await plan({ kind: 'deleteTree', paths: ['/shop/app'] });
-  const named = [...view.lost, ...view.left].map(({ path: at }) => at);
-  expect(named).toContain('/shop/app/key');
-  // Other cases have a znode of this name too.
-  for (const at of ['/shop/app/key', '/shop/app/open', '/shop/app', '/shop'])
-    await scene.client.delete(at, -1);
-});
 
 test('import-env-file', async () => {
   expect(await created('import-env-file', '/env')).toEqual({ DB_HOST: 'db1.example', DB_PORT: '5432' });
@@ -136,43 +113,6 @@ test('import-prune-unreadable', async () => {
   expect(view.left.map(({ path: at }) => at)).toContain('/prod/app/secret');
 });
 
-test('jute-maxbuffer-raised', async () => {
-  const member = await startMember('apache', {
-    ...{ port: apachePort, admin: true, flags: ['-Djute.maxbuffer=4194304'] },
-    config: { 'admin.serverPort': apacheAdmin },
-  });
-  // A JVM's first reply can take longer than the console waits, which would leave the limit unknown for a minute.
-  await (await fetch(`http://127.0.0.1:${apacheAdmin}/commands/system_properties`)).text();
-  startLearningLimits();
-  const client = connectTo(apachePort);
-  const isSame = async (at: string, value: Buffer) => (await client.getData(at)).value.data?.equals(value);
-  const imported = async (file: Buffer) => {
-    const { id } = await upload(file, 'apache');
-    const view = await plan(
-      { kind: 'import', path: '/shop', upload: id, overwrite: true, prune: false },
-      'apache',
-    );
-    return run(view);
-  };
-  try {
-    await fill('jute-maxbuffer-raised', apachePort);
-    const before = (await client.getData('/shop/catalogue')).value.data!;
-    const file = await exported('/shop', 'backup', 'apache');
-    const after = Buffer.from(before.toString().replace('h7.example', 'h8.example'));
-    const body = { path: '/shop/catalogue', data: after.toString('base64'), version: 0 };
-    expect((await callRoute(data.PUT, 'PUT', 'apache', { body })).status).toBe(200);
-    expect(await isSame('/shop/catalogue', after)).toBe(true);
-    const from = { cluster: 'apache', paths: ['/shop/catalogue'] };
-    await run(await plan({ kind: 'copyTree', from, to: '/shop/copy' }, 'apache'));
-    expect(await isSame('/shop/copy', after)).toBe(true);
-    expect(await imported(file)).toMatchObject({ state: 'done', ops: { set: 1 } });
-    expect(await isSame('/shop/catalogue', before)).toBe(true);
-  } finally {
-    client.close();
-    await member.stop();
-  }
-});
-
 test('import-nifi-migrator', async () => {
   const { root, view } = await importing('import-nifi-migrator', '/nifi-new');
   expect(root).toBe('/nifi');
@@ -239,30 +179,12 @@ test('zkui-utf16', async () => {
   expect(view.sample.map(({ path: at }) => at)).toContain('/wide/app/a');
 });
 
-test('own-export-over-11-mib', async () => {
-  await fill('own-export-over-11-mib');
-  const sent = await upload(await exported('/big', 'backup'));
-  expect(sent.root).toBe('/big');
-  const view = await plan({ kind: 'import', path: '/big', upload: sent.id, overwrite: true, prune: true });
-  expect(view).toMatchObject({ state: 'planned', items: 0, unchanged: 25 });
-});
-
-test('over-100000-znodes', async () => {
-  await fill('over-100000-znodes');
-  const file = await exported('/flat', 'backup');
-  const { id } = await upload(file);
-  const copy = await plan({ kind: 'import', path: '/flat', upload: id, overwrite: true, prune: false });
-  expect(copy).toMatchObject({ items: 0, unchanged: 101_001 });
-  const deletion = await plan({ kind: 'deleteTree', paths: ['/flat'] });
-  expect(deletion.ops.delete).toBe(101_001);
-  expect(await run(deletion, 'flat')).toMatchObject({ state: 'done' });
-  expect(await isThere('/flat')).toBe(false);
-}, 400_000);
-
-test('every import and export case has a test in this file', () => {
+test('every import and export case has a test', () => {
   const files = /^(delete-(?!name-)|import-|jute-|own-export-|over-|plan-|spring-|zk-shell-|zkui-)/;
   const cases = readdirSync(folder).filter((name) => files.test(name));
-  const own = readFileSync(import.meta.filename, 'utf8');
+  const own = [import.meta.filename, path.join(import.meta.dirname, 'console-trees.test.ts')]
+    .map((file) => readFileSync(file, 'utf8'))
+    .join();
   expect(existsSync(folder)).toBe(true);
   expect(cases.filter((name) => !own.includes(`test('${name}'`))).toEqual([]);
 });

@@ -1,7 +1,6 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { fieldCases } from '../support/field-cases.mjs';
 import { runPythonCase } from './python-case';
 
 /**
@@ -9,14 +8,13 @@ import { runPythonCase } from './python-case';
  * limits.
  */
 
-const chosen = { history: /^[012]\db?-/, company: /^(0[1-5]|10|17)-/ };
-const programs = Object.entries(chosen).flatMap(([folder, pattern]) =>
-  readdirSync(path.join(fieldCases, folder))
-    .filter((name) => pattern.test(name))
-    .map((name) => `${folder}/${name}`),
+const programs = ['programs/history', 'programs/company'].flatMap((folder) =>
+  readdirSync(path.join(import.meta.dirname, folder))
+    .filter((name) => name.endsWith('.py'))
+    .map((name) => `${path.basename(folder)}/${name}`),
 );
 
 test.each(programs)('%s', async (name) => {
-  const output = await runPythonCase(path.join(fieldCases, name), { PATIENCE: '3' });
+  const output = await runPythonCase(path.join(import.meta.dirname, 'programs', name), { PATIENCE: '3' });
   expect(output).toMatch(/^right: /m);
 });

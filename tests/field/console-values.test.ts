@@ -1,66 +1,19 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Page } from 'playwright-core';
+import { expect, test } from 'vitest';
 import { newDraft, storedOf } from '@/components/node/value/draft';
 import { openValue } from '@/components/node/value/open-value';
 import type { LocksResponse } from '@/lib/api/locks';
-import type { SearchView } from '@/lib/api/searches';
 import { sharedPage } from '../e2e/navigation';
-import { bundledCluster, pageUrl, valueText } from '../e2e/pages';
-import { launchBrowser, openPage } from '../support/browser';
-import { runToEnd } from '../support/child';
-import { startConsole, type RunningConsole } from '../support/console';
+import { pageUrl, valueText } from '../e2e/pages';
+import { openPage } from '../support/browser';
 import { fieldCases } from '../support/field-cases.mjs';
-import { until } from '../support/wait';
+import { ask, browser, cluster, create, found, inTree, running, slow } from './values-scene';
 
 /** Values and names that other programs write: read in the browser, and found by the search. */
 
 const folder = path.join(fieldCases, 'console');
-const slow = { timeout: 30_000 };
-let running: RunningConsole;
-let browser: Browser;
-let cluster: string;
-beforeAll(async () => {
-  [running, browser] = await Promise.all([startConsole(), launchBrowser()]);
-  cluster = await bundledCluster(running.url);
-});
-afterAll(async () => {
-  await browser?.close();
-  await running?.stop();
-});
-
-async function ask<Reply>(resource: string, body?: object): Promise<Reply> {
-  const reply = await fetch(`${running.url}/api/clusters/${cluster}/${resource}`, {
-    ...(body && { method: 'POST', body: JSON.stringify(body) }),
-    headers: { origin: running.url, 'content-type': 'application/json' },
-  });
-  expect(reply.status, resource).toBe(200);
-  return (await reply.json()) as Reply;
-}
-const create = (at: string, data: Buffer, mode = 'persistent') =>
-  ask('node', { path: at, data: data.toString('base64'), mode, acl: null });
-
-async function found(text: string, place: 'name' | 'value', below = '/'): Promise<string[]> {
-  const { id } = await ask<SearchView>('searches', { path: below, text, places: [place] });
-  const view = await until('the search ends', async () => {
-    const now = await ask<SearchView>(`searches/${id}`);
-    return now.state === 'running' ? undefined : now;
-  });
-  return view.results.map((result) => result.path);
-}
-
-async function inTree(
-  at: string,
-  work: (page: Page) => Promise<void>,
-  expected: RegExp[] = [],
-): Promise<void> {
-  const { page, faults, close } = await openPage(browser, {}, expected);
-  await page.goto(pageUrl(running.url, cluster, 'tree', at));
-  await work(page);
-  expect(faults).toEqual([]);
-  await close();
-}
 
 const visit = sharedPage(() => openPage(browser));
 const read = (at: string, look: (page: Page) => Promise<void>) =>
@@ -253,37 +206,6 @@ test('name-trailing-space', async () => {
   });
 });
 
-/** Runs the case's program, which fills the server with data. */
-const fill = (name: string) =>
-  runToEnd('/usr/bin/python3', [path.join(folder, name, 'make.py'), `127.0.0.1:${running.serverPort}`]);
-
-test('names-that-look-alike', async () => {
-  await fill('names-that-look-alike');
-  await inTree('/menu/price list', async (page) => {
-    const rows = page.getByRole('treeitem').filter({ hasText: /^(caf|price)/ });
-    const shown = async () => (await rows.allInnerTexts()).map((text) => text.trim().normalize()).sort();
-    await expect.poll(shown, slow).toEqual(['café', 'café[NFD]', 'price list', 'price%20list']);
-  });
-});
-
-// The open page reloads the deleted znode, which is a 404.
-test('delete-name-with-blanks', async () => {
-  await fill('delete-name-with-blanks');
-  for (const name of ['orders ', ' orders', 'orders\u00a0'])
-    await inTree(
-      `/blanks/${name}`,
-      async (page) => {
-        await page.getByRole('button', { name: 'More actions' }).click();
-        await page.getByRole('menuitem', { name: /^Delete/ }).click();
-        const dialog = page.getByRole('dialog');
-        await dialog.getByLabel('Type orders to confirm').fill('orders');
-        await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
-        await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
-      },
-      [/404/],
-    );
-});
-
 test('names-hiveserver2', async () => {
   await create('/hiveserver2', Buffer.alloc(0));
   for (const name of namesOf('names-hiveserver2'))
@@ -296,9 +218,11 @@ test('names-hiveserver2', async () => {
   await close();
 });
 
-test('every value and name case has a test in this file', () => {
+test('every value and name case has a test', () => {
   expect(existsSync(folder)).toBe(true);
   const cases = readdirSync(folder).filter((name) => /^(value-|names?-|search-in-|delete-name-)/.test(name));
-  const own = readFileSync(import.meta.filename, 'utf8');
+  const own = [import.meta.filename, path.join(import.meta.dirname, 'console-names.test.ts')]
+    .map((file) => readFileSync(file, 'utf8'))
+    .join();
   expect(cases.filter((name) => !own.includes(`'${name}'`))).toEqual([]);
 });

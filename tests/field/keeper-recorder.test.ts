@@ -2,12 +2,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import * as overview from '@/app/api/clusters/[cluster]/overview/route';
 import * as recorder from '@/app/api/clusters/[cluster]/recorder/route';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
-import { hasKeeper, type Keeper, startKeeper } from '../support/keeper';
+import { type Keeper, startKeeper } from '../support/keeper/server';
 import { until } from '../support/wait';
 
 /** ClickHouse Keeper does not accept learners. Its newer releases have recursive watches. */
 
-describe.skipIf(!hasKeeper)('all clients’ changes on ClickHouse Keeper', () => {
+describe('all clients’ changes on ClickHouse Keeper', () => {
   const keepers = new Map<string, Keeper>();
   let host: ServicesHost;
   beforeAll(async () => {

@@ -21,10 +21,24 @@ TEST_RUN_FOLDER='${runFolder}' exec '${process.execPath}' "$@"
 
 const PATH = pathWithCache();
 
+/** The environment in which the Python programs find their shared modules. */
+export const pythonEnv = {
+  PYTHONPATH: path.join(root, 'tests/field/programs/support'),
+  PYTHONDONTWRITEBYTECODE: '1',
+};
+
 /** Runs a case's program that starts a console, and returns its output. */
 export function runPythonCase(file: string, env: Record<string, string> = {}): Promise<string> {
   return runToEnd('/usr/bin/python3', [file], {
     cwd: root,
-    env: { PATH, PYTHONDONTWRITEBYTECODE: '1', ...env },
+    env: { PATH, ...pythonEnv, ...env },
   });
+}
+
+/** Fills the server at this port with a program of programs/fill. */
+export function fill(name: string, port: number): Promise<string> {
+  return runToEnd('/usr/bin/python3', [
+    path.join(root, `tests/field/programs/fill/${name}.py`),
+    `127.0.0.1:${port}`,
+  ]);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { testFiles } from '../runner/files.mjs';
-import { needs, needsOf } from '../runner/needs.mjs';
+import { needs, needsOf, readsSamples } from '../runner/needs.mjs';
 import { projectFiles } from '../support/project-files.mjs';
 import { sources } from '../support/sources';
 
@@ -52,6 +52,41 @@ test('only files of the system tier have rows for the long tier, and the runner 
   const shared = files.filter(({ tiers }) => tiers.join() === 'system,long').map(({ file }) => file);
   expect(tagging.length).toBeGreaterThan(0);
   expect(tagging).toEqual(shared.sort());
+});
+
+test('only the tests of outside sample files read ../shared', () => {
+  const outside = /\.\.\/shared\b(?![-.])|shared\/cases/;
+  const naming = sources(/\.([cm]?js|tsx?|py|sh|json)$/).filter(({ text }) => outside.test(text));
+  expect(naming.map(({ file }) => file)).toEqual([
+    'tests/rules/tiers.test.ts',
+    'tests/support/field-cases.mjs',
+  ]);
+  const importing = sources(/^tests\/.*\.(mjs|tsx?)$/).filter(({ text }) =>
+    /^import .*\/field-cases\.mjs';$/m.test(text),
+  );
+  const readers = [
+    'console-connect',
+    'console-files',
+    'console-values',
+    'server-clients',
+    'server-configs',
+    'server-data',
+    'server-security',
+  ].map((name) => `tests/field/${name}.test.ts`);
+  expect(
+    files
+      .map(({ file }) => file)
+      .filter(readsSamples)
+      .sort(),
+  ).toEqual(readers);
+  expect(importing.map(({ file }) => file).filter((file) => !readers.includes(file))).toEqual([
+    'tests/runner/tier-with-needs.mjs',
+    'tests/support/field-server.ts',
+  ]);
+  // Programs belong in tests/field/programs, where every checkout has them.
+  const program = /python3|execPath|\.(py|c|java|[cm]?js)['`]/;
+  const running = importing.filter(({ text }) => program.test(text.replace(/^import [^;]*;$/gm, '')));
+  expect(running.map(({ file }) => file)).toEqual([]);
 });
 
 test('a file has the needs of the test modules that it imports, and no others', () => {

@@ -4,3 +4,4 @@ export interface Need {
 }
 export const needs: readonly Need[];
 export function needsOf(file: string): Need[];
+export function readsSamples(file: string): boolean;

@@ -24,7 +24,7 @@ export const needs = [
   { name: 'ps and nc', debian: { procps: '/usr/bin/ps', 'netcat-openbsd': '/usr/bin/nc' } },
   {
     name: 'Apache ZooKeeper',
-    sign: /'apache|memberKinds|apache\w*Command|curatorClassPath|\/usr\/share\/(java|zookeeper)|'java',|fieldCases/,
+    sign: /'apache|memberKinds|apache\w*Command|curatorClassPath|\/usr\/share\/(java|zookeeper)|'java',/,
     debian: {
       'default-jre-headless': '/usr/bin/java',
       'libzookeeper-java': '/usr/share/java/zookeeper.jar',
@@ -41,7 +41,7 @@ export const needs = [
   { name: 'the npm registry', sign: /'install', |'buildah'/ },
   {
     name: 'the C client',
-    sign: /'gcc'|fieldCases/,
+    sign: /'gcc'/,
     debian: {
       'libzookeeper-mt-dev': '/usr/include/zookeeper/zookeeper.h',
       gcc: '/usr/bin/gcc',
@@ -76,7 +76,7 @@ export const needs = [
     debian: { 'exim4-daemon-light': '/usr/sbin/exim4' },
     root: true,
   },
-  { name: 'an LDAP server', sign: /sbin\/slapd/, debian: { slapd: '/usr/sbin/slapd' } },
+  { name: 'an LDAP server', sign: /sbin\/slapd|programs\/company/, debian: { slapd: '/usr/sbin/slapd' } },
   {
     name: 'SSH and SOCKS5',
     sign: /sbin\/sshd|microsocks/,
@@ -173,6 +173,9 @@ export function needsOf(file) {
   if (release !== undefined) texts.push(`'${release}'`);
   return needs.filter(({ sign }) => sign === undefined || texts.some((text) => sign.test(text)));
 }
+
+/** Whether a test file reads the sample files that are not in the repository. */
+export const readsSamples = (file) => modulesOf(file).has('tests/support/field-cases.mjs');
 
 export const isRoot = () => process.getuid?.() === 0;
 const absent = (packages = {}) => Object.keys(packages).filter((name) => !existsSync(packages[name]));

@@ -3,7 +3,16 @@ import { existsSync } from 'node:fs';
 import { fieldCases } from '../support/field-cases.mjs';
 import { steps } from '../tiers.mjs';
 import { chooseFiles, commands, readCommandLine, refuse } from './command-line.mjs';
-import { install, installCommands, isRoot, missingFor, needs, needsOf, reportMissing } from './needs.mjs';
+import {
+  install,
+  installCommands,
+  isRoot,
+  missingFor,
+  needs,
+  needsOf,
+  readsSamples,
+  reportMissing,
+} from './needs.mjs';
 import { Run } from './run.mjs';
 import { buildStep, classArchivesStep, lensSystemsStep, vitestStep } from './steps.mjs';
 
@@ -104,8 +113,8 @@ export async function runTier(tier, help) {
   if (!existsSync(fieldCases))
     files = leaveOut(
       files,
-      ({ project }) => project.startsWith('field'),
-      `their inputs are not part of the repository (${fieldCases})`,
+      ({ file }) => readsSamples(file),
+      `they read sample files that are not in the repository (${fieldCases})`,
     );
   const wanted = needs.filter((need) => files.some((one) => one.needs.includes(need)));
   if (flags.install && !flags.list) await install(wanted, console.log);

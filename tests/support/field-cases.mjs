@@ -1,7 +1,4 @@
 import { fileURLToPath } from 'node:url';
 
-/**
- * Real-world inputs are stored next to the checkout, never in it. Without them `npm run test:system` skips the `field`
- * project.
- */
+/** Sample files from other systems are beside the checkout, never in it. Without them, `npm run test:system` leaves out their tests. */
 export const fieldCases = fileURLToPath(new URL('../../../shared/cases', import.meta.url));

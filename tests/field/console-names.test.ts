@@ -1,0 +1,32 @@
+import { expect, test } from 'vitest';
+import { fill } from './python-case';
+import { found, inTree, running, slow } from './values-scene';
+
+/** Tests names that are hard to distinguish in the browser. */
+
+test('names-that-look-alike', async () => {
+  await fill('names-that-look-alike', running.serverPort);
+  await inTree('/menu/price list', async (page) => {
+    const rows = page.getByRole('treeitem').filter({ hasText: /^(caf|price)/ });
+    const shown = async () => (await rows.allInnerTexts()).map((text) => text.trim().normalize()).sort();
+    await expect.poll(shown, slow).toEqual(['café', 'café[NFD]', 'price list', 'price%20list']);
+  });
+});
+
+// The open page reloads the deleted znode, which is a 404.
+test('delete-name-with-blanks', async () => {
+  await fill('names-with-blanks', running.serverPort);
+  for (const name of ['orders ', ' orders', 'orders\u00a0'])
+    await inTree(
+      `/blanks/${name}`,
+      async (page) => {
+        await page.getByRole('button', { name: 'More actions' }).click();
+        await page.getByRole('menuitem', { name: /^Delete/ }).click();
+        const dialog = page.getByRole('dialog');
+        await dialog.getByLabel('Type orders to confirm').fill('orders');
+        await dialog.getByRole('button', { name: 'Delete 2 znodes' }).click();
+        await expect.poll(() => found(name, 'name', '/blanks'), slow).toEqual([]);
+      },
+      [/404/],
+    );
+});

@@ -1,0 +1,38 @@
+// The network of clients that hold locks drops all packets. Each holder must learn that its lock may be lost before the next client
+// gets the lock.
+import { check, client, kit, member, sleep, until, wrong } from './support/check.mjs';
+import { wire } from './support/wire.mjs';
+
+/** For timers that run late on a busy machine. */
+const toleranceMs = 150;
+
+await check('holders learn that a lock may be lost before others get it', async () => {
+  const [port, wirePort] = [37119, 37121];
+  await member(port, { tickTime: 500, settings: ['maxSessionTimeout=60000'] });
+  const line = wire(wirePort, port);
+  line.delayMs = 30; // like a link between two data centres
+  const options = { sessionTimeoutMs: 18_000 };
+  const locks = [];
+  for (let n = 0; n < 4; n += 1) {
+    const times = { lost: null, next: null };
+    const held = await new kit.Lock(await client(wirePort, options), `/lock${n}`).acquire();
+    held.lost.addEventListener('abort', () => (times.lost = Date.now()));
+    const next = new kit.Lock(await client(port, options), `/lock${n}`).acquire();
+    next.then(
+      () => (times.next = Date.now()),
+      () => undefined,
+    );
+    locks.push(times);
+    await sleep(170);
+  }
+  await sleep(6_500); // every client sent a ping
+  line.isSilent = true;
+  if (!(await until(() => locks.every(({ next }) => next !== null), 26_000)))
+    wrong('a lock stays with a client that is gone');
+  await until(() => locks.every(({ lost }) => lost !== null), 5_000);
+  const late = locks.map(({ lost, next }) => (lost ?? Date.now()) - next).filter((ms) => ms > toleranceMs);
+  if (late.length > 0)
+    wrong(
+      `${late.length} of ${locks.length} holders learned it up to ${Math.max(...late)} ms after another client had the lock`,
+    );
+});
