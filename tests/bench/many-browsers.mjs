@@ -39,7 +39,7 @@ async function browser(paths, index) {
     }
   })().catch(() => undefined);
   // Spread the polls over the interval, as with real users.
-  setTimeout(() => setInterval(poll, pollMs), (index * 7_919) % pollMs);
+  setTimeout(() => setInterval(() => void poll(), pollMs), (index * 7_919) % pollMs);
 }
 
 async function poll() {

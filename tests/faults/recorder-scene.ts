@@ -56,7 +56,9 @@ export class RecorderScene {
     await kdc.halt();
     const tcp = await startRelay(0, (socket) => socket.on('error', () => {}).resume());
     const udp = dgram.createSocket('udp4').bind(tcp.port, '127.0.0.1');
-    this.endings.push(() => Promise.all([kdc.stop(), tcp.stop(), udp.close()]));
+    this.endings.push(() =>
+      Promise.all([kdc.stop(), tcp.stop(), new Promise<void>((resolve) => udp.close(resolve))]),
+    );
     const krb5Conf = path.join(kdc.dir, 'silent.conf');
     const realm = `${kdc.realm} = {\n kdc = 127.0.0.1:${tcp.port}\n }`;
     await writeFile(krb5Conf, `[libdefaults]\n default_realm = ${kdc.realm}\n[realms]\n ${realm}\n`);

@@ -68,7 +68,7 @@ const clustersAt = async (address: string): Promise<string> => {
   return new Promise<string>((resolve, reject) => {
     const asked = get({ host: address, port: 3000, path: '/api/clusters', headers });
     asked
-      .once('response', async (answer) => resolve((await answer.toArray()).join('')))
+      .once('response', (answer) => resolve(answer.toArray().then((parts) => parts.join(''))))
       .once('error', reject);
   });
 };

@@ -1,8 +1,6 @@
 import { once } from 'node:events';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import http from 'node:http';
 import path from 'node:path';
-import { json } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { GET as view } from '@/app/api/clusters/[cluster]/restarts/[id]/route';
 import { POST as start } from '@/app/api/clusters/[cluster]/restarts/route';
@@ -12,6 +10,7 @@ import { readLog } from '@/server/storage/log-reader';
 import { callRoute, cluster, startServices } from '../support/console-host';
 import { type EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { freePort } from '../support/ports';
+import { restartWebhook } from '../support/restart-webhook';
 import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 
@@ -51,12 +50,11 @@ test('an idle restart accepts a member with duplicate log entries, and stops at 
   for (const name of ['/a', '/b', '/c'])
     for (const { port } of ensemble.members) await new Writer(port).create(name + port, 'value');
   const [changes, restarted] = [[loggedTwice, otherValue], [] as EnsembleMember[]];
-  const webhook = http.createServer(async (request, response) => {
-    const member = ensemble.member(Number(((await json(request)) as { id: string }).id));
+  const webhook = restartWebhook(async (id) => {
+    const member = ensemble.member(id);
     await member.halt();
     rewriteLog(member, changes[restarted.push(member) - 1]!);
     await member.start();
-    response.end();
   });
   const port = await freePort();
   await once(webhook.listen(port, '127.0.0.1'), 'listening');

@@ -1,6 +1,4 @@
 import { once } from 'node:events';
-import http from 'node:http';
-import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { GET as listChanges } from '@/app/api/clusters/[cluster]/changes/route';
 import { POST as close } from '@/app/api/clusters/[cluster]/restarts/[id]/close/route';
@@ -14,6 +12,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { callRoute, cluster, type ServicesHost, startServices } from '../support/console-host';
 import { type EnsembleMember, MixedEnsemble } from '../support/ensemble-members';
 import { freePort } from '../support/ports';
+import { restartWebhook } from '../support/restart-webhook';
 import { until } from '../support/wait';
 
 /**
@@ -26,11 +25,9 @@ let host: ServicesHost;
 let called: number[] = [];
 let onCall: (member: EnsembleMember) => Promise<void>;
 const restart = (member: EnsembleMember) => member.halt().then(() => member.start());
-const webhook = http.createServer(async (request, response) => {
-  const { id } = (await json(request)) as { id: string };
-  called.push(Number(id));
-  await onCall(ensemble.member(Number(id)));
-  response.end();
+const webhook = restartWebhook(async (id) => {
+  called.push(id);
+  await onCall(ensemble.member(id));
 });
 
 beforeAll(async () => {

@@ -76,7 +76,10 @@ beforeAll(async () => {
     startLdapServer({ entries: {}, answersAll: false }),
   ]);
 });
-afterAll(() => Promise.all([server?.stop(), closed?.stop(), host?.stop(), elsewhere?.close()]));
+afterAll(async () => {
+  elsewhere?.close();
+  await Promise.all([server?.stop(), closed?.stop(), host?.stop()]);
+});
 
 const searcher = { dn: ldapAdmin.dn, password: new Secret(ldapAdmin.password) };
 function login(changes: Partial<LdapLogin> = {}): LdapLogin {

@@ -304,7 +304,7 @@ export class MixedEnsemble {
       'a member leads',
       async () => {
         const roles = await Promise.all(
-          this.members.map((member) => (member.running ? member.role() : null)),
+          this.members.map(async (member) => (member.running ? member.role() : null)),
         );
         return this.members.find((_, index) => roles[index] === 'leader');
       },

@@ -150,7 +150,7 @@ export class Drill {
 
   async kill(members = this.members): Promise<void> {
     await Promise.all(members.map((member) => member.kill()));
-    this.session?.close();
+    void this.session?.close();
     this.session = null;
   }
 

@@ -197,7 +197,7 @@ test('roles, masks and approval rules are listed only for a user with the settin
 
 test('while local users are turned off, none is listed or added', async () => {
   const { settings } = consoleHost();
-  setConfiguredSettings({
+  await setConfiguredSettings({
     ...settings,
     access: { ...settings.access, login: { ...settings.access.login!, users: false } },
   });

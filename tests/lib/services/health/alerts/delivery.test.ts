@@ -87,7 +87,9 @@ test('sends all problems in several messages, including those that arrive during
   const delivery = new Delivery(target, clusters, 0);
   await delivery.deliver(many.slice(0, 150), 0, never);
   let during: Promise<void> | null = null;
-  answer = () => (during ??= delivery.deliver(many, 31_000, never));
+  answer = () => {
+    during ??= delivery.deliver(many, 31_000, never);
+  };
   for (const seconds of [30, 40, 70, 80]) await delivery.deliver(many, seconds * 1_000, never);
   expect(during).not.toBeNull();
   expect(taken).toEqual(many.map(({ kind }) => `firing a ${kind}`));
