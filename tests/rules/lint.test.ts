@@ -12,6 +12,9 @@ const component = (body: string) =>
 export function Example({ on }: { on: boolean }) { ${body} }
 export const hooks = [useEffect, useRef, useState];`;
 
+const save = 'export async function save(): Promise<void> {}';
+const closing = (name: string) => `export class ${name} { async close() {} } new ${name}().close();`;
+
 /** A file, its code, and the rules that must report it. */
 const examples: readonly (readonly [string, string, ...string[]])[] = [
   ['lib/base/now.ts', 'export const now = Date.now();', 'no-restricted-properties'],
@@ -36,6 +39,13 @@ const examples: readonly (readonly [string, string, ...string[]])[] = [
   ['server/net/log.ts', 'console.log(1);', 'no-console'],
   ['tests/any.test.ts', 'console.log(1 as any);', 'no-explicit-any'],
   ['lib/launch/name.mjs', 'console.log(process.pid, missing);', 'no-undef'],
+  ['lib/services/core/floating.ts', `${save} save();`, 'no-floating-promises'],
+  ['tests/floating.test.ts', `${save} save();`, 'no-floating-promises'],
+  ['server/net/misused.ts', `${save} setTimeout(save);`, 'no-misused-promises'],
+  ['server/net/thenable.ts', 'export const one = await 1;', 'await-thenable'],
+  ['server/net/awaited.ts', `${save} await save();`],
+  ['lib/client/session-client.ts', closing('Client')],
+  ['lib/client/other.ts', closing('File'), 'no-floating-promises'],
 ];
 
 test('the linter applies each project rule to the intended folders', async () => {
@@ -45,7 +55,7 @@ test('the linter applies each project rule to the intended folders', async () =>
     writeFileSync(path.join(folder, file), code);
   }
   mkdirSync(path.join(folder, 'tests/support'));
-  for (const file of ['.oxlintrc.json', 'tests/support/lint-plugin.mjs'])
+  for (const file of ['.oxlintrc.json', 'tsconfig.json', 'node_modules', 'tests/support/lint-plugin.mjs'])
     symlinkSync(path.join(root, file), path.join(folder, file));
   const linter = path.join(root, 'node_modules/oxlint/bin/oxlint');
   const { stdout } = spawnSync(
