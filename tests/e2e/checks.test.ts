@@ -46,7 +46,7 @@ testMatrix(memberKinds, { long: ['zoodeck'] })(
   },
 );
 
-test('a check starts from a znode, and keeps its start when the console restarts', async () => {
+test('a check is created from a znode, and its failure start time survives a console restart', async () => {
   await scene.writers.zoodeck.create('/orders');
   const { page, faults, close } = await scene.open();
   const address = `${scene.console.url}${pagePaths.checks('zoodeck', '/orders/leader')}`;

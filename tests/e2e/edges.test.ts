@@ -19,7 +19,7 @@ import * as certificates from '../support/tls-certificates';
 import { navigate } from './navigation';
 import { fleetRow, problemsOn } from './pages';
 
-// What a member may do to the console, and what a tree may hold, as it is told on the pages: which member, and what to do.
+// Tests how the pages report misbehaving members and unusual trees: which member is affected, and what to do.
 const aheadMs = 2 * 3_600_000;
 let console: RunningConsole;
 let browser: Browser;
@@ -40,7 +40,7 @@ async function listening(server: Server): Promise<string> {
   return `127.0.0.1:${(server.address() as AddressInfo).port}`;
 }
 
-/** What listens where a member should: its address, by what it is. */
+/** The addresses of non-ZooKeeper servers that listen in place of a member, by kind. */
 const strangers = new Map<string, string>();
 
 beforeAll(async () => {
@@ -109,7 +109,7 @@ async function inPage(
 const go = (page: Page, address: string) => navigate(page, `${console.url}${address}`);
 const blind = (page: Page) => page.locator('section').filter({ hasText: 'What the console cannot read' });
 
-describe('what listens where a member should', () => {
+describe('wrong, unreachable or restricted members', () => {
   const words: Readonly<Record<string, RegExp>> = {
     http: /speaks HTTP, not ZooKeeper’s protocol: .* name the clientPort instead/,
     hung: /did not answer within 2000 ms: it hangs/,
@@ -117,7 +117,7 @@ describe('what listens where a member should', () => {
     bytes: /answers with bytes that are not ZooKeeper’s: .* name the clientPort instead/,
   };
 
-  test.each(Object.keys(words))('%s is named with what to do, beside a member that is well', async (name) => {
+  test.each(Object.keys(words))('names a member of kind %s and gives advice, next to a healthy member', async (name) => {
     const address = strangers.get(name)!;
     await inPage(async (page) => {
       await go(page, pagePaths.members(name));
@@ -145,7 +145,7 @@ describe('what listens where a member should', () => {
     ['only-tls', /closed the connection without opening a session: it may expect TLS/],
     ['only-bytes', /sent bytes that are not ZooKeeper's/],
     ['only-hung', /did not open a session within/],
-  ])('%s: the tree says why there is no session', async (name, reason) => {
+  ])('%s: the tree explains why there is no session', async (name, reason) => {
     await inPage(
       async (page) => {
         await go(page, pagePaths.tree(name, '/'));
@@ -157,7 +157,7 @@ describe('what listens where a member should', () => {
     );
   });
 
-  test('the start page says of each cluster who is up, and who is not', async () => {
+  test('the start page shows for each cluster which members are up and which are down', async () => {
     await inPage(async (page) => {
       await go(page, '/');
       const cluster = (id: string) => fleetRow(page, id);
@@ -168,14 +168,14 @@ describe('what listens where a member should', () => {
     });
   });
 
-  test('of members that tell nothing, no page claims anything', async () => {
+  test('the pages claim nothing about members that return no information', async () => {
     await inPage(
       async (page) => {
         await go(page, pagePaths.members('away'));
         await page.getByRole('region', { name: 'Members' }).getByText('Down', { exact: true }).waitFor();
         await blind(page).getByText('127.0.0.1:1 refuses connections.').waitFor();
         expect(await page.getByText(/^(All members|No member is slow)/).count()).toBe(0);
-        // No line of zoo.cfg makes a member answer that is away.
+        // No zoo.cfg setting helps with a member that is down.
         expect(await page.getByText('4lw.commands.whitelist').count()).toBe(0);
         await go(page, pagePaths.sessions('away'));
         await page.getByText('Sessions could not be loaded').waitFor();
@@ -190,7 +190,7 @@ describe('what listens where a member should', () => {
     );
   });
 
-  test('members of two ensembles in one connection string are told as that', async () => {
+  test('reports members of two ensembles in one connection string', async () => {
     await inPage(async (page) => {
       await go(page, pagePaths.overview('mixed'));
       const told = problemsOn(page).filter({ hasText: 'These members do not belong to one ensemble' });
@@ -201,7 +201,7 @@ describe('what listens where a member should', () => {
     });
   });
 
-  test('a word that is not in the whitelist comes with the line that allows it', async () => {
+  test('a four-letter word that is not whitelisted shows the zoo.cfg line that allows it', async () => {
     await inPage(async (page) => {
       await go(page, pagePaths.members('refusing'));
       await blind(page).getByText('4lw.commands.whitelist=srvr, mntr').waitFor();
@@ -217,7 +217,7 @@ describe('what listens where a member should', () => {
 describeMatrix(memberKinds, { long: ['zoodeck'] })('a tree on %s', (kind) => {
   const client = () => clients.get(kind)!;
 
-  test('with null data, and children that may not be read, is shown with what is what', async () => {
+  test('labels null data and unreadable children', async () => {
     await client().create('/odd', null, openAcl, 'persistent');
     await client().create('/odd/null', null, openAcl, 'persistent');
     await client().create('/odd/closed', Buffer.from('x'), openAcl, 'persistent');
@@ -225,7 +225,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a tree on %s', (kind) => {
     await client().setACL('/odd/closed', nobody, 0);
     await inPage(
       async (page) => {
-        // It opens on its children, as there is nothing else to see.
+        // The znode opens on its Children tab, because it has no value to show.
         await go(page, pagePaths.tree(kind, '/odd'));
         const panel = page.getByRole('tabpanel');
         await panel.getByText('closed').first().waitFor();
@@ -245,7 +245,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a tree on %s', (kind) => {
   });
 });
 
-test('a page that met no session comes back by itself once there is one', async () => {
+test('a page without a session recovers by itself once the session is back', async () => {
   await inPage(
     async (page) => {
       await go(page, pagePaths.tree('narrow', '/'));
@@ -265,7 +265,7 @@ test('a page that met no session comes back by itself once there is one', async 
   );
 });
 
-test('a list of children above what the connection carries is explained, and not asked for again', async () => {
+test('explains a child list that exceeds the packet limit, and does not request it again', async () => {
   const client = clients.get('apache')!;
   await client.create('/wide', null, openAcl, 'persistent');
   await createChildren(
@@ -298,8 +298,8 @@ test('a list of children above what the connection carries is explained, and not
   );
 });
 
-describe('clocks that differ', () => {
-  test('a member’s clock that is ahead is told as ahead, not as just now', async () => {
+describe('clock skew', () => {
+  test('shows a time from a member’s fast clock as in the future, not as just now', async () => {
     await clients.get('ahead')!.create('/early', null, openAcl, 'persistent');
     await inPage(async (page) => {
       await go(page, pagePaths.tree('ahead', '/early'));
@@ -311,7 +311,7 @@ describe('clocks that differ', () => {
     });
   });
 
-  test('a browser’s clock that is behind makes no false ages', async () => {
+  test('a slow browser clock does not produce wrong relative times', async () => {
     const script = `const now = Date.now; Date.now = () => now() - ${aheadMs};`;
     await inPage(
       async (page) => {

@@ -15,7 +15,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { pagePaths } from '@/lib/queries/paths';
 import { describeMatrix } from '../support/matrix';
 
-// Who holds this: real locks of kazoo, on Apache's server and on ours, as an operator meets them in the browser.
+// Tests how an operator finds lock holders in the browser, with real kazoo locks on Apache's server and on ours.
 let scene: Scene;
 let locks: readonly Child[] = [];
 const clients = new Map<MemberKind, ZooKeeperClient>();
@@ -25,7 +25,7 @@ beforeAll(async () => {
     const client = otherClient(scene.members[kind].port, 30_000);
     clients.set(kind, client);
     await makeHolders(client);
-    // They stand before any page lists the locks: the list is shared for some seconds.
+    // Create these before any page lists the locks, because the list is cached for a few seconds.
     await client.create('/jobs', null, openAcl, 'persistent');
     await client.create('/jobs/lock-', Buffer.from('worker-7'), openAcl, 'ephemeralSequential');
     await client.create('/hiveserver2', null, openAcl, 'persistent');
@@ -33,7 +33,7 @@ beforeAll(async () => {
     await client.create(instance, null, openAcl, 'ephemeralSequential');
   }
   locks = await Promise.all(memberKinds.map((kind) => startLocks(scene.members[kind].address, '/locks')));
-  // The console may have read the sessions by itself meanwhile, and would give that reading to the first page too.
+  // The console may have read the sessions in the meantime, and would serve that cached result to the first page.
   await scene.console.advance(readingEveryMs);
 });
 afterAll(async () => {
@@ -54,7 +54,7 @@ async function inPage(url: string, work: (page: Page) => Promise<void>): Promise
   }
 }
 
-/** A path that somebody has at hand, from wherever they are. */
+/** Opens a path through the command palette, from any page. */
 async function goByPalette(page: Page, path: string): Promise<void> {
   await page.keyboard.press('Control+k');
   const palette = page.getByRole('dialog', { name: 'Command palette' });
@@ -66,17 +66,20 @@ async function goByPalette(page: Page, path: string): Promise<void> {
 }
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
-  /** The owner and the name of one in line for the lock, the holder by itself, as the server itself tells them. */
+  /**
+   * Returns the session id and znode name at a position in the lock's queue (the holder by default), according to the
+   * server's `dump`.
+   */
   async function inLine(place = 0): Promise<{ id: string; name: string }> {
     const lines = (await fourLetter(scene.members[kind].port, 'dump')).split('\n');
     const own = new RegExp(`/orders/[0-9a-f]{32}__lock__000000000${place}$`);
     const at = lines.findIndex((line) => own.test(line));
-    // A session stands above its znodes, which come in any order.
+    // A session id is listed above its znodes, which can be in any order.
     const id = lines.slice(0, at).findLast((line) => line.startsWith('0x'))!;
     return { id: id.replace(':', ''), name: lines[at]!.slice(lines[at]!.lastIndexOf('/') + 1) };
   }
 
-  test('an ephemeral leads to its session, its client and what else that holds', async () => {
+  test('an ephemeral znode links to its session, its client and the client’s other locks', async () => {
     const { id, name } = await inLine();
     await inPage(pagePaths.tree(kind, `/locks/orders/${name}`), async (page) => {
       const owner = page.getByRole('region', { name: 'Owner' });
@@ -94,7 +97,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     });
   });
 
-  test('from the overview one click tells who leads Kafka, HBase and ClickHouse, and who is alive', async () => {
+  test('shows the owners of the leader and liveness znodes of Kafka, HBase and ClickHouse', async () => {
     const { value } = await clients.get(kind)!.exists('/kafka/controller');
     const id = formatSessionId(value!.ephemeralOwner);
     await inPage(pagePaths.overview(kind), async (page) => {
@@ -102,21 +105,21 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
         await goByPalette(page, path);
         const owner = page.getByRole('region', { name: 'Owner' });
         await owner.getByText(id).waitFor();
-        // The button is renamed as soon as the page has a reading of the sessions, also one that somebody else asked for.
+        // The button's label changes as soon as the page has session data, even if another request loaded it.
         await owner.getByRole('button', { name: /Show owner|Refresh/ }).click();
         await owner.getByText(/^127\.0\.0\.1:\d+$/).waitFor();
         await owner.getByText(`on ${scene.members[kind].address}`).waitFor();
         if (value.includes('{')) await page.getByText('"brokerid"').waitFor();
       }
       await goByPalette(page, splitTask);
-      // HBase keeps it as protobuf, and the page shows what it says.
+      // HBase stores it as protobuf, and the page decodes it.
       await page.getByText(/OWNED/).first().waitFor();
       await page.goto(`${scene.console.url}${pagePaths.locks(kind, election)}`);
       await page.getByText('1 holder, 1 waiting').waitFor();
     });
   });
 
-  test('sessions are found by decimal id, opened by keyboard, and summed up per host', async () => {
+  test('sessions are found by decimal id, opened by keyboard, and grouped by host', async () => {
     const { id } = await inLine();
     await inPage(pagePaths.sessions(kind), async (page) => {
       const grid = page.getByRole('grid', { name: 'Sessions' });
@@ -136,13 +139,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     });
   });
 
-  test('a lock shows holder, queue, who watches whom and who is next', async () => {
+  test('a lock shows its holder, its queue, the next waiter and what each waiter watches', async () => {
     const { id, name } = await inLine();
     await inPage(pagePaths.locks(kind, '/locks/orders'), async (page) => {
       const rows = page.getByRole('table').getByRole('row');
       await page.getByText('1 holder, 2 waiting').waitFor();
       expect(await rows.nth(1).innerText()).toMatch(new RegExp(`Holder[^]*${id}`));
-      // Cut in its middle to the eye, one word to a screen reader.
+      // The name is visually truncated in the middle, but a screen reader gets it whole.
       await rows.nth(1).getByRole('link', { name, exact: true }).waitFor();
       await rows
         .nth(2)
@@ -158,7 +161,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     });
   });
 
-  test('the locks page lists every lock at once, and releases one whose holder is stuck', async () => {
+  test('the Locks page lists all locks, and releases one whose holder is stuck', async () => {
     await inPage(pagePaths.locks(kind), async (page) => {
       const table = page.getByRole('region', { name: 'Locks and elections' });
       const row = (path: string) =>
@@ -173,7 +176,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
       await groups.getByRole('button', { name: '/hiveserver2' }).first().waitFor();
       expect(await row('/hiveserver2').count()).toBe(0);
       const dialog = page.getByRole('dialog', { name: 'Release this lock?' });
-      // Two readers hold it, so one that leaves lets nobody in.
+      // Two readers hold this lock, so releasing one does not let a waiter acquire it.
       await page.getByRole('button', { name: 'Release lock /locks/ledger' }).click();
       await dialog.getByText('others hold this lock too (2 are waiting)').waitFor();
       await dialog.getByRole('button', { name: 'Cancel' }).click();
@@ -198,13 +201,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
       expect(await page.getByRole('button', { name: '/locks/work' }).count()).toBe(0);
       await page.getByRole('button', { name: '/locks/ledger', exact: true }).click();
       await page.getByText('2 holders, 2 waiting').waitFor();
-      // Whose they are is known without another click.
+      // The owners are shown without another click.
       await page.getByRole('row').getByText(`on ${scene.members[kind].address}`).first().waitFor();
     });
   });
 
-  test('watches are listed, by path with who would be notified', async () => {
-    // The next in line watches it, and no page was opened on it, which would.
+  test('lists watches, and shows how many sessions a change of a path would notify', async () => {
+    // Only the next waiter watches this znode. No test has opened it in the tree, which would add a watch.
     const { name } = await inLine(1);
     await inPage(pagePaths.sessions(kind, { view: 'watches' }), async (page) => {
       await page.getByText(/\d+ watches by \d+ sessions on \d+ paths/).waitFor();
@@ -214,8 +217,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     });
   });
 
-  // The last one: for a minute after the page is closed the console still watches what its tree showed.
-  test('what deleting an ephemeral does to its session is told before', async () => {
+  // This test must be last: the console keeps the tree's watches for a minute after the page closes.
+  test('the plan for deleting an ephemeral znode explains the effect on its session', async () => {
     const { id, name } = await inLine();
     await inPage(pagePaths.tree(kind, `/locks/orders/${name}`), async (page) => {
       await page.getByRole('button', { name: 'More actions' }).click();

@@ -16,7 +16,7 @@ afterAll(async () => {
 });
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
-  // Each name at one of the two servers: what the console does with it does not hang on which.
+  // Each name is tested on only one of the two servers, because the console's handling does not depend on the server.
   const own = joinedHostileNames.filter((_, index) => index % 2 === memberKinds.indexOf(kind));
 
   test('each name is opened, edited and deleted by its URL', async () => {
@@ -25,7 +25,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
         for (const name of own) {
           const path = `/gone/${name}`;
           await hostile.go(page, pagePaths.tree(kind, path));
-          // What turns the direction of writing is shown: the name must not look like another.
+          // Text direction overrides are made visible, so that the name cannot look like another one.
           if (name.includes('\u202e')) {
             await page.getByRole('navigation', { name: 'Path' }).getByText('U+202E').waitFor();
           }

@@ -7,7 +7,8 @@ import { harmless, hostileImage, setHostileScene, type HostileScene } from './ho
 import { hostileNames, hostileValues } from './hostile-znodes';
 import { navigate } from './navigation';
 
-// Znodes whose names and values try to break the console, shown as what they are on each of its pages and in what leaves it as a file.
+// Znodes whose names and values try to break the console. Every page and every exported file must treat them as plain
+// data.
 let hostile: HostileScene;
 beforeAll(async () => {
   hostile = await setHostileScene();
@@ -17,11 +18,12 @@ afterAll(async () => {
 });
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
-  // Each value at one of the two servers, and one of them on a phone: what the console does does not hang on which.
+  // Each value is tested on only one of the two servers, and one server's pages on a phone, because the console's
+  // handling does not depend on the server.
   const isApache = kind === 'apache';
   const own = Object.keys(hostileValues).filter((_, index) => (index % 2 === 0) === isApache);
 
-  test('each value is shown as what it is, and none runs or fills the browser', async () => {
+  test('shows each hostile value without running it or overflowing the page', async () => {
     await hostile.inPage(async (page) => {
       for (const name of own) {
         const path = `/values/${name}`;
@@ -104,7 +106,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
         pagePaths.changes(kind, '/names'),
         async (page) => {
           await page.getByText('Live', { exact: true }).first().waitFor();
-          // The one looked for last, since the newest stand in sight.
+          // Write the expected name last, because only the newest rows are visible.
           for (const name of [...hostileNames, hostileImage])
             await hostile.client(kind).setData(`/names/${name}`, Buffer.from(`value of ${name}`), -1);
           await page.getByText(hostileImage).first().waitFor();
@@ -148,7 +150,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     );
   });
 
-  test('exports and reports keep every byte as JSON and run nothing as CSV', async () => {
+  test('JSON exports keep every byte, and CSV exports and reports contain no formulas', async () => {
     const api = `${hostile.scene.console.url}/api/clusters/${kind}`;
     const text = async (address: string) => (await fetch(`${api}/${address}`)).text();
     for (const top of ['/names', '/values']) {
@@ -170,7 +172,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   });
 });
 
-/** RFC 4180: cells in quotes hold commas, line ends and doubled quotes. */
+/** Parses RFC 4180: quoted cells can contain commas, line breaks and doubled quotes. */
 function parseCsv(text: string): string[][] {
   const cells = [...text.matchAll(/(?:"((?:[^"]|"")*)"|([^",\r\n]*))(,|\r\n)/g)];
   const rows: string[][] = [[]];

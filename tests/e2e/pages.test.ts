@@ -7,7 +7,7 @@ import { sharedPage } from './navigation';
 import { loadSample, overflowOf, pageNames, pageUrl } from './pages';
 import { readOnlyCluster, setScene, type Scene } from './scene';
 
-// Every page, over Apache's server and over ours: reachable by everyone, at every width, in both languages.
+// Tests every page against Apache's server and ours: accessible, at every width, in both languages.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -17,7 +17,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-/** Something each page shows only once it has what it asked for. */
+/** For each page, an element that appears only after its data has loaded. */
 const landmarks = {
   overview: (page: Page) => page.getByText('The server is up'),
   members: (page: Page) => page.getByRole('region', { name: 'Members' }).getByText('Standalone'),
@@ -37,7 +37,7 @@ const landmarks = {
   alerts: (page: Page) => page.getByRole('heading', { name: 'Past problems' }),
   checks: (page: Page) => page.getByText('No checks yet'),
   backups: (page: Page) => page.getByText('No backups yet'),
-  // The button is another one, and disabled, while the first word's answer is awaited.
+  // While the first command is running, a different, disabled button is shown.
   commands: (page: Page) => page.getByRole('button', { name: 'Run again', disabled: false }),
 } as const;
 
@@ -47,7 +47,7 @@ test.each([
   ['history?view=jobs', 'changes?view=jobs'],
   ['live?watch=%2Fa,node:%2Fb&q=x', 'watches?watch=%2Fa,node:%2Fb&q=x'],
   ['search?path=%2Fapp&text=db&value=true', 'tree/search?path=%2Fapp&text=db&value=true'],
-])('the address %s of earlier versions leads to %s', async (old, now) => {
+])('the old URL %s redirects to %s', async (old, now) => {
   const reply = await fetch(`${scene.console.url}/c/apache/${old}`, { redirect: 'manual' });
   const location = new URL(reply.headers.get('location') ?? '', scene.console.url);
   const wanted = new URL(`${scene.console.url}/c/apache/${now}`);
@@ -58,7 +58,7 @@ test.each([
 });
 
 test.each(pageNames)(
-  '%s loads over Apache’s server, is accessible, fits 390 pixels and speaks Chinese',
+  '%s loads against Apache’s server, is accessible, fits 390 pixels and renders in Chinese',
   async (name) => {
     const { page, faults, close } = await scene.open();
     const url = pageUrl(scene.console.url, 'apache', name);
@@ -74,8 +74,8 @@ test.each(pageNames)(
   },
 );
 
-// Their accessibility over our server is in bundled.test.ts.
-describe('over our server, each page has what it asked for', inLongTier, () => {
+// bundled.test.ts checks their accessibility against our server.
+describe('each page loads its data from our server', inLongTier, () => {
   const visit = sharedPage(() => scene.open());
 
   test.each(pageNames)('%s', (name) =>
@@ -86,7 +86,7 @@ describe('over our server, each page has what it asked for', inLongTier, () => {
 describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   const visit = sharedPage(() => scene.open());
 
-  test('the overview tells the member’s state', () =>
+  test('the overview shows the member’s state', () =>
     visit(pageUrl(scene.console.url, kind, 'overview'), async (page) => {
       await page.getByText('The server is up').waitFor();
       await page.getByText(scene.members[kind].address).first().waitFor();
@@ -97,7 +97,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
         .waitFor();
     }));
 
-  test('metrics are drawn and move', () =>
+  test('metric charts are drawn and update', () =>
     visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
       const lines = page.locator('svg.recharts-surface path.recharts-curve');
       await lines.first().waitFor({ state: 'attached' });
@@ -107,7 +107,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
       await expect.poll(() => lines.first().getAttribute('d'), { timeout: 30_000 }).not.toBe(before);
     }));
 
-  test('a time under the pointer or the keyboard’s cursor stands on every chart', () =>
+  test('the time cursor from the pointer or keyboard appears on every chart', () =>
     visit(pageUrl(scene.console.url, kind, 'metrics'), async (page) => {
       const charts = page.locator('svg.recharts-surface');
       await charts.locator('path.recharts-curve').first().waitFor({ state: 'attached' });
@@ -122,7 +122,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
       await onEvery();
     }));
 
-  test('a four-letter word is run and read, parsed and raw', () =>
+  test('a four-letter word is run, and its output is shown parsed and raw', () =>
     visit(`${pageUrl(scene.console.url, kind, 'commands')}?word=srvr`, async (page) => {
       await page.getByRole('button', { name: /^Run/ }).first().click();
       await page.getByText('Node count').first().waitFor();
@@ -131,8 +131,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     }));
 });
 
-describe('a cluster set read-only', () => {
-  test('offers no change in the browser', async () => {
+describe('a read-only cluster', () => {
+  test('disables changes in the browser', async () => {
     const { page, faults, close } = await scene.open();
     await page.goto(pageUrl(scene.console.url, readOnlyCluster, 'tree'));
     await page
@@ -146,7 +146,7 @@ describe('a cluster set read-only', () => {
     await close();
   });
 
-  test('is refused on the server side by every mutating route', async () => {
+  test('rejects write requests on the server side', async () => {
     const base = `${scene.console.url}/api/clusters/${readOnlyCluster}`;
     const open = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
     const routes = [

@@ -15,8 +15,9 @@ import { until } from '../support/wait';
 import { Writer } from '../support/writer';
 
 /**
- * History of a real Prometheus server in the browser. It scrapes the bundled server's endpoint; Debian's package of
- * Apache's leaves the provider out, so that what it would have told stands in the weeks before, which both have.
+ * Tests history from a real Prometheus server in the browser. Prometheus scrapes the bundled server's endpoint.
+ * Debian's Apache package lacks the metrics provider, so Apache has only the backfilled samples of earlier weeks, which
+ * both servers get.
  */
 const dayMs = 86_400_000;
 const everyMs = 240_000;
@@ -32,7 +33,7 @@ let prometheus: Child;
 let prometheusUrl: string;
 let scraped: string;
 
-/** Samples of the weeks before, in the exposition format that promtool makes blocks of. */
+/** Backfills samples for earlier weeks, in the exposition format from which promtool creates blocks. */
 async function backfill(tsdb: string): Promise<void> {
   const now = Date.now();
   const series = (instance: string, value: number) => {
@@ -128,7 +129,7 @@ async function znodes(kind: MemberKind, range: MetricRange): Promise<readonly (n
 }
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('of %s', (kind) => {
-  test('weeks before the console began are drawn, and said to be Prometheus’s', async () => {
+  test('draws the weeks before the console started, and names Prometheus as their source', async () => {
     const told = await znodes(kind, '30d');
     expect(told.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);
     const work = async (page: Page) => {
@@ -143,7 +144,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('of %s', (kind) => {
   });
 });
 
-test('what the bundled server’s endpoint tells is what its history shows', async () => {
+test('the history matches what the bundled server’s metrics endpoint reports', async () => {
   await new Writer(members.zoodeck.port).create('/scraped');
   await until('the new znode is in the history', async () => {
     const reply = await fetch(`${prometheusUrl}/api/v1/query?query=znode_count`);
@@ -156,7 +157,7 @@ test('what the bundled server’s endpoint tells is what its history shows', asy
   });
 });
 
-test('a Prometheus server that is away is told, and the console’s own samples are shown', async () => {
+test('reports an unreachable Prometheus server, and shows the console’s own samples', async () => {
   await prometheus.stop();
   await inPage('zoodeck', '7d', async (page) => {
     await page

@@ -17,14 +17,14 @@ afterAll(() => scene?.stop());
 const permissions = ['clipboard-read', 'clipboard-write'];
 const lineOf = (page: Page) => page.getByRole('textbox', { name: 'Command line' });
 
-/** Returns when the terminal is ready again, or asks. */
+/** Returns when the terminal is ready again, or asks for confirmation. */
 async function enter(page: Page, text: string): Promise<void> {
   await lineOf(page).fill(text);
   await lineOf(page).press('Enter');
   await page.getByPlaceholder('Running…').waitFor({ state: 'detached' });
 }
 
-/** Copies the last command there, and pastes it into a shell that has Apache's script. */
+/** Copies the last command in the element, and runs it in a shell that has Apache's zkCli.sh. */
 async function runCopied(within: Locator): Promise<void> {
   const button = within.getByRole('button', { name: 'Copy for zkCli.sh' }).last();
   await within.page().evaluate(() => navigator.clipboard.writeText(''));
@@ -40,7 +40,7 @@ async function runCopied(within: Locator): Promise<void> {
 }
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
-  test('the terminal completes, reads, watches, changes and remembers', async () => {
+  test('the terminal completes paths, reads, watches, writes and keeps a history', async () => {
     const writer = scene.writers[kind];
     const { page, faults, close } = await scene.open({}, [/status of 404.*shop%2Fnew/]);
     await page.goto(scene.console.url + pagePaths.commands(kind));
@@ -92,9 +92,9 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
   });
 });
 
-test('a line that was copied does the same in Apache’s zkCli.sh', async () => {
+test('a copied command has the same effect in Apache’s zkCli.sh', async () => {
   const writer = scene.writers.apache;
-  // The console refuses each line here, so only the copy can have made the change.
+  // The console rejects every command on this cluster, so only the copied command can have made the change.
   const { page, close } = await scene.open({ permissions });
   await page.goto(scene.console.url + pagePaths.commands('apache-read-only'));
   const copy = async (line: string): Promise<void> => {
@@ -115,7 +115,7 @@ test('a line that was copied does the same in Apache’s zkCli.sh', async () => 
   await close();
 });
 
-test('dialogs show the same as a command, which Apache’s zkCli.sh runs', async () => {
+test('dialogs show an equivalent command that Apache’s zkCli.sh can run', async () => {
   const writer = scene.writers.zoodeck;
   await writer.create('/same', 'old');
   const work = async (page: Page): Promise<void> => {

@@ -6,7 +6,7 @@ import { until } from '../support/wait';
 import { beginEdit, pageUrl, replaceValue, valueText } from './pages';
 import { setScene, type Scene } from './scene';
 
-// Browsing and editing znodes in the browser, over Apache's server and over ours.
+// Tests browsing and editing znodes in the browser, against Apache's server and ours.
 let scene: Scene;
 beforeAll(async () => {
   scene = await setScene();
@@ -15,7 +15,7 @@ afterAll(async () => {
   await scene?.stop();
 });
 
-/** Runs `work` in a page of its own and fails on anything that went wrong unseen. */
+/** Runs `work` in a new page, and fails on any unexpected browser error. */
 async function inPage(work: (page: Page) => Promise<void>, expected: readonly RegExp[] = []): Promise<void> {
   const { page, faults, close } = await scene.open({}, expected);
   try {
@@ -34,7 +34,7 @@ function open(page: Page, kind: MemberKind, path: string) {
   return page.goto(pageUrl(scene.console.url, kind, 'tree', path));
 }
 
-test('a person on the way to another page gets there, though the tree writes into its address meanwhile', async () => {
+test('navigation to another page completes even if the tree updates its URL meanwhile', async () => {
   await scene.writers.zoodeck.create('/leaving', '');
   await scene.writers.zoodeck.create('/leaving/child', '');
   await inPage(async (page) => {
@@ -53,7 +53,7 @@ test('a person on the way to another page gets there, though the tree writes int
     await page.keyboard.type('leaving');
     await page.keyboard.press('ArrowRight');
     await row(page, 'child').waitFor();
-    // What is open is written in the next turns.
+    // The expanded znodes are written to the URL in the next event loop turns.
     await page.evaluate(
       () => new Promise<void>((done) => requestAnimationFrame(() => setTimeout(() => setTimeout(done)))),
     );
@@ -62,13 +62,13 @@ test('a person on the way to another page gets there, though the tree writes int
   });
 });
 
-test('a znode chosen just before the person leaves does not call them back, and is there when they return', async () => {
+test('selecting a znode just before leaving does not cancel the navigation, and Back returns to it', async () => {
   await scene.writers.zoodeck.create('/chosen', 'x');
   await inPage(async (page) => {
     await open(page, 'zoodeck', '/');
     await row(page, 'chosen').waitFor();
     const link = await page.getByRole('link', { name: 'Changes', exact: true }).elementHandle();
-    // In one turn: the choice is written into the address in a later one.
+    // Both clicks happen in one event loop turn. The selection is written to the URL in a later one.
     await row(page, 'chosen').evaluate((item, to) => {
       (item as HTMLElement).click();
       (to as HTMLElement).click();
@@ -82,7 +82,7 @@ test('a znode chosen just before the person leaves does not call them back, and 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   const writer = () => scene.writers[kind];
 
-  test('a person walks the tree by keyboard alone', async () => {
+  test('the tree can be navigated by keyboard only', async () => {
     await writer().create('/walk', 'top');
     for (const name of ['a', 'b', 'c']) await writer().create(`/walk/${name}`, name);
     await inPage(async (page) => {
@@ -95,7 +95,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
       await row(page, 'b').waitFor();
       await page.keyboard.press('ArrowRight');
       await page.keyboard.press('ArrowDown');
-      // One sees on which row one is before one goes there.
+      // The focused row is outlined before it is selected.
       const outlined = await row(page, 'b').evaluate((element) => getComputedStyle(element).outlineStyle);
       expect(outlined).toBe('solid');
       expect(await row(page, 'b').getAttribute('aria-selected')).toBe('false');
@@ -123,7 +123,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     });
   });
 
-  test('row menu, list of formats and review open by keyboard, and focus stands where one goes on', async () => {
+  test('the row menu, format list and review open by keyboard, and focus moves to the next control', async () => {
     await writer().create('/keys', '{"a":1}');
     await inPage(async (page) => {
       await open(page, kind, '/keys');
@@ -157,7 +157,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     expect(await writer().data('/keys')).toEqual({ text: '{"a":10}', version: 1 });
   });
 
-  test('an ACL is changed, and a change that locks the console out is held back', async () => {
+  test('an ACL is changed, and a change that would lock the console out is blocked', async () => {
     await writer().create('/acl', 'x');
     await inPage(
       async (page) => {
@@ -179,7 +179,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     expect((await writer().acl('/acl'))[0]?.perms).toBe(29);
   });
 
-  test('what others change appears without a reload', async () => {
+  test('other clients’ changes appear without a reload', async () => {
     await writer().create('/live', 'before');
     await inPage(
       async (page) => {
@@ -199,8 +199,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
   });
 });
 
-// tests/interop/console-znodes.test.ts proves their routes on both servers.
-describe('over Apache’s server', () => {
+// tests/interop/console-znodes.test.ts tests these routes on both servers.
+describe('against Apache’s server', () => {
   const kind = 'apache';
   const writer = () => scene.writers[kind];
 
@@ -219,7 +219,7 @@ describe('over Apache’s server', () => {
     expect(await writer().data('/edit')).toEqual({ text: 'second text', version: 1 });
   });
 
-  test('a conflict shows base, theirs and yours, and writes nothing by itself', async () => {
+  test('a conflict shows the base and both versions, and writes nothing until the user chooses', async () => {
     await writer().create('/conflict', 'base text');
     await inPage(
       async (page) => {
@@ -267,14 +267,14 @@ describe('over Apache’s server', () => {
     );
   });
 
-  test('a znode that is not there, and a path that is none, are told as such', async () => {
+  test('reports a missing znode and an invalid path', async () => {
     await inPage(
       async (page) => {
         await open(page, kind, '/no/such/znode');
         await page.getByText('There is no znode at this path').waitFor();
         await open(page, kind, 'no-path');
         await page.getByText('This is not a valid znode path').waitFor();
-        // It stands in the path bar whole, to be mended there; asking again would change nothing.
+        // The path bar shows the whole text so that it can be corrected there. Retrying would not help.
         await page.getByRole('navigation', { name: 'Path' }).getByText('no-path', { exact: true }).waitFor();
         expect(await page.getByRole('button', { name: 'Try again' }).count()).toBe(0);
       },

@@ -17,7 +17,8 @@ import { removeDir, tempDir } from '../support/temp';
 import { newIssuer } from '../support/tls-secrets';
 import { until } from '../support/wait';
 
-// The image of the Dockerfile, run as Docker, Compose and Kubernetes run it. Its build shows that the newest Node builds Zoodeck.
+// Runs the Dockerfile's image as Docker, Compose and Kubernetes would. Building it also shows that Zoodeck builds on
+// the newest Node.
 let folder: string;
 let builder: ImageBuilder;
 let image: Image;
@@ -54,7 +55,7 @@ function untilRuns<Value>(what: string, container: Container, attempt: () => Pro
   });
 }
 
-/** What the image's own health check prints once it passes. */
+/** Waits until the image's own health check passes, and returns its output. */
 const healthy = (container: Container) =>
   untilRuns('the container is healthy', container, async () => {
     const { code, output } = await container.exec(...image.healthCheck);
@@ -62,7 +63,7 @@ const healthy = (container: Container) =>
     return output;
   });
 
-/** Asked as through a port of this machine. */
+/** Requests the cluster list as if through a published port on this machine. */
 const clustersAt = async (address: string): Promise<string> => {
   const headers = { host: '127.0.0.1:3000' };
   return new Promise<string>((resolve, reject) => {
@@ -73,14 +74,14 @@ const clustersAt = async (address: string): Promise<string> => {
   });
 };
 
-/** The console's only cluster once it knows a leader. */
+/** Waits until the console's only cluster has a leader, and returns its health. */
 const clusterShownAt = (container: Container, address: string, ask = clustersAt) =>
   untilRuns('the console shows a leader', container, async () => {
     const { clusters }: ClustersResponse = JSON.parse(await ask(address));
     return clusters[0]?.health?.leader ? clusters[0].health : undefined;
   });
 
-test('a container has no privileges, cannot change its own files and stops in order', async () => {
+test('a container has no privileges, cannot change its own files and shuts down cleanly', async () => {
   const container = start({ name: 'member', args: ['zkServer.sh', 'start-foreground'] });
   expect(await healthy(container)).toBe('Mode: standalone\n');
   const { output } = await container.exec('cat', '/proc/1/status');
@@ -91,7 +92,7 @@ test('a container has no privileges, cannot change its own files and stops in or
   expect(container.child.output()).toContain('Stopping on SIGTERM.');
 });
 
-test('the image for arm64 has the database of that processor', async () => {
+test('the arm64 image has the arm64 binaries of libsql', async () => {
   const files = await builder.filesFor('base', 'arm64', image);
   const database = 'opt/zoodeck/lib/node_modules/zoodeck/node_modules/@libsql';
   expect(readdirSync(path.join(files, database))).toEqual(['linux-arm64-gnu', 'linux-arm64-musl']);
@@ -103,14 +104,14 @@ test('the package has the whole Helm chart', () => {
   expect(filesIn(packed)).toEqual(filesIn(chart));
 });
 
-test('without a command and variables the console runs with its bundled ensemble', async () => {
+test('without a command or variables, the console runs with its bundled ensemble', async () => {
   const container = start({ name: 'alone' });
   expect(await healthy(container)).toBe('/api/health: 200\n');
   expect(await clusterShownAt(container, network.address(1))).toMatchObject({ members: 4, down: [] });
   expect(await container.stop()).toBe(0);
 });
 
-test('the services of the compose file are an ensemble and the console that shows it', async () => {
+test('the compose file’s services form an ensemble and a console that shows it', async () => {
   const services = composeServices(image, path.join(folder, 'compose'), network);
   const containers = new Map(services.map((options) => [options.name, start(options)]));
   const modes = await Promise.all([...containers.values()].map(healthy));
@@ -130,7 +131,7 @@ test('the services of the compose file are an ensemble and the console that show
   expect(codes).toEqual([0, 0, 0, 0]);
 });
 
-test('the commands of the systemd units run with the configuration files of their page', async () => {
+test('the commands of the systemd units run with the documented configuration files', async () => {
   const [server, console] = ['zoodeck-server', 'zoodeck'].map((name) =>
     start(commandOfUnit(name, path.join(folder, name))),
   );
@@ -146,9 +147,9 @@ const certificateProgram = `const socket = require('tls').connect({ host: 'local
 })`;
 
 // tests/install/helm.test.ts compares the plain manifests with the chart.
-test('the probes of the Kubernetes manifests tell a member that runs from one that serves', async () => {
+test('the Kubernetes probes distinguish a running member from a serving one', async () => {
   const hostsFile = path.join(folder, 'cluster-hosts');
-  // The cluster's DNS names a pod only some time after it started.
+  // The cluster's DNS resolves a pod's name only some time after the pod starts.
   writeFileSync(hostsFile, ownHosts);
   const tls = {
     client: { existingSecret: 'members', consoleSecret: 'console' },
@@ -200,7 +201,7 @@ test('the probes of the Kubernetes manifests tell a member that runs from one th
   const shown = pod(console, 0, replicas + 1);
   for (const probe of ['startupProbe', 'readinessProbe', 'livenessProbe'] as const)
     await passes(probe, shown);
-  // Only who is in the pod reaches it, as `kubectl port-forward` is.
+  // The console is reachable only from inside its pod, which is how `kubectl port-forward` connects.
   const address = network.address(replicas + 1);
   await expect(clustersAt(address)).rejects.toThrow('ECONNREFUSED');
   const program =

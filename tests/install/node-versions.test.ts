@@ -10,7 +10,7 @@ import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-// What this machine built runs on the oldest Node that is supported, and on the newest.
+// Tests that this machine's build runs on the oldest and the newest supported Node.
 let folder: string;
 let zoodeck: Child | undefined;
 beforeEach(async () => {
@@ -21,7 +21,7 @@ afterEach(async () => {
   await removeDir(folder);
 });
 
-/** Starts it with one member, and uses both. */
+/** Starts the console with one member, and uses both. */
 async function expectItServes(here: {
   readonly cwd: string;
   readonly env: Record<string, string | undefined>;

@@ -17,7 +17,7 @@ import { memberKinds, startMember, type Member, type MemberKind } from '../suppo
 import { otherClient } from '../support/other-client';
 import { until } from '../support/wait';
 
-// Another cluster answers at the address of the one before: its tree and its zxid are behind what the console saw.
+// A different cluster answers at the previous one's address. Its tree and zxid are behind what the console has seen.
 const members: Member[] = [];
 const start = async (kind: MemberKind, port?: number) => {
   const member = await startMember(kind, { port, config: { tickTime: 500 } });
@@ -69,7 +69,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     expect((await get(children.GET, { path: '/' })).body.names).toContain('lost');
     expect(await setBack()).toBe(null);
 
-    // The same server again is the same cluster.
+    // A restart of the same server is not a replacement.
     await former.kill();
     await former.restart();
     await until('the session is back', async () =>
@@ -107,7 +107,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
     expect(now.value).toMatchObject({ data: Buffer.from('two'), stat: { version: 1 } });
     expect((await other.exists('/tree')).value).toBe(null);
 
-    // What is done from now on is about the new one.
+    // Later changes apply to the new cluster, and can be undone.
     await make('/new');
     const made = await newest('/new');
     const back = await callRoute(undo.POST, 'POST', kind, { params: { id: String(made.id) } });

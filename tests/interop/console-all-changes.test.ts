@@ -15,7 +15,7 @@ import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
 
-/** One list of everybody's changes, each of them once. */
+/** Tests the combined list of all clients' changes, in which each change appears once. */
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
@@ -45,7 +45,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('changes on %s', (kind) => {
     await state('done');
   };
 
-  test('own and others’ changes are in one sequence, each once, with session and transaction', async () => {
+  test('lists the console’s and other clients’ changes in one sequence, with session and zxid', async () => {
     const { client } = scene;
     await client.create('/a', bytes('0'), openAcl, 'persistent');
     await create('/a/own');
@@ -73,13 +73,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('changes on %s', (kind) => {
     const theirs = formatSessionId(client.status.sessionId!);
     expect(told(rows.filter(({ session }) => session === theirs))).toHaveLength(4);
     expect(rows.every((row) => row.session !== null && row.zxid !== null)).toBe(true);
-    // The same without a path: nothing of the console's own comes a second time.
+    // The same without a path filter: the console's own changes are not listed twice.
     const all = (await list({ limit: 200 })).filter(({ path }) => path === '/a' || path.startsWith('/a/'));
     expect(told(all)).toEqual(told(rows));
 
     expect(told(await list({ zxid: `0x${zxid.toString(16)}` }))).toEqual(['create /a/m2', 'create /a/m1']);
     expect(told(await list({ path: '/a', below: 1, session: theirs, kinds: 'set' }))).toEqual(['set /a/own']);
-    // What a job did is found where the filter leaves out the job.
+    // A job's individual changes are listed if the filter excludes the job itself.
     expect(told(await list({ path: '/a/x/y', below: 1, kinds: 'delete' }))).toEqual([
       ...['delete /a/x/y', 'delete /a/x/y/z'],
     ]);
@@ -92,14 +92,14 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('changes on %s', (kind) => {
     );
   });
 
-  test('the sample and ephemerals of the console are there too', async () => {
+  test('lists the changes that create the sample tree, each once', async () => {
     await callRoute(sample.POST, 'POST', kind, { body: {} });
     const rows = await list({ path: '/zoodeck-sample', below: 1, limit: 200 });
     expect(rows.length).toBeGreaterThan(3);
     expect(new Set(told(rows)).size).toBe(rows.length);
   });
 
-  test('a session that ends takes its ephemerals along, one row each', async () => {
+  test('a closed session’s ephemerals are listed as deletions, one row each', async () => {
     const other = scene.ensemble.client();
     for (const name of ['e1', 'e2']) await other.create(`/${name}`, null, openAcl, 'ephemeral');
     const session = formatSessionId(other.status.sessionId!);

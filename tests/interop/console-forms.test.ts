@@ -10,7 +10,7 @@ import { describeMatrix } from '../support/matrix';
 import { apacheCliCommand, memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
-/** What the console's forms do on members that have what is off by default: znodes with a time to live, hard quotas. */
+/** Tests the console's forms on members with features that are off by default: TTL znodes and hard quotas. */
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everything enabled', (kind) => {
   let member: Member;
@@ -38,11 +38,11 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everyth
       body: { path, data: null, mode: 'persistent', acl: null, ...more },
     });
 
-  test('znodes with a TTL are offered, live as long as they were given, and have the bounds of the protocol', async () => {
+  test('TTL znodes are offered, expire after their TTL, and respect the protocol’s limits', async () => {
     const { body } = await callRoute(createModes.GET, 'GET', kind, { query: { path: '/' } });
     expect(body.modes).toHaveLength(7);
     for (const mode of body.modes) expect(mode).toMatchObject({ supported: true, enableWith: null });
-    // Asking what there is has left nothing behind.
+    // Probing the supported modes left no znode behind.
     expect((await callRoute(node.GET, 'GET', kind, { query: { path: '/' } })).body.stat.numChildren).toBe(1);
     const longest = await create('/ttl', { mode: 'persistentWithTtl', ttlMs: 2 ** 40 - 1 });
     expect(longest).toMatchObject({ status: 200, body: { path: '/ttl' } });
@@ -77,7 +77,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everyth
     return callRoute(undo.POST, 'POST', kind, { params: { id: String(id) } });
   };
 
-  test('a quota set here is the one zkCli.sh would set, and each reads the other’s', async () => {
+  test('a quota set by the console equals one set by zkCli.sh, and each reads the other’s', async () => {
     await create('/ours');
     await create('/theirs');
     await create('/ours/child', { data: Buffer.from('seven b').toString('base64') });
@@ -103,7 +103,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everyth
     expect(listed).toMatch(/Output stat for \/ours count=2,bytes=7/);
   });
 
-  test('what would go above a hard limit is refused, what is above a soft one is not', async () => {
+  test('rejects a write above a hard limit, but not one above a soft limit', async () => {
     await create('/hard');
     await setQuota('/hard', { count: 1, countHard: 2 }, null);
     expect((await create('/hard/one')).status).toBe(200);
@@ -114,7 +114,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everyth
     expect((await readQuota('/hard')).used).toEqual({ count: 2, bytes: 0 });
   });
 
-  test('a quota within another is refused, and so is one over a version that is no longer there', async () => {
+  test('rejects a nested quota, a stale version and an invalid path', async () => {
     for (const path of ['/nest', '/nest/a', '/nest/a/b']) await create(path);
     await setQuota('/nest/a', { count: 10 }, null);
     expect(await readQuota('/nest/a/b')).toMatchObject({ limits: null, used: null, above: '/nest/a' });
@@ -140,14 +140,14 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the forms on %s with everyth
     });
   });
 
-  test('setting, changing and deleting a quota is journalled, and undone as it came', async () => {
+  test('setting, changing and deleting a quota are recorded in the history, and can be undone', async () => {
     await create('/back');
     await create('/back/deep');
     await setQuota('/back/deep', { bytes: 10 }, null);
     await setQuota('/back/deep', { bytes: 20, countHard: 7 }, 0);
     await setQuota('/back/deep', null, 1);
     expect((await readQuota('/back/deep')).limits).toBeNull();
-    // Nothing is left of it, as with delquota.
+    // No quota znode is left, as with delquota.
     expect(await textOf('/zookeeper/quota/back')).toBeNull();
     expect(await changesOf('/back/deep')).toMatchObject([
       { kind: 'quota', outcome: 'done' },

@@ -29,9 +29,9 @@ import { startTcpProxy, type TcpProxy } from '../support/tcp-proxy';
 import { until } from '../support/wait';
 
 /**
- * Faults that other consoles for ZooKeeper have, D1 to D8: ids that lose bits, the whole tree mirrored, one giant
- * transaction, ACLs set blindly below a znode, writes without a version, the console as a way to dial anyone, sockets
- * without a time limit, lists of children that break the view.
+ * Tests for bugs that other ZooKeeper consoles have, D1 to D8: ids that lose precision, mirroring the whole tree, one
+ * giant transaction, setting ACLs on a subtree without checks, writes without a version, connecting to arbitrary
+ * addresses, sockets without a timeout, and child lists that break the view.
  */
 const namesOf = (count: number) => Array.from({ length: count }, (_, index) => `n${index}`);
 const base64 = (text: string) => Buffer.from(text).toString('base64');
@@ -87,12 +87,12 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     return follow(view, 'running', id);
   }
 
-  test('D1: ids keep all 64 bits, also those that AdminServer reports as bare numbers', async () => {
+  test('D1: ids keep all 64 bits, even those that the AdminServer reports as JSON numbers', async () => {
     const clients = Array.from({ length: 4 }, () => otherClient(member.port));
     for (const [index, client] of clients.entries())
       await client.create(`/d1-${index}`, null, openAcl, 'ephemeral');
     const ids = clients.map(({ status }) => status.sessionId!);
-    // Numbers of JavaScript hold a session id of today only where its lowest four bits are zero.
+    // A JavaScript number holds a current session id exactly only if its lowest four bits are zero.
     expect(ids.filter((id) => BigInt(Number(id)) !== id).length).toBeGreaterThanOrEqual(3);
     const { reading } = (await callRoute(sessions.POST, 'POST', kind)).body;
     expect(reading.sources.every((source: { fault: unknown }) => source.fault === null)).toBe(true);
@@ -128,7 +128,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     const value = Buffer.alloc(300_000, 'v');
     for (let index = 0; index < 20; index += 1)
       await other.create(`/d3/${index}`, value, openAcl, 'persistent');
-    // Values need not be large for that: so many long names pass it too.
+    // Small values can exceed the limit too: this many long names do.
     await make('/d3/names');
     const long = Array.from({ length: 200 }, (_, index) => `${'n'.repeat(6_000)}${index}`);
     for (let at = 0; at < long.length; at += 100)
@@ -139,7 +139,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await other.getData('/d3-copy/19')).value.data?.equals(value)).toBe(true);
     const removal = await plan({ kind: 'deleteTree', paths: ['/d3', '/d3-copy'] });
     expect(await run(removal, { confirm: '2' })).toMatchObject({ state: 'done', done: 444, faults: [] });
-    // What no member takes is the fault of that znode alone.
+    // A znode that is too large for any member fails on its own, without affecting the others.
     const most = Buffer.alloc(1_048_575 - 90, 'v');
     await make('/d3-most');
     await other.create('/d3-most/a', most, openAcl, 'persistent');
@@ -152,7 +152,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(await run(above)).toMatchObject({ state: 'failed', done: 2, faults });
   });
 
-  test('D4: an ACL for a subtree is shown before, set over versions, and reports each znode it could not set', async () => {
+  test('D4: a subtree ACL change is previewed, checks versions, and reports each znode that failed', async () => {
     for (const path of ['/d4', '/d4/a', '/d4/b', '/d4/b/c']) await make(path);
     const entries = [{ scheme: 'world', id: 'anyone', permissions: ['READ', 'ADMIN'] }];
     const planned = await plan({ kind: 'aclTree', paths: ['/d4'], acl: entries });
@@ -174,7 +174,8 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
       if (op.startsWith('create')) created.push(fields.path!);
     };
     tapped.onFrame((frame) => {
-      // A handshake begins with its version, 0; what has no xid of a request is authentication, a ping or watches.
+      // Skip the handshake, which starts with protocol version 0, and frames with a reserved xid: authentication, pings
+      // and setWatches.
       if (frame.length < 8 || frame.readInt32BE(0) <= 0) return;
       const op = opName(frame.readInt32BE(4));
       const reader = new JuteReader(frame.subarray(8));
@@ -212,7 +213,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(versions.filter((version) => version < 0)).toEqual([]);
   });
 
-  test('D6: no request makes the console dial an address that its configuration does not name', async () => {
+  test('D6: no request makes the console connect to an address that is not configured', async () => {
     let dialled = 0;
     const stranger = createServer((socket) => {
       dialled += 1;
@@ -233,7 +234,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     await new Promise((resolve) => stranger.close(resolve));
   });
 
-  test('D7: a member that accepts and says nothing holds up no answer for good, and none of others', async () => {
+  test('D7: requests to a hung member time out, and do not delay other clusters', async () => {
     const id = `${kind}-hung`;
     await get('/', id);
     hung.hang(true);
@@ -257,7 +258,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await word).body.error.message).toContain(address);
     const { body } = await callRoute(overview.GET, 'GET', id);
     expect(body.members[0].fault).toContain(`${address} accepted the connection but did not answer within`);
-    // A second overview is of the last look, which is there already.
+    // A second overview uses the last probe, which is already available.
     const again = [note('word again', ask()), note('overview again', callRoute(overview.GET, 'GET', id))];
     await Promise.race(again);
     expect(done.at(-1)).toBe('overview again');
@@ -274,7 +275,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     });
   });
 
-  test('D8: children with null data, /zookeeper and a reader’s refusal are shown, and Stats are read side by side', async () => {
+  test('D8: lists null data, /zookeeper and unreadable children, and reads Stats concurrently', async () => {
     const id = `${kind}-tapped`;
     await make('/d8');
     await make('/d8/null', null);
@@ -287,7 +288,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await get('/d8/null', id)).body).toMatchObject({ data: null, dataOmitted: null });
     const rows = await callRoute(stats.POST, 'POST', id, { body: { path: '/d8', names: await list('/d8') } });
     expect(rows.body.children).toMatchObject([
-      // Apache 3.8.0 still tells everybody the Stat.
+      // Apache 3.8.0 still returns the Stat to everybody.
       { name: 'closed', stat: kind === 'apache' ? { version: 0 } : null, fault: { code: 'NO_AUTH' } },
       { name: 'null', stat: { dataLength: 0 }, fault: null },
     ]);

@@ -53,7 +53,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
   const create = (path: string, data: Buffer | null = null) =>
     other.create(path, data, openAcl, 'persistent');
 
-  test('a node and a subtree tell what happens to them, with Stat and zxid', async () => {
+  test('node and subtree watches report changes with Stat and zxid', async () => {
     await create('/live');
     const one = await browser();
     const set = await one.watch([
@@ -84,7 +84,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(one.znodes()).not.toContain('created /live/outside/unseen');
   });
 
-  test('what this console changed is marked, and what others changed is not', async () => {
+  test('marks this console’s own changes, but not those of other clients', async () => {
     await create('/whose');
     const one = await browser();
     await one.watch([{ path: '/whose', mode: 'subtree' }]);
@@ -115,7 +115,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(told.length).toBeGreaterThanOrEqual(10);
   });
 
-  test('a node watched both ways at once still tells of its children', async () => {
+  test('a znode with both a node and a subtree watch still reports child changes', async () => {
     await create('/both');
     const one = await browser();
     await one.watch([
@@ -143,18 +143,18 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(metric(after, 'num_alive_connections')).toBeLessThanOrEqual(
       metric(before, 'num_alive_connections') + 1,
     );
-    // The create, one read of the Stat, pings, and the two words themselves.
+    // The create, one read of the Stat, pings, and the two four-letter words.
     expect(metric(after, 'packets_received') - metric(before, 'packets_received')).toBeLessThan(12);
     for (const one of all) one.close();
   });
 
-  test('a flood is folded, and the last state is what arrives last', async () => {
+  test('coalesces a flood of changes, and delivers the final state last', async () => {
     await create('/flood');
     const one = await browser();
     await one.watch([{ path: '/flood', mode: 'node' }]);
     await Promise.all(Array.from({ length: 500 }, () => other.setData('/flood', Buffer.from('x'), -1)));
     const seen = () => one.messages.filter((message) => message.name === 'znode');
-    // What came in while the last Stat was read goes out one window later, with the same Stat.
+    // Changes that arrive while the last Stat is being read are sent one window later, with the same Stat.
     await until('all 500 are told', () => {
       const told = seen().reduce((sum, message) => sum + 1 + (message.data.folded as number), 0);
       return told === 500 ? true : undefined;
@@ -163,7 +163,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(seen().length).toBeLessThan(20);
   });
 
-  test('a browser that comes back gets what it missed, once', async () => {
+  test('a browser that reconnects gets each missed event once', async () => {
     await create('/resume');
     const one = await browser();
     await one.watch([{ path: '/resume', mode: 'subtree' }]);
@@ -183,7 +183,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect((await stranger.first('dropped')).data).toEqual({ count: null, reason: 'resume' });
   });
 
-  test("the console's own ACL changes are told, which ZooKeeper does not", async () => {
+  test('reports the console’s own ACL changes, for which ZooKeeper sends no event', async () => {
     await create('/acl-live');
     const one = await browser();
     await one.watch([{ path: '/acl-live', mode: 'node' }]);
@@ -193,7 +193,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(event.data).toMatchObject({ path: '/acl-live', stat: { aversion: 1 } });
   });
 
-  test('what changed while the connection was lost is found when it is back', async () => {
+  test('detects changes made during a lost connection after reconnecting', async () => {
     await create('/gap');
     await create('/gap/child');
     const one = await browser(`${kind}-proxied`);
@@ -213,7 +213,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     await one.first('znode', (data) => data.path === '/gap/child');
   });
 
-  test('a member older than 3.6 is watched node by node, and says why a subtree is not', async () => {
+  test('on a member older than 3.6, watches single znodes and explains why subtrees are unsupported', async () => {
     await create('/old');
     const one = await browser(`${kind}-old`);
     const set = await one.watch([
@@ -221,7 +221,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
       { path: '/', mode: 'subtree' },
     ]);
     expect(set.body.watches[1]).toMatchObject({ path: '/', active: false });
-    // Learning that it is old costs the connection once.
+    // Detecting the old version drops the connection once.
     await until('the node is watched', async () => {
       const { body } = await one.watch([{ path: '/old', mode: 'node' }]);
       return body.watches[0].active ? true : undefined;
@@ -236,7 +236,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     expect(subtree.body.watches[0].reason).toContain('3.6');
   });
 
-  test('a stream is steered only by its own pages, and an unknown one says so', async () => {
+  test('rejects watch updates from another origin, and returns 404 for an unknown stream', async () => {
     const one = await browser();
     const { stream } = one.messages[0]!.data;
     const body = { watches: [] };

@@ -9,7 +9,7 @@ import { describeMatrix } from '../support/matrix';
 import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 
-/** The tree as it was, behind Apache's members and ours, while others change it. */
+/** Tests reading the tree at a past time, on Apache's members and ours, while other clients change it. */
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
@@ -18,7 +18,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a moment on %s', (kind) => {
   const scene = recordedConsole(kind, { chroot: '/top' });
   const make = (path: string, text: string | null = null) =>
     scene.client.create(path, text === null ? null : bytes(text), openAcl, 'persistent');
-  /** The members' own clock, a millisecond after the last change. */
+  /** Returns a time one millisecond after the last change, by the members' clock. */
   const moment = async (): Promise<number> => {
     const mark = await make(`/mark-${Math.random()}`);
     const { stat } = (await scene.client.getData(mark.value.path)).value;
@@ -30,7 +30,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a moment on %s', (kind) => {
   const at = (route: RouteHandler, path: string, when: number, more: object = {}) =>
     callRoute(route, 'GET', kind, { query: { path, at: when, ...more } });
 
-  test('a value, children and Stats are as they were, also of what is gone', async () => {
+  test('returns past values, children and Stats, also for deleted znodes', async () => {
     for (const path of ['/top', '/top/app', '/top/app/db', '/top/app/db/a', '/top/app/db/b'])
       await make(path, 'old');
     const kept = (await scene.client.getData('/top/app/db')).value.stat;
@@ -65,7 +65,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a moment on %s', (kind) => {
     expect((await at(node.GET, '/app/new', between)).status).toBe(404);
   });
 
-  test('a moment before the history is refused with the oldest one', async () => {
+  test('rejects a time before the start of the history, and returns the oldest available time', async () => {
     const answer = await at(node.GET, '/', 1_000_000);
     expect(answer).toMatchObject({ status: 410, body: { error: { code: 'MOMENT_UNKNOWN' } } });
     const { oldest } = answer.body.error.details;

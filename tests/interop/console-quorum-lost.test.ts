@@ -16,8 +16,8 @@ import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
 /**
- * Jobs in the middle of which two of three members are killed, so that the third, where it may, serves reads alone: they
- * stop with their reason, do nothing while it lasts, and are run on once there is a quorum again.
+ * Kills two of three members while jobs run, so that the third can at most serve reads. The jobs must stop with a
+ * reason, do nothing during the outage, and resume once there is a quorum again.
  */
 
 const children = 4_000;
@@ -79,7 +79,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
   }
   const run = (id: string) =>
     callRoute(job.POST, 'POST', kind, { params: { id }, body: { confirm: 'gone' } });
-  /** How often the journal has each path as changed. */
+  /** Returns how often the journal records each path as changed. */
   function timesChanged(id: string): number[] {
     const times = new Map<string, number>();
     for (const { row } of journal().jobItems(id, Number.MAX_SAFE_INTEGER, 10 * children))
@@ -87,7 +87,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
     return [...times.values()];
   }
 
-  test('they stop with their reason, and run on once it is back; nothing is lost or done twice', async () => {
+  test('jobs stop when the quorum is lost and can resume later, with nothing lost or done twice', async () => {
     const ids = await Promise.all([
       plan({ kind: 'deleteTree', paths: ['/gone'] }),
       plan({ kind: 'aclTree', paths: ['/acl'], acl: readers }),
@@ -105,7 +105,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
     for (const view of stopped) {
       expect(view).toMatchObject({ state: 'interrupted', resumable: true, faultCount: 0 });
       expect(view.done).toBeLessThan(view.items);
-      // The member that is left may serve readers already, or not yet.
+      // The remaining member may or may not be in read-only mode yet.
       expect(view.error).toMatchObject({
         code: 'DISCONNECTED',
         message: expect.stringMatching(
@@ -113,7 +113,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
         ),
       });
     }
-    // Asked to go on before there is a quorum, it stops again where it was.
+    // A job that is resumed before there is a quorum stops again at the same position.
     await run(ids[0]!);
     expect(await ended(ids[0]!, 'running')).toMatchObject({
       ...{ state: 'interrupted', resumable: true, faultCount: 0, done: stopped[0]!.done },

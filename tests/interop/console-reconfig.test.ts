@@ -13,11 +13,11 @@ import { typeInto } from '../support/terminal';
 import { until } from '../support/wait';
 import { startReconfigurable, superAuth, untilMembers } from '../support/reconfig';
 
-/** The console's form of members, over ensembles of ours and of Apache's. */
+/** Tests the console's members form against our ensembles and Apache's. */
 
 let started = 0;
 
-/** Two clusters of the same members, by an id of their own: one may change them, `nobody` may not. */
+/** Configures two clusters with the same members and unique ids. `root` may reconfigure them, and `nobody` may not. */
 function services(ports: readonly number[]): { readonly root: string; readonly nobody: string } {
   started += 1;
   const ids = { root: `root-${started}`, nobody: `nobody-${started}` };
@@ -54,7 +54,7 @@ testMatrix(memberKinds, { long: ['zoodeck'] })(
     ]);
     expect((await read(nobody)).permitted).toBe(false);
 
-    // Nobody who would vote is there yet.
+    // The new voters are not running yet.
     const far = (id: number) => ({ ...lineOf(ensemble, 4), id: `${id}`, peers: `127.0.0.1:${id}1:${id}2` });
     expect(
       await ask(root, { joining: [far(7), far(8)], leaving: ['1', '2'], version: first.version }),

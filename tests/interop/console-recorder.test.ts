@@ -12,7 +12,7 @@ import { memberKinds } from '../support/member';
 import { recordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
 
-/** What the console makes of its recorder, besides the history: live events for everybody, and who clients are. */
+/** Tests what the console uses its recorder for besides the history: live events for all users, and identifying clients. */
 
 const people = 30;
 const znodesEach = 20;
@@ -32,7 +32,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
     return told.reduce((sum, text) => sum + Number(/Total watches:(\d+)/.exec(text)![1]), 0);
   };
 
-  test('its state says what it reaches, costs and keeps', async () => {
+  test('the recorder’s status reports its source, addresses and retention', async () => {
     await untilState('level');
     const told = await view();
     expect(told).toMatchObject({ source: 'leader', fault: null, isConfigured: false });
@@ -40,7 +40,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
     expect(told.kept).toMatchObject({ days: 30, bytesMax: 2 ** 31 });
   });
 
-  test('thirty people with twenty znodes each are told of all, with the recorder and after it has ended', async () => {
+  test('30 browsers with 20 watches each get every change while the recorder stops and restarts', async () => {
     const { client } = recorded;
     const pathsOf = (person: number) =>
       Array.from({ length: znodesEach }, (_, index) => `/people-${person}/znode-${index}`);
@@ -69,7 +69,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
       Promise.all(
         all.flatMap((browser, person) =>
           pathsOf(person).map((path) =>
-            // Of many at once, the console reads only some Stats.
+            // When many znodes change at once, the console reads only some of their Stats.
             browser.first('znode', (data) => isOf(path, data) && (data.stat?.version ?? version) === version),
           ),
         ),
@@ -78,7 +78,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
     await changeAll();
     await toldAll(1);
 
-    // What changes while the recorder ends is told by one or the other.
+    // Changes made while the recorder stops are reported by either the recorder or a watch.
     await Promise.all([turn(false), changeAll()]);
     await toldAll(2);
     await until('watches took over', async () => ((await watchesAtMembers()) > 0 ? true : undefined));
@@ -94,7 +94,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
     await toldAll(5);
   });
 
-  test('the address of a client is known after it has gone', async () => {
+  test('remembers a client’s address after the client disconnects', async () => {
     await untilState('level');
     const other = recorded.ensemble.client();
     await other.create('/made-by-other', null, openAcl, 'persistent');
@@ -104,7 +104,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', 
     expect(clientOf(kind, session)).toEqual({ address: '127.0.0.1', user: null });
   });
 
-  test('who watched a znode before a change and watches it again has the new value', async () => {
+  test('distinguishes watchers that read a znode again after a change from those only notified', async () => {
     const { client, ensemble } = recorded;
     const path = '/config';
     await client.create(path, null, openAcl, 'persistent');

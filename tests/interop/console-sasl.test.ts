@@ -13,7 +13,10 @@ import { memberKinds, startMember, type Member } from '../support/member';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** The console's session by SASL DIGEST-MD5: who it is then, and what it says where that is refused or missing. */
+/**
+ * Tests the console's session with SASL DIGEST-MD5: its identity, and what it reports if the login is rejected or
+ * missing.
+ */
 
 const password = 'se"cret, of bob';
 let home: string;
@@ -23,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => removeDir(home));
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
-  /** One that serves whoever authenticates and one that has no SASL at all. */
+  /** One member requires SASL authentication, and the other has no SASL at all. */
   let strict: Member;
   let without: Member;
   let host: ServicesHost;
@@ -62,7 +65,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
     return body.clusters.find((view: ClusterView) => view.id === `${kind}-${id}`);
   };
 
-  test('it is the user whose password it proves, and browsers learn the name alone', async () => {
+  test('the console authenticates as the configured user, and browsers see only the name', async () => {
     const entry = { scheme: 'auth', id: '', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] };
     const created = await callRoute(node.POST, 'POST', `${kind}-bob`, {
       body: { path: '/of-bob', data: null, mode: 'persistent', acl: [entry] },
@@ -76,7 +79,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
     });
   });
 
-  test('an ACL for that user alone locks nobody out, one for another user does', async () => {
+  test('an ACL for only that user is accepted, and one for another user is a lockout', async () => {
     await callRoute(node.POST, 'POST', `${kind}-bob`, {
       body: { path: '/acl', data: null, mode: 'persistent', acl: null },
     });
@@ -92,7 +95,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on %s', (kind) => {
     ['wrong', 'a wrong password', /refused the SASL user or password/],
     ['nobody', 'no login where one is required', /requires clients to authenticate/],
     ['in-vain', 'a login where the member knows none', /does not authenticate by SASL/],
-  ])('%s: %s is told, with what it is about, and no member is hammered', async (id, _what, words) => {
+  ])('%s: reports %s with its cause, and backs off before retrying', async (id, _what, words) => {
     const refused = await read(id, '/');
     expect(refused).toMatchObject({ status: 503, body: { error: { code: 'DISCONNECTED' } } });
     expect(refused.body.error.message).toMatch(/^The members refuse the console's credentials/);

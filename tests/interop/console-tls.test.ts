@@ -15,7 +15,7 @@ import { removeDir, tempDir } from '../support/temp';
 import * as certificates from '../support/tls-certificates';
 import { until } from '../support/wait';
 
-/** The console over TLS to servers that ask for a certificate as well. */
+/** Tests the console over TLS against servers that also require a client certificate. */
 const { caPem: ca, clientPem: cert, clientKey: key } = certificates;
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('to %s', (kind) => {
@@ -60,7 +60,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('to %s', (kind) => {
     return client;
   }
 
-  test('opens a session over TLS and is known by its certificate', async () => {
+  test('opens a session over TLS and is identified by its certificate', async () => {
     const client = open({});
     expect((await client.exists('/')).value).not.toBeNull();
     const told = (await client.whoAmI()).value;
@@ -92,7 +92,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('to %s', (kind) => {
       /self[- ]signed|certificate/,
     ],
     ['another name than the certificate has', { servername: 'elsewhere.example' }, /altnames|elsewhere/],
-  ])('does not trust %s, and says so', async (_what, tls, words) => {
+  ])('does not trust %s, and reports why', async (_what, tls, words) => {
     const client = open(tls);
     await until('it says so', () => (client.status.state === 'disconnected' ? true : undefined));
     expect(client.status.fault).toMatch(words);

@@ -18,14 +18,14 @@ import { memberKinds } from '../support/member';
 import { recordedConsole, type RecordedConsole } from '../support/recorded-console';
 import { until } from '../support/wait';
 
-/** What others did is undone: one change, and all that somebody did. */
+/** Tests undoing other clients' changes: a single change, and all changes of one session. */
 
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
 
 const sessionOf = (client: ZooKeeperClient): string => formatSessionId(client.status.sessionId!);
 
-/** What a person does with the history of a cluster. */
+/** Helpers for the actions that a user takes on a cluster's history. */
 function undoing(kind: string, scene: RecordedConsole) {
   const newest = async (path: string): Promise<ChangeRow> => {
     await scene.level();
@@ -61,7 +61,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
   const valueAt = async (path: string): Promise<string | undefined> =>
     (await scene.client.getData(path)).value.data?.toString();
 
-  test('a deleted znode comes back with its value, and one whose parent is gone says so', async () => {
+  test('restores a deleted znode with its value, and reports a missing parent', async () => {
     const { client } = scene;
     for (const path of ['/one', '/one/db']) await client.create(path, bytes('secret'), openAcl, 'persistent');
     await client.delete('/one/db', -1);
@@ -77,7 +77,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
     expect((await read(child.id)).undo.block).toBe('alreadyUndone');
   });
 
-  test('all that a session did is undone, but for what others did since, and done again', async () => {
+  test('undoes a session’s changes except where others wrote later, and can redo them', async () => {
     const { client } = scene;
     const deploy = scene.ensemble.client();
     const make = (who: ZooKeeperClient, path: string, text: string) =>
@@ -112,7 +112,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
     deploy.close();
   });
 
-  test('a subtree becomes what it was at a moment, whoever changed it', async () => {
+  test('restores a subtree to a point in time, regardless of which client changed it', async () => {
     const { client } = scene;
     await client.create('/then', bytes('0'), openAcl, 'persistent');
     await client.create('/then/a', bytes('0'), openAcl, 'persistent');
@@ -130,11 +130,11 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
     expect((await client.exists('/then/b')).value).toBeNull();
   });
 
-  test('a value that its ACL hides is not shown, and comes back', async () => {
+  test('a value that its ACL hides is restored without being shown', async () => {
     const { client } = scene;
     const acl = [{ perms: 31, scheme: 'digest', id: digestId('ann', 'pw') }];
     await client.create('/closed', bytes('hidden value'), acl, 'persistent');
-    // Deleting needs a permission of the parent alone.
+    // Deleting needs permission only on the parent.
     await client.delete('/closed', -1);
     const deleted = await newest('/closed');
     const { before } = await read(deleted.id);
@@ -155,18 +155,18 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('undo on %s', (kind) => {
     ann.addAuthInfo('digest', bytes('ann:pw'));
     expect((await ann.getData('/closed')).value.data?.toString()).toBe('hidden value');
     ann.close();
-    // Nor does the console's own history show what it wrote.
+    // The console's own history does not show the restored value either.
     const own = (await callRoute(changes.GET, 'GET', kind, { query: { path: '/closed' } })).body.changes[0];
     expect((await read(own.id)).after).toMatchObject({ data: null, dataOmitted: 'noAuth' });
   });
 });
 
 /** A transaction of 10,000 parts, and a session that ended with 5,000 ephemerals. */
-describe('large undoings', () => {
+describe('large undo jobs', () => {
   const scene = recordedConsole('zoodeck', {}, undefined, 'large');
   const { newest, plan, run } = undoing('large', scene);
 
-  test('what one transaction deleted comes back whole, without the ephemerals', async () => {
+  test('restores all 10,000 znodes that one transaction deleted, but no ephemerals', async () => {
     const { client } = scene;
     await client.create('/large', null, openAcl, 'persistent');
     const paths = Array.from({ length: 10_000 }, (_, index) => `/large/${index}`);

@@ -12,7 +12,10 @@ import { describeMatrix } from '../support/matrix';
 import { memberKinds, startMember, type Member } from '../support/member';
 import { until } from '../support/wait';
 
-/** A single server has no leader to follow: a recursive watch tells what changes, and the console reads it. */
+/**
+ * A standalone server has no leader to follow. A recursive watch reports changes, and the console reads the changed
+ * znodes.
+ */
 
 describeMatrix(memberKinds, { long: ['zoodeck'] })('a single server of %s', (kind) => {
   let member: Member;
@@ -49,24 +52,25 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a single server of %s', (kin
       20_000,
     );
 
-  test('says how it records, and why not from a leader', async () => {
+  test('reports that it records with a watch because the server is standalone', async () => {
     expect(await untilLevel()).toMatchObject({ source: 'watch', fault: 'standalone', addresses: [] });
   });
 
-  test('changes of others are recorded, with what was there before and often who made them', async () => {
+  test('records other clients’ changes, with the session if it is known', async () => {
     const { body } = await callRoute(changes.GET, 'GET', kind, { query: { by: 'all' } });
     expect(body.changes).toEqual([]);
     await other.setData('/old', Buffer.from('new'), -1);
     const [row] = await untilRows('/old', ['set']);
-    // A member tells it only until the client's next request.
+    // A member reports the session's last write only until the client's next request.
     expect([formatSessionId(other.status.sessionId!), null]).toContain(row!.session);
     await other.delete('/old', -1);
     await untilRows('/old', ['delete', 'set']);
   });
 
-  test('the tree at a moment is known too', async () => {
+  test('the tree can be read at a past point in time', async () => {
     await other.create('/then', Buffer.from('a'), openAcl, 'persistent');
-    // A watch carries no value. If the next write came before the console's read, it would rightly refuse to tell the past.
+    // A watch event carries no value. If the next write came before the console's read, the console would correctly
+    // refuse to return the past value.
     await untilRows('/then', ['create']);
     const { ctime } = (await other.getData('/then')).value.stat;
     const at = Number(ctime) + 1;
@@ -76,7 +80,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a single server of %s', (kin
     expect([status, body.data]).toEqual([200, Buffer.from('a').toString('base64')]);
   });
 
-  test("the console's own changes are there once", async () => {
+  test('the console’s own changes are listed once', async () => {
     const body = { path: '/mine', data: null, mode: 'persistent', acl: null };
     await callRoute(node.POST, 'POST', kind, { body });
     await other.create('/theirs', null, openAcl, 'persistent');
@@ -84,7 +88,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('a single server of %s', (kin
     expect(await rowsOf('/mine')).toHaveLength(1);
   });
 
-  test('what changed while it was off is found, with the time in which it happened', async () => {
+  test('detects changes made while it was off, with the time range in which they happened', async () => {
     await other.create('/kept', Buffer.from('a'), openAcl, 'persistent');
     await other.create('/gone', Buffer.from('a'), openAcl, 'persistent');
     await untilRows('/gone', ['create']);

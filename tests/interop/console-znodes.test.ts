@@ -57,7 +57,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
   const set = (path: string, value: string, version: number, headers: Record<string, string> = {}) =>
     callRoute(data.PUT, 'PUT', kind, { body: { path, data: base64(value), version }, headers });
 
-  test('clusters are listed with how their session stands, and without secrets', async () => {
+  test('lists clusters with their session state, and without secrets', async () => {
     await get(node.GET, '/');
     const { status, body } = await callRoute(clusters.GET, 'GET', '');
     expect(status).toBe(200);
@@ -71,7 +71,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(JSON.stringify(body)).not.toContain('secret');
   });
 
-  test('a node is created, read, changed and its exact bytes kept', async () => {
+  test('creates, reads and updates a znode, and keeps its exact bytes', async () => {
     expect(await create('/crud', 'one')).toMatchObject({ status: 200, body: { path: '/crud' } });
     const read = await get(node.GET, '/crud', { sync: 1 });
     expect(read.body).toMatchObject({
@@ -88,7 +88,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await get(node.GET, '/crud/empty')).body.data).toBe('');
   });
 
-  test('a write over another version tells theirs, and changes nothing', async () => {
+  test('a write with a stale version returns the current value, and changes nothing', async () => {
     await create('/conflict', 'base');
     await other.setData('/conflict', Buffer.from('theirs'), -1);
     const refused = await set('/conflict', 'yours', 0);
@@ -104,7 +104,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await other.getData('/conflict')).value.data?.toString()).toBe('theirs');
   });
 
-  test('what is wrong with a request has its own code', async () => {
+  test('each kind of invalid request has its own error code', async () => {
     expect(await get(node.GET, '/nothing')).toMatchObject({
       status: 404,
       body: { error: { code: 'NO_NODE' } },
@@ -125,7 +125,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     });
   });
 
-  /** A plan of 100,000 znodes is 300,000 requests, with a share of one processor. */
+  /** The timeout is long: a plan of 100,000 znodes takes 300,000 requests, on a share of one CPU. */
   async function follow(id: string, moving: string) {
     return until(
       `the job is no longer ${moving}`,
@@ -143,7 +143,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
   }
   const planned = (paths: string[]) => plannedJob({ kind: 'deleteTree', paths });
 
-  test('changes are refused from other origins and on a read-only cluster', async () => {
+  test('rejects changes from other origins and on a read-only cluster', async () => {
     await create('/guarded', 'safe');
     const evil = { origin: 'http://evil.example', 'sec-fetch-site': 'cross-site' };
     expect(await set('/guarded', 'gone', 0, evil)).toMatchObject({
@@ -171,7 +171,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await get(node.GET, '/guarded', {}, `${kind}-ro`)).body.data).toBe(base64('safe'));
   });
 
-  test('every mode the member supports can be created; the others name the line that enables them', async () => {
+  test('creates znodes in the supported modes, and names the setting that enables the others', async () => {
     const enableWith = 'extendedTypesEnabled=true';
     const { body } = await get(createModes.GET, '/');
     const supported = Object.fromEntries(
@@ -202,7 +202,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     });
   });
 
-  test('an ACL is changed over its version, and not so that the console locks itself out', async () => {
+  test('an ACL change checks the version, and is rejected if it would lock the console out', async () => {
     await create('/acl', 'x');
     const put = (entries: object[], aversion: number, more: object = {}) =>
       callRoute(acl.PUT, 'PUT', kind, { body: { path: '/acl', acl: entries, aversion, ...more } });
@@ -233,7 +233,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     const nobody = { scheme: 'digest', id: `nobody:${'A'.repeat(27)}=`, permissions: ['READ'] };
     expect(await put([nobody], 3, { allowLockout: true })).toMatchObject({ status: 200 });
     const locked = await get(node.GET, '/acl');
-    // Apache 3.8.0 still tells everybody the Stat.
+    // Apache 3.8.0 still returns the Stat to everybody.
     expect(locked.body).toMatchObject(
       kind === 'apache'
         ? { data: null, dataOmitted: 'noAuth', acl: null, aclFault: { code: 'NO_AUTH' } }
@@ -246,13 +246,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(await set('/acl', 'y', 0)).toMatchObject({ status: 403, body: { error: { code: 'NO_AUTH' } } });
   });
 
-  test('a large value comes only when asked for', async () => {
+  test('returns a large value only on request', async () => {
     await create('/large', 'y'.repeat(300_000));
     expect((await get(node.GET, '/large')).body).toMatchObject({ data: null, dataOmitted: 'tooLarge' });
     expect((await get(node.GET, '/large', { full: 1 })).body.data).toHaveLength(400_000);
   });
 
-  test('children are sorted by the number at their end, filtered and paged; rows carry their own faults', async () => {
+  test('sorts children by their numeric suffix, filters and pages them, and reports errors per row', async () => {
     await create('/kids');
     for (const name of ['b10', 'b9', 'a', 'b1', 'B2']) await create(`/kids/${name}`);
     expect((await get(children.GET, '/kids')).body).toMatchObject({
@@ -271,7 +271,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     ]);
   });
 
-  test('a deletion stopped on its way ends after the transaction under way, and says what is gone', async () => {
+  test('a cancelled deletion stops after the current transaction, reports its progress, and can resume', async () => {
     await create('/stopped');
     await other.multi(
       Array.from({ length: 2_000 }, (_, index) => ({
@@ -290,12 +290,12 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(stopped).toMatchObject({ state: 'cancelled', items: 2_001, faults: [] });
     expect(stopped.done).toBeLessThan(2_000);
     expect((await get(children.GET, '/stopped')).body.total).toBe(2_000 - stopped.done);
-    // What is left can be run on.
+    // The rest of the job can be resumed.
     await callRoute(job.POST, 'POST', kind, { params, body: { confirm: 'stopped' } });
     expect(await ended(plan.id)).toMatchObject({ state: 'done', done: 2_001 });
   });
 
-  test('a subtree is planned, shown and deleted; what changed since stays', async () => {
+  test('plans and deletes a subtree, but keeps znodes that changed after planning', async () => {
     await create('/tree');
     for (const name of ['a', 'b', 'c']) await create(`/tree/${name}`, 'data');
     await create('/tree/a/deep', 'data');
@@ -321,7 +321,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(await callRoute(jobs.POST, 'POST', kind, { body })).toMatchObject({ status: 400 });
   });
 
-  test('a copied subtree is undone, except for what was changed since', async () => {
+  test('undoes a subtree copy, except for znodes that changed since', async () => {
     for (const path of ['/original', '/original/a', '/original/b', '/original/c']) await create(path, 'data');
     const copy = await plannedJob({
       ...{ kind: 'copyTree', from: { cluster: kind, paths: ['/original'] }, to: '/copied' },
@@ -335,7 +335,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(
       Object.fromEntries(back.left.map(({ path, why }: { path: string; why: string }) => [path, why])),
     ).toEqual({ '/copied/b': 'changed', '/copied': 'hasChildren' });
-    // What changes after the plan was made is judged when its turn comes.
+    // A change made after planning is detected when the job reaches that znode.
     await other.setData('/copied/c', Buffer.from('changed'), -1);
     await callRoute(job.POST, 'POST', kind, { params: { id: back.id }, body: {} });
     expect(await ended(back.id)).toMatchObject({
@@ -344,7 +344,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect((await get(children.GET, '/copied')).body.names).toEqual(['b', 'c']);
   });
 
-  test('the sample tree is loaded and removed in one step, whatever was added to it', async () => {
+  test('the sample tree is loaded and removed in one step, including znodes added to it', async () => {
     const loaded = await callRoute(sample.POST, 'POST', kind);
     expect(loaded).toMatchObject({ status: 200, body: { path: '/zoodeck-sample' } });
     expect(loaded.body.nodes).toBeGreaterThan(50);
@@ -363,7 +363,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the console on %s', (kind) =
     expect(await callRoute(sample.DELETE, 'DELETE', kind)).toMatchObject({ status: 400 });
   });
 
-  test('below a chroot paths are relative to it', async () => {
+  test('with a chroot, paths are relative to it', async () => {
     await create('/below', 'root');
     await create('/inner', 'x', {}, `${kind}-below`);
     expect((await other.exists('/below/inner')).value).not.toBeNull();

@@ -13,8 +13,9 @@ import { treeOf } from '../support/tree-of';
 import { until } from '../support/wait';
 
 /**
- * Ensembles in which each member is ours or Apache's, of several releases, each kind leading, following and observing,
- * and every way to bring a learner level in both directions. Whoever serves a client, it sees one ensemble.
+ * Tests ensembles that mix our server with several Apache releases. Each kind acts as leader, follower and observer,
+ * and every sync mode is tested in both directions. A client must see one consistent ensemble, whichever member serves
+ * it.
  */
 
 const text = (value: string): Buffer => Buffer.from(value);
@@ -28,7 +29,7 @@ async function expectSameTrees(ensemble: MixedEnsemble): Promise<void> {
   for (const tree of trees) expect(tree).toEqual(trees[0]);
 }
 
-/** One client a member: writes of every kind, each seen everywhere. */
+/** Makes writes of every kind with one client per member, and checks that all members see them. */
 async function writeEverywhere(ensemble: MixedEnsemble): Promise<void> {
   const clients = ensemble.members.map(({ id }) => ensemble.client([id]));
   await clients[0]!.create('/w', text('0'), openAcl, 'persistent');
@@ -59,7 +60,10 @@ async function writeEverywhere(ensemble: MixedEnsemble): Promise<void> {
   for (const client of clients) client.close();
 }
 
-/** A watch set at one member fires for a write through another; an ephemeral goes from everywhere with its session. */
+/**
+ * A watch set on one member fires for a write through another. An ephemeral is deleted on all members when its session
+ * ends.
+ */
 async function watchAcross(ensemble: MixedEnsemble): Promise<void> {
   const [first, second, third] = ensemble.members.map(({ id }) => ensemble.client([id])) as [
     ZooKeeperClient,
@@ -86,7 +90,7 @@ async function watchAcross(ensemble: MixedEnsemble): Promise<void> {
   third.close();
 }
 
-/** Through each member a TTL znode and a container; whoever leads takes them away, everywhere. */
+/** Creates a TTL znode and a container through each member. The leader must delete them on all members. */
 async function sweepEverywhere(ensemble: MixedEnsemble): Promise<void> {
   const clients = ensemble.members.map(({ id }) => ensemble.client([id]));
   const last = clients.at(-1)!;
@@ -99,7 +103,7 @@ async function sweepEverywhere(ensemble: MixedEnsemble): Promise<void> {
     await client.create(`${box}/kid`, null, openAcl, 'persistent');
     await client.create(brief!, text('t'), openAcl, 'persistentWithTtl', 1);
     await last.sync('/');
-    // One that is swept already by now is missed by no watch: exists says so.
+    // If the znode was already deleted, no watch fires, but exists reports it.
     for (const path of [brief!, box!]) if ((await last.exists(path, true)).value === null) gone.add(path);
     await client.delete(`${box}/kid`, -1);
   }
@@ -112,7 +116,7 @@ async function sweepEverywhere(ensemble: MixedEnsemble): Promise<void> {
   }
 }
 
-/** A session goes from member to member with its ephemeral; where it was before it is known no longer. */
+/** Moves a session with its ephemeral from member to member. Its first member must no longer accept its writes. */
 async function moveSession(ensemble: MixedEnsemble): Promise<void> {
   const stages = ensemble.members.map(({ port }) => new Stage(port));
   const [home, ...others] = stages as [Stage, ...Stage[]];
@@ -136,7 +140,7 @@ async function moveSession(ensemble: MixedEnsemble): Promise<void> {
   client.close();
 }
 
-/** Followers of ZooKeeper 3.8 send a check outside of a transaction to their leader. Ours refuses it. */
+/** ZooKeeper 3.8 followers forward a check outside a multi to their leader. Our leader rejects it. */
 async function checkAlone(ensemble: MixedEnsemble): Promise<void> {
   for (const { port } of ensemble.members) {
     const stage = new Stage(port);
@@ -148,7 +152,7 @@ async function checkAlone(ensemble: MixedEnsemble): Promise<void> {
   expect((await ensemble.leader()).id).toBe(3);
 }
 
-/** The leader is killed: the others go on with all that was acknowledged, and it comes back among them. */
+/** Kills the leader. The others continue with all acknowledged writes, and the old leader rejoins as a follower. */
 async function changeLeader(ensemble: MixedEnsemble): Promise<void> {
   const leader = await ensemble.leader();
   const others = ensemble.members.filter((member) => member !== leader);
@@ -160,7 +164,7 @@ async function changeLeader(ensemble: MixedEnsemble): Promise<void> {
   await until('a write is acknowledged', async () =>
     (await client.create('/after', text('a'), openAcl, 'persistent')) ? true : undefined,
   ).catch(async (error: unknown) => {
-    // Its answer was lost with the connection.
+    // The reply may have been lost with the connection.
     if ((await client.exists('/after')).value === null) throw error;
   });
   expect((await client.exists('/before')).value).not.toBeNull();
@@ -169,7 +173,7 @@ async function changeLeader(ensemble: MixedEnsemble): Promise<void> {
   client.close();
 }
 
-/** With equal histories the highest id leads: ours and each release lead and follow one another. */
+/** With equal histories the highest id leads, so our server and each release lead and follow one another. */
 const splits: readonly (readonly ServerKind[])[] = [
   ['zoodeck', 'zoodeck', 'zoodeck'],
   ['zoodeck', 'apache', 'apache'],
@@ -208,7 +212,7 @@ test.each([
   ['ours', 'Apache’s', ['zoodeck', 'apache', 'apache']],
   ['Apache’s', 'ours', ['apache', 'zoodeck', 'zoodeck']],
   ['ours', 'ours', ['zoodeck', 'zoodeck', 'zoodeck']],
-] as const)('an observer (%s) of a leader (%s) serves, and comes back', async (_one, _other, kinds) => {
+] as const)('an observer (%s) of a leader (%s) serves clients, and rejoins after a restart', async (_one, _other, kinds) => {
   const ensemble = await startEnsemble({ kinds, observers: [1] });
   const observer = ensemble.member(1);
   expect(await observer.serving()).toBe('observer');
@@ -245,7 +249,7 @@ async function fill(
   client.close();
 }
 
-/** What the member of ours, on whichever side, says of how the learner was brought level. */
+/** Checks the learner's sync mode in the log of our member, which may be the learner or the leader. */
 function expectSyncMode(ensemble: MixedEnsemble, id: number, mode: 'DIFF' | 'TRUNC' | 'SNAP'): void {
   const learner = ensemble.member(id);
   const others = ensemble.members.filter((member) => member !== learner);
@@ -263,7 +267,7 @@ async function restart(member: EnsembleMember): Promise<void> {
 }
 
 test.each(directions)(
-  'a learner (%s) of a leader (%s) gets a DIFF of what it missed',
+  'a learner (%s) of a leader (%s) gets a DIFF of the transactions it missed',
   async (_one, _other, kinds) => {
     const ensemble = await startEnsemble({ kinds });
     await fill(ensemble, [1], 'known', 10);
@@ -289,9 +293,9 @@ test.each(directions)('an emptied learner (%s) of a leader (%s) gets a SNAP', as
 });
 
 test.each(directions)(
-  'a learner (%s) that alone logged a transaction takes it back on the word of a leader (%s)',
+  'a learner (%s) truncates a transaction that only it logged when the leader (%s) sends TRUNC',
   async (_one, _other, [learnerKind, otherKind]) => {
-    // Sessions outlast the test, so that no transaction of the new epoch comes before the learner does.
+    // Sessions outlive the test, so that the new epoch has no transaction before the learner connects.
     const config = { maxSessionTimeout: 120_000, preAllocSize: 64 };
     const ensemble = await startEnsemble({
       kinds: [otherKind, otherKind, learnerKind],
@@ -325,7 +329,7 @@ test.each(directions)(
   },
 );
 
-/** Whether the bytes stand in a log of the member. */
+/** Whether one of the member's logs contains the bytes. */
 function logged(member: EnsembleMember, bytes: string): boolean {
   const folder = path.join(member.dataDir, 'version-2');
   return fs

@@ -7,7 +7,10 @@ import { Stage } from '../support/stage';
 import { untilTestEnds } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** leaderServes=no, ours and Apache's: the leader takes no clients in, and does all else that a leader does. */
+/**
+ * Tests leaderServes=no on our server and Apache's. The leader accepts no clients, but does everything else that a
+ * leader does.
+ */
 
 testMatrix(memberKinds, { long: ['apache'] })(
   'a leader (%s) that does not serve lets clients go, and ends sessions',
@@ -16,7 +19,7 @@ testMatrix(memberKinds, { long: ['apache'] })(
       await MixedEnsemble.prepare({ kinds: [kind, kind, kind], config: { leaderServes: 'no' } }),
     );
     const [one, two, three] = [1, 2, 3].map((id) => ensemble.member(id));
-    // These two must both agree on the greater.
+    // With only these two running, both must agree on the higher id.
     await Promise.all([one!.start(), three!.start()]);
     expect(await one!.serving()).toBe('follower');
     await two!.start();

@@ -40,13 +40,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (k
     const deeper = (await children(path)).map((child) => below(`${path}/${child}`));
     return [...(await Promise.all(deeper)).flat(), path];
   };
-  /** In one transaction, and again where a client made or removed something meanwhile. */
+  /** Deletes the tree in one transaction, and retries if a client created or deleted a znode in the meantime. */
   const deleteTree = (path: string) =>
     until(`${path} is gone`, async () =>
       other.multi((await below(path)).map((one) => ({ op: 'delete', path: one, version: -1 }))),
     );
 
-  test('exists on the bundled ensemble alone', async () => {
+  test('is available only on the bundled ensemble', async () => {
     for (const method of ['GET', 'POST', 'DELETE'] as const) {
       const { status, body } = await callRoute(living[method], method, 'foreign');
       expect([status, body.error.code]).toEqual([501, 'UNSUPPORTED']);
@@ -73,13 +73,13 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (k
     );
   });
 
-  test('subscribers learn of a new configuration', async () => {
+  test('subscribers receive a new configuration', async () => {
     const path = of('subscriber')[0]!.path;
     const { version } = (await other.setData(path, Buffer.from('{}'), -1)).value;
     await when('both have it', () => of('subscriber').every(({ detail }) => detail === String(version)));
   });
 
-  test('the lock goes on to another worker when its holder crashes, and the holder comes back', async () => {
+  test('another worker takes the lock when its holder crashes, and the holder reconnects', async () => {
     const first = await until('somebody holds the lock', holder);
     const crashed = await stopActor(own, first.name);
     expect(crashed.session).toBe(first.session);
@@ -90,7 +90,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (k
     });
   });
 
-  test('the clients go on after somebody deleted what they use, and only there', async () => {
+  test('the clients recover after the znodes that they use are deleted', async () => {
     await deleteTree('/zoodeck-sample/live/locks');
     await when('a worker holds a new lock', () => holder() !== undefined);
     await deleteTree('/zoodeck-sample/live');
@@ -98,12 +98,12 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (k
     await until('the configuration is there again', () => other.getData(of('subscriber')[0]!.path));
   });
 
-  test('the program of each role is there to read', async () => {
+  test('returns the source code of a role', async () => {
     const { body } = await callRoute(source.GET, 'GET', kind, { query: { role: 'worker' } });
     expect(body.text).toContain("import { Lock } from 'zoodeck/recipes';");
   });
 
-  test('removing it leaves the tree as it was, and the history has only what the console did', async () => {
+  test('removing the sample restores the tree, and the history lists only the console’s changes', async () => {
     await callRoute(living.DELETE, 'DELETE', kind);
     expect(await children('/')).toEqual(['zookeeper']);
     expect(sampleClientsStatus(own)).toEqual({ running: false, actors: [] });
@@ -111,7 +111,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('the living sample on %s', (k
     expect(changes.map((change) => change.kind)).toEqual(['deleteTree', 'import']);
   });
 
-  test('the clients end when somebody deletes the whole sample', async () => {
+  test('the clients stop when the whole sample is deleted', async () => {
     await callRoute(living.POST, 'POST', kind);
     await deleteTree('/zoodeck-sample');
     await when('the clients are gone', () => !sampleClientsStatus(own).running);

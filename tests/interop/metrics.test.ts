@@ -10,8 +10,8 @@ import { memberKinds, startMember, type Member, type MemberKind } from '../suppo
 import { until } from '../support/wait';
 
 /**
- * Which figures of `mntr` move under the same load at Apache's server and at ours. Those that move at one of them only stand
- * below with the reason; everything else must move at both or at neither.
+ * Compares which `mntr` metrics change under the same load on Apache's server and on ours. Metrics that change on only
+ * one of them are listed below with the reason. Every other metric must change on both or on neither.
  */
 
 const tidy: (() => Promise<void> | void)[] = [];
@@ -19,7 +19,7 @@ afterEach(async () => {
   for (const step of tidy.splice(0).reverse()) await step();
 });
 
-/** Figures that stay 0 here because the stage they measure does not exist. */
+/** Metrics that stay 0 on our server because the stage that they measure does not exist. */
 const missing: readonly { readonly because: string; readonly keys: readonly string[] }[] = [
   {
     because:
@@ -67,15 +67,18 @@ const missing: readonly { readonly because: string; readonly keys: readonly stri
 ];
 
 /**
- * Matters of chance and of the platform: pauses of the JVM; whether a member that comes late is sent a snapshot, which
- * Apache's leader does to one that has nothing although nothing was ever written, and ours does not; the first snapshot of
- * an empty folder, which ours writes whatever its role, as its logs could not be read without one; a client that a busy machine
- * holds up, and that connects again. What is sent to whom once there are data, and which connections are dropped, is the same, below.
+ * Metrics that depend on chance or on the platform. The JVM may pause. Apache's leader sends a snapshot to an empty
+ * member that joins late even if nothing was ever written, and ours does not. Ours writes a first snapshot into an
+ * empty folder in any role, because its logs cannot be read without one. A busy machine may delay a client so that it
+ * reconnects.
+ *
+ * Separate tests below check that both servers sync members that have data, and count dropped connections, in the same
+ * way.
  */
 const either =
   /^(cnt_jvm_pause_time_ms|open_file_descriptor_count|snap_count|diff_count|cnt_inflight_(snap|diff)_count|cnt_snapshottime|cnt_.*_ack_latency|looking_count|cnt_election_time|last_client_response_size|outstanding_requests|connection_drop_count)$/;
 
-/** A count or state that moved, without what is derived from counts. */
+/** Returns the counters and gauges that are above 0, without derived statistics. */
 function movedOf(values: ReadonlyMap<string, string>): Set<string> {
   const counts = [...values].filter(([key]) => !/^(avg|min|max|sum|p\d+)_/.test(key));
   return new Set(counts.filter(([, value]) => Number(value) > 0).map(([key]) => key));
@@ -99,7 +102,7 @@ function compare(apache: ReadonlyMap<string, string>, ours: ReadonlyMap<string, 
   ).toEqual([]);
 }
 
-/** Writes, reads behind them, watches, an ephemeral, a failure, and a session that ends. */
+/** Generates writes, reads queued behind them, watches, an ephemeral znode, a failed request and a closed session. */
 async function load(connect: () => ZooKeeperClient, app: string): Promise<void> {
   const client = connect();
   await client.create(app, Buffer.from('x'), openAcl, 'persistent');
@@ -138,7 +141,7 @@ async function alone(kind: MemberKind): Promise<ReadonlyMap<string, string>> {
   });
 }
 
-test('a server that stands alone: the same figures move', async () => {
+test('the same metrics change on a standalone server', async () => {
   compare(await alone('apache'), await alone('zoodeck'));
 });
 
@@ -150,7 +153,7 @@ async function together(kind: MemberKind): Promise<ReadonlyMap<string, string>[]
   return Promise.all([1, 3].map((id) => mntr(ensemble.member(id).port)));
 }
 
-test('a follower and a leader: the same figures move', async () => {
+test('the same metrics change on a follower and on a leader', async () => {
   const [apache, ours] = [await together('apache'), await together('zoodeck')];
   expect(apache.map((values) => values.get('server_state'))).toEqual(['follower', 'leader']);
   for (const index of [0, 1]) compare(apache[index]!, ours[index]!);
@@ -169,7 +172,7 @@ testMatrix(memberKinds, { long: ['apache'] })(
   },
 );
 
-/** How often the leader of three sent whom it brought level a snapshot and a difference: at first, and for each step. */
+/** Counts the snapshot syncs and diff syncs that the leader of three members sent, at startup and after each step. */
 async function syncs(kind: MemberKind): Promise<string[]> {
   const ensemble = await MixedEnsemble.start({ kinds: [kind, kind, kind] });
   tidy.push(() => ensemble.stop());
@@ -184,7 +187,7 @@ async function syncs(kind: MemberKind): Promise<string[]> {
   };
   await tell();
   const client = ensemble.client([3], 30_000);
-  // More than a third of the snapshot that there is, so that one is cheaper than the log.
+  // More than a third of the current snapshot's size, so that sending a snapshot is cheaper than sending the log.
   for (let count = 0; count < 20; count += 1)
     await client.create(`/n${count}`, Buffer.alloc(1_000), openAcl, 'persistent');
   for (const [id, isWiped] of [
@@ -204,7 +207,7 @@ async function syncs(kind: MemberKind): Promise<string[]> {
   return told;
 }
 
-test('snap_count and diff_count are those of the leader, one a member that it brought level', async () => {
+test('the leader increments snap_count or diff_count once for each member that it syncs', async () => {
   const [apache, ours] = [await syncs('apache'), await syncs('zoodeck')];
   expect(ours.slice(1)).toEqual(apache.slice(1));
 });

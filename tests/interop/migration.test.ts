@@ -10,9 +10,9 @@ import { root, type ServerKind } from '../support/member';
 import { until } from '../support/wait';
 
 /**
- * docs/migration.md, as a person follows it: `zkRolling` names the next member, that member is stopped and the other
- * server started on the same folder and zoo.cfg, while clients write through all members. Every write that was
- * acknowledged is there afterwards, once, on each member, and no session was lost.
+ * Follows docs/migration.md as an operator would. `zkRolling` names the next member, that member is stopped, and the
+ * other server is started with the same folder and zoo.cfg. Meanwhile clients write through all members. Afterwards
+ * each member has every acknowledged write exactly once, and no session was lost.
  */
 
 let ensemble: MixedEnsemble | null = null;
@@ -26,7 +26,7 @@ afterEach(async () => {
 /** Without it, the clients would take all processor time from the members that are starting. */
 const pause = () => new Promise((resolve) => setTimeout(resolve, 20));
 
-/** Creates nodes one after the other; one whose fate is unknown is tried again until it is known. */
+/** Creates znodes one after another. A create with an unknown result is retried until the result is known. */
 class Load {
   readonly acknowledged: string[] = [];
   private stopped = false;
@@ -70,14 +70,14 @@ function startRolling(address: string): Child {
   return startChild(path.join(root, 'server/bin/zkRolling'), ['--connect', address, '--wait', '120']);
 }
 
-/** The end of what each member printed, for a failed test to show. */
+/** Returns the end of each member's output, for the message of a failed test. */
 function outputs(run: MixedEnsemble): string {
   return run.members
     .map((member) => `server ${member.id} (${member.kind}):\n${member.output().slice(-3_000)}`)
     .join('\n');
 }
 
-/** Does what the walk asks for, member by member. */
+/** Replaces each member when `zkRolling` asks for it. */
 async function migrate(run: MixedEnsemble, to: ServerKind): Promise<string[]> {
   const walk = (rolling = startRolling(run.members.map(({ address }) => address).join(',')));
   const roles: string[] = [];
@@ -114,7 +114,7 @@ async function expectAll(run: MixedEnsemble, nodes: readonly string[]): Promise<
   }
 }
 
-/** Through all these servers, on the same data folders. */
+/** Migrates through all the given servers in order, on the same data folders. */
 async function migration(kinds: readonly ServerKind[], observers: readonly number[] = []): Promise<void> {
   const size = 3 + observers.length;
   const [first, ...others] = kinds as [ServerKind, ...ServerKind[]];
@@ -143,7 +143,7 @@ async function migration(kinds: readonly ServerKind[], observers: readonly numbe
   expect(clients.map((client) => client.status.sessionId)).toEqual(sessions);
 }
 
-describe('one member at a time, there and back, under load', () => {
+describe('rolling migration and rollback under load', () => {
   test('from our servers to the newest ZooKeeper 3.8, with an observer', inLongTier, () =>
     migration(['zoodeck', 'apache 3.8', 'zoodeck'], [4]),
   );
@@ -151,20 +151,20 @@ describe('one member at a time, there and back, under load', () => {
     migration(['apache 3.8.0', 'apache 3.9', 'zoodeck', 'apache 3.8.0']));
 });
 
-describe('the walk refuses', () => {
+describe('zkRolling rejects', () => {
   async function refusal(...args: string[]): Promise<string> {
     const child = startChild(path.join(root, 'server/bin/zkRolling'), args);
     expect(await child.exited).toBe(1);
     return child.output().trim();
   }
 
-  test('what names no ensemble, in one line', async () => {
+  test('an invalid or incomplete list of members', async () => {
     expect(await refusal('--connect', 'zk1:x,zk2,zk3')).toBe('--connect: "zk1:x" is not host:port.');
     expect(await refusal('--connect', 'zk1,zk2')).toMatch(/^Name all members: /);
     expect(await refusal()).toContain('Usage: zkRolling');
   });
 
-  test('members that do not all serve', async () => {
+  test('an ensemble with members that are down', async () => {
     expect(await refusal('--connect', '127.0.0.1:1,127.0.0.1:2,127.0.0.1:3', '--wait', '1')).toBe(
       '127.0.0.1:1 is down (waited 1 s). No further member was replaced.',
     );

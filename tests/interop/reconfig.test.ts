@@ -20,13 +20,16 @@ import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
 /**
- * Members that join, leave, change their part and their addresses while the ensemble serves; and what a reconfig is refused
- * for. Each is asked of ensembles of ours, of Apache's and of both, and their files are compared.
+ * Members join, leave, and change their role and addresses while the ensemble serves. Also covers rejected reconfigs.
+ * The tests run on Zoodeck, Apache and mixed ensembles, and compare the members' files.
  */
 
 type Change = Parameters<ZooKeeperClient['reconfig']>[0];
 
-/** A change after which all members must have these lines; the members of Apache's may be gone before they answer. */
+/**
+ * Runs a reconfig and waits until all members have these lines. Apache members may close the connection before they
+ * respond.
+ */
 async function change(ensemble: MixedEnsemble, asked: Change, lines: readonly string[]): Promise<string> {
   const client = superClient(ensemble, [1]);
   try {
@@ -73,7 +76,7 @@ testMatrix(mixtures, { long: ['Apache’s'] })('members of %s join, change and l
     });
 });
 
-/** Server 4 follows without a vote before it is a member; a watch tells of the change. */
+/** Server 4 follows without a vote until it becomes a member. A watch reports the change. */
 async function joins(ensemble: MixedEnsemble, lines: readonly string[]): Promise<void> {
   const joiner = ensemble.member(4);
   await joiner.start();
@@ -119,7 +122,7 @@ async function observes(ensemble: MixedEnsemble, lines: string[]): Promise<void>
   expect(await member.serving()).toBe('follower');
 }
 
-/** Who is connected stays so; who comes later has to come to the new port. */
+/** Connected clients stay connected. New clients must use the new port. */
 async function movesClientPort(ensemble: MixedEnsemble, lines: string[]): Promise<void> {
   const member = ensemble.member(1);
   const [port] = await freePorts(1);
@@ -147,7 +150,7 @@ function isClosed(port: number): Promise<true | undefined> {
   });
 }
 
-/** The leader gets other ports for its peers: another one leads, it follows. */
+/** The leader's quorum and election ports change. Another member takes over, and the old leader follows. */
 async function movesLeader(ensemble: MixedEnsemble, lines: string[]): Promise<void> {
   const leader = await ensemble.leader();
   expect(leader.id).toBe(3);
@@ -176,7 +179,7 @@ async function writes(ensemble: MixedEnsemble, name: string): Promise<void> {
   await ensemble.settled();
 }
 
-/** The leader leaves: another one leads, and the leaver goes on without a vote. */
+/** The leader is removed. Another member takes over, and the old leader keeps following without a vote. */
 async function leaderLeaves(ensemble: MixedEnsemble, lines: string[]): Promise<void> {
   const leader = await ensemble.leader();
   lines.splice(leader.id - 1, 1);
@@ -186,7 +189,10 @@ async function leaderLeaves(ensemble: MixedEnsemble, lines: string[]): Promise<v
   await writes(ensemble, '/left');
 }
 
-/** After the same steps every member has the same files, whosever it is. The joiner's first config was another. */
+/**
+ * After the same steps, Zoodeck and Apache members have the same files. Only the first config of the joining member
+ * differs.
+ */
 async function expectSameFiles(ensemble: MixedEnsemble): Promise<void> {
   const [first, second, third, joiner] = ensemble.members.map((member) => configFiles(ensemble, member));
   expect(Object.keys(first!).filter((name) => name.startsWith('.cfg.dynamic'))).toHaveLength(7);
@@ -199,7 +205,7 @@ async function expectSameFiles(ensemble: MixedEnsemble): Promise<void> {
   expect({ ...joiner, '.cfg.bak': '' }).toEqual({ ...first, '.cfg.bak': '' });
 }
 
-/** A member comes back with what the reconfigs made of its files. */
+/** A member restarts from the files that the reconfigs wrote. */
 async function survivesRestart(ensemble: MixedEnsemble): Promise<void> {
   const leader = await ensemble.leader();
   const members = ensemble.members.filter((member) => member !== leader && hasOwnLine(ensemble, member));
@@ -242,12 +248,12 @@ testMatrix(memberKinds, { long: ['apache'] })('what a reconfig is refused for (%
       ).rejects.toThrow(error);
     const nobody = ensemble.client(ids);
     await expect(nobody.reconfig({ leaving: '2' })).rejects.toThrow('NOAUTH');
-    // As kazoo's own test asks: an id and an address that ours would not take.
+    // The request from kazoo's own test, with an ID and an address that our server would reject.
     const odd = 'server.999=0.0.0.0:1234:2345:observer;3456';
     await expect(nobody.reconfig({ joining: odd })).rejects.toThrow('NOAUTH');
     await expect(nobody.reconfig({ leaving: '2', version: 5n })).rejects.toThrow('BADVERSION');
   }
-  // Whom the node's ACL lets write may, and a whole list may say what it was.
+  // Any client with write permission in the znode's ACL may reconfigure, and a full member list may be unchanged.
   const client = superClient(ensemble, [1]);
   await client.setACL('/zookeeper/config', openAcl, -1);
   const nobody = ensemble.client([2]);
@@ -259,7 +265,7 @@ testMatrix(memberKinds, { long: ['apache'] })('what a reconfig is refused for (%
   await untilMembers(ensemble, members.slice(1));
 });
 
-test('a reconfig in the form of 3.10 moves the port for clients over TLS', async () => {
+test('a reconfig in the 3.10 format moves the TLS client port', async () => {
   const [first, second] = await freePorts(2);
   const home = await tempDir('reconfig-tls');
   const [key, ca] = [path.join(home, 'member.pem'), path.join(home, 'ca.pem')];
@@ -360,7 +366,8 @@ testMatrix(trios, { long: ['ours and Apache’s'] })(
     two.resume();
     await lost;
     client.close();
-    // Who has not noticed yet that the leader is dead says it follows; once one of the two leads, neither follows the dead one.
+    // A member reports that it follows until it notices that the leader is dead. Once one of the two leads, neither
+    // follows the dead leader.
     await ensemble.leader();
     await ensemble.allServing();
     const text = (await ensemble.client([1]).getConfig()).value.data!.toString();
@@ -373,7 +380,7 @@ testMatrix(trios, { long: ['ours and Apache’s'] })(
   },
 );
 
-test('kazoo asks ours for reconfigs as it asks Apache’s', async () => {
+test('kazoo gets the same reconfig results from Zoodeck and Apache', async () => {
   const printed = await Promise.all(
     memberKinds.map(async (kind) => {
       const ensemble = await startReconfigurable([kind, kind, kind], { observers: [1] });
@@ -385,7 +392,7 @@ test('kazoo asks ours for reconfigs as it asks Apache’s', async () => {
   expect(printed[1]).toContain("leaving ['server.2', 'server.3'] True -1 0 True");
 });
 
-test('zkCli, ours and Apache’s, shows and changes the members of ours', async () => {
+test('our zkCli and Apache’s show and change the members of a Zoodeck ensemble', async () => {
   const ensemble = await startReconfigurable(['zoodeck', 'zoodeck', 'zoodeck']);
   await superClient(ensemble).setACL('/zookeeper/config', openAcl, -1);
   const lines = ensemble.members.map((member) => serverLine(member));

@@ -10,9 +10,9 @@ import { TestRecorder } from '../support/recorder';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
 
-/** Changes that a recorder meets late or in masses: none is missing, and none is there twice. */
+/** Changes that reach a recorder late or in bulk. None is missing, and none is recorded twice. */
 
-/** A busy machine must not end a session. */
+/** Long enough that sessions do not expire on a busy machine. */
 const sessionMs = 60_000;
 
 const bytes = (value: string): Buffer => Buffer.from(value);
@@ -35,7 +35,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
   beforeAll(async () => {
     folder = await tempDir('recorder-faults');
     recorder = new TestRecorder(folder);
-    // Whoever misses more than the last 500 transactions gets the whole tree.
+    // A learner that is more than 500 transactions behind gets a full snapshot.
     const config = { snapshotSizeFactor: -1, maxSessionTimeout: sessionMs };
     ensemble = await MixedEnsemble.start({ kinds, isSteady: true, config });
     client = ensemble.client(undefined, sessionMs);
@@ -63,7 +63,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
       .map(({ kind, path: of }) => `${kind} ${of}`)
       .reverse();
 
-  test('a multi of 10,000 parts, and the end of a session with 5,000 ephemerals', async () => {
+  test('records a multi of 10,000 operations and a closed session with 5,000 ephemerals', async () => {
     await client.create('/m', null, openAcl, 'persistent');
     await client.multi(numbers(10_000).map((index) => create(`/m/${index}`)));
     const other = ensemble.client(undefined, sessionMs);
@@ -83,7 +83,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
     expect(new Set(ended.map(({ zxid }) => zxid)).size).toBe(1);
   });
 
-  test('changes made while it is killed and started again', async () => {
+  test('records each change once when it is killed and restarted during writes', async () => {
     await client.create('/k', null, openAcl, 'persistent');
     let isOver = false;
     const writing = (async () => {
@@ -102,7 +102,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
     expect(told('/k')).toEqual(['create /k', ...numbers(count).map((index) => `create /k/${index}`)]);
   });
 
-  test('so many while it is away that the leader sends its tree', async () => {
+  test('records the differences and a gap when it is so far behind that it gets a snapshot', async () => {
     await client.create('/s', bytes('old'), openAcl, 'persistent');
     await client.create('/s/gone', bytes('kept'), openAcl, 'persistent');
     await level();
@@ -124,7 +124,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
     expect(gap!.sinceMs).toBeLessThan(gap!.atMs);
   });
 
-  test('a leader that is killed; the recorder has no part in who leads then, nor in its epoch', async () => {
+  test('keeps recording after the leader is killed, and does not affect the epoch', async () => {
     const epochOf = async (): Promise<bigint> => (await ensemble.settled()) >> 32n;
     const before = await epochOf();
     const leader = await ensemble.leader();
@@ -136,7 +136,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
     await leader.start();
     await ensemble.allServing();
     expect(await epochOf()).toBe(before + 1n);
-    // It asks all of them while they elect.
+    // The recorder polls all members during the election.
     await Promise.all(ensemble.members.map((member) => member.halt()));
     await Promise.all(ensemble.members.map((member) => member.start()));
     await ensemble.allServing();
@@ -148,7 +148,7 @@ describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kind
   });
 });
 
-test('it leaves by itself when too much waits, and comes back for the rest', async () => {
+test('disconnects when its queue is full, then reconnects and records the rest', async () => {
   const folder = await tempDir('recorder-behind');
   const ensemble = await MixedEnsemble.start({ kinds: ['apache', 'apache', 'apache'], isSteady: true });
   const recorder = new TestRecorder(folder, { queuedBytesMax: 500_000 });
@@ -174,7 +174,7 @@ test('it leaves by itself when too much waits, and comes back for the rest', asy
   }
 });
 
-test('a reconfig is a change like others, and does not end the recorder', async () => {
+test('records a reconfig like any other change and keeps running', async () => {
   const folder = await tempDir('recorder-reconfig');
   const recorder = new TestRecorder(folder);
   const ensemble = await startReconfigurable(['zoodeck', 'apache', 'apache']);

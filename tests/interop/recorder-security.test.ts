@@ -12,7 +12,7 @@ import { removeDir, tempDir } from '../support/temp';
 import { startEnsemble } from '../support/test-ensemble';
 import { until } from '../support/wait';
 
-/** Members that let in only who has a certificate of their authority and knows their password. */
+/** Members that accept only peers with a certificate from their CA and the correct password. */
 
 let home: string;
 const at = (name: string): string => path.join(home, name);

@@ -7,7 +7,7 @@ import { memberKinds } from '../support/member';
 import { TestRecorder } from '../support/recorder';
 import { removeDir, tempDir } from '../support/temp';
 
-/** The recorder behind Apache's leaders and ours: every change of any client, with what was there before. */
+/** The recorder follows Apache and Zoodeck leaders, and records every change by any client with the previous value. */
 
 const bytes = (value: string): Buffer => Buffer.from(value);
 
@@ -41,7 +41,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('behind three members of %s',
       return [what, of, before?.data?.toString() ?? null, after?.data?.toString() ?? null];
     });
 
-  test('a value, its deletion and its history are there, with who made them', async () => {
+  test('records a create, a set and a delete with their values and the session', async () => {
     await client.create('/app', bytes('a'), openAcl, 'persistent');
     await client.setData('/app', bytes('b'), -1);
     await client.delete('/app', -1);
@@ -55,7 +55,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('behind three members of %s',
     expect(last!.session).toBe(client.status.sessionId);
   });
 
-  test('changes made while it was away are there, whether it ended or was killed', async () => {
+  test('catches up on changes made while it was stopped or killed', async () => {
     await client.create('/away', bytes('0'), openAcl, 'persistent');
     await level();
     for (const signal of [undefined, 'SIGKILL'] as const) {

@@ -12,7 +12,10 @@ import { curatorClassPath, root, startMember, type Member, type MemberKind } fro
 import { runKazoo } from '../support/python';
 import { until } from '../support/wait';
 
-/** Our locks beside those of kazoo and Curator at the same paths: each takes its turns, and nobody meets another inside. */
+/**
+ * Our locks compete with kazoo's and Curator's on the same paths. Every client gets its turns, and no conflicting
+ * holders overlap.
+ */
 
 const rounds = 40;
 
@@ -21,7 +24,10 @@ function runCurator(args: readonly string[]): Promise<string> {
   return runToEnd('java', ['-Xmx256m', '-XX:+UseSerialGC', '-cp', curatorClassPath(), source, ...args]);
 }
 
-/** Enters the room behind a lock: how many others are there that `kind` must not meet, x anybody, s only an x. */
+/**
+ * Enters the critical section of a lock and counts the conflicting holders in it. Exclusive (`x`) conflicts with any
+ * holder, shared (`s`) only with `x`.
+ */
 async function meet(client: ZooKeeperClient, place: string, kind: 'x' | 's'): Promise<number> {
   await ensurePath(client, `${place}-room`);
   const { path: own } = (await client.create(`${place}-room/${kind}-`, null, openAcl, 'ephemeralSequential'))
@@ -46,7 +52,7 @@ describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('at a me
   });
   afterAll(() => member?.stop());
 
-  test('kazoo', async () => {
+  test('locks are mutually exclusive with kazoo’s', async () => {
     const client = connectTo(member.port);
     const kazoo = { names: 'kazoo' } as const;
     const shared = new Lock(client, '/k/kazoo-rw', kazoo);
@@ -63,7 +69,7 @@ describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('at a me
     expect(ours).toEqual([0, 0, 0]);
   });
 
-  test('Curator', async () => {
+  test('locks and semaphores interoperate with Curator’s', async () => {
     const client = connectTo(member.port);
     const shared = new Lock(client, '/c/curator-rw', { names: 'curator' });
     const seats = new Semaphore(client, '/c/seats', 2);
@@ -86,7 +92,7 @@ describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('at a me
     expect(ours).toEqual([0, 0, 0, 0]);
   });
 
-  test('a holder that is killed', async () => {
+  test('acquires a lock after its kazoo holder is killed', async () => {
     const client = connectTo(member.port);
     const script = path.join(root, 'tests/interop/kazoo/hold.py');
     const holder = startChild('/usr/bin/python3', ['-u', script, member.address, '/killed']);

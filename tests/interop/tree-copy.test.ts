@@ -24,7 +24,7 @@ import { MixedEnsemble } from '../support/ensemble-members';
 import { describeMatrix } from '../support/matrix';
 import { until } from '../support/wait';
 
-/** The recorder's copy and the members give the same answers. */
+/** Reading the recorder's copy of the tree gives the same results as reading from the members. */
 
 const entry = (perms: number, scheme: string, id: string): Acl => ({ perms, scheme, id });
 const own = (perms: number) => entry(perms, 'digest', digestId('console', 'secret'));
@@ -104,7 +104,7 @@ async function walked(tree: TreeSource, roots: readonly string[], options: TreeW
   return Object.fromEntries(found);
 }
 
-/** A busy machine can make the recorder miss the deadline of an opening. */
+/** Retries, because on a busy machine the recorder can miss the deadline for opening the copy. */
 const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
   until('the copy is up to date', async () => {
     const tree = await openTree(of, never);
@@ -184,7 +184,7 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     },
   );
 
-  test('a reading has every acknowledged write, and none from after its opening', async () => {
+  test('an opened copy has every earlier acknowledged write and no later write', async () => {
     for (let round = 0; round < 20; round += 1) {
       await client.setData('/top', Buffer.from(`before ${round}`), -1);
       const tree = await openTree(clusters.whole, never);
@@ -196,7 +196,7 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     }
   });
 
-  test('members are asked once for a kind of ACL, and closed subtrees of any size stay closed', async () => {
+  test('checks each kind of ACL with a member once, and skips unreadable subtrees of any size', async () => {
     const add = (path: string, acl: readonly Acl[]) => ({
       op: 'create' as const,
       path,
@@ -222,7 +222,7 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     copy.close();
   });
 
-  test('a znode that was deleted or closed after the opening says nothing about others', async () => {
+  test('deleting or restricting a znode after the copy is opened does not affect other znodes', async () => {
     const all = ['/race', '/race/kept', '/race/closed', '/race/deleted'];
     for (const path of all)
       await client.create(
@@ -242,7 +242,7 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     copy.close();
   });
 
-  test('a search names its zxid, finds packed values, and counts what the filter left out', async () => {
+  test('a search reports its zxid, finds compressed values and counts the filtered-out znodes', async () => {
     const { id: of } = clusters.whole;
     const values = new Map([
       [3, Buffer.from('a NEEDLE')],
@@ -292,7 +292,7 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     }
   });
 
-  test('a frozen recorder is not used, and one that ends fails the reading', async () => {
+  test('bypasses a frozen recorder, and fails the scan if the recorder exits', async () => {
     const copy = await copyOf(clusters.whole);
     recorders[0]!.kill('SIGSTOP');
     expect((await openTree(clusters.whole, never)).origin).toEqual({ source: 'members', zxid: null });

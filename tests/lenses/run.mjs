@@ -1,5 +1,8 @@
-// `npm run lenses` runs all real systems; `npm run lenses -- kafka solr` only these files. `--install` installs what they need.
-// Several systems listen on every address and on fixed ports, so they get a network namespace that has only loopback.
+// `npm run lenses` runs all real systems, and `npm run lenses -- kafka solr` runs only these files. `--install`
+// installs their prerequisites.
+//
+// Several systems listen on every address and on fixed ports, so they run in a network namespace that has only
+// loopback.
 import { spawnSync } from 'node:child_process';
 import { buildBundles } from '../../lib/launch/build.mjs';
 import { install, needs, needsOf, reportMissing } from '../runner/needs.mjs';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { excerpt, failuresOf, withoutOtherRows } from '../runner/failures.mjs';
 
-// What `npm test` names again at its end.
+// The failure summary that `npm test` prints at the end.
 const titles = { ancestorTitles: ['over Apache’s server'], title: 'its path is copied' };
 
-test('a failed test is named with its file and the first lines of its error, without the stack', () => {
+test('lists a failed test with its file and the first lines of its error, without the stack', () => {
   const error =
     '\u001b[31mTimeoutError\u001b[39m: page.waitForURL: Timeout 60000ms exceeded.\n    at /zoodeck/tests/e2e/palette.test.ts:146:20';
   const file = { name: '/zoodeck/tests/e2e/palette.test.ts', message: '' };
@@ -20,14 +20,14 @@ test('a failed test is named with its file and the first lines of its error, wit
   ]);
 });
 
-test('a file that failed outside of its tests is named too', () => {
+test('lists a file that failed outside of its tests', () => {
   const file = { name: '/zoodeck/tests/e2e/tree.test.ts', message: 'Hook timed out.', assertionResults: [] };
   expect(failuresOf({ testResults: [file] }, '/zoodeck')).toEqual([
     { name: 'tests/e2e/tree.test.ts', lines: ['Hook timed out.'] },
   ]);
 });
 
-test('a long output is cut in its middle', () => {
+test('shortens long output by removing the middle', () => {
   const lines = Array.from({ length: 50 }, (_, index) => `line ${index}`);
   const shown = excerpt(lines.join('\n'));
   expect(shown).toEqual([...lines.slice(0, 4), '…', ...lines.slice(-6)]);

@@ -15,7 +15,8 @@ test('every test file is in exactly one project, and so in exactly one tier', ()
 });
 
 test('no file of `npm test` needs another program, root or ../shared', () => {
-  // Unit tests name Apache's server as a product too, so this is stricter than the pattern of that need.
+  // Unit tests also mention Apache's server as a product name, so this pattern is stricter than the one for that
+  // prerequisite.
   const outside =
     /start(Member|Ensemble)\([^)]*'apache|memberKinds|apache\w*Command|['`]\/proc\/self|\/dev\/full/;
   const wrong = inTier('fast')
@@ -29,7 +30,7 @@ test('no file of `npm test` needs another program, root or ../shared', () => {
   expect(wrong).toEqual([]);
 });
 
-test('each need is one of some system test', () => {
+test('every prerequisite is used by a system test', () => {
   const used = new Set([...inTier('system'), ...inTier('long')].flatMap((file) => needsOf(file)));
   expect(needs.filter((need) => !used.has(need)).map(({ name }) => name)).toEqual([]);
 });
@@ -89,7 +90,7 @@ test('only the tests of outside sample files read ../shared', () => {
   expect(running.map(({ file }) => file)).toEqual([]);
 });
 
-test('a file has the needs of the test modules that it imports, and no others', () => {
+test('a file has exactly the prerequisites of the test modules that it imports', () => {
   const namesOf = (file: string) => needsOf(`tests/${file}.test.ts`).map(({ name }) => name);
   expect(namesOf('e2e/tree')).toEqual(['ps and nc', 'Apache ZooKeeper', 'Chromium']);
   expect(namesOf('interop/ldap')).toEqual(['ps and nc', 'an LDAP server']);

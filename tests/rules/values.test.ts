@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { sources } from '../support/sources';
 
-// A file of the console that reads values of znodes passes them through lib/services/core/redaction/gate.ts, or is listed here with the reason
-// why none leaves. tests/lib/services/core/access/hidden-names.test.ts checks the answers themselves.
+// Console code that reads znode values must pass them through lib/services/core/redaction/gate.ts, or be listed here
+// with the reason why no value is exposed. tests/lib/services/core/access/hidden-names.test.ts checks the responses
+// themselves.
 const reads = new RegExp(
   [
     /\.getData\(|\bread(Parts|Latest)\(|\bpreviewItem\(|\bdata: true\b/, // From members

@@ -3,7 +3,7 @@ import { advanceMemberRow, firstRow, type MemberRow } from '@/lib/services/core/
 import type { MemberTrail } from '@/lib/services/core/probes/not-serving';
 import { availabilityOf } from '@/lib/services/core/probes/quorum';
 
-/** What a diagnosis is made of: rows and quorum follow from the readings, as in the console. */
+/** The inputs of a diagnosis. Rows and quorum are derived from the readings, as in the console. */
 
 export function rowOf({ name, readings }: MemberTrail): MemberRow {
   let row = firstRow(name, readings[0]?.at ?? 0);

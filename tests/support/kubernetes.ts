@@ -108,7 +108,7 @@ export function environmentOf(set: StatefulSet, ordinal: number): Record<string,
       throw new Error(`${name}: ${JSON.stringify(valueFrom)} is not a field known here`);
     return [name, known];
   });
-  // Of each service in the namespace, by its name in capitals.
+  // Kubernetes injects these for each service in the namespace, using its name in upper case.
   const links = { ZOODECK_PORT: 'tcp://10.96.0.7:3000', ZOODECK_SERVICE_PORT: '3000' };
   return { ...(template.spec.enableServiceLinks === false ? {} : links), ...Object.fromEntries(variables) };
 }

@@ -12,7 +12,7 @@ import { factsWith } from '../../../../support/facts';
 const now = 600_000;
 const everyMs = 5_000;
 
-/** A reading every five seconds, whose figures rise by so much each time. */
+/** Creates a reading every five seconds, with metrics that rise by `each` per reading. */
 function trail(name: string, each: Partial<Record<keyof ProbeReading, number>>, from = 0): MemberTrail {
   const readings = Array.from({ length: 25 }, (_, index): ProbeReading => {
     const risen = Object.entries(each).map(([key, value]) => [key, Math.max(0, index - from) * value]);
@@ -26,7 +26,7 @@ function trail(name: string, each: Partial<Record<keyof ProbeReading, number>>, 
   return { name, readings };
 }
 
-/** `received` by address; the port is the session's id. */
+/** `received` is keyed by address, and the port is used as the session ID. */
 function look(
   at: number,
   received: Readonly<Record<string, number>>,
@@ -82,7 +82,7 @@ describe('heavy reads', () => {
     expect(said([trail('zk1', { answerBytes: 150_000_000, scannedBytes: 149_000_000 })], known)).toEqual([]);
   });
 
-  test('say less where two values are as large, and nothing while answers are many and small', () => {
+  test('name only the subtree if two values are equally large, and ignore many small responses', () => {
     const twins = large(value, { ...value, path: '/reports/old' });
     expect(said([sends], { snapshots, namespaces: namespaces(150, 150_001_800), large: twins })).toEqual([
       'note: Large responses: 10.0.0.1 reads 28.6 MiB/s below /reports',
@@ -96,7 +96,7 @@ describe('heavy reads', () => {
     ).toEqual([]);
   });
 
-  test('name a list of children, and the console where it reads itself', () => {
+  test('name a large child list, and the console if it is the reader', () => {
     const list = large({ path: '/reports', what: 'children', bytes: 390_000 });
     const known = { snapshots, namespaces: namespaces(150, 58_501_200), large: list };
     expect(said([sends], { ...known, ownSession: 1n })[0]).toMatch(
@@ -109,7 +109,7 @@ describe('heavy reads', () => {
   });
 });
 
-test('large values and lists below a znode are found by a bounded number of Stats', async () => {
+test('finds large values and child lists below a znode with a limited number of Stats', async () => {
   const names = Array.from({ length: 30_000 }, (_, index) => `row-${String(index).padStart(10, '0')}`);
   const tree = new Map([
     ['/a', ['rows', 'big']],
@@ -137,10 +137,10 @@ test('large values and lists below a znode are found by a bounded number of Stat
   expect(stats).toBeLessThan(600);
 });
 
-describe('sessions that come and go', () => {
+describe('session churn', () => {
   const loop = trail('zk1', { connects: 225 });
 
-  test('are of the host whose sessions are there in one reading only', () => {
+  test('is attributed to the host whose sessions appear in only one reading', () => {
     const snapshots = [
       look(now - 20_000, { '10.0.0.1:1': 900, '10.0.0.2:2': 1 }),
       look(now - 10_000, { '10.0.0.1:1': 950, '10.0.0.2:3': 1, '10.0.0.3:4': 1 }),
@@ -152,26 +152,26 @@ describe('sessions that come and go', () => {
     expect(said([loop])).toEqual(['warn: Clients open and close 45 sessions a second at zk1']);
   });
 
-  test('are not those of clients that start, or that come back', () => {
+  test('is not reported for clients that start up or reconnect', () => {
     expect(said([trail('zk1', { connects: 225, connections: 225 })])).toEqual([]);
     expect(said([trail('zk1', { connects: 225, reconnects: 225 }, 22)])).toEqual([]);
   });
 });
 
-describe('a connection that breaks again and again', () => {
+describe('a flapping connection', () => {
   const returning = trail('zk1', { connects: 5, reconnects: 5 });
   const seen = (count: number) =>
     Array.from({ length: count }, (_, index) =>
       look(now - (count - index) * 10_000, { [`10.0.0.7:${4_000 + index}`]: 1 }, [7n]),
     );
 
-  test('is told when one session was seen with several connections', () => {
+  test('names the host if one session was seen on several connections to one member', () => {
     expect(said([returning], { snapshots: seen(3) })).toEqual([
       'warn: 10.0.0.7 keeps losing its connection: 60 times in the last minute',
     ]);
     const unnamed = ['note: Clients keep losing their connections: 60 times in the last minute'];
     expect(said([returning], { snapshots: seen(2) })).toEqual(unnamed);
-    // While members restart in order, clients go from one to the next.
+    // During a rolling restart, clients move from one member to the next.
     const moved = seen(3).map(({ at, sessions }, index) => ({
       at,
       sessions: new Map([...sessions].map(([id, facts]) => [id, { ...facts, member: `zk${index}` }])),
@@ -179,7 +179,7 @@ describe('a connection that breaks again and again', () => {
     expect(said([returning], { snapshots: moved })).toEqual(unnamed);
   });
 
-  test('is not told once no session comes back', () => {
+  test('is no longer reported once reconnects stop', () => {
     const { name, readings } = returning;
     const stopped = readings.map((reading, index) =>
       index < 22 ? reading : { ...reading, reconnects: readings[21]!.reconnects },
@@ -187,19 +187,19 @@ describe('a connection that breaks again and again', () => {
     expect(said([{ name, readings: stopped }], { snapshots: seen(4) })).toEqual([]);
   });
 
-  test('is a note where TLS fails, and nothing where a health check only connects', () => {
+  test('from failed TLS handshakes is a note, unless it is as rare as a health check', () => {
     expect(said([trail('zk1', { failedHandshakes: 3 })])).toEqual([
       'note: zk1 rejected 36 TLS connections in the last minute',
     ]);
     expect(said([trail('zk1', { failedHandshakes: 1 })])).toEqual([]);
-    // Members count failed handshakes among the refused logins.
+    // Members include failed handshakes in their count of failed logins.
     expect(said([trail('zk1', { failedLogins: 3, failedHandshakes: 1 })])).toEqual([
       'note: zk1 rejected 24 logins in the last minute',
     ]);
   });
 });
 
-test('thousands of new znodes within minutes are a note, until they are deleted', () => {
+test('reports thousands of new znodes within minutes as a note, until they are deleted', () => {
   const grown = trail('zk1', { znodes: 5_000 }, 14);
   expect(said([grown])).toEqual(['note: Znodes grew quickly from 0 to 50,000']);
   const last = { ...grown.readings.at(-1)!, at: now, znodes: 10 };

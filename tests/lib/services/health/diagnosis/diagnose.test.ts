@@ -9,7 +9,7 @@ import { factsWith } from '../../../../support/facts';
 const minute = 60_000;
 const now = 10 * minute;
 
-/** A reading every 10 seconds for five minutes, as `at` makes it of the number of the reading. */
+/** Creates a reading every 10 seconds for five minutes. `at` builds each one from its index. */
 function trail(name: string, at: (index: number) => Partial<ProbeReading>): MemberTrail {
   const readings = Array.from({ length: 31 }, (_, index): ProbeReading => ({
     ...nothingMeasured,
@@ -20,7 +20,7 @@ function trail(name: string, at: (index: number) => Partial<ProbeReading>): Memb
   return { name, readings };
 }
 
-/** Ten log writes between two readings, each of which takes so long from the given reading on. */
+/** Ten log writes between two readings. From reading `from` on, each takes `slow` ms longer. */
 const writes =
   (slow: number, from = 0) =>
   (index: number) => ({
@@ -32,12 +32,12 @@ const judged = (trails: readonly MemberTrail[], baselines: readonly Baseline[] =
   diagnose(factsWith({ now, trails, baselines }));
 
 describe('a diagnosis', () => {
-  test('of a healthy ensemble has nothing', () => {
+  test('finds no problem in a healthy ensemble', () => {
     const calm = ['zk1', 'zk2', 'zk3'].map((name) => trail(name, writes(0)));
     expect(judged(calm)).toEqual([]);
   });
 
-  test('names the member whose disk is slow, since when, and what the others need', () => {
+  test('names the member with a slow disk, the start time and the other members’ latency', () => {
     const trails = [trail('zk1', writes(1_500, 10)), trail('zk2', writes(0)), trail('zk3', writes(0))];
     expect(judged(trails)).toMatchObject([
       {
@@ -55,7 +55,7 @@ describe('a diagnosis', () => {
     expect(judged([recovered, trail('zk2', writes(0))])).toEqual([]);
   });
 
-  test('tells a member that hangs from slow writes', () => {
+  test('distinguishes a hanging member from slow writes', () => {
     const updates = (index: number) => ({ updateCount: index * 10, updateSumMs: index * 10 * 900 });
     const hangs = trail('zk1', (index) => ({ ...updates(index), probeMs: index > 20 ? 1_200 : 2 }));
     expect(judged([hangs, trail('zk2', () => ({}))])).toMatchObject([
@@ -66,7 +66,7 @@ describe('a diagnosis', () => {
     ]);
   });
 
-  test('sees a member that hangs every few seconds, though some answers are quick', () => {
+  test('detects a member that hangs intermittently, but not a single slow probe', () => {
     const often = trail('zk1', (index) => ({ probeMs: index > 15 && index % 2 === 0 ? 900 : 3 }));
     expect(judged([often, trail('zk2', () => ({}))])).toMatchObject([
       { kind: 'hangs', member: 'zk1', since: now - 150_000, value: 900, against: 2 },
@@ -75,7 +75,7 @@ describe('a diagnosis', () => {
     expect(judged([once, trail('zk2', () => ({}))])).toEqual([]);
   });
 
-  test('names a member that serves nothing while others do, but no election', () => {
+  test('names a member that is not serving while others are, but ignores a short election', () => {
     const looking = (name: string, from: number) =>
       trail(name, (index) => (index >= from ? { role: 'looking' } : {}));
     expect(judged([looking('zk1', 10), trail('zk2', () => ({}))])).toMatchObject([
@@ -91,7 +91,7 @@ describe('a diagnosis', () => {
     expect(judged([full, trail('zk2', () => ({}))])).toMatchObject([
       { kind: 'notServing', since: now - 200_000 },
     ]);
-    // It hangs for a moment, or is elected and fails at once, after which nobody serves.
+    // It hangs briefly, or is elected and fails at once. After that no member serves.
     for (const moment of [{ up: false, role: 'down' }, { role: 'leader' }] as const) {
       const mostly = trail('zk1', (index) => (index < 10 ? {} : index === 26 ? moment : { role: 'looking' }));
       expect(judged([mostly, looking('zk2', 25)])).toMatchObject([
@@ -104,7 +104,7 @@ describe('a diagnosis', () => {
     expect(judged([looking('zk1', 29), trail('zk2', () => ({}))])).toEqual([]);
   });
 
-  test('counts clients that were turned away, and sees limits and storms', () => {
+  test('reports rejected clients, open files near the limit and watch storms', () => {
     const busy = trail('zk1', (index) => ({
       rejectedConnections: index < 25 ? 7 : 7 + (index - 24) * 3,
       ...{ openFiles: 9_000, openFilesMax: 10_000, notifications: index * 60_000 },
@@ -127,7 +127,7 @@ describe('a diagnosis', () => {
     ]);
   });
 
-  test('says nothing across a restart, which sets counters back', () => {
+  test('reports nothing across a restart, which resets the counters', () => {
     const restarted = trail('zk1', (index) =>
       index < 30 ? writes(0)(index) : { fsyncCount: 1, fsyncSumMs: 900 },
     );

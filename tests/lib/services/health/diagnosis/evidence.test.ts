@@ -53,14 +53,14 @@ test.each([
     'WARN Cannot open channel to 2 at election address zk2:3888\njava.net.UnknownHostException: zk2',
   ],
   ['slowSync', 'INFO Getting a snapshot from leader 0x10000000a'],
-])('the log puts %s first, without confirming it, until the member joins', (cause, line) => {
+])('a log clue ranks %s first, without confirming it, until the member joins', (cause, line) => {
   const firstWith = (text: string) =>
     idleMember(...analyseLog(text, now).clues.map((clue) => ({ ...clue, member: 'zk3' }))).candidates![0];
   expect(firstWith(line)).toMatchObject({ cause, status: 'possible' });
   expect(firstWith(`${line}\nINFO Peer state changed: following - broadcast`)!.cause).toBe('peerLink');
 });
 
-test('a log line needs the members permission', () => {
+test('showing a log line requires the members permission', () => {
   expect(JSON.stringify(reasoningWithin(idleMember(full), holding('members')))).toContain('/secret');
   expect(JSON.stringify(reasoningWithin(idleMember(full), holding('read', 'clients')))).not.toContain(
     '/secret',
@@ -80,7 +80,7 @@ function lossAfter(...leaders: [member: string, zxid: string, znodes: number, ep
 const kindsOf = (...leaders: Parameters<typeof lossAfter>) =>
   lossAfter(...leaders)?.evidence.map(({ kind }) => kind);
 
-test('lost data is found in the leaders’ readings', () => {
+test('detects data loss from the leaders’ readings', () => {
   expect(kindsOf(['zk1', '0x1000007d1', 2_005], ['zk2', '0x100000000', 5])).toEqual(['zxidBack', 'emptied']);
   expect(kindsOf(['zk1', '0x1000007d1', 2_005], ['zk2', '0x200000000', 5])).toEqual(['emptied']);
   expect(kindsOf(['zk1', '0x500000001', 90], ['zk2', '0x300000000', 80], ['zk2', '0x300000000', 80])).toEqual(
@@ -88,7 +88,7 @@ test('lost data is found in the leaders’ readings', () => {
   );
 });
 
-test('deletes, expired sessions and a deposed leader are not lost data', () => {
+test('deletes, expired sessions and a deposed leader do not count as data loss', () => {
   expect(lossAfter(['zk1', '0x1000007d1', 2_005], ['zk1', '0x100000fa1', 5])).toBeNull();
   expect(lossAfter(['zk1', '0x1000007d1', 2_005, 2_000], ['zk2', '0x200000001', 5])).toBeNull();
   expect(
@@ -96,7 +96,7 @@ test('deletes, expired sessions and a deposed leader are not lost data', () => {
   ).toBeNull();
 });
 
-test('the leader of another ensemble that remains when the first one fails has lost no data', () => {
+test('does not report data loss when only the leader of another ensemble remains', () => {
   const watch = new DataLossWatch();
   for (const at of [now, now + 5_000, now + 10_000, now + 15_000]) {
     watch.add(
@@ -111,7 +111,7 @@ test('the leader of another ensemble that remains when the first one fails has l
   expect(watch.loss).toBeNull();
 });
 
-test('a session that reached a standalone member beside the leader does not mean lost data', () => {
+test('does not report data loss when the session reaches a standalone member instead of the leader', () => {
   const watch = new DataLossWatch();
   for (const at of [now, now + 5_000]) {
     watch.add('zk1', reading(at, { role: 'leader', zxid: '0x200000009' }));

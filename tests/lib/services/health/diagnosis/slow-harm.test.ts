@@ -24,7 +24,10 @@ describe('expiring sessions', () => {
   }
   const goneAt = ({ until, end, timeoutMs }: Session) => until + (end === 'closes' ? 0 : timeoutMs + 1_000);
 
-  /** Returns the problems after each reading. Like the console, it looks only after a hint, and every second time with `dump`. */
+  /**
+   * Returns the problems after each reading. Like the console, it reads the sessions only when expiries are expected,
+   * and uses `dump` every second time.
+   */
   function follow(sessions: readonly Session[], untilMs: number) {
     const times = probeTimes(untilMs);
     const trails = trailsAt(times, (at, member) => ({
@@ -90,7 +93,7 @@ describe('expiring sessions', () => {
     });
   });
 
-  test('with a short timeout are named within 75 seconds', () => {
+  test('with a short timeout are reported within 75 seconds', () => {
     const failing = series('billing', 12_000, 4_000, { timeoutMs: 4_000, end: 'pauses' });
     expect(sentenceOf(follow(failing, 75_000).at(-1)![0]!)).toMatch(
       /^Sessions keep expiring, \w+ those of billing with ephemeral znodes below \/of-billing: 6 expired in /,
@@ -125,7 +128,7 @@ describe('watches', () => {
     });
   });
 
-  test('that fluctuate, or come with a new client, more clients or more znodes are normal', () => {
+  test('that fluctuate, or grow with a new client, more clients or more znodes, are not reported', () => {
     forSeeds(80, (random, seed) => {
       const [usual, from, rampMs] = [random.int(0, 20_000), random.int(0, 60_000), random.int(1_000, 25_000)];
       const grow = random.pick([
@@ -160,7 +163,7 @@ describe('a session with many ephemerals', () => {
   const members = (ephemerals: number, more = {}) =>
     trailsAt([0], () => ({ ephemerals, dataBytes: ephemerals * 300, ...more }));
 
-  test('has the size of the transaction that ends it, and is reported from 70% of the limit', () => {
+  test('is sized by its closeSession transaction, and is reported from 70% of the limit', () => {
     forSeeds(12, (random, seed) => {
       const name = random.pick(['x', '队']).repeat(random.int(20, 200));
       const paths = Array.from(
@@ -182,7 +185,7 @@ describe('a session with many ephemerals', () => {
     });
   });
 
-  test('is looked for only if the counters allow one, and again only after they grew', () => {
+  test('is searched for only if the counters allow one, and again only after they grow', () => {
     const last = { at: 0, ephemerals: 9_000, replyBytes: 2_400_000, isLarge: false };
     expect(needsEphemerals(members(9_000), limit, null, 0)).toBe(true);
     expect(needsEphemerals(members(500), limit, null, 0)).toBe(false);
@@ -193,7 +196,7 @@ describe('a session with many ephemerals', () => {
   });
 });
 
-describe('a client that is disconnected again and again', () => {
+describe('a client that keeps getting disconnected', () => {
   /** It tries the members in turn. `isSeen` says whether it stays connected between its requests. */
   function scene(everyMs: number, isSeen: boolean, more: (at: number) => object = () => ({})) {
     const turnAt = (at: number) => Math.floor(at / everyMs);
@@ -224,7 +227,7 @@ describe('a client that is disconnected again and again', () => {
     expect(sentenceOf(scene(2_000, false)[0]!)).toMatch(/^0x0*7 probably keeps losing its connection/);
   });
 
-  test('is not blamed for elections', () => {
+  test('is not reported if elections explain the reconnects', () => {
     expect(scene(20_000, true, (at) => ({ elections: Math.floor(at / 20_000) }))).toEqual([]);
   });
 });

@@ -80,7 +80,7 @@ class World {
 
 const seeds = Array.from({ length: 25 }, (_, index) => index + 1);
 
-test('an ensemble that comes back empty or older is noticed, and one that lost nothing is not', () => {
+test('detects an ensemble that restarts empty or with older data, and raises no false alarm', () => {
   for (const seed of seeds) {
     const world = new World(new Random(seed));
     world.live();
@@ -93,7 +93,7 @@ test('an ensemble that comes back empty or older is noticed, and one that lost n
       ['fewerZnodes', { epoch: good.epoch + 1, counter: 0, znodes: 100 }],
     ];
     const [outcome, bad] = returns[seed % returns.length]!;
-    // The console may miss the outage if the zxid shows it.
+    // The console does not need to see the outage if the zxid reveals the loss.
     if (outcome === 'fewerZnodes' || world.random.int(0, 1) === 0) world.stopAll();
     world.data = bad;
     world.read();
@@ -121,7 +121,7 @@ test('an ensemble that comes back empty or older is noticed, and one that lost n
   }
 });
 
-test('a stop after a restore to a point in time does not follow a loss', () => {
+test('does not report data loss for a stop after a point-in-time restore', () => {
   const world = new World(new Random(1));
   world.read();
   world.stopAll();
@@ -131,7 +131,7 @@ test('a stop after a restore to a point in time does not follow a loss', () => {
   expect([world.record.last?.end.outcome, hasLostData(world.record)]).toEqual(['fewerZnodes', false]);
 });
 
-test('a leader that had stopped before the last writes may have older data', () => {
+test('reports possibly older data if the new leader had stopped before the last writes', () => {
   const world = new World(new Random(1));
   world.read();
   world.data = { ...world.data, counter: 150 };
@@ -142,7 +142,7 @@ test('a leader that had stopped before the last writes may have older data', () 
   expect(world.record.last?.end.outcome).toBe('mayBeOlder');
 });
 
-test('a rebuild ends the problem of an earlier loss, but hides neither a later loss nor another ensemble', () => {
+test('a rebuild clears an earlier data loss, but hides neither a later loss nor a different ensemble', () => {
   const problems = (at: number, to: string, wasStopped: boolean) => {
     const loss = latestLoss(new DataLossWatch(), { at, from: '0x200000009', to });
     const dataLoss = lossAfterRebuild(loss, { at: 5_000, wasStopped });
