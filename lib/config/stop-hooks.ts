@@ -1,8 +1,9 @@
 import type { Log } from './log';
 
 /**
- * The phases of the console's shutdown, in order, with the time that each may take. The total is three seconds, which
- * leaves the launcher enough of a service manager's grace period to stop the bundled members.
+ * The phases of the console's shutdown, in order, with the time that is reserved for each. A phase may also use what
+ * earlier ones have left. The total is three seconds, which leaves the launcher enough of a service manager's grace
+ * period to stop the bundled members.
  */
 const limitsMs = {
   /** Timers, runs, jobs and child processes end. They can still use sessions and store their last state. */
@@ -38,11 +39,16 @@ export class StopHooks {
   /** Calls each hook once, including those that an earlier phase adds. Never rejects: it returns the hooks' errors. */
   async run(): Promise<unknown[]> {
     const errors: unknown[] = [];
-    for (const phase of phases) await this.runPhase(phase, errors);
+    let deadline = performance.now();
+    for (const phase of phases) {
+      // A slow synchronous hook must not take the time that is reserved for the next phase.
+      deadline = Math.max(deadline, performance.now()) + limitsMs[phase];
+      await this.runPhase(phase, deadline - performance.now(), errors);
+    }
     return errors;
   }
 
-  private async runPhase(phase: StopPhase, errors: unknown[]): Promise<void> {
+  private async runPhase(phase: StopPhase, limitMs: number, errors: unknown[]): Promise<void> {
     const hooks = this.waiting[phase].splice(0);
     let unfinished = hooks.length;
     const ends = hooks.map(async (hook) => {
@@ -56,7 +62,7 @@ export class StopHooks {
     });
     // The timer keeps the process alive, so that the later phases run even if a hook waits for nothing.
     let timer: NodeJS.Timeout | undefined;
-    const timeout = new Promise((resolve) => (timer = setTimeout(resolve, limitsMs[phase])));
+    const timeout = new Promise((resolve) => (timer = setTimeout(resolve, limitMs)));
     await Promise.race([Promise.all(ends), timeout]);
     clearTimeout(timer);
     if (unfinished > 0)

@@ -57,6 +57,17 @@ test('closes the databases and ends within three seconds when a hook of every ph
   await stopped;
 });
 
+test('waits for a distant member’s reply if the work ended early', async () => {
+  const { hooks, logged, calls, record } = setUp();
+  hooks.add('connections', () => new Promise((resolve) => setTimeout(resolve, 800)).then(record('session')));
+  hooks.add('databases', record('database'));
+  const stopped = hooks.run();
+  await vi.advanceTimersByTimeAsync(800);
+  await stopped;
+  expect(calls).toEqual(['session', 'database']);
+  expect(logged).toEqual([]);
+});
+
 test('closes a database that an earlier phase opens, and calls no hook twice', async () => {
   const { hooks, calls, record } = setUp();
   hooks.add('work', () => hooks.add('databases', record('database')));
