@@ -140,9 +140,9 @@ async function fanOutRound(
       `round ${round + 1}, ${label}, ${kind}: p50 ${p50Ms.toFixed(2)} ms, p99 ${p99Ms.toFixed(2)} ms, ` +
         `server ${serverCpuUs.toFixed(1)} µs a notification`,
     );
-    results.add(`${label}, until the last was told: p50`, 'ms', false, kind, p50Ms);
-    results.add(`${label}, until the last was told: p99`, 'ms', false, kind, p99Ms);
+    results.add(`${label}, until the last notification: p50`, 'ms', false, kind, p50Ms);
+    results.add(`${label}, until the last notification: p99`, 'ms', false, kind, p99Ms);
     results.add(`${label}: notifications`, '1/s', true, kind, notificationsPerSecond);
-    results.add(`${label}, server's CPU for each, its watch set anew`, 'µs', false, kind, serverCpuUs);
+    results.add(`${label}, server's CPU for each, its watch set again`, 'µs', false, kind, serverCpuUs);
   }
 }

@@ -28,7 +28,7 @@ async function takeStallMs(member: Member): Promise<number | null> {
   const told = (): RegExpMatchArray[] => [...member.child.output().matchAll(/longest stall: (-?[\d.]+) ms/g)];
   const before = told().length;
   process.kill(member.child.pid, 'SIGUSR2');
-  return Number(await until('a stall told', () => told().at(before)?.[1]));
+  return Number(await until('a stall is reported', () => told().at(before)?.[1]));
 }
 
 const snapshotsTaken = async (member: Member): Promise<number> =>

@@ -14,7 +14,7 @@ beforeAll(async () => void (scene = await setScene()));
 afterAll(() => scene?.stop());
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'a check shows what is wrong before it is saved, and then becomes a problem (%s)',
+  'a check previews its failures before saving, and then becomes a problem (%s)',
   async (kind) => {
     for (const path of ['/app', '/app/a', '/app/a/leader', '/app/<b>'])
       await scene.writers[kind].create(path);

@@ -117,28 +117,31 @@ describe('wrong, unreachable or restricted members', () => {
     bytes: /answers with bytes that are not ZooKeeper’s: .* name the clientPort instead/,
   };
 
-  test.each(Object.keys(words))('names a member of kind %s and gives advice, next to a healthy member', async (name) => {
-    const address = strangers.get(name)!;
-    await inPage(async (page) => {
-      await go(page, pagePaths.members(name));
-      const told = blind(page).getByText(words[name]!).first();
-      await told.waitFor();
-      expect(await told.innerText()).toContain(address);
-      await page.getByText(members.get('apache')!.address).first().waitFor();
-      await go(page, pagePaths.tree(name, '/'));
-      await page
-        .getByRole('treeitem')
-        .filter({ hasText: /^zookeeper/ })
-        .waitFor();
-      await go(page, pagePaths.sessions(name));
-      await page.getByText(address).first().waitFor({ timeout: 45_000 });
-      await page
-        .getByRole('grid', { name: 'Sessions' })
-        .getByText(members.get('apache')!.address)
-        .first()
-        .waitFor();
-    });
-  });
+  test.each(Object.keys(words))(
+    'names a member of kind %s and gives advice, next to a healthy member',
+    async (name) => {
+      const address = strangers.get(name)!;
+      await inPage(async (page) => {
+        await go(page, pagePaths.members(name));
+        const told = blind(page).getByText(words[name]!).first();
+        await told.waitFor();
+        expect(await told.innerText()).toContain(address);
+        await page.getByText(members.get('apache')!.address).first().waitFor();
+        await go(page, pagePaths.tree(name, '/'));
+        await page
+          .getByRole('treeitem')
+          .filter({ hasText: /^zookeeper/ })
+          .waitFor();
+        await go(page, pagePaths.sessions(name));
+        await page.getByText(address).first().waitFor({ timeout: 45_000 });
+        await page
+          .getByRole('grid', { name: 'Sessions' })
+          .getByText(members.get('apache')!.address)
+          .first()
+          .waitFor();
+      });
+    },
+  );
 
   test.each([
     ['only-http', /speaks HTTP, not ZooKeeper’s protocol: .* name the clientPort instead/],

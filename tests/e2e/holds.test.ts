@@ -65,7 +65,7 @@ async function goByPalette(page: Page, path: string): Promise<void> {
   await page.getByRole('region', { name: path, exact: true }).waitFor();
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   /**
    * Returns the session id and znode name at a position in the lock's queue (the holder by default), according to the
    * server's `dump`.

@@ -15,7 +15,7 @@ afterAll(async () => {
   await hostile?.stop();
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   // Each name is tested on only one of the two servers, because the console's handling does not depend on the server.
   const own = joinedHostileNames.filter((_, index) => index % 2 === memberKinds.indexOf(kind));
 

@@ -17,7 +17,7 @@ afterAll(async () => {
   await hostile?.stop();
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   // Each value is tested on only one of the two servers, and one server's pages on a phone, because the console's
   // handling does not depend on the server.
   const isApache = kind === 'apache';

@@ -83,7 +83,7 @@ describe('each page loads its data from our server', inLongTier, () => {
   );
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   const visit = sharedPage(() => scene.open());
 
   test('the overview shows the member’s state', () =>

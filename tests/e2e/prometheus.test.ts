@@ -128,7 +128,7 @@ async function znodes(kind: MemberKind, range: MetricRange): Promise<readonly (n
   return told[0]!.series.znodes ?? [];
 }
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('for %s', (kind) => {
   test('draws the weeks before the console started, and names Prometheus as their source', async () => {
     const told = await znodes(kind, '30d');
     expect(told.filter((value) => value === weeksBefore[kind]).length).toBeGreaterThan(300);

@@ -79,7 +79,7 @@ test('selecting a znode just before leaving does not cancel the navigation, and 
   });
 });
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   const writer = () => scene.writers[kind];
 
   test('the tree can be navigated by keyboard only', async () => {

@@ -78,7 +78,7 @@ class Totals {
 async function main(): Promise<void> {
   const options = new Command('faults')
     .description(
-      'Runs an ensemble of real processes under load and faults, and checks what its clients were told.',
+      'Runs an ensemble of real processes under load and faults, and checks the replies that its clients got.',
     )
     .option('--minutes <number>', 'how long', positive, 10)
     .option('--seed <number>', 'chooses the faults and what clients do', positive, Date.now() % 1_000_000)

@@ -240,7 +240,11 @@ export class FaultRun {
       stopped = true;
       await mend(scene);
     }
-    await within(working, recoveryMs, 'some clients found no member that serves after all was mended');
+    await within(
+      working,
+      recoveryMs,
+      'some clients found no member that serves after all faults were healed',
+    );
     await client.close();
   }
 

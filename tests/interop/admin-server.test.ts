@@ -162,7 +162,7 @@ async function exercise(ensemble: MixedEnsemble, ids: readonly number[]): Promis
   }
 }
 
-interface Told {
+interface Replies {
   readonly answers: ReadonlyMap<number, Answers>;
   /** The responses after all voters but one were killed. */
   readonly orphaned: ReadonlyMap<number, Answers>;
@@ -172,7 +172,7 @@ interface Told {
  * Starts `size` members of one kind and queries them. With several members, the last is the leader and the first an
  * observer.
  */
-async function tell(kind: MemberKind, size: number): Promise<Told> {
+async function query(kind: MemberKind, size: number): Promise<Replies> {
   const adminPorts = await freePorts(size);
   const ids = Array.from({ length: size }, (_, index) => index + 1);
   const ensemble = await MixedEnsemble.start({
@@ -210,12 +210,12 @@ async function tell(kind: MemberKind, size: number): Promise<Told> {
   }
 }
 
-async function tellBoth(size: number): Promise<{ readonly apache: Told; readonly ours: Told }> {
-  return { apache: await tell('apache', size), ours: await tell('zoodeck', size) };
+async function queryBoth(size: number): Promise<{ readonly apache: Replies; readonly ours: Replies }> {
+  return { apache: await query('apache', size), ours: await query('zoodeck', size) };
 }
 
 test('a standalone server answers every command like Apache’s', async () => {
-  const { apache, ours } = await tellBoth(1);
+  const { apache, ours } = await queryBoth(1);
   compare(apache.answers.get(1)!, ours.answers.get(1)!);
   compareMetrics(apache.answers.get(1)!, ours.answers.get(1)!);
 });
@@ -281,7 +281,7 @@ test('handles other HTTP methods, bodies and URL variants like Apache’s server
 const roles = { observer: 1, follower: 2, leader: 4 };
 
 test('ensemble members answer like Apache’s in each role, and after losing the quorum', async () => {
-  const { apache, ours } = await tellBoth(4);
+  const { apache, ours } = await queryBoth(4);
   for (const [role, id] of Object.entries(roles)) {
     const [theirs, own] = [apache.answers.get(id)!, ours.answers.get(id)!];
     for (const answers of [theirs, own]) expect(parsed(answers.get('monitor')!.text).server_state).toBe(role);

@@ -81,7 +81,7 @@ beforeAll(async () => {
     void (members[kind] = await startMember(kind, { config, flags: flags[kind] }));
   await Promise.all(memberKinds.map(start));
   const started = (kind: MemberKind): boolean => eventsIn(files[kind]).join().includes('serverStart');
-  await until('both starts are told', () => (memberKinds.every(started) ? true : undefined));
+  await until('both starts are reported', () => (memberKinds.every(started) ? true : undefined));
 });
 afterAll(async () => {
   await Promise.all(Object.values(members).map((member) => member.stop()));
@@ -111,7 +111,7 @@ async function audited(
       const names = new Map(['a', 'b', 'c'].map((name) => [hex(stage.session(name).sessionId), name]));
       await play(stage);
       await stage.call('a', 'setData', { path: '/none', data: null, version: -1 });
-      return await until('the last event is told', () => {
+      return await until('the last event is reported', () => {
         const events = eventsIn(files[kind]).slice(from);
         if (!events.at(-1)?.includes('znode=/none')) return undefined;
         return events.slice(0, -1).flatMap((event) => {
@@ -284,7 +284,7 @@ test('both log a restart, and only Apache logs ephemeral deletions again during 
     const from = eventsIn(files[kind]).length;
     await members[kind].halt();
     await members[kind].restart();
-    return until('the start is told', () => {
+    return until('the start is reported', () => {
       const events = eventsIn(files[kind]).slice(from);
       return events.at(-1)?.includes('serverStart') ? events : undefined;
     });

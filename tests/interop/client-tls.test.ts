@@ -162,7 +162,7 @@ test('with ssl.clientHostnameVerification, a certificate must name the client’
     await other!.open('other').catch(() => {});
     expect(other!.lines.join()).not.toContain('connected');
     const reason = 'its certificate (CN=elsewhere) names DNS:elsewhere.example, not 127.0.0.1';
-    await until('the reason is told', () => member.child.output().includes(reason) || undefined);
+    await until('the reason is reported', () => member.child.output().includes(reason) || undefined);
   } finally {
     own!.leave();
     other!.leave();

@@ -36,7 +36,7 @@ afterAll(async () => {
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('over %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('against %s', (kind) => {
   const get = (route: RouteHandler, query: Record<string, string | number> = {}) =>
     callRoute(route, 'GET', kind, { query });
   const newest = async (path: string) => (await get(changes.GET, { path })).body.changes[0] as ChangeRow;

@@ -155,7 +155,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('live events from %s', (kind)
     await Promise.all(Array.from({ length: 500 }, () => other.setData('/flood', Buffer.from('x'), -1)));
     const seen = () => one.messages.filter((message) => message.name === 'znode');
     // Changes that arrive while the last Stat is being read are sent one window later, with the same Stat.
-    await until('all 500 are told', () => {
+    await until('all 500 are reported', () => {
       const told = seen().reduce((sum, message) => sum + 1 + (message.data.folded as number), 0);
       return told === 500 ? true : undefined;
     });

@@ -14,7 +14,7 @@ import { recordedConsole } from '../support/recorded-console';
 const bytes = (text: string): Buffer => Buffer.from(text);
 const base64 = (text: string): string => bytes(text).toString('base64');
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('a moment on %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('a point in time on %s', (kind) => {
   const scene = recordedConsole(kind, { chroot: '/top' });
   const make = (path: string, text: string | null = null) =>
     scene.client.create(path, text === null ? null : bytes(text), openAcl, 'persistent');

@@ -147,7 +147,7 @@ describeMatrix(memberKinds, { long: ['zoodeck'] })('on three members of %s', (ki
 });
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'a read-only %s that opens no session without a quorum is understood',
+  'explains why a read-only %s opens no session without a quorum',
   async (kind) => {
     const ensemble = await startEnsemble({
       kinds: [kind, kind],

@@ -37,7 +37,7 @@ function lineOf(ensemble: MixedEnsemble, id: number, role: 'participant' | 'obse
 }
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'members are shown, join, change their part and leave (%s)',
+  'members are listed, join, change their role and leave (%s)',
   async (kind) => {
     const ensemble = await startReconfigurable([kind, kind, kind, kind], { joiners: [4] });
     const { root, nobody } = services(ensemble.members.map(({ port }) => port));
@@ -112,7 +112,7 @@ testMatrix(memberKinds, { long: ['zoodeck'] })(
 );
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'where it is not enabled, the line that does is told (%s)',
+  'if reconfig is disabled, returns the setting that enables it (%s)',
   async (kind) => {
     const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
     const { root } = services(ensemble.members.map(({ port }) => port));
@@ -127,7 +127,7 @@ testMatrix(memberKinds, { long: ['zoodeck'] })(
 );
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'a server that stands alone has no members to change (%s)',
+  'a standalone server has no members to change (%s)',
   async (kind) => {
     const member = await startMember(kind);
     onTestFinished(() => member.stop());

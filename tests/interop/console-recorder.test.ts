@@ -17,7 +17,7 @@ import { until } from '../support/wait';
 const people = 30;
 const znodesEach = 20;
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder behind %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('with a recorder that follows %s', (kind) => {
   const recorded = recordedConsole(kind);
   const browsers: Browser[] = [];
   afterEach(() => {

@@ -17,7 +17,7 @@ import { until } from '../support/wait';
  * znodes.
  */
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('a single server of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('a standalone server of %s', (kind) => {
   let member: Member;
   let host: ServicesHost;
   let other: ZooKeeperClient;

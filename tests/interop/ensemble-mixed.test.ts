@@ -190,7 +190,7 @@ const moreSplits: typeof splits = [
 const namedSplits = [...splits, ...moreSplits].map((kinds) => [short(kinds), kinds] as const);
 
 testMatrix(namedSplits, { long: moreSplits.map(short) })(
-  '%s: writes, watches, ephemerals, TTLs, sessions and a change of leader are one ensemble’s',
+  '%s: writes, watches, ephemerals, TTLs, sessions and failover work across members',
   async (_name, kinds) => {
     const ensemble = await startEnsemble({
       kinds,
@@ -212,21 +212,24 @@ test.each([
   ['ours', 'Apache’s', ['zoodeck', 'apache', 'apache']],
   ['Apache’s', 'ours', ['apache', 'zoodeck', 'zoodeck']],
   ['ours', 'ours', ['zoodeck', 'zoodeck', 'zoodeck']],
-] as const)('an observer (%s) of a leader (%s) serves clients, and rejoins after a restart', async (_one, _other, kinds) => {
-  const ensemble = await startEnsemble({ kinds, observers: [1] });
-  const observer = ensemble.member(1);
-  expect(await observer.serving()).toBe('observer');
-  await writeEverywhere(ensemble);
-  await watchAcross(ensemble);
-  await moveSession(ensemble);
-  await observer.kill();
-  const client = ensemble.client([2, 3]);
-  for (let index = 0; index < 20; index += 1)
-    await client.create(`/missed-${index}`, text('x'), openAcl, 'persistent');
-  await observer.start();
-  expect(await observer.serving()).toBe('observer');
-  await expectSameTrees(ensemble);
-});
+] as const)(
+  'an observer (%s) of a leader (%s) serves clients, and rejoins after a restart',
+  async (_one, _other, kinds) => {
+    const ensemble = await startEnsemble({ kinds, observers: [1] });
+    const observer = ensemble.member(1);
+    expect(await observer.serving()).toBe('observer');
+    await writeEverywhere(ensemble);
+    await watchAcross(ensemble);
+    await moveSession(ensemble);
+    await observer.kill();
+    const client = ensemble.client([2, 3]);
+    for (let index = 0; index < 20; index += 1)
+      await client.create(`/missed-${index}`, text('x'), openAcl, 'persistent');
+    await observer.start();
+    expect(await observer.serving()).toBe('observer');
+    await expectSameTrees(ensemble);
+  },
+);
 
 /** Server 1 is the learner, servers 2 and 3 are of the other kind, and one of these leads. */
 const directions = [

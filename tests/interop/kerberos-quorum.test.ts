@@ -60,6 +60,6 @@ test('members of both kinds accept each other and a recorder by Kerberos, but no
   await jaas('members.conf', 'zkquorum/elsewhere');
   await first.start();
   const refusal = 'zkquorum/elsewhere@EXAMPLE.COM is not a member: no server line names the host elsewhere';
-  await until('the refusal is told', () => (leader.output().includes(refusal) ? true : undefined));
+  await until('the refusal is reported', () => (leader.output().includes(refusal) ? true : undefined));
   expect(await first.role()).toBeNull();
 });

@@ -13,7 +13,7 @@ import { until } from '../support/wait';
  */
 
 testMatrix(memberKinds, { long: ['apache'] })(
-  'a leader (%s) that does not serve lets clients go, and ends sessions',
+  'a leader (%s) with leaderServes=no rejects clients, and still expires sessions',
   async (kind) => {
     const ensemble = untilTestEnds(
       await MixedEnsemble.prepare({ kinds: [kind, kind, kind], config: { leaderServes: 'no' } }),

@@ -160,7 +160,7 @@ test('the same metrics change on a follower and on a leader', async () => {
 });
 
 testMatrix(memberKinds, { long: ['apache'] })(
-  'a client that ends its connection and not its session is dropped: %s',
+  'counts a dropped connection when a client disconnects without closing its session: %s',
   async (kind) => {
     const member = await startMember(kind);
     tidy.push(() => member.stop());

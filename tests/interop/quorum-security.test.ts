@@ -77,7 +77,7 @@ async function expectShutOut(
   await ensemble.member(2).start();
   expect(await ensemble.leader()).toBe(ensemble.member(3));
   await ensemble.member(1).start();
-  await until('a refusal is told', () => (reason.test(ensemble.member(3).output()) ? true : undefined));
+  await until('a refusal is reported', () => (reason.test(ensemble.member(3).output()) ? true : undefined));
   await expectOneEnsembleOf(ensemble, [2, 3]);
   expect(await ensemble.member(1).role()).toBeNull();
 }
@@ -118,7 +118,9 @@ test('does not connect to an Apache server with an untrusted certificate', async
   for (const member of ensemble.members) await member.start();
   const refusal =
     /The server dialled at 127\.0\.0\.1:\d+ failed TLS verification: its certificate \(CN=stranger\)/;
-  await until('the refusal is told', () => (refusal.test(ensemble.member(1).output()) ? true : undefined));
+  await until('the refusal is reported', () =>
+    refusal.test(ensemble.member(1).output()) ? true : undefined,
+  );
   for (const member of ensemble.members) expect(await member.role()).toBeNull();
 });
 
@@ -195,7 +197,7 @@ test.each([
     const refusal =
       /from 127\.0\.0\.1:\d+ is closed: as server 1, it (closed the connection during authentication|does not authenticate)/;
     if (leader.kind === 'zoodeck')
-      await until('the refusal is told', () => (refusal.test(leader.output()) ? true : undefined));
+      await until('the refusal is reported', () => (refusal.test(leader.output()) ? true : undefined));
     await expectOneEnsembleOf(ensemble, [2, 3]);
     expect(await first.role()).toBeNull();
   },

@@ -56,25 +56,28 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['Apache’s that ours leads', ['apache', 'apache', 'zoodeck', 'apache']],
 ];
 
-testMatrix(mixtures, { long: ['Apache’s'] })('members of %s join, change and leave', async (_name, kinds) => {
-  const ensemble = await startReconfigurable(kinds, { joiners: [4] });
-  const lines = ensemble.members.map((member) => serverLine(member));
-  expect(await untilMembers(ensemble, lines.slice(0, 3))).toMatch(/\nversion=100000000$/);
-  const steps = [
-    joins,
-    observes,
-    movesClientPort,
-    movesLeader,
-    leaderLeaves,
-    expectSameFiles,
-    survivesRestart,
-  ];
-  // The stack of a client's error does not show the caller.
-  for (const step of steps)
-    await step(ensemble, lines).catch((cause: unknown) => {
-      throw new Error(`${step.name}: ${String(cause)}`, { cause });
-    });
-});
+testMatrix(mixtures, { long: ['Apache’s'] })(
+  'members join, change role and ports, and leave (%s)',
+  async (_name, kinds) => {
+    const ensemble = await startReconfigurable(kinds, { joiners: [4] });
+    const lines = ensemble.members.map((member) => serverLine(member));
+    expect(await untilMembers(ensemble, lines.slice(0, 3))).toMatch(/\nversion=100000000$/);
+    const steps = [
+      joins,
+      observes,
+      movesClientPort,
+      movesLeader,
+      leaderLeaves,
+      expectSameFiles,
+      survivesRestart,
+    ];
+    // The stack of a client's error does not show the caller.
+    for (const step of steps)
+      await step(ensemble, lines).catch((cause: unknown) => {
+        throw new Error(`${step.name}: ${String(cause)}`, { cause });
+      });
+  },
+);
 
 /** Server 4 follows without a vote until it becomes a member. A watch reports the change. */
 async function joins(ensemble: MixedEnsemble, lines: readonly string[]): Promise<void> {
@@ -223,47 +226,50 @@ function hasOwnLine(ensemble: MixedEnsemble, member: EnsembleMember): boolean {
     .includes(`server.${member.id}=`);
 }
 
-testMatrix(memberKinds, { long: ['apache'] })('what a reconfig is refused for (%s)', async (kind) => {
-  const ensemble = await startReconfigurable([kind, kind, kind]);
-  const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
-  const far = (id: number): string => `server.${id}=127.0.0.1:${id}1:${id}2;127.0.0.1:${id}3`;
-  const refused: [Change, string][] = [
-    [{ leaving: '1', version: 5n }, 'BADVERSION'],
-    [{ leaving: '2,3' }, 'BADARGUMENTS'],
-    [{ leaving: 'two' }, 'MARSHALLINGERROR'],
-    [{ joining: 'server.7' }, 'BADARGUMENTS'],
-    [{ joining: 'server.7=127.0.0.1:71:72' }, 'BADARGUMENTS'],
-    [{ joining: 'server.7=127.0.0.1:71:72:king;73' }, 'BADARGUMENTS'],
-    [{ members: `${serverLine(one)},nonsense=3` }, 'BADARGUMENTS'],
-    [{ members: serverLine(one) }, 'BADARGUMENTS'],
-    [{ joining: `${far(7)},${far(8)}`, leaving: '2,3' }, 'NEWCONFIGNOQUORUM'],
-    [{ members: [serverLine(one), far(7), far(8)].join('\n') }, 'NEWCONFIGNOQUORUM'],
-  ];
-  for (const ids of [[1], [3]]) {
-    const client = superClient(ensemble, ids);
-    for (const [asked, error] of refused)
-      await expect(
-        client.reconfig(asked),
-        JSON.stringify(asked.joining ?? asked.members ?? asked.leaving),
-      ).rejects.toThrow(error);
-    const nobody = ensemble.client(ids);
-    await expect(nobody.reconfig({ leaving: '2' })).rejects.toThrow('NOAUTH');
-    // The request from kazoo's own test, with an ID and an address that our server would reject.
-    const odd = 'server.999=0.0.0.0:1234:2345:observer;3456';
-    await expect(nobody.reconfig({ joining: odd })).rejects.toThrow('NOAUTH');
-    await expect(nobody.reconfig({ leaving: '2', version: 5n })).rejects.toThrow('BADVERSION');
-  }
-  // Any client with write permission in the znode's ACL may reconfigure, and a full member list may be unchanged.
-  const client = superClient(ensemble, [1]);
-  await client.setACL('/zookeeper/config', openAcl, -1);
-  const nobody = ensemble.client([2]);
-  await nobody.sync('/zookeeper/config');
-  const members = [one, two, three].map((member) => serverLine(member));
-  const { data } = (await nobody.reconfig({ members: members.join(',') })).value;
-  const version = BigInt(`0x${/version=(.*)$/.exec(data!.toString())![1]}`);
-  await nobody.reconfig({ leaving: '1', version });
-  await untilMembers(ensemble, members.slice(1));
-});
+testMatrix(memberKinds, { long: ['apache'] })(
+  'rejects invalid and unauthorized reconfigs with the expected error (%s)',
+  async (kind) => {
+    const ensemble = await startReconfigurable([kind, kind, kind]);
+    const [one, two, three] = ensemble.members as [EnsembleMember, EnsembleMember, EnsembleMember];
+    const far = (id: number): string => `server.${id}=127.0.0.1:${id}1:${id}2;127.0.0.1:${id}3`;
+    const refused: [Change, string][] = [
+      [{ leaving: '1', version: 5n }, 'BADVERSION'],
+      [{ leaving: '2,3' }, 'BADARGUMENTS'],
+      [{ leaving: 'two' }, 'MARSHALLINGERROR'],
+      [{ joining: 'server.7' }, 'BADARGUMENTS'],
+      [{ joining: 'server.7=127.0.0.1:71:72' }, 'BADARGUMENTS'],
+      [{ joining: 'server.7=127.0.0.1:71:72:king;73' }, 'BADARGUMENTS'],
+      [{ members: `${serverLine(one)},nonsense=3` }, 'BADARGUMENTS'],
+      [{ members: serverLine(one) }, 'BADARGUMENTS'],
+      [{ joining: `${far(7)},${far(8)}`, leaving: '2,3' }, 'NEWCONFIGNOQUORUM'],
+      [{ members: [serverLine(one), far(7), far(8)].join('\n') }, 'NEWCONFIGNOQUORUM'],
+    ];
+    for (const ids of [[1], [3]]) {
+      const client = superClient(ensemble, ids);
+      for (const [asked, error] of refused)
+        await expect(
+          client.reconfig(asked),
+          JSON.stringify(asked.joining ?? asked.members ?? asked.leaving),
+        ).rejects.toThrow(error);
+      const nobody = ensemble.client(ids);
+      await expect(nobody.reconfig({ leaving: '2' })).rejects.toThrow('NOAUTH');
+      // The request from kazoo's own test, with an ID and an address that our server would reject.
+      const odd = 'server.999=0.0.0.0:1234:2345:observer;3456';
+      await expect(nobody.reconfig({ joining: odd })).rejects.toThrow('NOAUTH');
+      await expect(nobody.reconfig({ leaving: '2', version: 5n })).rejects.toThrow('BADVERSION');
+    }
+    // Any client with write permission in the znode's ACL may reconfigure, and a full member list may be unchanged.
+    const client = superClient(ensemble, [1]);
+    await client.setACL('/zookeeper/config', openAcl, -1);
+    const nobody = ensemble.client([2]);
+    await nobody.sync('/zookeeper/config');
+    const members = [one, two, three].map((member) => serverLine(member));
+    const { data } = (await nobody.reconfig({ members: members.join(',') })).value;
+    const version = BigInt(`0x${/version=(.*)$/.exec(data!.toString())![1]}`);
+    await nobody.reconfig({ leaving: '1', version });
+    await untilMembers(ensemble, members.slice(1));
+  },
+);
 
 test('a reconfig in the 3.10 format moves the TLS client port', async () => {
   const [first, second] = await freePorts(2);
@@ -295,7 +301,7 @@ test('a reconfig in the 3.10 format moves the TLS client port', async () => {
 });
 
 testMatrix(memberKinds, { long: ['apache'] })(
-  'without reconfigEnabled, and on a server of its own (%s)',
+  'rejects a reconfig without reconfigEnabled and on a standalone server (%s)',
   async (kind) => {
     const ensemble = await startReconfigurable([kind, kind], { config: { reconfigEnabled: false } });
     await expect(superClient(ensemble).reconfig({ leaving: '5' })).rejects.toThrow('RECONFIGDISABLED');
@@ -316,28 +322,31 @@ testMatrix(memberKinds, { long: ['apache'] })(
   },
 );
 
-testMatrix(memberKinds, { long: ['apache'] })('one reconfig at a time (%s)', async (kind) => {
-  const ensemble = await startReconfigurable([kind, kind, kind]);
-  const client = superClient(ensemble, [3]);
-  await client.getConfig();
-  const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
-  const before = await proposals();
-  // Suspended followers do not acknowledge, so the first reconfig stays in progress.
-  await suspendAll([ensemble.member(1), ensemble.member(2)]);
-  const first = client.reconfig({ leaving: '1' });
-  const second = client.reconfig({ leaving: '2' });
-  const refused = expect(second).rejects.toThrow('RECONFIGINPROGRESS');
-  // A request is outstanding before it is checked. Only the proposal of its error shows that it was refused.
-  await until('both are proposed', async () => (await proposals()) >= before + 2 || undefined);
-  ensemble.member(1).resume();
-  ensemble.member(2).resume();
-  await first;
-  await refused;
-  await untilMembers(
-    ensemble,
-    ensemble.members.slice(1).map((member) => serverLine(member)),
-  );
-});
+testMatrix(memberKinds, { long: ['apache'] })(
+  'rejects a reconfig while another is in progress (%s)',
+  async (kind) => {
+    const ensemble = await startReconfigurable([kind, kind, kind]);
+    const client = superClient(ensemble, [3]);
+    await client.getConfig();
+    const proposals = async () => Number((await mntr(ensemble.member(3).port)).get('proposal_count'));
+    const before = await proposals();
+    // Suspended followers do not acknowledge, so the first reconfig stays in progress.
+    await suspendAll([ensemble.member(1), ensemble.member(2)]);
+    const first = client.reconfig({ leaving: '1' });
+    const second = client.reconfig({ leaving: '2' });
+    const refused = expect(second).rejects.toThrow('RECONFIGINPROGRESS');
+    // A request is outstanding before it is checked. Only the proposal of its error shows that it was refused.
+    await until('both are proposed', async () => (await proposals()) >= before + 2 || undefined);
+    ensemble.member(1).resume();
+    ensemble.member(2).resume();
+    await first;
+    await refused;
+    await untilMembers(
+      ensemble,
+      ensemble.members.slice(1).map((member) => serverLine(member)),
+    );
+  },
+);
 
 const trios: [string, readonly MemberKind[]][] = [
   ['ours', ['zoodeck', 'zoodeck', 'zoodeck']],
@@ -346,7 +355,7 @@ const trios: [string, readonly MemberKind[]][] = [
 ];
 
 testMatrix(trios, { long: ['ours and Apache’s'] })(
-  'a leader dies over a reconfig (%s): it holds everywhere or nowhere',
+  'a reconfig applies on all members or none if the leader dies during it (%s)',
   async (_name, kinds) => {
     const ensemble = await startReconfigurable(kinds);
     const client = superClient(ensemble, [3]);

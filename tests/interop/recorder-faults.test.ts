@@ -27,7 +27,7 @@ const mixtures: [string, readonly MemberKind[]][] = [
   ['both, Apache’s leading', ['zoodeck', 'zoodeck', 'apache']],
 ];
 
-describeMatrix(mixtures, { long: ['Apache’s'] })('members of %s', (_name, kinds) => {
+describeMatrix(mixtures, { long: ['Apache’s'] })('ensemble: %s', (_name, kinds) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

@@ -30,7 +30,7 @@ const tls: RecorderTls = { ca: certificates.quorumCa, cert: cert!, key: key!, ch
 const sasl: RecorderLogin = { username: 'zookeeper', password: 'secret' };
 
 testMatrix(memberKinds, { long: ['zoodeck'] })(
-  'a recorder has both for members of %s, and says what is refused',
+  'a recorder connects to %s members with TLS and SASL, and reports a wrong password',
   async (kind) => {
     const ensemble = await startEnsemble({
       kinds: [kind, kind, kind],
@@ -57,7 +57,7 @@ testMatrix(memberKinds, { long: ['zoodeck'] })(
       recorder.start();
       recorder.follow(leader);
       await recorder.reached(zxid);
-      await until('the refusal is told', () =>
+      await until('the refusal is reported', () =>
         /rejected the user name or password|closed the connection during the TLS/.test(
           refused.status?.reason ?? '',
         )

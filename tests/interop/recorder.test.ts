@@ -11,7 +11,7 @@ import { removeDir, tempDir } from '../support/temp';
 
 const bytes = (value: string): Buffer => Buffer.from(value);
 
-describeMatrix(memberKinds, { long: ['zoodeck'] })('behind three members of %s', (kind) => {
+describeMatrix(memberKinds, { long: ['zoodeck'] })('with three %s members', (kind) => {
   let ensemble: MixedEnsemble;
   let client: ZooKeeperClient;
   let folder: string;

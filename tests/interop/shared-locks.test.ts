@@ -45,7 +45,7 @@ async function contend(client: ZooKeeperClient, lock: Lock, options: LockOptions
   return met;
 }
 
-describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('at a member of %s', (kind) => {
+describeMatrix<MemberKind>(['apache', 'zoodeck'], { long: ['apache'] })('on a server of kind %s', (kind) => {
   let member: Member;
   beforeAll(async () => {
     member = await startMember(kind);

@@ -111,7 +111,7 @@ const copyOf = (of: ClusterSettings): Promise<TreeSource> =>
     return tree.origin.source === 'recorder' ? tree : undefined;
   });
 
-describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a member of %s', (kind) => {
+describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a member of kind %s', (kind) => {
   let ensemble: MixedEnsemble;
   let host: ServicesHost;
   let client: ZooKeeperClient;

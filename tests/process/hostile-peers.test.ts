@@ -78,7 +78,7 @@ function warnings(member: EnsembleMember): string[] {
 /** Waits for a member to log a line, and marks the line as expected. */
 async function told(member: EnsembleMember, line: string): Promise<void> {
   expected.get(member.id)!.add(line);
-  await until(`server ${member.id} tells: ${line}`, () => warnings(member).includes(line) || undefined);
+  await until(`server ${member.id} logs: ${line}`, () => warnings(member).includes(line) || undefined);
 }
 
 /** Sends bytes to a port, and expects a disconnect and a log line. */

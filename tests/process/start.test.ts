@@ -154,7 +154,7 @@ describe('from start to stop', () => {
     const { pid } = started.child;
     const [serverPid] = (await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).split(' ');
     process.kill(Number(serverPid), 'SIGKILL');
-    await until('it is told', () =>
+    await until('it is reported', () =>
       started.child.output().includes('The bundled server stopped (signal SIGKILL)') ? true : undefined,
     );
     await until('it serves again', async () => ((await isListening(started.serverPort)) ? true : undefined));
@@ -206,7 +206,7 @@ describe('the ensemble', () => {
     const zkServer = (command: string) =>
       runToEnd(path.join(root, 'server/bin/zkServer'), [command, path.join(started.data, 'zk2', 'zoo.cfg')]);
     expect(await zkServer('stop')).toContain('STOPPED');
-    await until('it is told', () =>
+    await until('it is reported', () =>
       started.child.output().includes('Member zk2 was stopped externally') ? true : undefined,
     );
     expect(await zkServer('start')).toContain('STARTED');

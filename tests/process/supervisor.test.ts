@@ -77,7 +77,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     await new Writer(members[3]!.clientPort).create('/before', 'x');
     process.kill(await pidOf(leader), 'SIGKILL');
     await until(
-      'it is told',
+      'it is reported',
       () =>
         told.some((line) =>
           line.startsWith(`Member ${leader.name} stopped (signal SIGKILL) and is started again in 1 s`),
@@ -104,7 +104,7 @@ describe.each(kinds)('an ensemble of %s', (kind) => {
     expect(pid).toBe(await pidOf(zk2));
     process.kill(pid, 'SIGTERM');
     await until(
-      'it is told',
+      'it is reported',
       () => told.some((line) => line.startsWith('Member zk2 was stopped externally')) || undefined,
     );
     expect(existsSync(pidFile)).toBe(false);

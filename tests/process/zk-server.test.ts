@@ -102,7 +102,7 @@ test('a background server ignores SIGHUP, and a foreground server shuts down cle
   expect(await run('start', configFile)).toMatchObject({ code: 0 });
   process.kill(Number(fs.readFileSync(pidFile(), 'utf8')), 'SIGHUP');
   await until(
-    'the server told of the signal',
+    'the server logs the signal',
     () => fs.readFileSync(path.join(home, 'data', 'zkServer.out'), 'utf8').includes('SIGHUP') || undefined,
   );
   expect(await run('status', configFile)).toMatchObject({ code: 0 });

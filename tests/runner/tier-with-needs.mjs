@@ -80,7 +80,7 @@ async function runFiles(tier, files) {
       return own.length === 0 ? [] : [vitestStep(name, own, { wrap, rows })];
     });
 
-  /** Each lane is a list of steps that run in turn. */
+  /** Each lane is a list of steps that run in sequence. */
   const sideBySide = (lanes, isPossible = true) =>
     Promise.all((isPossible ? lanes : [lanes.flat()]).map((names) => run.inTurn(chosen(...names))));
 
@@ -89,9 +89,9 @@ async function runFiles(tier, files) {
   if (await run.inTurn([buildStep])) {
     // The archives only pay off in a run with dozens of JVMs.
     if (countWith('releases') >= 10) await run.inTurn([classArchivesStep]);
-    // They fill the gaps of all other steps.
+    // The seed runs use the idle time of all other steps.
     const seeds = run.inTurn(chosen('seeds'));
-    // Some tests of servers and of the image make networks, so no browser may run beside them.
+    // Some server and image tests create networks, so no browser may run at the same time.
     await sideBySide([['servers', 'releases'], ['image']]);
     await sideBySide([['browser'], ['field', 'background']], canUnshare);
     await sideBySide([['heavy'], ['outages']], canUnshare);

@@ -277,11 +277,11 @@ export class Checker {
     const found = at === undefined ? undefined : this.truth[at];
     if (found?.sessionId !== client.sessionId || found.cxid !== asked.xid)
       this.world.fail(
-        `${client.name} was told that ${asked.op} ${asked.path} is ${zxid.toString(16)}, which is ${found?.what}`,
+        `${client.name} got the reply that ${asked.op} ${asked.path} is ${zxid.toString(16)}, which is ${found?.what}`,
       );
     if (zxid <= asked.floor)
       this.world.fail(
-        `${client.name} wrote ${zxid.toString(16)}, before ${asked.floor.toString(16)} that was told earlier`,
+        `${client.name} wrote ${zxid.toString(16)}, before ${asked.floor.toString(16)} that it saw earlier`,
       );
     if (zxid > this.acknowledgedZxid) this.acknowledgedZxid = zxid;
   }

@@ -102,7 +102,7 @@ export class TreeLook implements LensReader {
   }
 
   private find(path: string): Kept | null {
-    if (pathError(path) !== null) throw new Error(`A lens asks for ${path}, which is no path`);
+    if (pathError(path) !== null) throw new Error(`A lens asks for ${path}, which is not a valid path`);
     this.asked.add(path);
     const kept = this.kept.get(path) ?? null;
     if (kept?.planted.isHidden === true) throw new HiddenZnodeError(path);

@@ -14,7 +14,7 @@ function targetOf(file, specifier) {
 function allowedOf(layer) {
   const rule = layers[layer];
   if (Array.isArray(rule)) return rule.join(', ') || 'nothing';
-  return `${rule.may.join(', ')}, and what stands in earlier lines of its order`;
+  return `${rule.may.join(', ')}, and the earlier groups of its order`;
 }
 
 export const importDirection = {

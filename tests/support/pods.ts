@@ -21,17 +21,17 @@ import {
   type StatefulSet,
 } from './kubernetes';
 
-/** The pods of a StatefulSet, started as the kubelet starts them, and asked by the probes of their manifests. */
+/** Starts the pods of a StatefulSet as the kubelet does, and runs the probes from their manifests. */
 
 export interface Pod {
   readonly container: Container;
   /** Updates the mounted ConfigMaps and Secrets. */
   update(sources: Sources): void;
-  /** Whether the kubelet would count the probe as passed, and what it was answered. */
+  /** Whether the kubelet would count the probe as passed, and the probe's output. */
   probe(name: ProbeName): Promise<{ readonly passed: boolean; readonly output: string }>;
 }
 
-/** Where a pod runs: its place in the network, and the file with the names that the cluster's DNS knows. */
+/** Where a pod runs: its network node, and a hosts file with the names in the cluster's DNS. */
 export interface Placement {
   readonly home: string;
   readonly network: MemberNetwork;
@@ -40,7 +40,7 @@ export interface Placement {
   readonly sources: Sources;
 }
 
-/** A volume as a container with this `fsGroup` finds it. */
+/** Creates a volume as a container with this `fsGroup` would see it. */
 function volumeOf(folder: string, group: number): string {
   mkdirSync(folder, { recursive: true });
   chownSync(folder, 0, group);
@@ -48,7 +48,7 @@ function volumeOf(folder: string, group: number): string {
   return folder;
 }
 
-/** As the kubelet does it: each file is a link through `..data`, and one rename replaces them all. */
+/** Like the kubelet, links each file through `..data`, so that one rename replaces them all. */
 function project(folder: string, files: Files, group: number, mode = 0o644): void {
   mkdirSync(folder, { recursive: true });
   const version = mkdtempSync(path.join(folder, '..version-'));

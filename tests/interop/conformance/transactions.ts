@@ -47,7 +47,7 @@ export const transactionScenarios = [
       create('/t/s-', createFlags.ephemeralSequential),
     ]);
   }),
-  scenario('one that fails leaves nothing, and tells which operation failed', async (s) => {
+  scenario('a failed transaction changes nothing, and reports which operation failed', async (s) => {
     await s.open('a');
     await s.call('a', 'create', node('/f'));
     await multi(s, 'a', [create('/f/a'), create('/f/b'), create('/f'), create('/f/c')]);
@@ -59,42 +59,45 @@ export const transactionScenarios = [
     await s.call('a', 'getChildren2', { path: '/f', watch: false });
     await s.call('a', 'create', node('/f/s-', '', createFlags.persistentSequential));
   }),
-  scenario('whichever part fails, all are told, nothing is left and sequence numbers go back', async (s) => {
-    await s.open('a');
-    await s.open('b');
-    await s.call('a', 'create', node('/fp'));
-    await s.call('b', 'getChildren', { path: '/fp', watch: true });
-    await s.call('b', 'getData', { path: '/fp', watch: true });
-    const parts: readonly MultiOp[] = [
-      create('/fp/a'),
-      create('/fp/s-', createFlags.ephemeralSequential, 'create2'),
-      set('/fp'),
-      check('/fp/a', 0),
-      remove('/fp/a', 0),
-    ];
-    const failures: readonly MultiOp[] = [
-      create('/fp'),
-      create('/none/x'),
-      create('bad'),
-      remove('/none'),
-      remove('/fp', 9),
-      remove('/'),
-      set('/none'),
-      set('/fp', 9),
-      check('/none', 0),
-      check('/fp', 9),
-      { op: 'create', path: '/fp/acl', data: null, acl: [], flags: 0 },
-    ];
-    for (const failure of failures)
-      for (let at = 0; at <= parts.length; at += 1)
-        await multi(s, 'a', [...parts.slice(0, at), failure, ...parts.slice(at)]);
-    await s.settle('b');
-    await s.call('a', 'getChildren2', { path: '/fp', watch: false });
-    await s.call('a', 'create', node('/fp/s-', '', createFlags.persistentSequential));
-    await multi(s, 'a', parts);
-    await s.settle('b');
-    await s.call('a', 'getChildren2', { path: '/fp', watch: false });
-  }),
+  scenario(
+    'whichever operation fails, each gets a result, nothing changes and sequence numbers roll back',
+    async (s) => {
+      await s.open('a');
+      await s.open('b');
+      await s.call('a', 'create', node('/fp'));
+      await s.call('b', 'getChildren', { path: '/fp', watch: true });
+      await s.call('b', 'getData', { path: '/fp', watch: true });
+      const parts: readonly MultiOp[] = [
+        create('/fp/a'),
+        create('/fp/s-', createFlags.ephemeralSequential, 'create2'),
+        set('/fp'),
+        check('/fp/a', 0),
+        remove('/fp/a', 0),
+      ];
+      const failures: readonly MultiOp[] = [
+        create('/fp'),
+        create('/none/x'),
+        create('bad'),
+        remove('/none'),
+        remove('/fp', 9),
+        remove('/'),
+        set('/none'),
+        set('/fp', 9),
+        check('/none', 0),
+        check('/fp', 9),
+        { op: 'create', path: '/fp/acl', data: null, acl: [], flags: 0 },
+      ];
+      for (const failure of failures)
+        for (let at = 0; at <= parts.length; at += 1)
+          await multi(s, 'a', [...parts.slice(0, at), failure, ...parts.slice(at)]);
+      await s.settle('b');
+      await s.call('a', 'getChildren2', { path: '/fp', watch: false });
+      await s.call('a', 'create', node('/fp/s-', '', createFlags.persistentSequential));
+      await multi(s, 'a', parts);
+      await s.settle('b');
+      await s.call('a', 'getChildren2', { path: '/fp', watch: false });
+    },
+  ),
   scenario('what may not be done fails its transaction and nothing later', async (s) => {
     await s.open('a');
     const readable = [{ perms: 1, scheme: 'world', id: 'anyone' }];

@@ -43,7 +43,7 @@ afterAll(async () => {
 });
 
 test('reports a mismatched setting and a slow network, each with its member', async () => {
-  const found = await until('both are told', async () => {
+  const found = await until('both are reported', async () => {
     const lines = await linesOf('shop');
     const line = (kind: string) => lines.find(({ problem }) => problem.kind === kind);
     const [settings, network] = [line('settingsDiffer'), line('slowNetwork')];

@@ -42,7 +42,7 @@ const lineOf = async (kind: Problem['kind']): Promise<Line | undefined> =>
 /** Advances the console's clock while waiting, so that a new condition seems to have lasted for minutes. */
 const untilTold = (kind: Problem['kind'], words: RegExp): Promise<Line> =>
   until(
-    `${kind} is told`,
+    `${kind} is reported`,
     async () => {
       await clock.advance(2_000);
       const line = await lineOf(kind);
@@ -62,7 +62,7 @@ async function queueUp(path: string, names: LockNames): Promise<Held> {
   const held = await acquire(clients[0]!, 0);
   for (const [index, client] of clients.entries())
     if (index > 0) acquire(client, index).catch(() => undefined);
-  await until(`all stand in line at ${path}`, async () => {
+  await until(`all are queued at ${path}`, async () => {
     const { children } = (await clients[0]!.getChildren(path)).value;
     return children.length === clients.length ? true : undefined;
   });

@@ -8,7 +8,7 @@ import { projectFiles, root } from '../../support/project-files.mjs';
 import { removeDir, tempDir } from '../../support/temp';
 import { until } from '../../support/wait';
 
-/** Stands in for the launcher: it loads a source, and records its start and its graceful stop. */
+/** Replaces the launcher: it loads a source, and records its start and its graceful stop. */
 const program = `
 import { appendFileSync } from 'node:fs';
 const record = (line) => appendFileSync(new URL('events', import.meta.url), line + '\\n');

@@ -27,7 +27,7 @@ test('rejects a duplicate member ID, and notifies a member whose ID is taken ove
     { op: 'delete', path: '/g/one', version: -1 },
     { op: 'create', ...taken },
   ]);
-  await until('the member is told', () => faults.find((error) => error instanceof IdTaken));
+  await until('the member is notified', () => faults.find((error) => error instanceof IdTaken));
   await a.client.delete('/g/one', -1);
   await until('it is back', async () =>
     (await a.client.exists('/g/one')).value?.ephemeralOwner === b.client.status.sessionId ? true : undefined,

@@ -137,7 +137,7 @@ test('notifies a holder of a revocation request and of the removal of its znode'
   await asked;
   expect(held.lost.aborted).toBe(false);
   await other.client.delete(held.path, -1);
-  await until('it is told', () => held.lost.aborted || undefined);
+  await until('it is reported', () => held.lost.aborted || undefined);
   expect(held.lost.reason).toMatchObject({ name: 'SessionLost', message: `${held.path} was removed` });
   expect(held.certainForMs).toBe(0);
 });

@@ -33,7 +33,7 @@ test('a worker is notified when its claim is removed, and the next worker gets t
   const [claim] = (await b.client.getChildren('/queue/claims')).value.children;
   await b.client.delete(`/queue/claims/${claim}`, -1);
   const second = await theirs.take();
-  await until('it is told', () => first.lost.aborted || undefined);
+  await until('it is reported', () => first.lost.aborted || undefined);
   expect([await first.done(), await ours.size(), await second.done()]).toEqual([false, 1, true]);
 });
 

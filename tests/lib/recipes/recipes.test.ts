@@ -55,7 +55,7 @@ describe('lock', () => {
         }),
       );
       await until(
-        'it stands in the queue',
+        'it is queued',
         async () => (await client.getChildren('/locks/a')).value.children.length === index + 1 || undefined,
       );
     }

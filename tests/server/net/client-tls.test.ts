@@ -233,7 +233,7 @@ test('with client.certReload, reloads certificates and keeps existing connection
   await stage.open('a');
   await writeFile(file, 'half');
   await until(
-    'the fault is told',
+    'the error is reported',
     () => warnings().some((line) => line.includes('stay in use')) || undefined,
   );
   expect(await ask(memberStore)).toBe('imok');

@@ -30,7 +30,7 @@ async function toldOf(changes: readonly ChangeDraft[], nodes: string[], subtrees
   told.watch({ type: 'watch', id: 1, nodes, subtrees, ended: { nodes: [], subtrees: [] } }, 7n, true);
   expect(heard).toMatchObject([{ type: 'watched', id: 1, zxid: '0x7' }]);
   for (const one of changes) told.add(one);
-  return until('changes are told', () => {
+  return until('changes are reported', () => {
     const last = heard.at(-1)!;
     return last.type === 'changed' ? last : undefined;
   });

@@ -227,7 +227,7 @@ test('closes idle connections and stalled handshakes', async () => {
     socket.write(Buffer.from(first, 'hex'));
     await new Promise((resolve) => socket.on('close', resolve));
   }
-  await until('both are told', () => (lines.length === 2 ? true : undefined));
+  await until('both are reported', () => (lines.length === 2 ? true : undefined));
   expect(lines[0]).toContain('it did not start the handshake within 200 ms');
   expect(lines[1]).toContain('200 ms');
 });
@@ -281,7 +281,7 @@ test('with reloadCertFiles, reloads certificates when their file changes', async
   const { port, lines } = await serve(tlsOf('changing', { reloadCertFiles: true }));
   expect(await say(transportWith(tlsOf('member')), port)).toContain('CN=stranger');
   await writeFile(stores.changing!.location, 'half');
-  await until('the fault is told', () => lines.some((line) => line.includes('stay in use')) || undefined);
+  await until('the error is reported', () => lines.some((line) => line.includes('stay in use')) || undefined);
   await writeFile(stores.changing!.location, certificates.memberStore);
   await until('they are read', () => lines.some((line) => line.includes('were reloaded')) || undefined);
   expect(await say(transportWith(tlsOf('member')), port)).toBe('hello');

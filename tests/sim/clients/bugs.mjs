@@ -65,7 +65,7 @@ export const bugs = {
     from: 'this.hasEnded ? 0 : Math.max(0, this.client.certainForMs - this.marginMs)',
     to: 'this.hasEnded ? 0 : 1_000',
   },
-  'stands in line though the numbers of sequential znodes have ended': {
+  'queues although the sequence numbers are exhausted': {
     story: 'lock',
     file: 'lib/recipes/place.ts',
     from: '=> hasOrder(counterOf(name))',

@@ -11,7 +11,9 @@ function range(text: string): readonly [number, number] {
 }
 
 const options = new Command('sim:clients')
-  .option('--seeds <from..to>', 'which seeds; a single one is told with its story', range, [1, 400] as const)
+  .option('--seeds <from..to>', 'which seeds; a single one is printed with its trace', range, [
+    1, 400,
+  ] as const)
   .addOption(new Option('--story <name>', 'one story for all seeds').choices(storyNames))
   .option('--first', 'stop after the first failure', false)
   .addHelpText('after', '  --bug <name>         a bug to put in, to see that it is found (bugs.mjs)')

@@ -30,7 +30,7 @@ class Holders {
     const sure = this.othersOf(party, ({ held: theirs }) => !theirs.lost.aborted);
     const untold = sure.filter(({ process }) => !process.isBehind);
     if (untold.length >= this.max)
-      this.stage.wrong(`${party.name} holds it, and ${untold[0]!.name} was not told that it may be lost`);
+      this.stage.wrong(`${party.name} holds it, and ${untold[0]!.name} was not notified that it may be lost`);
   }
 
   /** One step of a holder's work. Does nothing if the holder is not certain that it still holds. */

@@ -123,7 +123,7 @@ function nowOf({ children, births }: Parent, { path }: SentChange, most: number)
 }
 
 test('never reports a wrong outcome, and always decides if no other client wrote', () => {
-  const told = new Map<string, number>();
+  const reported = new Map<string, number>();
   fc.assert(
     fc.property(
       ...[fc.constantFrom(...kinds), others, others, others, fc.boolean(), fc.integer({ min: 1, max: 4 })],
@@ -223,9 +223,9 @@ test('a reconfig counts as applied if the configuration changed and matches the 
     before,
     intended: { dataHash: null, aclHash: null },
   };
-  const told = (value: string, isAsRequested: boolean) =>
+  const reported = (value: string, isAsRequested: boolean) =>
     outcomeOf(change, { nodes: [{ ...seen('/c', { value }), isAsRequested }], births: null }).found;
-  expect([told('version=1', true), told('version=2', true), told('version=2', false)]).toEqual([
+  expect([reported('version=1', true), reported('version=2', true), reported('version=2', false)]).toEqual([
     ...['notApplied', 'applied', 'unclear'],
   ]);
 });

@@ -43,7 +43,7 @@ test('users see their login details and why each of their roles does not grant a
   expect((await ask(asUser('ann'), { ...question, cluster: 'vault' })).status).toBe(404);
 });
 
-test('checking another user requires the audit permission and shows only that cluster’s roles', async () => {
+test('checking another user requires the `audit` permission and shows only that cluster’s roles', async () => {
   const question = { user: 'ann', groups: 'orders, staff', cluster: 'shop', right: 'edit', path: '/orders' };
   expect((await ask(asUser('bob'), question)).status).toBe(403);
   const { answer, text } = await ask(asUser('carl', 'audit'), question);

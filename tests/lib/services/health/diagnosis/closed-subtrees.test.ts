@@ -46,7 +46,7 @@ test('reports a subtree after a denied read until its ACL allows the console acc
   expect(closed()).toEqual([]);
   const console = clusterSession(one).use();
   await expect(console.getChildren('/vault')).rejects.toThrow();
-  expect(await until('it is told', () => (closed().length > 0 ? closed() : undefined))).toMatchObject([
+  expect(await until('it is reported', () => (closed().length > 0 ? closed() : undefined))).toMatchObject([
     { path: '/vault', readers: null },
   ]);
   scene.client.addAuthInfo('digest', Buffer.from('vault:secret'));
