@@ -136,7 +136,7 @@ test('never reports a wrong outcome, and always decides if no other client wrote
         const isMade = isSent && sent.make();
         act(parent, after);
         const { found, why, node } = outcomeOf(sent.change, nowOf(parent, sent.change, most));
-        told.set(`${kind} ${found}`, (told.get(`${kind} ${found}`) ?? 0) + 1);
+        reported.set(`${kind} ${found}`, (reported.get(`${kind} ${found}`) ?? 0) + 1);
         if (found === 'notApplied') expect([why, isMade]).toEqual([why, false]);
         const isAlone = before.length + after.length === 0;
         if (isAlone) expect(found).toBe(isMade ? 'applied' : 'notApplied');
@@ -152,7 +152,7 @@ test('never reports a wrong outcome, and always decides if no other client wrote
     ),
     { seed: 20_260, numRuns: 6_000 },
   );
-  for (const kind of kinds) expect(told.get(`${kind} applied`) ?? 0, kind).toBeGreaterThan(20);
+  for (const kind of kinds) expect(reported.get(`${kind} applied`) ?? 0, kind).toBeGreaterThan(20);
 });
 
 const born = (more: Partial<Child>): Child => ({
