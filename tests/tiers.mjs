@@ -76,7 +76,6 @@ export const projects = [
     exclude: [installedInBrowser, buildsImage, buildsFromGit],
     timeoutMs: hangMs,
   },
-  { name: 'install-git', step: 'background', include: [buildsFromGit], timeoutMs: hangMs },
   { name: 'lenses', step: 'servers', include: ['tests/lenses/*.test.ts'], timeoutMs: hangMs },
   {
     name: 'e2e',
@@ -102,6 +101,7 @@ export const projects = [
   { name: 'sim-more', step: 'seeds', include: [moreSeeds], timeoutMs: 5_400_000 },
   { name: 'process-releases', step: 'releases', include: [otherReleases], timeoutMs: hangMs },
   { name: 'install-image', step: 'image', include: [buildsImage], timeoutMs: hangMs },
+  { name: 'install-git', step: 'background', include: [buildsFromGit], timeoutMs: hangMs },
   { name: 'lenses-long', step: 'lenses', include: ['tests/lenses/long/*.test.ts'], timeoutMs: 400_000 },
 ];
 
@@ -119,8 +119,8 @@ export const steps = {
   // These three compute for minutes without a deadline. They do so at the lowest priority, while the tests beside them wait.
   image: { tier: 'long', workers: 1 },
   seeds: { tier: 'long', workers: 1 },
-  background: { tier: 'system', workers: 1 },
-  // `field` and then `background` run beside it.
+  background: { tier: 'long', workers: 1 },
+  // `field` runs beside it, and in the long tier `background`.
   browser: { tier: 'system', workers: Math.min(cores, 6) },
   // Chromium aborts its requests when the networks of its machine change, and this file changes them.
   outages: { tier: 'system', workers: 1, hasOwnNetwork: true },
