@@ -48,7 +48,6 @@ const clientLabel = z.object({
 });
 export type ClientLabel = z.infer<typeof clientLabel>;
 export const clientLabelsResponse = z.object({ labels: z.array(clientLabel) });
-export type ClientLabelsResponse = z.infer<typeof clientLabelsResponse>;
 
 /** PUT /client-labels sets the label of an address or a range. Null deletes it. */
 export const clientLabelInput = z.object({

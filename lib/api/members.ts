@@ -135,7 +135,6 @@ export const membersReading = readingHead.extend({
 });
 export type MembersView = z.infer<typeof membersReading>;
 export const membersResponse = z.object({ reading: membersReading.nullable() });
-export type MembersResponse = z.infer<typeof membersResponse>;
 
 /** `since`: when the user began the restart, in epoch ms. Members restarted after that count as done. */
 export const restartQuery = z.object({ since: z.coerce.number().int().positive().optional() });

@@ -17,7 +17,6 @@ export const searchRequest = z.object({
   places: z.array(z.enum(searchFields)).min(1).max(3),
   matchCase: z.boolean().default(false),
 });
-export type SearchRequest = z.input<typeof searchRequest>;
 
 export const searchResult = z.object({
   path: z.string(),
