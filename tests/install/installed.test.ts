@@ -1,5 +1,5 @@
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
-import { chmod, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, symlink, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { navigate } from '../e2e/navigation';
@@ -8,10 +8,12 @@ import { assistantOn } from '../support/assistant';
 import { launchBrowser, openPage } from '../support/browser';
 import { type Child, type ChildOptions, runToEnd, startChild } from '../support/child';
 import { HiddenNetwork } from '../support/hidden-network';
+import { root } from '../support/member';
 import { installPacked, userOf } from '../support/packed';
 import { ensemblePorts, freePort } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
+import { compileLibraryProgram } from './library-program';
 
 // Tests the package from `npm pack`, installed by one user and run by another who cannot write to the installation.
 let folder: string;
@@ -102,6 +104,16 @@ test('zkCli writes and reads, and zkData finds the same on disk', async () => {
   expect(await run('zkData', 'compare', path.join(dataDir(), 'zk1'), members[1]!)).toContain(
     'Nothing differs',
   );
+});
+
+test('a program uses the installed client and recipes with their types', async () => {
+  const project = path.join(folder, 'project');
+  await mkdir(path.join(project, 'node_modules'), { recursive: true });
+  await writeFile(path.join(project, 'package.json'), '{ "type": "module" }');
+  await symlink(path.join(folder, 'lib/node_modules/zoodeck'), path.join(project, 'node_modules/zoodeck'));
+  await symlink(path.join(root, 'node_modules/@types'), path.join(project, 'node_modules/@types'));
+  expect(await compileLibraryProgram(project)).toBe('');
+  expect(await run(process.execPath, path.join(project, 'main.js'), members[0]!)).toBe('true 1\ntrue 1\n');
 });
 
 test('zkRolling restarts each member of the ensemble in turn', async () => {

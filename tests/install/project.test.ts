@@ -11,6 +11,7 @@ import { userEnv, userOf } from '../support/packed';
 import { freePorts } from '../support/ports';
 import { removeDir, tempDir } from '../support/temp';
 import { until } from '../support/wait';
+import { compileLibraryProgram } from './library-program';
 
 // A project that depends on Zoodeck by its git URL, so npm clones, builds and packs it.
 let folder: string;
@@ -77,29 +78,7 @@ test('npx runs the commands of a package that came from a git URL', async () => 
   expect(await page.text()).toContain('Zoodeck');
 });
 
-const program = `
-import { isKeeperError, openAcl, parseConnectionString, ZooKeeperClient } from 'zoodeck/client';
-import { Lock } from 'zoodeck/recipes';
-
-const connection = parseConnectionString(process.argv[2] ?? '');
-if (typeof connection === 'string') throw new Error(connection);
-const client = new ZooKeeperClient({ connection, sessionTimeoutMs: 10_000 });
-client.connect();
-const held = await new Lock(client, '/lock').acquire();
-const fence: bigint = held.fence;
-await client.setData('/lock', Buffer.from('fence ' + fence), -1);
-const { value } = await client.getData('/lock');
-console.log(value.data?.toString() === 'fence ' + fence, value.stat.version);
-await held.release();
-const missing = await client.getData('/missing').catch((error: unknown) => error);
-console.log(isKeeperError(missing, 'NONODE'), openAcl.length);
-client.close();
-`;
-
 test('a program uses the client and the recipes with their types', async () => {
-  await writeFile(path.join(folder, 'main.ts'), program);
-  const options = ['--strict', '--module', 'nodenext', '--target', 'es2022', '--types', 'node'];
-  const tsc = path.join(root, 'node_modules/typescript/bin/tsc');
-  expect(await runToEnd(tsc, [...options, 'main.ts'], { cwd: folder })).toBe('');
+  expect(await compileLibraryProgram(folder)).toBe('');
   expect(await runToEnd(process.execPath, ['main.js', member], user)).toBe('true 1\ntrue 1\n');
 });
