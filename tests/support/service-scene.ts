@@ -1,4 +1,4 @@
-import { afterAll, beforeAll } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { AccessSettings } from '@/lib/config/access-settings';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -10,12 +10,14 @@ import { removeDir, tempDir } from './temp';
 
 /** The fixture for tests of the console's services: one of our servers in this process, and a separate client. */
 export interface ServiceScene {
-  /** All properties are available after `beforeAll`. */
+  /** All properties are available once the fixture is set up. */
   readonly server: InProcessServer;
   readonly client: ZooKeeperClient;
   /** A proxy to the same server. `client` does not use it. */
   readonly proxy: TcpProxy;
 }
+
+type Hook = (work: () => Promise<void>) => void;
 
 /**
  * Sets up the fixture before a file's tests and tears it down after them. `clustersOf` returns the configured clusters,
@@ -25,20 +27,21 @@ export function serviceScene(
   name: string,
   clustersOf: (port: number, proxyPort: number) => readonly ClusterSettings[],
   access?: AccessSettings,
+  [before, after]: readonly [Hook, Hook] = [beforeAll, afterAll],
 ): ServiceScene {
   let dir: string;
   let server: InProcessServer;
   let proxy: TcpProxy;
   let host: ServicesHost;
   let client: ZooKeeperClient;
-  beforeAll(async () => {
+  before(async () => {
     dir = await tempDir(name);
     server = await startInProcess(dir);
     proxy = await startTcpProxy(server.port);
     host = startServices(clustersOf(server.port, proxy.port), undefined, access);
     client = connectTo(server.port);
   });
-  afterAll(async () => {
+  after(async () => {
     client?.close();
     await host?.stop();
     await proxy?.stop();
@@ -57,3 +60,10 @@ export function serviceScene(
     },
   };
 }
+
+/** Like `serviceScene`, but each test gets a new server and a new console. */
+export const serviceScenePerTest = (
+  name: string,
+  clustersOf: (port: number, proxyPort: number) => readonly ClusterSettings[],
+  access?: AccessSettings,
+): ServiceScene => serviceScene(name, clustersOf, access, [beforeEach, afterEach]);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { FrameReader } from '@/lib/client/framing';
 import { Pacer } from '@/lib/data/subtree/pace';
@@ -43,10 +43,18 @@ beforeAll(async () => {
     });
   });
   direct = connectTo(server.port);
+  await plant(
+    direct,
+    Object.fromEntries(Array.from({ length: 400 }, (_, at) => [`/flat/n${at}`, 'v'.repeat(300)])),
+  );
+});
+beforeEach(() => {
+  Object.assign(seen, { codes: [], largest: 0, replyBytes: 0, cutsAt: -1 });
   client = connectTo(relay.port, { versionOf: () => '3.8.4' });
 });
+afterEach(() => client.close());
 afterAll(async () => {
-  await Promise.all([direct?.close(), client?.close()]);
+  await direct?.close();
   await relay?.stop();
   await server?.close();
   await removeDir(dir);
@@ -151,11 +159,6 @@ test('a batched walk returns the same results as single reads, within jute.maxbu
 const count = (code: number): number => seen.codes.filter((one) => one === code).length;
 
 test('values are read in few requests, and not at all by a walk that needs only Stats', async () => {
-  await plant(
-    direct,
-    Object.fromEntries(Array.from({ length: 400 }, (_, at) => [`/flat/n${at}`, 'v'.repeat(300)])),
-  );
-  Object.assign(seen, { codes: [], replyBytes: 0 });
   await walked(client, '/flat', {});
   expect(seen.replyBytes).toBeLessThan(400 * 120);
   await walked(client, '/flat', { data: true });
@@ -163,16 +166,14 @@ test('values are read in few requests, and not at all by a walk that needs only 
 });
 
 test('a lost connection in the middle of a batch loses no znode', async () => {
-  Object.assign(seen, { codes: [], cutsAt: 100 });
+  seen.cutsAt = 100;
   const options = { acl: true, data: true };
   expect(await walked(client, '/flat', options)).toEqual(await singly('/flat', options));
-  seen.cutsAt = -1;
 });
 
 test('a member that limits multiRead is read with single requests', async () => {
   await plant(direct, Object.fromEntries(Array.from({ length: 200 }, (_, at) => [`/tiny/n${at}`, 'v'])));
   const load = { batchSize: () => Promise.resolve(200), noteBatch: () => undefined };
-  seen.codes = [];
   const values = [];
   for await (const nodes of walkTree(
     { run: (work) => work(client), reads: new Pacer(1e9), load },

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as one from '@/app/api/clusters/[cluster]/backups/[id]/route';
 import * as all from '@/app/api/clusters/[cluster]/backups/route';
 import type { BackupSchedule, BackupSettings, BackupsResponse } from '@/lib/api/backups';
@@ -21,6 +21,8 @@ let folder: string;
 let server: InProcessServer;
 let host: ServicesHost;
 let client: ZooKeeperClient;
+/** When the last backup of each schedule ended. */
+const runs = new Map<string, number>();
 
 const settings = (more: Partial<BackupSettings> = {}): BackupSettings => ({
   ...{ name: 'config', paths: ['/app'], when: `daily at ${farTime}`, timeZone: 'UTC', folder, keep: 2 },
@@ -31,7 +33,8 @@ const configured = (port: number) => ({
   backups: [settings()],
 });
 
-beforeAll(async () => {
+beforeEach(async () => {
+  runs.clear();
   dir = await tempDir('backups');
   folder = path.join(dir, 'mounted');
   mkdirSync(folder);
@@ -42,7 +45,7 @@ beforeAll(async () => {
     await client.create(`/app/${index}`, Buffer.from(`value ${index}`), openAcl, 'persistent');
   host = startServices([configured(server.port)]);
 });
-afterAll(async () => {
+afterEach(async () => {
   client?.close();
   await host?.stop();
   await server?.close();
@@ -50,7 +53,6 @@ afterAll(async () => {
 });
 
 const list = async () => (await callRoute(all.GET, 'GET', 'prod')).body as BackupsResponse;
-const runs = new Map<string, number>();
 /** Waits until the schedule's next backup has finished, and returns the schedule. */
 async function ended(name: string): Promise<BackupSchedule> {
   const schedule = await until(`a backup of ${name}`, async () => {
@@ -66,6 +68,11 @@ const backUp = async (name: string): Promise<BackupSchedule> => {
   expect((await callRoute(one.POST, 'POST', 'prod', { params: { id }, body: {} })).status).toBe(200);
   return ended(name);
 };
+/** A backup's file is named after the second in which it was made. */
+async function backUpAfter({ name, files }: BackupSchedule): Promise<BackupSchedule> {
+  await until('another second', () => (Date.now() - files[0]!.at > 1_000 ? true : undefined));
+  return backUp(name);
+}
 
 test('a configured schedule makes a complete first backup at once, even of a read-only cluster', async () => {
   const schedule = await ended('config');
@@ -88,19 +95,17 @@ test('a configured schedule makes a complete first backup at once, even of a rea
 
 test('deletes the oldest backups after verifying a new one, and leaves other files alone', async () => {
   writeFileSync(path.join(folder, '2020-01-01T000000Z_prod_app_00000000.jsonl.gz'), 'of another console');
-  const [first] = (await list()).schedules[0]!.files;
-  await until('another second', () => (Date.now() - first!.at > 1_000 ? true : undefined));
-  const second = await backUp('config');
+  const first = await ended('config');
+  const second = await backUpAfter(first);
   expect(second.files).toHaveLength(2);
-  await until('another second', () => (Date.now() - second.files[0]!.at > 1_000 ? true : undefined));
-  const third = await backUp('config');
-  expect(third.files.map(({ name }) => name)).not.toContain(first!.name);
+  const third = await backUpAfter(second);
+  expect(third.files.map(({ name }) => name)).not.toContain(first.files[0]!.name);
   expect(third.files).toHaveLength(2);
   expect(readdirSync(folder)).toHaveLength(3);
 });
 
 test('reports a failed backup with its reason and keeps the good backups', async () => {
-  const { files } = (await list()).schedules[0]!;
+  const { files } = await backUpAfter(await ended('config'));
   renameSync(folder, `${folder}-away`);
   const failed = await backUp('config');
   expect(failed.problem).toMatchObject({

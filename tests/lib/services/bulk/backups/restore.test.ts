@@ -7,15 +7,26 @@ import { openAcl, permissions } from '@/lib/protocol/data';
 import { treeOf } from '../../../../support/change-kinds';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { plan, run } from '../../../../support/import-jobs';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
 /** Creates a schedule through the API and restores one of its backups. */
-const scene = serviceScene('restore', (port) => [cluster('c', [port])]);
+const scene = serviceScenePerTest('restore', (port) => [cluster('c', [port])]);
 
 const schedules = async () => (await callRoute(all.GET, 'GET', 'c')).body.schedules as BackupSchedule[];
 
 const settings = { name: 'app', paths: ['/app'], when: 'every 6 hours', timeZone: 'Europe/Berlin', keep: 3 };
+
+/** Returns the schedule when its first backup has finished. */
+async function createSchedule(): Promise<BackupSchedule> {
+  const { folders } = (await callRoute(all.GET, 'GET', 'c')).body as { folders: string[] };
+  const made = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder: folders[0] } });
+  expect([made.status, made.body.schedules[0].name]).toEqual([200, 'app']);
+  return until('the first backup', async () => {
+    const [found] = await schedules();
+    return found?.files.length === 1 && found.last !== null ? found : undefined;
+  });
+}
 
 test('restoring a scheduled backup recreates deleted znodes and reverts changed ones', async () => {
   const { client } = scene;
@@ -25,14 +36,7 @@ test('restoring a scheduled backup recreates deleted znodes and reverts changed 
   for (let index = 0; index < 300; index += 1)
     await client.create(`/app/n${index}`, Buffer.from(`value ${index}`), openAcl, 'persistent');
   const before = await treeOf(client, '/app');
-
-  const { folders } = (await callRoute(all.GET, 'GET', 'c')).body as { folders: string[] };
-  const made = await callRoute(all.POST, 'POST', 'c', { body: { ...settings, folder: folders[0] } });
-  expect([made.status, made.body.schedules[0].name]).toEqual([200, 'app']);
-  const schedule = await until('the first backup', async () => {
-    const [found] = await schedules();
-    return found?.files.length === 1 ? found : undefined;
-  });
+  const schedule = await createSchedule();
 
   await client.delete('/app/guarded', -1);
   for (let index = 0; index < 200; index += 1) await client.delete(`/app/n${index}`, -1);
@@ -49,8 +53,8 @@ test('restoring a scheduled backup recreates deleted znodes and reverts changed 
 });
 
 test('rejects other folders, other files and duplicate names, and a recreated schedule finds its files', async () => {
-  const [schedule] = await schedules();
-  const { id, folder, files } = schedule!;
+  await scene.client.create('/app', Buffer.from('root'), openAcl, 'persistent');
+  const { id, folder, files } = await createSchedule();
   const refused = await callRoute(all.POST, 'POST', 'c', {
     body: { ...settings, name: 'etc', folder: '/etc' },
   });

@@ -170,15 +170,16 @@ test('a saved plan can run later and skips znodes that changed in the meantime',
 });
 
 test('rejects a sync whose target is not the live right side of the comparison', async () => {
-  const found = await compare({ left: tree('a', '/s'), right: tree('a', '/t') });
+  await make({ '/source': '', '/source/new': '1', '/target': '' });
+  const found = await compare({ left: tree('a', '/source'), right: tree('a', '/target') });
   const other = {
     kind: 'bringOver',
-    path: '/s',
+    path: '/source',
     comparison: found.id,
     lists: ['left' as const],
     paths: [],
   } as const;
   await expect(plan({ ...other, lists: ['left'], paths: [] }, 'a')).rejects.toThrow(
-    'is not /s of a as it is now',
+    'is not /source of a as it is now',
   );
 });

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
 import { compare, linesOf, listed, shown, tree, withRules } from '../../../../support/comparisons';
@@ -17,13 +17,13 @@ let servers: InProcessServer[];
 let host: ServicesHost;
 let clients: ZooKeeperClient[];
 
-beforeAll(async () => {
+beforeEach(async () => {
   dirs = [await tempDir('compare-a'), await tempDir('compare-b')];
   servers = await Promise.all(dirs.map((dir) => startInProcess(dir)));
   host = startServices([cluster('a', [servers[0]!.port]), cluster('b', [servers[1]!.port])]);
   clients = servers.map(({ port }) => connectTo(port));
 });
-afterAll(async () => {
+afterEach(async () => {
   for (const client of clients ?? []) client.close();
   await host?.stop();
   for (const server of servers ?? []) await server.close();
@@ -105,6 +105,9 @@ test('reports invalid rules, missing sides and damaged files with the reason', a
   await expect(compare({ ...both, substitute: ['x'] })).rejects.toThrow('x must be LEFT=RIGHT');
   await expect(compare({ ...both, left: tree('a', '/none') })).rejects.toThrow('NO_NODE');
   await expect(compare({ ...both, left: tree('c', '/') })).rejects.toThrow('UNKNOWN_CLUSTER');
+  // This comparison creates the folder, which the failed one must leave in place.
+  await make(0, { '/only-left': '' });
+  await compare(both);
   const sent = await upload(Buffer.from('{"format":"zoodeck","version":2}\n{"path":""'), 'a');
   const run = await compare({ ...both, left: { kind: 'upload', upload: sent.id, path: '/' } });
   expect(run.state).toBe('failed');

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as one from '@/app/api/clusters/[cluster]/saved-comparisons/[id]/route';
 import * as all from '@/app/api/clusters/[cluster]/saved-comparisons/route';
 import type { SavedView } from '@/lib/api/saved-comparisons';
@@ -20,7 +20,7 @@ let server: InProcessServer;
 let host: ServicesHost;
 let client: ZooKeeperClient;
 const main = () => cluster('a', [server.port]);
-beforeAll(async () => {
+beforeEach(async () => {
   dir = await tempDir('saved-comparisons');
   server = await startInProcess(dir);
   const access = rulesWith(
@@ -56,7 +56,7 @@ beforeAll(async () => {
   ] as const)
     await client.create(path!, Buffer.from(text!), openAcl, 'persistent');
 });
-afterAll(async () => {
+afterEach(async () => {
   client?.close();
   await host?.stop();
   await server?.close();

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as data from '@/app/api/clusters/[cluster]/data/route';
 import * as approval from '@/app/api/clusters/[cluster]/jobs/[id]/approval/route';
@@ -29,7 +29,7 @@ let host: ServicesHost;
 let client: ZooKeeperClient;
 const local = () => cluster('a', [server.port]);
 
-beforeAll(async () => {
+beforeEach(async () => {
   dir = await tempDir('approval');
   server = await startInProcess(dir);
   const access = rulesWith(
@@ -45,7 +45,7 @@ beforeAll(async () => {
   client = connectTo(server.port);
   await client.create('/live', Buffer.from('old'), openAcl, 'persistent');
 });
-afterAll(async () => {
+afterEach(async () => {
   client?.close();
   await host?.stop();
   await server?.close();
@@ -166,7 +166,7 @@ test('a rejected plan keeps the rejection note and never runs', async () => {
   });
   expect((await decide('bob', plan.id, 'approve')).body.state).toBe('refused');
   expect((await run('ann', plan.id, { without: 'emergency' })).body.state).toBe('refused');
-  expect(await value()).toBe('once');
+  expect(await value()).toBe('old');
 });
 
 test('an approved plan does not overwrite a znode that changed after planning', async () => {
@@ -304,5 +304,4 @@ test('a rule that a reload adds also covers the plans that were made before', as
     expect((await run('ann', id, { confirm: 'later' })).body.error.code).toBe('APPROVAL_REQUIRED');
     expect(await settled('ann', id, [])).toMatchObject({ state: 'planned', needsApproval: true });
   }
-  await setConfiguredSettings(settings);
 });

@@ -8,13 +8,13 @@ import type { JobView } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { openAcl } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
 // Jobs that are interrupted midway, on an in-process Zoodeck server.
 /** The cluster whose configuration changes while a job runs. */
 let settings: { -readonly [Key in keyof ClusterSettings]: ClusterSettings[Key] };
-const scene = serviceScene('interruptions', (port, proxyPort) => {
+const scene = serviceScenePerTest('interruptions', (port, proxyPort) => {
   settings = { ...cluster('turning', [port]) };
   return [settings, cluster('lossy', [proxyPort], { sessionTimeoutMs: 4_000 })];
 });

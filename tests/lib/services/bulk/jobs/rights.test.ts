@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as items from '@/app/api/clusters/[cluster]/jobs/[id]/items/route';
 import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
 import * as jobs from '@/app/api/clusters/[cluster]/jobs/route';
@@ -28,7 +28,7 @@ let dir: string;
 let server: InProcessServer;
 let host: ServicesHost;
 let client: ZooKeeperClient;
-beforeAll(async () => {
+beforeEach(async () => {
   dir = await tempDir('job-rights');
   server = await startInProcess(dir);
   host = startServices(
@@ -40,7 +40,7 @@ beforeAll(async () => {
   for (const path of ['/orders', '/orders/old', '/payroll', '/payroll/may', '/shared', '/shared/base'])
     await client.create(path, Buffer.from(path), openAcl, 'persistent');
 });
-afterAll(async () => {
+afterEach(async () => {
   client?.close();
   await host?.stop();
   await server?.close();

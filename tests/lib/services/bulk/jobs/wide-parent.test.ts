@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import * as children from '@/app/api/clusters/[cluster]/children/route';
 import { check } from '@/lib/api/checks';
 import type { ZooKeeperClient } from '@/lib/client/client';
@@ -25,6 +25,7 @@ const nodes = 20_000;
 const wide = '/m/p0';
 const sorted = Array.from({ length: nodes }, (_, at) => leafName(at)).sort();
 const patiently = { timeout: 60_000 };
+const tooLarge = { code: 'TOO_LARGE', message: expect.stringContaining('Start the recorder') as string };
 
 let dir: string;
 let member: Member;
@@ -32,7 +33,7 @@ let proxy: TcpProxy;
 let host: ServicesHost;
 let client: ZooKeeperClient;
 
-beforeAll(async () => {
+beforeEach(async () => {
   dir = await tempDir('wide-parent');
   await writeLargeTree(dir, { nodes, parents: 1 });
   member = await startLeader('zoodeck', dir, nodes);
@@ -40,7 +41,7 @@ beforeAll(async () => {
   host = startServices([cluster('c', [proxy.port]), cluster('direct', [member.port])]);
   client = connectTo(member.port);
 });
-afterAll(async () => {
+afterEach(async () => {
   await client?.close();
   await host?.stop();
   await proxy?.stop();
@@ -50,6 +51,19 @@ afterAll(async () => {
 
 const page = (offset: number) =>
   callRoute(children.GET, 'GET', 'c', { query: { path: wide, offset, limit: 2 } });
+
+/** Waits until the console reads from the recorder's copy. */
+async function startRecorder(): Promise<void> {
+  const main = findCluster('c');
+  await setRecorder(main, { on: true });
+  const source = () =>
+    withTree(
+      main,
+      () => false,
+      async ({ origin }) => origin.source,
+    );
+  await expect.poll(source, patiently).toBe('recorder');
+}
 
 test('bulk work adapts to the load that a real member reports, excluding its own requests', async () => {
   const load = loadWatchOf(findCluster('direct'));
@@ -69,24 +83,15 @@ test('bulk work adapts to the load that a real member reports, excluding its own
 
 test('without a recorder, a child list too large to fetch fails with advice to start one', async () => {
   proxy.cutAboveBytes(100_000);
-  const tooLarge = { code: 'TOO_LARGE', message: expect.stringContaining('Start the recorder') as string };
   await expect.poll(async () => (await page(0)).body.error, patiently).toMatchObject(tooLarge);
   expect((await plan({ kind: 'deleteChildren', path: wide })).error).toMatchObject(tooLarge);
   expect((await plan({ kind: 'deleteTree', paths: [wide] })).left).toEqual([{ path: wide, why: 'tooWide' }]);
-  proxy.cutAboveBytes(null);
 });
 
 test('with a recorder, lists, plans, checks and lenses read no znode from the member', async () => {
   const main = findCluster('c');
-  await setRecorder(main, { on: true });
+  await startRecorder();
   await plant(client, { '/small/a': 'one', '/small/b/c': 'two' });
-  const source = () =>
-    withTree(
-      main,
-      () => false,
-      async ({ origin }) => origin.source,
-    );
-  await expect.poll(source, patiently).toBe('recorder');
   const reads: number[] = [ops.getData, ops.getACL, ops.getChildren2, ops.multiRead].map(({ code }) => code);
   const work = async () => {
     const read: string[] = [];
@@ -121,6 +126,11 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
 });
 
 test('empties a parent that is too wide for members to list, using the recorder’s copy', async () => {
+  // The console remembers that this list was too large, and does not ask the member for it again.
+  proxy.cutAboveBytes(100_000);
+  await expect.poll(async () => (await page(0)).body.error, patiently).toMatchObject(tooLarge);
+  proxy.cutAboveBytes(null);
+  await startRecorder();
   const planned = async () => {
     const made = await plan({ kind: 'deleteChildren', path: wide });
     return made.source === 'recorder' ? made : undefined;

@@ -22,6 +22,11 @@ const announce = async (path: string): Promise<string> =>
 const look = async (id: string, method = 'GET') =>
   (await callRoute(method === 'GET' ? one.GET : one.DELETE, method, 'c', { params: { id } })).body;
 
+beforeAll(async () => {
+  for (const path of ['/app', '/app/a', '/app/b'])
+    await scene.client.create(path, Buffer.from('hi'), openAcl, 'persistent');
+});
+
 /** Creates more data than the stream buffers hold, so that an export cannot finish before it is stopped. */
 beforeAll(async () => {
   await scene.client.create('/big', null, openAcl, 'persistent');
@@ -34,8 +39,6 @@ beforeAll(async () => {
 });
 
 test('tracks the progress of a backup export until it is done', async () => {
-  for (const path of ['/app', '/app/a', '/app/b'])
-    await scene.client.create(path, Buffer.from('hi'), openAcl, 'persistent');
   const id = await announce('/app');
   expect(await look(id)).toMatchObject({ path: '/app', state: 'waiting', nodes: 0 });
   const response = await fetchFile('/app', `&format=backup&id=${id}`);

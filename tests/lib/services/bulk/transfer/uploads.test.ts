@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import * as one from '@/app/api/clusters/[cluster]/uploads/[id]/route';
 import * as uploadsRoute from '@/app/api/clusters/[cluster]/uploads/route';
 import { startBackgroundWork } from '@/lib/services/start';
@@ -10,10 +10,10 @@ import { dropSingleton } from '../../../../support/singletons';
 /** Chunked uploads of files for an import. */
 
 let host: ServicesHost;
-beforeAll(() => {
+beforeEach(() => {
   host = startServices([cluster('c', [1]), cluster('other', [1])]);
 });
-afterAll(() => host.stop());
+afterEach(() => host.stop());
 
 const folder = () => path.join(host.dataDir, 'console', 'uploads');
 
@@ -73,8 +73,9 @@ test.each([0, 5])('removes the file if an upload is deleted while a part arrives
 
 test('deletes the uploads of an earlier console process at startup', async () => {
   await send('POST', 'left');
-  const { dataDir } = host;
-  host = startServices([cluster('c', [1])], dataDir);
+  const earlier = host;
+  onTestFinished(() => earlier.stop());
+  host = startServices([cluster('c', [1])], earlier.dataDir);
   expect(readdirSync(folder()).length).toBeGreaterThan(0);
   dropSingleton('uploads');
   startBackgroundWork();

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import * as one from '@/app/api/clusters/[cluster]/sizes/[id]/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import * as usage from '@/app/api/clusters/[cluster]/usage/route';
@@ -11,12 +11,15 @@ import { asActor, backgroundActor } from '@/lib/services/core/access/actor';
 import { treeTools } from '@/lib/services/entry/assistants/tree-tools';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { installTestClock } from '../../../../support/test-clock.mjs';
 import { until } from '../../../../support/wait';
 
-const clock = installTestClock();
-const scene = serviceScene(
+let clock: ReturnType<typeof installTestClock>;
+beforeEach(() => {
+  clock = installTestClock();
+});
+const scene = serviceScenePerTest(
   'usage',
   (port) => [cluster('c', [port]), cluster('inner', [port], { chroot: '/app' })],
   loginWith([
@@ -27,7 +30,7 @@ const scene = serviceScene(
 const create = (path: string, bytes = 0) =>
   scene.client.create(path, Buffer.alloc(bytes), openAcl, 'persistent');
 
-beforeAll(async () => {
+beforeEach(async () => {
   for (const path of ['/app', '/app/queue', '/app/queue/a', '/hidden']) await create(path, 10);
   await create('/hidden/large', 5_000);
 });
@@ -44,6 +47,18 @@ async function measure(user: string, body: object, id = 'c'): Promise<SizesView>
 async function read(user: string, path: string, id = 'c'): Promise<UsageView> {
   return (await callRoute(usage.GET, 'GET', id, { query: { path, idleDays: 1 }, headers: asUser(user) }))
     .body;
+}
+
+/** Measures the tree, adds two znodes more than a day later, and measures again. Returns the time of the first summary. */
+async function measureGrowth(): Promise<number> {
+  await measure('boss', { path: '/' });
+  for (const { id } of measurements.retained()) measurements.drop(id);
+  const first = (await read('boss', '/')).result!.at;
+  await clock.advance(1.5 * dayMs);
+  await create('/app/queue/b', 7);
+  await create('/hidden/more', 100);
+  await measure('boss', { path: '/' });
+  return first;
 }
 
 test('a measurement that exceeds its limit stops, and is then offered without a limit', async () => {
@@ -69,11 +84,7 @@ test('one measurement covers every subtree, and its summary remains after it is 
 });
 
 test('growth is measured against the earlier summary, and old subtrees are listed', async () => {
-  const first = (await read('boss', '/')).result!.at;
-  await clock.advance(1.5 * dayMs);
-  await create('/app/queue/b', 7);
-  await create('/hidden/more', 100);
-  await measure('boss', { path: '/' });
+  const first = await measureGrowth();
   const { total, children, growthSince, idle } = (await read('boss', '/')).result!;
   expect(growthSince).toEqual({ day: first, week: null });
   expect(total.growth).toEqual({ day: { znodes: 2, bytes: 107, ephemerals: 0 }, week: null });
@@ -83,6 +94,7 @@ test('growth is measured against the earlier summary, and old subtrees are liste
 });
 
 test('a user with partial access gets only the figures and the growth of that part', async () => {
+  await measureGrowth();
   expect(await read('ann', '/')).toMatchObject({ result: null, cost: { znodes: null } });
   expect(await read('ann', '/hidden')).toMatchObject({ error: { code: 'FORBIDDEN' } });
   await measure('ann', { path: '/' });
@@ -101,5 +113,5 @@ test('the MCP tree tool returns the same usage data', async () => {
   const input = treeTools['tree']!.input.parse({ cluster: 'inner', usage: true });
   const call = { url: '', signal: new AbortController().signal };
   const { data } = await asActor(backgroundActor, () => treeTools['tree']!.run(input, call));
-  expect(data).toMatchObject({ isComplete: true, childrenWithMostZnodes: [{ name: 'queue', znodes: 3 }] });
+  expect(data).toMatchObject({ isComplete: true, childrenWithMostZnodes: [{ name: 'queue', znodes: 2 }] });
 });
