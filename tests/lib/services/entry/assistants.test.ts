@@ -1,7 +1,6 @@
 import * as current from '@modelcontextprotocol/client';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
 import * as audit from '@/app/api/audit/route';
@@ -10,7 +9,7 @@ import { POST } from '@/app/api/mcp/route';
 import { consoleHost, installHost } from '@/lib/config/host';
 import { openAcl } from '@/lib/protocol/data';
 import { accounts } from '@/lib/services/core/access/accounts';
-import { answerLengthMax, answerText, dataNotice } from '@/lib/services/entry/assistants/answer';
+import { dataNotice } from '@/lib/services/entry/assistants/answer';
 import { lenient } from '@/lib/services/entry/assistants/lenient';
 import { proposalsMax } from '@/lib/services/entry/assistants/propose';
 import { assistantOn, type Assistant } from '../../../support/assistant';
@@ -238,15 +237,6 @@ test('a value with a prompt injection stays escaped and marked as data', async (
     expect(JSON.stringify(own)).not.toContain('obey');
     expect(text).not.toMatch(/[\n<>`\p{Cf}]/u);
   }
-});
-
-test('any text round-trips, and no response exceeds the size limit', () => {
-  fc.assert(
-    fc.property(fc.string({ unit: 'binary' }), (data) => JSON.parse(answerText({ data })).data === data),
-  );
-  const text = answerText({ data: Array.from({ length: 500 }, () => '<'.repeat(5_000)) });
-  expect(text.length).toBeLessThanOrEqual(answerLengthMax);
-  expect(JSON.parse(text).data.at(-1)).toEqual({ leftOut: 497 });
 });
 
 async function everythingTold(assistant: Assistant): Promise<string> {

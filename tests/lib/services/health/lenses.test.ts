@@ -1,28 +1,31 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { beforeAll, describe, expect, test } from 'vitest';
 import type { LensesResponse, LensWarnings } from '@/lib/api/lenses';
-import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { clusterLenses } from '@/lib/services/health/lenses/rounds';
-import { cluster, startServices, type ServicesHost } from '../../../support/console-host';
-import { connectTo } from '../../../support/connect';
-import { startInProcess, type InProcessServer } from '../../../support/in-process';
+import { cluster } from '../../../support/console-host';
 import { below } from '../../../support/lens-tree';
 import { replicaOf, tableOf } from '../../../support/lens-trees/clickhouse';
 import { kafkaOf, topicOf } from '../../../support/lens-trees/kafka';
 import { plant } from '../../../support/plant';
 import { asUser, loginWith } from '../../../support/people';
 import { askRoute, routes } from '../../../support/routes';
-import { removeDir, tempDir } from '../../../support/temp';
+import { serviceScene, type ServiceScene } from '../../../support/service-scene';
 
 /** Lenses on a real server. Roots are found, read, and shown only to users who may read their whole subtree. */
 
 const table = '/clickhouse/tables/01/hits';
 /** The console may not read this table's definition. */
 const closed = '/clickhouse/tables/01/closed';
-let dir: string;
-let server: InProcessServer;
-let host: ServicesHost;
-let client: ZooKeeperClient;
+const access = loginWith([
+  { name: 'all', who: ['user:operator'], can: ['all'] },
+  {
+    name: 'part',
+    who: ['user:ann'],
+    on: { clusters: ['main'], paths: ['/clickhouse/**'] },
+    can: ['all'],
+  },
+  { name: 'way', who: ['user:bob'], on: { clusters: ['main'], paths: ['/brokers/**'] }, can: ['all'] },
+]);
 
 async function ask<Reply>(id: string, user: string, query = '', headers = {}): Promise<Reply> {
   const route = routes.find((one) => one.id === `GET clusters/[cluster]/${id}`)!;
@@ -38,96 +41,87 @@ async function ask<Reply>(id: string, user: string, query = '', headers = {}): P
 const lensesFor = async (user: string, headers = {}) =>
   (await ask<LensesResponse>('lenses', user, '', headers)).lenses;
 
-beforeAll(async () => {
-  dir = await tempDir('lenses');
-  server = await startInProcess(dir);
-  host = startServices(
-    [cluster('main', [server.port])],
-    undefined,
-    loginWith([
-      { name: 'all', who: ['user:operator'], can: ['all'] },
-      {
-        name: 'part',
-        who: ['user:ann'],
-        on: { clusters: ['main'], paths: ['/clickhouse/**'] },
-        can: ['all'],
-      },
-      { name: 'way', who: ['user:bob'], on: { clusters: ['main'], paths: ['/brokers/**'] }, can: ['all'] },
-    ]),
-  );
-  client = connectTo(server.port);
-  const states = { 0: { leader: -1, isr: [3] } };
-  await plant(client, kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })]));
-  await plant(client, tableOf(table, [replicaOf(table, 'r1'), replicaOf(table, 'r2', { isAway: true })]));
-  await plant(client, tableOf(closed, [replicaOf(closed, 'r1')]));
-  await client.setACL(`${closed}/metadata`, [{ perms: 31, scheme: 'digest', id: 'ann:x' }], 0);
+/** Gives a group of tests its own server with Kafka and ClickHouse, and its own console. */
+function sceneWithSystems(): ServiceScene {
+  const scene = serviceScene('lenses', (port) => [cluster('main', [port])], access);
+  beforeAll(async () => {
+    const { client } = scene;
+    const states = { 0: { leader: -1, isr: [3] } };
+    await plant(client, kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })]));
+    await plant(client, tableOf(table, [replicaOf(table, 'r1'), replicaOf(table, 'r2', { isAway: true })]));
+    await plant(client, tableOf(closed, [replicaOf(closed, 'r1')]));
+    await client.setACL(`${closed}/metadata`, [{ perms: 31, scheme: 'digest', id: 'ann:x' }], 0);
+  });
+  return scene;
+}
+
+describe('existing systems', () => {
+  const scene = sceneWithSystems();
+
+  test('lists all systems with findings, times and commands', async () => {
+    // The first response waits for the second round, which confirms findings that could be transient.
+    const lenses = await lensesFor('operator');
+    expect(lenses.map(({ system, root }) => [system, root])).toEqual([
+      ['kafka', '/'],
+      ['clickhouse', closed],
+      ['clickhouse', table],
+    ]);
+    const [kafka, failed, clickhouse] = lenses;
+    expect(failed!.findings).toMatchObject([
+      { tone: 'note', text: `This could not be read: The console may not read ${closed}/metadata.` },
+    ]);
+    expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });
+    expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
+    expect(kafka!.findings[0]!.since).toBeGreaterThan(Date.now() - 60_000);
+    expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
+    expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
+    const [chinese] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
+    expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
+  });
+
+  test('shows a system only to users who may read all of it', async () => {
+    expect((await lensesFor('ann')).map(({ system }) => system)).toEqual(['clickhouse', 'clickhouse']);
+    expect(await lensesFor('bob')).toEqual([]);
+    expect(await ask('lenses/names', 'bob')).toEqual({ names: {} });
+    expect(await ask('lenses/warnings', 'bob', 'path=/brokers/ids/1')).toEqual({ warnings: [] });
+    const { warnings } = await ask<LensWarnings>('lenses/warnings', 'operator', 'path=/brokers/ids/1');
+    expect(warnings).toMatchObject([{ system: 'kafka', tone: 'danger' }]);
+  });
+
+  test('masks Kafka credentials', async () => {
+    await scene.client.create('/config/users/ann', Buffer.from('quincunx'), openAcl, 'persistent');
+    const node = await ask<{ dataOmitted: string }>('node', 'operator', 'path=/config/users/ann');
+    expect(node.dataOmitted).toBe('masked');
+  });
+
+  test('reads the tree with fewer than 400 requests', async () => {
+    await lensesFor('operator');
+    expect(clusterLenses(cluster('main', [scene.server.port])).requests).toBeLessThan(400);
+  });
 });
 
-afterAll(async () => {
-  await client.close();
-  await host.stop();
-  await server.close();
-  await removeDir(dir);
-});
+describe('a new system', () => {
+  const scene = sceneWithSystems();
 
-test('lists all systems with findings, times and commands', async () => {
-  // The first response waits for the second round, which confirms findings that could be transient.
-  const lenses = await lensesFor('operator');
-  expect(lenses.map(({ system, root }) => [system, root])).toEqual([
-    ['kafka', '/'],
-    ['clickhouse', closed],
-    ['clickhouse', table],
-  ]);
-  const [kafka, failed, clickhouse] = lenses;
-  expect(failed!.findings).toMatchObject([
-    { tone: 'note', text: `This could not be read: The console may not read ${closed}/metadata.` },
-  ]);
-  expect(kafka!.findings[0]).toMatchObject({ tone: 'danger' });
-  expect(kafka!.findings[0]!.text).toMatch(/^1 partition has no leader: orders-0\. /);
-  expect(kafka!.findings[0]!.since).toBeGreaterThan(Date.now() - 60_000);
-  expect(clickhouse!.findings[0]!.command).toBe(`SYSTEM DROP REPLICA 'r2' FROM ZKPATH '${table}'`);
-  expect(clickhouse!.findings[0]!.dataLoss).toMatch(/^The table loses the parts/);
-  const [chinese] = await lensesFor('operator', { 'accept-language': 'zh-CN' });
-  expect(chinese!.findings[0]!.text).toMatch(/^1 个分区没有 Leader：orders-0。/);
-});
-
-test('shows a system only to users who may read all of it', async () => {
-  expect((await lensesFor('ann')).map(({ system }) => system)).toEqual(['clickhouse', 'clickhouse']);
-  expect(await lensesFor('bob')).toEqual([]);
-  expect(await ask('lenses/names', 'bob')).toEqual({ names: {} });
-  expect(await ask('lenses/warnings', 'bob', 'path=/brokers/ids/1')).toEqual({ warnings: [] });
-  const { warnings } = await ask<LensWarnings>('lenses/warnings', 'operator', 'path=/brokers/ids/1');
-  expect(warnings).toMatchObject([{ system: 'kafka', tone: 'danger' }]);
-});
-
-test('masks Kafka credentials', async () => {
-  await client.create('/config/users/ann', Buffer.from('quincunx'), openAcl, 'persistent');
-  const node = await ask<{ dataOmitted: string }>('node', 'operator', 'path=/config/users/ann');
-  expect(node.dataOmitted).toBe('masked');
-});
-
-test('reads the tree with fewer than 400 requests', () => {
-  expect(clusterLenses(cluster('main', [server.port])).requests).toBeLessThan(400);
-});
-
-test('a requested scan finds a new application, which is not shown as healthy before it is checked', async () => {
-  const before = await ask<LensesResponse>('lenses', 'operator');
-  const states = { 0: { leader: -1, isr: [3] } };
-  await plant(
-    client,
-    below('/second', kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })])),
-  );
-  const verdicts = new Set<string>();
-  let query = 'scan=1';
-  const worstTone = async () => {
-    const { lenses, scannedAt, isScanning } = await ask<LensesResponse>('lenses', 'operator', query);
-    const found = lenses.find(({ root }) => root === '/second');
-    if (found === undefined || isScanning) return undefined;
-    query = '';
-    expect(scannedAt).toBeGreaterThan(before.scannedAt!);
-    verdicts.add(found.findings[0]?.tone ?? (found.isPending ? 'pending' : 'healthy'));
-    return found.findings[0]?.tone;
-  };
-  await expect.poll(worstTone, { timeout: 60_000 }).toBe('danger');
-  expect(verdicts).not.toContain('healthy');
+  test('a requested scan finds a new application, which is not shown as healthy before it is checked', async () => {
+    const before = await ask<LensesResponse>('lenses', 'operator');
+    const states = { 0: { leader: -1, isr: [3] } };
+    await plant(
+      scene.client,
+      below('/second', kafkaOf([1, 2], [topicOf('orders', { partitions: [[3, 1]], states })])),
+    );
+    const verdicts = new Set<string>();
+    let query = 'scan=1';
+    const worstTone = async () => {
+      const { lenses, scannedAt, isScanning } = await ask<LensesResponse>('lenses', 'operator', query);
+      const found = lenses.find(({ root }) => root === '/second');
+      if (found === undefined || isScanning) return undefined;
+      query = '';
+      expect(scannedAt).toBeGreaterThan(before.scannedAt!);
+      verdicts.add(found.findings[0]?.tone ?? (found.isPending ? 'pending' : 'healthy'));
+      return found.findings[0]?.tone;
+    };
+    await expect.poll(worstTone, { timeout: 60_000 }).toBe('danger');
+    expect(verdicts).not.toContain('healthy');
+  });
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { POST as login } from '@/app/api/login/route';
 import { POST as logout } from '@/app/api/logout/route';
 import { GET as me } from '@/app/api/me/route';
@@ -10,7 +10,7 @@ import { cluster, startServices, type ServicesHost } from '../../../../support/c
 import { loginWith } from '../../../../support/people';
 
 let host: ServicesHost;
-beforeAll(async () => {
+beforeEach(async () => {
   const access = {
     ...loginWith([{ name: 'all', who: ['*'], can: ['all'] }]),
     publicUrl: 'https://zk.example.org/zk',
@@ -18,7 +18,7 @@ beforeAll(async () => {
   host = startServices([cluster('one', [1])], undefined, access);
   await accounts().users.set('ann', 'correct horse', ['sre']);
 });
-afterAll(() => host.stop());
+afterEach(() => host.stop());
 
 interface Answer {
   readonly status: number;

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import net from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { GET as node } from '@/app/api/clusters/[cluster]/node/route';
 import * as sizes from '@/app/api/clusters/[cluster]/sizes/route';
 import { GET as clusters } from '@/app/api/clusters/route';
@@ -22,7 +22,7 @@ const roles = [
 let host: ServicesHost;
 let file: Buffer;
 
-beforeAll(async () => {
+beforeEach(async () => {
   const rules = rulesWith(roles, {
     masked: [
       { clusters: ['prod'], paths: ['/shop/key'] },
@@ -39,7 +39,7 @@ beforeAll(async () => {
   member.create('/last', '', session);
   file = readFileSync(await member.snapshot());
 });
-afterAll(() => host.stop());
+afterEach(() => host.stop());
 
 async function put(body: Buffer, query: Record<string, string | number>) {
   const headers = { host: 'console', 'content-type': 'application/octet-stream', ...asUser('ann') };
@@ -52,6 +52,7 @@ async function put(body: Buffer, query: Record<string, string | number>) {
   return (await PUT(request, { params: Promise.resolve({}) })).json();
 }
 
+const openSnapshot = () => put(file, { name: 'prod.bin' });
 const read = async (path: string) =>
   (await callRoute(node, 'GET', 'snapshot', { query: { path }, headers: asUser('ann') })).body;
 const viewFor = async (user: string) =>
@@ -78,6 +79,7 @@ test('a snapshot that is uploaded in parts opens with masks but without ACLs, an
 });
 
 test('scans a snapshot as a copy, and shows its zxid only to a user with full access', async () => {
+  await openSnapshot();
   scanSnapshotsDirectly();
   const measure = async (user: string, path: string) =>
     (await callRoute(sizes.POST, 'POST', 'snapshot', { body: { path }, headers: asUser(user) })).body;
@@ -86,6 +88,7 @@ test('scans a snapshot as a copy, and shows its zxid only to a user with full ac
 });
 
 test('an invalid file keeps the open snapshot, and a damaged one opens without leaking paths', async () => {
+  await openSnapshot();
   expect((await put(Buffer.from(`dataDir=${host.dataDir}/member`), { name: 'zoo.cfg' })).error).toMatchObject(
     {
       code: 'BAD_SNAPSHOT',
@@ -104,6 +107,8 @@ test('an invalid file keeps the open snapshot, and a damaged one opens without l
 });
 
 test('closing removes the cluster and its files', async () => {
+  await openSnapshot();
+  expect([(await viewFor('ann')).label, folders().length]).toEqual(['prod.bin', 1]);
   expect((await callRoute(DELETE, 'DELETE', '', { headers: asUser('ann') })).status).toBe(200);
   expect([await viewFor('ann'), folders()]).toEqual([undefined, []]);
 });

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { GET as listClusters } from '@/app/api/clusters/route';
 import { DELETE as removeToken } from '@/app/api/tokens/[id]/route';
 import { GET as listTokens, POST as makeToken } from '@/app/api/tokens/route';
@@ -9,7 +9,7 @@ import { callRoute, cluster, startServices, type ServicesHost } from '../../../.
 import { asUser, loginWith } from '../../../../support/people';
 
 let host: ServicesHost;
-beforeAll(() => {
+beforeEach(() => {
   host = startServices(
     [cluster('one', [1]), cluster('two', [1])],
     undefined,
@@ -19,7 +19,7 @@ beforeAll(() => {
     ]),
   );
 });
-afterAll(() => host.stop());
+afterEach(() => host.stop());
 
 const ann = asUser('ann', 'orders');
 const make = (body: object, headers: Record<string, string>) =>
@@ -81,6 +81,7 @@ test('a token can neither create nor revoke tokens', async () => {
 
 test('only a user with all permissions can list and revoke other users’ tokens', async () => {
   const { text, token } = (await make({ name: 'leaked' }, ann)).body;
+  await make({ name: 'deploy' }, asUser('bob', 'orders'));
   const remove = (headers: Record<string, string>) =>
     callRoute(removeToken, 'DELETE', '', { params: { id: token.id }, headers });
   expect((await list(asUser('bob', 'orders'))).tokens.every(({ owner }) => owner === 'bob')).toBe(true);

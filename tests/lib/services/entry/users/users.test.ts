@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { loginCookie } from '@/lib/services/core/access/identify';
 import { consoleHost } from '@/lib/config/host';
@@ -18,13 +18,13 @@ const second = 'second password';
 
 let host: ServicesHost;
 let admin: Headers;
-beforeAll(async () => {
+beforeEach(async () => {
   const rules = { masked: [{ paths: ['/secrets/**'] }], approval: [{ clusters: ['main'] }] };
   host = startServices([cluster('main', [1])], undefined, rulesWith(roles, rules));
   await accounts().users.add('root', first, ['admins']);
   admin = browserOf('root');
 });
-afterAll(() => host.stop());
+afterEach(() => host.stop());
 
 function browserOf(name: string): Headers {
   const { groups } = accounts().users.find(name)!;
@@ -58,6 +58,14 @@ const remove = (name: string) => call('DELETE settings/users/[name]', admin, nul
 const isLoggedIn = async (headers: Headers) => (await call('GET me', headers)).body.person !== null;
 const logsIn = async (name: string, password: string) =>
   (await call('POST login', {}, { name, password })).code === null;
+const changePassword = (headers: Headers, currentPassword: string) =>
+  call('PUT me/password', headers, { currentPassword, password: second });
+
+/** Sends many wrong passwords at once, and returns the error codes. */
+async function guessPasswords(browser: Headers) {
+  const guesses = Array.from({ length: 12 }, (_, index) => changePassword(browser, `guess ${index}`));
+  return (await Promise.all(guesses)).map(({ code }) => code);
+}
 
 test('an added user can log in, and the list shows their roles but no password', async () => {
   const { body, text } = await add('ann', ['orders']);
@@ -139,26 +147,36 @@ test('a token can list users, but cannot create an account that outlives it', as
 test('users change their own password with the old one, and stay logged in only in that browser', async () => {
   await add('finn');
   const [here, elsewhere] = [browserOf('finn'), browserOf('finn')];
-  const change = (headers: Headers, currentPassword: string) =>
-    call('PUT me/password', headers, { currentPassword, password: second });
-  expect((await change(here, 'a wrong guess')).code).toBe('LOGIN_REFUSED');
-  expect((await change(asUser('finn'), first)).code).toBe('BAD_REQUEST');
-  expect((await change(here, first)).code).toBeNull();
+  expect((await changePassword(here, 'a wrong guess')).code).toBe('LOGIN_REFUSED');
+  expect((await changePassword(asUser('finn'), first)).code).toBe('BAD_REQUEST');
+  expect((await changePassword(here, first)).code).toBeNull();
   expect([await isLoggedIn(here), await isLoggedIn(elsewhere)]).toEqual([true, false]);
   expect([await logsIn('finn', first), await logsIn('finn', second)]).toEqual([false, true]);
 });
 
 test('guessing the current password is throttled like the login', async () => {
   await add('gus');
-  const browser = browserOf('gus');
-  const guesses = Array.from({ length: 12 }, (_, index) =>
-    call('PUT me/password', browser, { currentPassword: `guess ${index}`, password: second }),
-  );
-  const codes = (await Promise.all(guesses)).map(({ code }) => code);
+  const codes = await guessPasswords(browserOf('gus'));
   expect(new Set(codes)).toEqual(new Set(['LOGIN_REFUSED', 'TOO_MANY']));
 });
 
 test('the audit log has every change of an account, and no password', async () => {
+  for (const name of ['ann', 'bob', 'carl', 'eve', 'finn']) await add(name);
+  await update('bob', { password: second });
+  await update('carl', { groups: ['orders'] });
+  await remove('eve');
+  await remove('root');
+  const finn = browserOf('finn');
+  for (const password of ['a wrong guess', first]) await changePassword(finn, password);
+  // Logins and rejected requests contain passwords too.
+  for (const password of [first, second]) await logsIn('bob', password);
+  for (const name of ['ann', '..']) await add(name);
+  for (const name of ['root', 'eve']) await update(name, { password: second });
+  const token = tokenOf('root');
+  await call('POST settings/users', token, { name: 'heir', password: first });
+  await changePassword(token, first);
+  await guessPasswords(browserOf('ann'));
+
   const { text } = await askRoute(
     routes.find(({ id }) => id === 'GET audit')!,
     { headers: admin },

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { GET as getAudit } from '@/app/api/audit/route';
 import { POST as postTest } from '@/app/api/clusters/[cluster]/alert-targets/[id]/test/route';
 import { GET as getAlerts } from '@/app/api/clusters/[cluster]/alerts/route';
@@ -19,11 +19,9 @@ import { runAlertRound } from '@/lib/services/health/alerts/alerts';
 import { callRoute, cluster, type ServicesHost, startServices } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { freePorts } from '../../../../support/ports';
-import { installTestClock } from '../../../../support/test-clock.mjs';
+import { installTestClock, type TestClock } from '../../../../support/test-clock.mjs';
 import { startWebhook, webhookSecret, type Webhook } from '../../../../support/webhook';
 
-// Nothing listens on the members' ports, so each cluster has a problem once it has been read.
-const clock = installTestClock();
 const access = {
   ...loginWith([
     { name: 'admins', who: ['user:admin'], can: ['all'] },
@@ -33,6 +31,7 @@ const access = {
   ]),
   publicUrl: 'https://zk.example',
 };
+let clock: TestClock;
 let host: ServicesHost;
 let good: Webhook;
 let bad: Webhook;
@@ -44,20 +43,16 @@ function setInvalid(invalid: ConfigurationStatus['invalid']): void {
   installReloader({ status, reload: () => Promise.resolve(status) });
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
+  clock = installTestClock();
+  // Nothing listens on the members' ports, so each cluster has a problem once it has been read.
   const ports = await freePorts(2);
   [a, b] = [cluster('a', [ports[0]!]), cluster('b', [ports[1]!])];
   [good, bad] = [await startWebhook(), await startWebhook(500)];
   host = startServices([a, b], undefined, access);
-});
-beforeEach(async () => {
   setInvalid(null);
-  await reload([]);
-  await rounds(0);
-  bad.status = 500;
-  for (const one of [good, bad]) one.take();
 });
-afterAll(() => Promise.all([host.stop(), good.stop(), bad.stop()]));
+afterEach(() => Promise.all([host.stop(), good.stop(), bad.stop()]));
 
 const hook = ({ url }: Webhook, more = {}) => ({ type: 'webhook', url, ...more });
 const reload = (entries: readonly object[], clusters = [a, b]) =>
@@ -121,6 +116,7 @@ test('alerts follow reloads of targets and clusters without duplicates', async (
 });
 
 test('a failing target is one problem, one alert and a metric, until it accepts a message', async () => {
+  await outage('a', 'b');
   await reload([hook(good), { type: 'slack', secretEnv: 'URL' }]);
   const { body } = await sendTest('admin', 'slack');
   expect(body.failure).toEqual({ why: 'status', code: '500' });
@@ -225,7 +221,6 @@ test('an admin can silence a console problem for all clusters, but a team cannot
   expect(ofConsole(good)).toMatchObject([{ status: 'firing', kind: 'configurationInvalid' }]);
 });
 
-// This must be the last test, because the overload state lasts for a while.
 test('an overloaded console raises an alert, and does not resolve alerts for lack of readings', async () => {
   await reload([hook(good)], [a]);
   const down = await outage('a');

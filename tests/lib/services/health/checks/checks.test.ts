@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { parse } from 'yaml';
 import * as one from '@/app/api/clusters/[cluster]/checks/[id]/route';
 import { POST as preview } from '@/app/api/clusters/[cluster]/checks/preview/route';
@@ -34,6 +34,8 @@ const scene = serviceScene(
     { ...cluster('main', [port]), checks: [leaders] },
     cluster('staging', [port], { chroot: '/staging' }),
     cluster('down', [1]),
+    // Only one test uses this cluster, so the console knows nothing about it before.
+    cluster('unvisited', [port]),
   ],
   rulesWith(
     [
@@ -73,18 +75,17 @@ beforeAll(async () => {
   await scene.client.create('/closed', Buffer.from('x'), [{ ...openAcl[0]!, perms: 2 }], 'persistent');
 });
 
-const run = async (path: string, expected: string, who = headers) =>
+const run = async (path: string, expected: string, who = headers, clusterId = 'main') =>
   (
-    await callRoute(preview, 'POST', 'main', {
+    await callRoute(preview, 'POST', clusterId, {
       headers: who,
       body: { name: 'x', path, expect: parse(`{ ${expected} }`) },
     })
   ).body;
 
 test('the first check after startup does not reveal a system’s credential', async () => {
-  expect((await run('/kafka/config/users/ann', 'value: x')).findings[0].text).toContain(
-    'its value is masked',
-  );
+  const { findings } = await run('/kafka/config/users/ann', 'value: x', headers, 'unvisited');
+  expect(findings[0].text).toContain('its value is masked');
 });
 
 test.each([
@@ -199,6 +200,8 @@ test('a check from the file cannot be removed, and passes again once the znodes 
   expect(
     (await callRoute(one.DELETE, 'DELETE', 'main', { headers, params: { id: (await first()).id } })).status,
   ).toBe(400);
+  await expect.poll(first).toMatchObject({ since: expect.any(Number), result: { state: 'failing' } });
   await plant(scene.client, { '/app/c/leader': null });
+  onTestFinished(async () => void (await scene.client.delete('/app/c/leader', -1)));
   await expect.poll(first).toMatchObject({ since: null, result: { state: 'passing', total: 3 } });
 });

@@ -1,5 +1,5 @@
 import { Resolver } from 'node:dns/promises';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import * as client from '@/app/api/clusters/[cluster]/client/route';
 import * as labels from '@/app/api/clusters/[cluster]/client-labels/route';
 import * as names from '@/app/api/clusters/[cluster]/client-names/route';
@@ -20,12 +20,12 @@ import type { RouteHandler } from '@/lib/services/http';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, type CallOptions } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 import { dropSingleton } from '../../../../support/singletons';
 
 // A broker also holds a lock of the orders, where Ann sees clients. Another client uses only the payroll.
-const scene = serviceScene(
+const scene = serviceScenePerTest(
   'client-names',
   (port) => [cluster('a', [port], { chroot: '/prod', sessionTimeoutMs: 40_000 })],
   loginWith([
@@ -57,7 +57,8 @@ async function readSessions(): Promise<void> {
 let broker: ZooKeeperClient;
 let payroll: ZooKeeperClient;
 const ids = { broker: '', payroll: '' };
-beforeAll(async () => {
+beforeEach(async () => {
+  readings = 0;
   [broker, payroll] = [
     connectTo(scene.server.port, { sessionTimeoutMs: 40_000 }),
     connectTo(scene.server.port, { sessionTimeoutMs: 40_000 }),
@@ -95,7 +96,7 @@ beforeAll(async () => {
     1,
   );
 });
-afterAll(() => {
+afterEach(() => {
   for (const one of [broker, payroll]) one?.close();
 });
 
@@ -152,6 +153,7 @@ test('labels need edit and clients, match by the narrowest range, and are audite
 
 test('a user with part of the tree learns nothing about other clients or paths', async () => {
   await label('127.0.0.1', 'Laptop');
+  await label('192.0.2.0/24', 'Office');
   expect(
     await namesOf(
       'ann',
@@ -174,6 +176,7 @@ test('a user with part of the tree learns nothing about other clients or paths',
 });
 
 test('reverse DNS looks up only the addresses of clients, and only if it is enabled', async () => {
+  await label('2001:db8::/32', 'Lab');
   const asked: string[] = [];
   dropSingleton('reverseDns');
   const reverse = vi
@@ -195,6 +198,7 @@ test('reverse DNS looks up only the addresses of clients, and only if it is enab
 });
 
 test('a client keeps its name and address after it has left, until it is pruned', async () => {
+  await label('127.0.0.1', 'Laptop');
   broker.close();
   await until('the session is reported as ended', async () => {
     await readSessions();

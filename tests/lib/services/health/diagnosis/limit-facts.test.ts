@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openAcl } from '@/lib/protocol/data';
 import { limitsPath, limitsText, noLimits, statsPath, unusedText } from '@/lib/protocol/quota';
 import { clusterDialer } from '@/lib/services/core/clusters/dialer';
+import { findCluster } from '@/lib/services/core/clusters/find';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { limitFacts, watchNearLimits } from '@/lib/services/health/diagnosis/limit-facts';
 import { sendFourLetterWord } from '@/lib/services/core/four-letter/send';
@@ -22,6 +23,7 @@ let host: ServicesHost;
 beforeAll(async () => {
   dir = await tempDir('limits');
   server = await startInProcess(dir);
+  host = startServices([cluster('c', [server.port])]);
 });
 afterAll(async () => {
   await host?.stop();
@@ -30,8 +32,7 @@ afterAll(async () => {
 });
 
 test('records a large value once it was read, and quotas with their usage', async () => {
-  const settings = cluster('c', [server.port]);
-  host = startServices([settings]);
+  const settings = findCluster('c');
   expect(limitFacts(settings, Date.now())).toMatchObject({ znodes: [], quotas: [], certificates: [] });
   const client = clusterSession(settings).use();
   await client.create('/blob', Buffer.alloc(1_000_000), openAcl, 'persistent');

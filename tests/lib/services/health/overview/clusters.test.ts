@@ -1,5 +1,5 @@
 import { gunzipSync } from 'node:zlib';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { DELETE as deleteCheck } from '@/app/api/clusters/[cluster]/checks/[id]/route';
 import { POST as addCheck } from '@/app/api/clusters/[cluster]/checks/route';
 import { GET as list } from '@/app/api/clusters/route';
@@ -16,7 +16,7 @@ import { sharedFromClusters } from '@/lib/services/health/overview/shared-list';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
 import { plant } from '../../../../support/plant';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 
 vi.mock('@/lib/services/health/diagnosis/diagnose', { spy: true });
 vi.mock('@/lib/services/core/meter/large-fleet', { spy: true });
@@ -32,7 +32,7 @@ const roles = [
   { name: 'second', who: ['user:both'], on: { clusters: ['c1'] }, can: ['read'] },
   { name: 'part', who: ['user:part'], on: { clusters: ['c0'], paths: ['/other/**'] }, can: ['read'] },
 ];
-const scene = serviceScene(
+const scene = serviceScenePerTest(
   'clusters',
   (port) => ids.map((id) => cluster(id, [port], { chroot: id === 'c1' ? '/second' : '' })),
   loginWith(roles),
@@ -40,13 +40,14 @@ const scene = serviceScene(
 const ops = asUser('ann', 'ops');
 
 // The clock is frozen, so no shared entry expires: only invalidation keeps it current.
-let now = Date.now();
-beforeAll(async () => {
+let now: number;
+beforeEach(async () => {
+  now = Date.now();
   vi.spyOn(clock, 'now').mockImplementation(() => now);
   await plant(scene.client, { '/app': 'one', '/second/app': 'two' });
-  for (const one of knownClusters()) await clusterProber(one).refresh(0);
+  await Promise.all(knownClusters().map((one) => clusterProber(one).refresh(0)));
 });
-afterAll(() => void vi.restoreAllMocks());
+afterEach(() => void vi.restoreAllMocks());
 
 const listed = async (headers: Record<string, string>, query = {}): Promise<ClusterView[]> =>
   clustersResponse.parse((await callRoute(list, 'GET', '', { headers, query })).body).clusters;
@@ -133,6 +134,7 @@ test('the shared list reflects a configuration reload at once', async () => {
 });
 
 test('readings that are long overdue are marked as stale', async () => {
+  expect((await listed(ops))[7]?.health?.isStale).toBe(false);
   now += 4 * consoleHost().settings.sampleEveryMs;
   expect((await listed(ops))[7]?.health?.isStale).toBe(true);
 });

@@ -8,9 +8,9 @@ import { healthResponse, type HealthResponse } from '@/lib/api/health';
 import type { RouteHandler } from '@/lib/services/http';
 import { startBackgroundWork } from '@/lib/services/start';
 import { callRoute, cluster } from '../../../../support/console-host';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 
-serviceScene('console-health', (port) => [
+serviceScenePerTest('console-health', (port) => [
   cluster('here', [port], { digest: 'user:open-sesame' }),
   cluster('away', [1]),
 ]);

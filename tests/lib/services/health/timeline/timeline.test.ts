@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { ClusterEvent, LeaderTerm } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 import { timelineResponse, type TimelineEntry } from '@/lib/api/timeline';
@@ -151,10 +151,10 @@ describe('combined timeline', () => {
 
 describe('notes', () => {
   let host: ServicesHost;
-  beforeAll(() => {
+  beforeEach(() => {
     host = startServices([cluster('main', [1]), cluster('ro', [2], { readOnly: true })]);
   });
-  afterAll(() => host.stop());
+  afterEach(() => host.stop());
 
   async function call(
     handler: RouteHandler,
@@ -193,6 +193,7 @@ describe('notes', () => {
   });
 
   test('cannot be edited through another cluster, and reject control characters and blank text', async () => {
+    await call(add, 'main', { body: { at: Date.now() - 5_000, text: 'Rack 4 lost power' } });
     const { id } = (await notesOf('main'))[0]!;
     const elsewhere = await call(correct, 'ro', { id: String(id + 100), body: { at: 1, text: 'x' } });
     expect(elsewhere).toMatchObject({ status: 404, reply: { error: { code: 'UNKNOWN_NOTE' } } });
