@@ -21,6 +21,8 @@ const scene = serviceScene(
     cluster('main', [port]),
     cluster('frozen', [port], { readOnly: true }),
     { ...cluster('prod', [port], { requireReason: true }), production: true },
+    // Only one test uses it, so its list of jobs starts empty.
+    cluster('spare', [port]),
   ],
   rulesWith(
     [
@@ -38,6 +40,8 @@ const [ann, pat, prod] = [typing('ann', 'main'), typing('pat', 'main'), typing('
 const send = sendTo('main', asUser('ann'));
 const newest = async (id: string) =>
   (await sendTo(id, asUser('ann'))<ChangesResponse>('changes')).changes[0]!;
+const reaches = (id: string, state: JobView['state']) =>
+  expect.poll(async () => (await send<JobView>(`jobs/${id}`)).state).toBe(state);
 
 beforeAll(async () => {
   for (const path of [
@@ -56,10 +60,10 @@ beforeAll(async () => {
     Array.from({ length: 1_001 }, (_, index) => `n${index}`),
     Buffer.of(0xff),
   );
+  expect(await ann('setquota -n 5 -B 900 /app')).toBe('(changed)');
 });
 
 test('reads print what zkCli prints', async () => {
-  expect(await ann('setquota -n 5 -B 900 /app')).toBe('(changed)');
   const names = [
     'ls',
     'ls -s',
@@ -145,11 +149,14 @@ test('truncates long lists and shows a notice', async () => {
 });
 
 test('a deletion requires a typed yes and ignores a pasted one', async () => {
-  await ann('create /gone\ncreate /gone/too');
-  expect(await ann('deleteall /gone\nyes', 'no')).toBe('(planned 2)\n(askPlan)\nno\n(declined)\n(skipped)');
-  expect((await send<JobsResponse>('jobs')).jobs).toEqual([]);
-  expect(await ann('deleteall /gone\nls /gone', 'yes')).toContain('(done 2)\n(changed)\nNode does not exist');
-  expect(await newest('main')).toMatchObject({ kind: 'deleteTree', name: 'ann', path: '/gone' });
+  const spare = typing('ann', 'spare');
+  await spare('create /gone\ncreate /gone/too');
+  expect(await spare('deleteall /gone\nyes', 'no')).toBe('(planned 2)\n(askPlan)\nno\n(declined)\n(skipped)');
+  expect((await sendTo('spare', asUser('ann'))<JobsResponse>('jobs')).jobs).toEqual([]);
+  expect(await spare('deleteall /gone\nls /gone', 'yes')).toContain(
+    '(done 2)\n(changed)\nNode does not exist',
+  );
+  expect(await newest('spare')).toMatchObject({ kind: 'deleteTree', name: 'ann', path: '/gone' });
 });
 
 test('reports what happened to a plan while its confirmation was pending', async () => {
@@ -163,6 +170,8 @@ test('reports what happened to a plan while its confirmation was pending', async
     return 'no';
   };
   expect(await ann('delete /busy', runElsewhere)).toContain('(begun)');
+  const [begun] = (await send<JobsResponse>('jobs')).jobs;
+  await reaches(begun!.id, 'done');
 });
 
 test('enforces roles, path restrictions and read-only clusters', async () => {
@@ -201,6 +210,7 @@ test('a change that needs approval waits for a second person', async () => {
     body: { decision: 'approve' },
   });
   await expect.poll(() => ann('get /live')).toBe('new');
+  await reaches(job!.id, 'done');
 });
 
 test.each([
@@ -222,7 +232,7 @@ const shown = ({ commands, why }: CommandList): string => why ?? terminalLines(c
 
 async function commandsOf(body: object): Promise<string> {
   const { id } = await send<JobView>('jobs', { method: 'POST', body });
-  await expect.poll(async () => (await send<JobView>(`jobs/${id}`)).state).toBe('planned');
+  await reaches(id, 'planned');
   return shown(await send(`jobs/${id}/commands`));
 }
 

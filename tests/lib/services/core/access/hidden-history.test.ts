@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as changes from '@/app/api/clusters/[cluster]/changes/route';
@@ -13,7 +13,7 @@ import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory } from '../../../../support/recorded-history';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 
 /**
  * The recorder sees everything. Ann may do everything below /app/orders, and Bob may only read and edit there. To both
@@ -30,12 +30,12 @@ const access = rulesWith(
   ],
   { masked: [{ paths: ['/app/orders/password'] }] },
 );
-const scene = serviceScene('hidden-history', (port) => [cluster('main', [port])], access);
+const scene = serviceScenePerTest('hidden-history', (port) => [cluster('main', [port])], access);
 const operator = asUser('op', 'sre');
 const now = Date.now();
 const times = { began: now - 100_000, then: now - 50_000, gone: now - 10_000 };
 
-beforeAll(async () => {
+beforeEach(async () => {
   for (const path of ['/app', '/app/orders', `/app/${hidden}`])
     await scene.client.create(path, null, openAcl, 'persistent');
   const gone = { kind: 'delete', atMs: times.gone } as const;

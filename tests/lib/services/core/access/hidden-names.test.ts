@@ -208,7 +208,8 @@ function leaks(): string[] {
 const withMethod = (...methods: string[]): Route[] =>
   routes.filter(({ method }) => methods.includes(method)).sort((one, other) => (one.id < other.id ? -1 : 1));
 
-test('no read, download or tool shows what a user may not see', async () => {
+/** No read, download or tool shows what a user may not see. */
+async function checkReads(): Promise<void> {
   for (const read of ['sessions', 'watches', 'ensemble']) await operator.json(`POST ./${read}`);
   const isExport = ({ id }: Route): boolean => id.endsWith('/export');
   await callAll(withMethod('GET').filter(isExport), ['/', `${own}/kafka/config`]);
@@ -218,9 +219,10 @@ test('no read, download or tool shows what a user may not see', async () => {
   );
   for (const user of users) await callTools(user);
   expect(leaks()).toEqual([]);
-}, 300_000);
+}
 
-test('an undo does not write a value that an ACL hid into a znode that is open now', async () => {
+/** An undo does not write a value that an ACL hid into a znode that is open now. */
+async function checkUndo(): Promise<void> {
   const path = paths.opened;
   const [{ id }] = (await ann.json('GET ./changes', null, {}, `by=others&kinds=set&path=${path}`)).changes;
   expect((await ann.ask('POST ./changes/[id]/undo', { params: { id } })).text).toContain('valueHidden');
@@ -229,14 +231,13 @@ test('an undo does not write a value that an ACL hid into a znode that is open n
     { kind: 'undoChanges', path, from: scene.times.before },
   ])
     expect(await ann.start('jobs', body)).toMatchObject({ left: [{ path, why: 'valueHidden' }] });
-});
+}
 
-/** The data that the console has stored for the plans. */
-let planned = '';
-
-test('no plan leaks hidden data, before or after it runs', async () => {
+/** No plan leaks hidden data, before or after it runs. Returns the data that the console stored for the plans. */
+async function checkPlans(): Promise<string> {
   const ofJob = withMethod('GET').filter(({ id }) => id.includes('/jobs/'));
   const plans = await scene.plansOf(ann, operator);
+  let planned = '';
   for (const [author, body] of plans) {
     const { id, state } = await author.start('jobs', body);
     expect(state, JSON.stringify(body)).toBe('planned');
@@ -262,9 +263,11 @@ test('no plan leaks hidden data, before or after it runs', async () => {
   );
   for (const user of users) user.ids['jobs'] = user.ids['jobs']?.slice(-2) ?? [];
   expect(leaks()).toEqual([]);
-}, 300_000);
+  return planned;
+}
 
-test('the stream of live changes does not leak hidden data', async () => {
+/** The stream of live changes does not leak hidden data. */
+async function checkStream(): Promise<void> {
   const request = new Request('http://127.0.0.1:3000/api', { headers: ann.headers });
   const { handler } = routes.find(({ id }) => id === fullId('GET ./events'))!;
   const response = await handler(request, { params: Promise.resolve({ cluster: 'main' }) });
@@ -287,9 +290,10 @@ test('the stream of live changes does not leak hidden data', async () => {
   await reader.cancel();
   ann.search(Buffer.from(text), 'the stream');
   expect(leaks()).toEqual([]);
-});
+}
 
-test('the markers appear in the operator’s responses and in stored plans', () => {
+/** The markers appear in the operator’s responses and in stored plans. */
+function checkMarkersAppear(planned: string): void {
   const routesWith = (word: string) =>
     new Set([...(operator.seen.get(word) ?? [])].map((label) => label.split(' ')[1])).size;
   expect(routesWith(markers.outside)).toBeGreaterThan(25);
@@ -297,9 +301,10 @@ test('the markers appear in the operator’s responses and in stored plans', () 
   for (const word of [markers.masked, markers.credential, markers.deletedCredential])
     expect(routesWith(word), word).toBeGreaterThan(1);
   expect(wordsIn(Buffer.from(planned), [markers.closedValue, markers.closedDigest])).toHaveLength(2);
-});
+}
 
-test('no write request leaks hidden data, and neither does the history afterwards', async () => {
+/** No write request leaks hidden data, and neither does the history afterwards. */
+async function checkWrites(): Promise<void> {
   // The console keeps only the newest searches and comparisons.
   const startAgain = async (): Promise<void> => {
     await operator.start('searches', { path: '/zookeeper', text: 'cart', places: ['name'] });
@@ -319,15 +324,27 @@ test('no write request leaks hidden data, and neither does the history afterward
     [`${own}/cart`],
   );
   expect(leaks()).toEqual([]);
-}, 300_000);
+}
 
-test('every route and tool has succeeded, or is listed with the reason why it cannot', () => {
+/** Every route and tool has succeeded, or is listed with the reason why it cannot. */
+function checkEveryRouteSucceeded(): void {
   const all = [...routes.map(({ id }) => id), ...tools.map(({ name }) => `tool ${name}`)];
   const missing = all.filter((id) => !answered.has(id));
   const listed = Object.values(unreachable).flat().map(fullId);
   expect(missing.filter((id) => !listed.includes(id)).map((id) => `${id}: ${refusals.get(id)}`)).toEqual([]);
   expect(listed.filter((id) => !all.includes(id))).toEqual([]);
-});
+}
+
+// The steps are one test, because the writes destroy what the reads need, and two steps judge all earlier responses.
+test('no route, download, tool, plan or stream shows what a user may not see', async () => {
+  await checkReads();
+  await checkUndo();
+  const planned = await checkPlans();
+  await checkStream();
+  checkMarkersAppear(planned);
+  await checkWrites();
+  checkEveryRouteSucceeded();
+}, 600_000);
 
 test('finds a marker in every encoding, including nested ones', () => {
   const value = Buffer.from(`{"a":"${markers.masked}"}`);

@@ -23,6 +23,7 @@ import { until } from '../../../../support/wait';
 // Ann may do everything but reveal values, Bob may reveal them too.
 const mark = 'hunter-mark-7';
 const secret = '/app/secrets/db';
+const secretValue = `stored ${mark}`;
 let dir: string;
 let server: InProcessServer;
 let host: ServicesHost;
@@ -43,7 +44,7 @@ beforeAll(async () => {
   for (const [path, value] of [
     ['/app', ''],
     ['/app/secrets', ''],
-    [secret, `first ${mark}`],
+    [secret, secretValue],
     ['/app/plain', 'plain'],
   ] as const)
     await client.create(path, Buffer.from(value), openAcl, 'persistent');
@@ -65,11 +66,13 @@ const tells = (answer: unknown): boolean => {
 };
 
 test('no response contains a masked value: znode, conflict, history or search', async () => {
-  const read = await callRoute(node.GET, 'GET', 'a', { query: { path: secret }, headers: as('ann') });
+  const path = '/app/secrets/rotated';
+  await client.create(path, Buffer.from(`first ${mark}`), openAcl, 'persistent');
+  const read = await callRoute(node.GET, 'GET', 'a', { query: { path }, headers: as('ann') });
   expect(read.body).toMatchObject({ data: null, dataOmitted: 'masked' });
   const write = (version: number) =>
     callRoute(data.PUT, 'PUT', 'a', {
-      body: { path: secret, data: base64(`second ${mark}`), version },
+      body: { path, data: base64(`second ${mark}`), version },
       headers: as('bob'),
     });
   expect((await write(0)).status).toBe(200);
@@ -101,7 +104,7 @@ test.each(['csv', 'backup', 'jsonl', 'zip'])(
     const bytes = Buffer.from(await answer.arrayBuffer());
     const text = (format === 'backup' ? gunzipSync(bytes) : bytes).toString('latin1');
     const has = (value: string): boolean => text.includes(value) || text.includes(base64(value));
-    expect([has('plain'), has(`second ${mark}`), has(mark)]).toEqual([true, false, false]);
+    expect([has('plain'), has(secretValue), has(mark)]).toEqual([true, false, false]);
   },
 );
 
@@ -145,8 +148,8 @@ test.each([false, true])(
         return state === 'planning' ? undefined : { state, items, unchanged, left };
       });
     };
-    expect(await plan('bob', `second ${mark}`)).toMatchObject({ state: 'planned', items: 0, unchanged: 1 });
-    expect(await plan('ann', `second ${mark}`)).toEqual(await plan('ann', `SECOND ${mark}`));
+    expect(await plan('bob', secretValue)).toMatchObject({ state: 'planned', items: 0, unchanged: 1 });
+    expect(await plan('ann', secretValue)).toEqual(await plan('ann', `STORED ${mark}`));
   },
 );
 
@@ -155,7 +158,7 @@ test('revealing a value requires the reveal permission and is recorded in the au
     callRoute(node.GET, 'GET', 'a', { query: { path: secret, reveal: 1 }, headers: as(who) });
   expect((await reveal('ann')).body.error).toMatchObject({ code: 'FORBIDDEN', details: { right: 'reveal' } });
   const { body } = await reveal('bob');
-  expect(Buffer.from(body.data, 'base64').toString()).toBe(`second ${mark}`);
+  expect(Buffer.from(body.data, 'base64').toString()).toBe(secretValue);
   const lines = openAccounts(host.dataDir).prepare("SELECT who, path FROM audit WHERE act = 'reveal'").all();
   expect(lines).toEqual([{ who: 'user:bob', path: secret }]);
 });

@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import * as acl from '@/app/api/clusters/[cluster]/acl/route';
 import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
@@ -22,7 +22,7 @@ import { journal } from '@/lib/services/core/journal/journal';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster, type CallOptions, type RouteReply } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
 /**
@@ -37,13 +37,13 @@ const roles = [
   { name: 'tidy', who: ['user:tidy'], on: { paths: ['/app/orders/**'] }, can: ['delete'] },
   { name: 'all', who: ['user:boss'], can: ['all'] },
 ];
-const scene = serviceScene('partly', (port) => [cluster('c', [port])], loginWith(roles));
+const scene = serviceScenePerTest('partly', (port) => [cluster('c', [port])], loginWith(roles));
 const world = [
   { scheme: 'world', id: 'anyone', permissions: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ADMIN'] },
 ];
 const secretAcl = [...world, { scheme: 'digest', id: 'xmark:hash', permissions: ['READ'] }];
 
-beforeAll(async () => {
+beforeEach(async () => {
   for (const [path, value, acl] of [
     ['/app', 'xmark way', secretAcl],
     ['/app/orders', 'ours', world],

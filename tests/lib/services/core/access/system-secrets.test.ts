@@ -14,6 +14,15 @@ const scene = serviceScene('system-secrets', (port) => [cluster('main', [port], 
 const omitted = async (path: string) =>
   (await callRoute(node.GET, 'GET', 'main', { query: { path } })).body.dataOmitted;
 
+/** Creates the same user in a Kafka tree, and in a tree of no known system. */
+const plantUsers = (kafka: string, other: string) =>
+  plant(scene.client, {
+    [`/inner${kafka}/config/users/ann`]: 'word',
+    [`/inner${kafka}/brokers`]: null,
+    [`/inner${kafka}/admin`]: null,
+    [`/inner${other}/config/users/ann`]: 'word',
+  });
+
 test.each(lenses.filter(({ secrets }) => secrets !== undefined))(
   '$name is recognised by its characteristic child names',
   (lens) => {
@@ -36,12 +45,7 @@ test.each([
 });
 
 test('masks a credential from the first request, even after its system is gone or a restart', async () => {
-  await plant(scene.client, {
-    '/inner/kafka/config/users/ann': 'word',
-    '/inner/kafka/brokers': null,
-    '/inner/kafka/admin': null,
-    '/inner/app/config/users/ann': 'word',
-  });
+  await plantUsers('/kafka', '/app');
   expect([await omitted('/kafka/config/users/ann'), await omitted('/app/config/users/ann')]).toEqual([
     'masked',
     null,
@@ -52,13 +56,14 @@ test('masks a credential from the first request, even after its system is gone o
 });
 
 test('the audit log records an export that contains a credential as a reveal', async () => {
+  await plantUsers('/events', '/shop');
   const exported = async (path: string) => {
     const request = new Request(`http://127.0.0.1:3000/api?path=${path}&format=csv`, {
       headers: { host: '127.0.0.1:3000' },
     });
     return (await exporting.GET(request, { params: Promise.resolve({ cluster: 'main' }) })).text();
   };
-  for (const path of ['/app', '/kafka']) expect(await exported(path)).toContain('word');
+  for (const path of ['/shop', '/events']) expect(await exported(path)).toContain('word');
   const reveals = accounts().audit.between(0, 1e9, { act: 'reveal' });
-  expect(reveals.map(({ path }) => path)).toEqual([expect.stringMatching(/^\/kafka\/config/)]);
+  expect(reveals.map(({ path }) => path)).toEqual([expect.stringMatching(/^\/events\/config/)]);
 });

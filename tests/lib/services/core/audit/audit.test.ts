@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { GET as readAudit } from '@/app/api/audit/route';
 import { GET as exportFile } from '@/app/api/clusters/[cluster]/export/route';
 import { GET as readNode, POST as createNode } from '@/app/api/clusters/[cluster]/node/route';
@@ -12,9 +12,9 @@ import { deniedRequestLog } from '@/lib/services/core/audit/refusals';
 import type { RouteHandler } from '@/lib/services/http';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, loginWith } from '../../../../support/people';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 
-const scene = serviceScene(
+const scene = serviceScenePerTest(
   'audit',
   (port) => [cluster('one', [port]), cluster('two', [port])],
   loginWith([
@@ -55,9 +55,34 @@ const create = (path: string, headers: Record<string, string>) =>
     body: { path, data: null, mode: 'persistent', acl: null },
     headers,
   });
+const downloadOrders = async () => (await call(exportFile, '?path=/orders&format=jsonl', sue)).text();
+
+async function writeNote(): Promise<void> {
+  const note = new Request('http://127.0.0.1:3000/api/clusters/one/notes', {
+    method: 'POST',
+    headers: { host: '127.0.0.1:3000', 'content-type': 'application/json', ...sue },
+    body: JSON.stringify({ at: 1, text: 'deployed' }),
+  });
+  await addNote(note, { params: Promise.resolve({ cluster: 'one' }) });
+}
+
+/** Logs three entries for /orders, then four for another path, another cluster or no path. */
+async function fillLog(): Promise<void> {
+  await create('/orders/a', ann);
+  await create('/orders/x', eve);
+  await downloadOrders();
+  await create('/guess', eve);
+  await writeNote();
+  await callRoute(readNode, 'GET', 'two', { query: { path: '/' }, headers: eve });
+  await callRoute(readNode, 'GET', 'one', { headers: { [remoteAddressHeader]: '10.9.9.9' } });
+  expect(await lines()).toHaveLength(7);
+}
+
+beforeEach(async () => {
+  await scene.client.create('/orders', null, openAcl, 'persistent');
+});
 
 test('logs one entry per change with its user, address, action, reason, result and change ID', async () => {
-  await scene.client.create('/orders', null, openAcl, 'persistent');
   const reason = { [reasonHeader]: encodeURIComponent('Ticket 12 · 修复') };
   await create('/orders/a', { ...ann, ...reason });
   const reply = await callRoute(writeData, 'PUT', 'one', {
@@ -86,16 +111,11 @@ test('logs one entry per change with its user, address, action, reason, result a
 });
 
 test('logs settings changes and downloads, but not reads', async () => {
+  await create('/orders/a', ann);
   const [last] = (await lines()).slice(-1);
   await callRoute(readNode, 'GET', 'one', { query: { path: '/orders' }, headers: sue });
-  const note = new Request('http://127.0.0.1:3000/api/clusters/one/notes', {
-    method: 'POST',
-    headers: { host: '127.0.0.1:3000', 'content-type': 'application/json', ...sue },
-    body: JSON.stringify({ at: 1, text: 'deployed' }),
-  });
-  await addNote(note, { params: Promise.resolve({ cluster: 'one' }) });
-  const file = await call(exportFile, '?path=/orders&format=jsonl', sue);
-  await file.text();
+  await writeNote();
+  await downloadOrders();
   const added = await lines(`?after=${last!.id}`);
   expect(added.map(({ act, path, details }) => [act, path, details])).toEqual([
     ['settings', null, { request: 'POST notes', route: 'POST notes' }],
@@ -140,6 +160,7 @@ test('caps the number of entries for many different denied requests', async () =
 });
 
 test('a user sees only the entries for paths on which they have the audit permission', async () => {
+  await fillLog();
   await create('/elsewhere', sue);
   const seen = await lines('?limit=10000', ann);
   expect(seen.length).toBeGreaterThan(2);
@@ -150,6 +171,7 @@ test('a user sees only the entries for paths on which they have the audit permis
 });
 
 test('pages backwards with before and forwards with after', async () => {
+  await fillLog();
   const all = await lines('?limit=10000');
   const page = await lines('?limit=3');
   expect(page).toEqual(all.slice(-3));

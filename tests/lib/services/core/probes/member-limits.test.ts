@@ -89,10 +89,11 @@ test('enforces a lowered limit without losing the session', async () => {
 });
 
 test('assumes the default limit if members report none, unless juteMaxBuffer is set', async () => {
-  const refused = await save('/copy/list', large('c'), 0, 'silent');
+  await raised.create('/large', large('a'), openAcl, 'persistent');
+  const refused = await save('/large', large('c'), 0, 'silent');
   expect(refused.body.error).toMatchObject({ code: 'TOO_LARGE', details: { limit: 1_048_575 } });
   expect(refused.body.error.message).toContain('set juteMaxBuffer in zoodeck.yaml');
-  expect((await save('/copy/list', large('c'), 0, 'told')).status).toBe(200);
+  expect((await save('/large', large('c'), 0, 'told')).status).toBe(200);
 });
 
 test('parses the property as Java does', () => {

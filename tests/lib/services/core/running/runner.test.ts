@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ApiError } from '@/lib/api/errors';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { Run } from '@/lib/services/core/running/run';
@@ -11,13 +11,13 @@ let fake: FakeMember;
 let host: ServicesHost;
 let one: ClusterSettings;
 let two: ClusterSettings;
-beforeAll(async () => {
+beforeEach(async () => {
   fake = await startFakeMember(() => null);
   one = cluster('one', [fake.member.port]);
   two = cluster('two', [fake.member.port]);
   host = startServices([one, two]);
 });
-afterAll(async () => {
+afterEach(async () => {
   await host.stop();
   await fake.stop();
 });

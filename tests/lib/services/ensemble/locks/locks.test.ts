@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { isApiError } from '@/lib/api/errors';
 import { lockListResponse, locksResponse, scanView, type ScanView } from '@/lib/api/locks';
 import type { ClusterSettings } from '@/lib/config/settings';
@@ -9,13 +9,13 @@ import { listLocks } from '@/lib/services/ensemble/locks/lock-list';
 import { readLocks } from '@/lib/services/ensemble/locks/locks';
 import { readSessions } from '@/lib/services/ensemble/sessions/sessions';
 import { cluster as settings } from '../../../../support/console-host';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
 // Locks created by two sessions of the console's own client on a real server.
 let one: ClusterSettings;
 let two: ClusterSettings;
-const scene = serviceScene('locks', (port) => {
+const scene = serviceScenePerTest('locks', (port) => {
   one = settings('one', [port]);
   two = settings('two', [port]);
   return [one, two];
@@ -24,7 +24,7 @@ const scene = serviceScene('locks', (port) => {
 const make = async (by: ClusterSettings, path: string, mode: 'persistent' | 'ephemeralSequential') =>
   (await clusterSession(by).use().create(path, null, openAcl, mode)).value.path;
 
-beforeAll(async () => {
+beforeEach(async () => {
   for (const path of ['/app', '/app/a', '/app/b', '/app/deep', '/app/deep/c', '/other'])
     await make(one, path, 'persistent');
   await make(one, '/app/a/lock-', 'ephemeralSequential');

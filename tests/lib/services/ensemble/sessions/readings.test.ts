@@ -16,7 +16,7 @@ const answerOf = (word: string) => readFileSync(new URL(`${word}.txt`, texts), '
 const refusal = (word: string) => `${word} is not executed because it is not in the whitelist.\n`;
 
 let fake: FakeMember;
-let host: ServicesHost;
+let host: ServicesHost | undefined;
 let refused: readonly string[] = [];
 let serial = 0;
 beforeEach(async () => {
@@ -24,7 +24,8 @@ beforeEach(async () => {
   fake = await startFakeMember((word) => (refused.includes(word) ? refusal(word) : answerOf(word)));
 });
 afterEach(async () => {
-  await host.stop();
+  await host?.stop();
+  host = undefined;
   await fake.stop();
 });
 

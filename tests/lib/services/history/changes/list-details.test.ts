@@ -1,4 +1,4 @@
-import { beforeAll, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import * as change from '@/app/api/clusters/[cluster]/changes/[id]/route';
 import * as undo from '@/app/api/clusters/[cluster]/changes/[id]/undo/route';
 import * as previews from '@/app/api/clusters/[cluster]/changes/previews/route';
@@ -12,7 +12,7 @@ import { openAcl, permissions } from '@/lib/protocol/data';
 import { callRoute, cluster } from '../../../../support/console-host';
 import { asUser, rulesWith } from '../../../../support/people';
 import { imageWith, writeHistory, type Told } from '../../../../support/recorded-history';
-import { serviceScene } from '../../../../support/service-scene';
+import { serviceScenePerTest } from '../../../../support/service-scene';
 import { until } from '../../../../support/wait';
 
 /** Previews, "undone" markers and exclusion filters in the list of changes. */
@@ -24,7 +24,7 @@ const access = rulesWith(
   ],
   { masked: [{ paths: ['/orders/password'] }], approval: [{ paths: ['/guarded'] }] },
 );
-const scene = serviceScene('list-details', (port) => [cluster('main', [port])], access);
+const scene = serviceScenePerTest('list-details', (port) => [cluster('main', [port])], access);
 const [sam, ann] = [asUser('sam', 'sre'), asUser('ann')];
 const atMs = Date.now() - 60_000;
 const base64 = (text: string): string => Buffer.from(text).toString('base64');
@@ -34,6 +34,8 @@ const list = async (query: object, headers = sam): Promise<ChangeRow[]> =>
   (await callRoute(changes.GET, 'GET', 'main', { query: { by: 'all', ...query }, headers })).body.changes;
 const ask = (ids: string, headers = sam) =>
   callRoute(previews.GET, 'GET', 'main', { query: { ids }, headers });
+const writeOwn = (text: string, version: number) =>
+  callRoute(data.PUT, 'PUT', 'main', { body: { path: '/own', data: base64(text), version }, headers: sam });
 
 async function previewOf(path: string, headers = sam): Promise<Omit<ChangePreview, 'id'> | undefined> {
   const [row] = await list({ path });
@@ -56,7 +58,7 @@ async function runJob(body: object): Promise<void> {
   await reaches('done');
 }
 
-beforeAll(async () => {
+beforeEach(async () => {
   for (const path of ['/orders', '/own']) await scene.client.create(path, null, openAcl, 'persistent');
   const set = (path: string, before: string, after: string, acl = openAcl): Told => {
     return { kind: 'set', path, atMs, before: imageWith(before, {}, acl), after: imageWith(after, {}, acl) };
@@ -81,11 +83,9 @@ test('a preview shows the changed field or ACL entry and omits large values', as
   expect(await previewOf('/orders/db', ann)).toEqual({ field: 'pool', before: '5', after: '20' });
   expect(await previewOf('/acl')).toEqual({ after: '--r-- digest:alice' });
   expect(await previewOf('/orders/large')).toEqual({ omitted: 'tooLarge' });
-  const write = (text: string, version: number) =>
-    callRoute(data.PUT, 'PUT', 'main', { body: { path: '/own', data: base64(text), version }, headers: sam });
-  await write('blue', 0);
+  await writeOwn('blue', 0);
   expect(await previewOf('/own')).toEqual({ before: 'null', after: 'blue' });
-  await write('x'.repeat(100_000), 1);
+  await writeOwn('x'.repeat(100_000), 1);
   expect(await previewOf('/own')).toEqual({ omitted: 'tooLarge' });
 });
 
@@ -95,6 +95,7 @@ test('a preview respects masks, ACLs and roles', async () => {
     expect(await previewOf('/orders/closed', user)).toEqual({ omitted: 'noAuth' });
   }
   expect(await previewOf('/ordersx', ann)).toBeUndefined();
+  await writeOwn('blue', 0);
   expect(await previewOf('/own', ann)).toBeUndefined();
 });
 
@@ -133,6 +134,7 @@ test('limits the number of previews per request and skips unknown ids', async ()
 });
 
 test('a list can hide subtrees and ephemerals, including those that the console created', async () => {
+  await writeOwn('blue', 0);
   const body = { path: '/mine', data: null, mode: 'ephemeral', acl: null };
   await callRoute(node.POST, 'POST', 'main', { body, headers: sam });
   const paths = async (query: object) => [...new Set((await list(query)).map(({ path }) => path))].sort();

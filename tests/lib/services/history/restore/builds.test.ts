@@ -1,8 +1,8 @@
 import { spawn, type ChildProcess } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { unzipSync } from 'fflate';
-import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { GET as getFile } from '@/app/api/clusters/[cluster]/recovery-builds/[id]/file/route';
 import { DELETE, GET as getBuild } from '@/app/api/clusters/[cluster]/recovery-builds/[id]/route';
 import { POST } from '@/app/api/clusters/[cluster]/recovery-builds/route';
@@ -37,16 +37,10 @@ let host: ServicesHost;
 let states: State[];
 let empty: State;
 let builds: string;
+let folder: string;
 
 beforeAll(async () => {
   scene = await SpanScene.create();
-  const history = { ...defaultHistorySettings, restore: { hours: 2, bytes: 2 ** 25 } };
-  const main = cluster('main', [scene.ports[0]!], { readOnly: true });
-  const rooted = cluster('rooted', [scene.ports[0]!], { chroot: '/app', history });
-  host = startServices([main, rooted], undefined, loginWith(roles));
-  builds = path.join(host.dataDir, 'console', 'recovery-builds');
-  mkdirSync(path.join(builds, 'left-by-a-crash'), { recursive: true });
-  scene.folder = recorderFolder(main);
   await scene.startMember();
   await scene.startRecorder();
   await scene.follow();
@@ -59,12 +53,22 @@ beforeAll(async () => {
   empty = await scene.create('/new');
   await scene.stopRecorder();
   await scene.stopMember();
+});
+afterAll(() => rmSync(scene.home, { recursive: true, force: true }));
+
+// Tests leave builds and delete recorded files, so each gets a new console with a copy of the recorder's folder.
+beforeEach(() => {
+  const history = { ...defaultHistorySettings, restore: { hours: 2, bytes: 2 ** 25 } };
+  const main = cluster('main', [scene.ports[0]!], { readOnly: true });
+  const rooted = cluster('rooted', [scene.ports[0]!], { chroot: '/app', history });
+  host = startServices([main, rooted], undefined, loginWith(roles));
+  builds = path.join(host.dataDir, 'console', 'recovery-builds');
+  mkdirSync(path.join(builds, 'left-by-a-crash'), { recursive: true });
+  folder = recorderFolder(main);
+  cpSync(scene.folder, folder, { recursive: true });
   lineageOf('main').observe(50_000n << 32n);
 });
-afterAll(async () => {
-  await host?.stop();
-  rmSync(scene.home, { recursive: true, force: true });
-});
+afterEach(() => host?.stop());
 
 const start = (body: object, user = 'op', id = 'main') =>
   callRoute(POST, 'POST', id, { body: { ids: ['1'], ...body }, headers: asUser(user) });
@@ -176,7 +180,7 @@ test('a build that is abandoned, killed or loses its source to a purge leaves no
   started.mockRestore();
   const { startProgram } = consoleHost();
   vi.spyOn(consoleHost(), 'startProgram').mockImplementationOnce((...program) => {
-    rmSync(path.join(scene.folder, 'tree', 'earlier'), { recursive: true });
+    rmSync(path.join(folder, 'tree', 'earlier'), { recursive: true });
     return startProgram(...program);
   });
   expect((await ended((await start(point)).body.id)).failure?.kind).toBe('gone');
@@ -184,8 +188,8 @@ test('a build that is abandoned, killed or loses its source to a purge leaves no
 });
 
 test('a folder from an earlier release has a span before its recorder starts', async () => {
-  const current = path.join(scene.folder, 'tree', 'version-2');
-  rmSync(path.join(scene.folder, 'tree', 'earlier'), { recursive: true, force: true });
+  const current = path.join(folder, 'tree', 'version-2');
+  rmSync(path.join(folder, 'tree', 'earlier'), { recursive: true, force: true });
   for (const name of ['span.json', 'span-end.json']) rmSync(path.join(current, name));
   const { spans } = (await callRoute(getSpan, 'GET', 'main', { headers })).body;
   expect(spans).toMatchObject([{ to: { zxid: formatZxid(empty.zxid) } }]);

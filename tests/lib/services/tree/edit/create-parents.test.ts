@@ -63,7 +63,8 @@ test('creates nothing if one of the creates fails, and records the failure in th
   const { body } = await callRoute(changes.GET, 'GET', 'a', { query: { limit: '1' } });
   expect(body.changes[0]).toMatchObject({ kind: 'createPath', outcome: 'failed' });
   expect(await there('/eph/a')).toBe(false);
-  expect((await create('/seq')).body.error.code).toBe('NODE_EXISTS');
+  await scene.client.create('/taken', null, openAcl, 'persistent');
+  expect((await create('/taken')).body.error.code).toBe('NODE_EXISTS');
 });
 
 test('rejects a path with more than 50 missing parents', async () => {
