@@ -360,7 +360,7 @@ export class Recorder {
     await new Promise<void>((done) => this.applier.whenApplied(done));
     this.applier.flush();
     await this.parts.storage.close();
-    this.spans.writeEnd((write) => write(), 1);
+    this.spans.close();
     this.parts.writer.close();
   }
 }

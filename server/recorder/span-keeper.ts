@@ -52,6 +52,7 @@ export class SpanKeeper {
   private endMs = 0;
   private znodes: number | null = null;
   private hasMismatch = false;
+  private isClosed = false;
   private written = { zxid: -1n, atMs: 0 };
   private lastLeaderMs = 0;
   /** All transactions up to this time arrive before the recorder is next in sync. */
@@ -172,14 +173,23 @@ export class SpanKeeper {
   }
 
   /** Stores the end if it has moved. `whenLogged` calls back once the log has all applied transactions. */
-  writeEnd(whenLogged: (write: () => void) => void, stepMs = endEveryMs): void {
+  writeEnd(whenLogged: (write: () => void) => void): void {
     const { span, written } = this;
-    if (span === null || (span.end.zxid === written.zxid && span.end.atMs - written.atMs < stepMs)) return;
+    if (span === null || (span.end.zxid === written.zxid && span.end.atMs - written.atMs < endEveryMs))
+      return;
     this.written = span.end;
     whenLogged(() => {
       // A change of the bases has stored a later end, or begun another span.
-      if (this.bases === span.bases && !this.hasMismatch) writeSpanEnd(this.folder, span.end);
+      if (this.bases === span.bases && !this.hasMismatch && !this.isClosed)
+        writeSpanEnd(this.folder, span.end);
     });
+  }
+
+  /** Stores the final end, once the log is closed. A write of `writeEnd` may still be waiting, and is dropped. */
+  close(): void {
+    this.isClosed = true;
+    const { span } = this;
+    if (span !== null && !this.hasMismatch) writeSpanEnd(this.folder, span.end);
   }
 
   /** Applies the retention. Returns whether a new snapshot is due. */
