@@ -86,7 +86,8 @@ export function DifferenceView({
             {t(showsValues ? 'hideValues' : 'showValues')}
           </Button>
         )}
-        <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>
+        {/* In a rule, `#` begins a field and `*` matches any name, so no rule can name such a path. */}
+        {!/[#*]/.test(path) && <Button onClick={() => onRule({ ignore: path })}>{t('ignorePath')}</Button>}
         {[view.left.side, view.right.side].map((side, index) => {
           const at = znodeLocationOf(side, path);
           const image = index === 0 ? left : right;

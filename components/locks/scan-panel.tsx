@@ -84,7 +84,7 @@ export function ScanPanel({ cluster, id, shown, onOpen, onClose }: ScanPanelProp
           className="max-h-80"
         />
       )}
-      {scan.found.length === 0 && !running && (
+      {scan.found.length === 0 && scan.state === 'done' && (
         <p className="px-3 py-2 text-sm text-ink-2">{t('foundNone')}</p>
       )}
     </Panel>
