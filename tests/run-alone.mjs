@@ -34,7 +34,7 @@ const files = testModules.map((module) => {
 // A round runs one test of each file, so that the files share the workers.
 for (let round = 0; files.some(({ ids }) => round < ids.length); round += 1) {
   const chosen = files.filter(({ ids }) => round < ids.length);
-  console.log(`== test ${round + 1} of ${chosen.length} files`);
+  console.log(`== round ${round + 1}, files: ${chosen.length}`);
   await vitest.runTestSpecifications(
     chosen.map(({ module, ids }) =>
       module.project.createSpecification(module.moduleId, { testIds: [ids[round]] }),

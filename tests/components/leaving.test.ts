@@ -59,7 +59,7 @@ test('an interaction during navigation reaches the router, as do later URL write
   expect(heard).toEqual(['/tree?path=b', '/tree?path=b&open=b']);
 });
 
-test('the router’s late write for the old page does not end the navigation', () => {
+test('a navigation stays pending when the router writes the old page’s URL late', () => {
   const { heard, history, leaving } = browser('/tree?path=b');
   leaving.start('/tree?path=c');
   history.replaceState(ofRouter, '', '/tree?path=b');

@@ -25,13 +25,13 @@ function connectedTo(connect: string): string {
   }
 }
 
-test('connect-chroot-per-host', () => {
+test('connect-chroot-per-host: merges a chroot that each host repeats', () => {
   expect(linesOf('connect-chroot-per-host').map(connectedTo)).toEqual([
     '127.0.0.1:34201,127.0.0.1:34202/kafka',
   ]);
 });
 
-test('connect-with-scheme', () => {
+test('connect-with-scheme: accepts URLs and never prints their password', () => {
   const [mesos, secret, dubbo] = linesOf('connect-with-scheme').map(connectedTo);
   expect(mesos).toBe('127.0.0.1:34201,127.0.0.1:34202/mesos');
   expect(secret).toMatch('write 127.0.0.1:34201,127.0.0.1:34202/mesos');
@@ -42,5 +42,5 @@ test('connect-with-scheme', () => {
 test('every connection string case has a test in this file', () => {
   const cases = readdirSync(folder).filter((name) => name.startsWith('connect-'));
   const own = readFileSync(import.meta.filename, 'utf8');
-  expect(cases.filter((name) => !own.includes(`test('${name}'`))).toEqual([]);
+  expect(cases.filter((name) => !own.includes(`test('${name}: `))).toEqual([]);
 });

@@ -37,11 +37,11 @@ async function created(name: string, to: string): Promise<Record<string, string 
   return Object.fromEntries(rows);
 }
 
-test('import-env-file', async () => {
+test('import-env-file: imports a .env file', async () => {
   expect(await created('import-env-file', '/env')).toEqual({ DB_HOST: 'db1.example', DB_PORT: '5432' });
 });
 
-test('import-json-key-twice', async () => {
+test('import-json-key-twice: rejects JSON with a repeated key', async () => {
   const { view } = await importing('import-json-key-twice', '/twice');
   expect(view).toMatchObject({ state: 'failed', items: 0 });
   expect(view.error?.message).toMatch(
@@ -49,45 +49,45 @@ test('import-json-key-twice', async () => {
   );
 });
 
-test('import-json-numbers', async () => {
+test('import-json-numbers: keeps numbers as they are written', async () => {
   expect(await created('import-json-numbers', '/numbers')).toEqual({
     ...{ app: undefined, 'app/last-id': '9223372036854775807', 'app/version': '1.10' },
     ...{ 'app/ratio': '2.0', 'app/limit': '1e3' },
   });
 });
 
-test('import-nested-json', async () => {
+test('import-nested-json: flattens nested JSON to dotted names', async () => {
   expect(await created('import-nested-json', '/nested')).toEqual({
     ...{ 'shop.eu.currency': 'EUR', 'shop.eu.limit': '7' },
   });
 });
 
-test('import-not-yaml', async () => {
+test('import-not-yaml: reads the same settings from both formats', async () => {
   const wanted = { 'server.port': '8080', 'spring.datasource.url': 'jdbc:postgresql://db1.example/orders' };
   for (const [index, file] of ['application.properties', 'application.yaml'].entries())
     expect(await created(`import-not-yaml/${file}`, `/not-yaml-${index}`), file).toEqual(wanted);
 });
 
-test('import-spring-empty-list', async () => {
+test('import-spring-empty-list: imports an empty list as an empty value', async () => {
   expect(await created('import-spring-empty-list', '/empty-list')).toEqual({
     ...{ 'access.allowed[0]': 'web', 'access.allowed[1]': 'mobile', 'access.denied': '' },
   });
 });
 
-test('import-toml-sections', async () => {
+test('import-toml-sections: rejects TOML and names the format', async () => {
   const { view } = await importing('import-toml-sections', '/toml');
   expect(view).toMatchObject({ state: 'failed', items: 0 });
   expect(view.error?.message).toMatch(/settings\.toml.*it is TOML/);
 });
 
-test('import-yaml-tags', async () => {
+test('import-yaml-tags: rejects custom tags and suggests storing the file', async () => {
   const { view } = await importing('import-yaml-tags', '/tags');
   expect(view.error?.message).toMatch(
     /^rules.yaml has an error in line 2: .*!SHARDING.*“Store the file as it is”/,
   );
 });
 
-test('import-ephemeral', async () => {
+test('import-ephemeral: skips ephemerals in the file', async () => {
   const { view } = await importing('import-ephemeral', '/kafka-new');
   expect(view.left).toEqual([{ path: '/kafka-new/controller', why: 'ephemeral' }]);
   await run(view);
@@ -95,7 +95,7 @@ test('import-ephemeral', async () => {
   expect(await valueOf('/kafka-new/controller_epoch')).toBe('7');
 });
 
-test('import-live-ephemeral', async () => {
+test('import-live-ephemeral: leaves an existing ephemeral unchanged', async () => {
   await make({ '/kafka': '' });
   const now = '{"version":1,"brokerid":2}';
   await scene.client.create('/kafka/controller', Buffer.from(now), openAcl, 'ephemeral');
@@ -104,7 +104,7 @@ test('import-live-ephemeral', async () => {
   expect(await valueOf('/kafka/controller')).toBe(now);
 });
 
-test('import-prune-unreadable', async () => {
+test('import-prune-unreadable: does not delete an unreadable znode', async () => {
   await make({ '/prod': '', '/prod/app': '', '/prod/app/open': '1' });
   const closed: readonly Acl[] = [{ perms: 31, scheme: 'digest', id: 'alice:zCF1zTmRqJrTnjnoHKyrTWIPGbI=' }];
   await scene.client.create('/prod/app/secret', Buffer.from('x'), closed, 'persistent');
@@ -113,7 +113,7 @@ test('import-prune-unreadable', async () => {
   expect(view.left.map(({ path: at }) => at)).toContain('/prod/app/secret');
 });
 
-test('import-nifi-migrator', async () => {
+test('import-nifi-migrator: imports state and skips locks', async () => {
   const { root, view } = await importing('import-nifi-migrator', '/nifi-new');
   expect(root).toBe('/nifi');
   const lock = '/nifi-new/leaders/Cluster Coordinator/lock-0000000004';
@@ -124,43 +124,43 @@ test('import-nifi-migrator', async () => {
   expect(await isThere(lock)).toBe(false);
 });
 
-test('import-zoocreeper', async () => {
+test('import-zoocreeper: imports a zoocreeper dump', async () => {
   const { view } = await importing('import-zoocreeper', '/');
   expect(view.ops.create).toBe(2);
   await run(view);
   expect(await valueOf('/shop/currency')).toBe('EUR');
 });
 
-test('own-export-into-root', async () => {
+test('own-export-into-root: reports the root of an export', async () => {
   expect((await importing('own-export-into-root', '/kafka')).root).toBe('/kafka');
 });
 
-test('plan-one-change-unnamed', async () => {
+test('plan-one-change-unnamed: names the only changed znode', async () => {
   await make({ '/p': '', '/p/a': '1', '/p/b': '2' });
   const { view } = await importing('plan-one-change-unnamed', '/p');
   expect(view).toMatchObject({ unchanged: 1, sample: [{ op: 'set', path: '/p/b' }] });
 });
 
-test('spring-properties', async () => {
+test('spring-properties: creates one znode per property', async () => {
   await make({ '/config': '' });
   await run((await importing('spring-properties', '/config/orders')).view);
   expect(await valueOf('/config/orders/server.port')).toBe('8080');
   expect(await valueOf('/config/orders/spring.application.name')).toBe('orders');
 });
 
-test('zk-shell-json', async () => {
+test('zk-shell-json: imports a zk-shell dump', async () => {
   const { view } = await importing('zk-shell-json', '/');
   expect(view.ops.create).toBe(2);
   await run(view);
   expect(await valueOf('/app/retries')).toBe('3');
 });
 
-test('zkui-indented-comment', async () => {
+test('zkui-indented-comment: accepts an indented comment', async () => {
   const { view } = await importing('zkui-indented-comment', '/zkui');
   expect(view.sample.map(({ path: at }) => at)).toContain('/zkui/app/a');
 });
 
-test('zkui-masked-password', async () => {
+test('zkui-masked-password: does not overwrite a password with its mask', async () => {
   await make({ '/mask': '', '/mask/app': '', '/mask/app/db.password': 'real' });
   const { view } = await importing('zkui-masked-password', '/mask');
   expect(view.left).toEqual([{ path: '/mask/app/db.password', why: 'masked' }]);
@@ -168,13 +168,13 @@ test('zkui-masked-password', async () => {
   expect(await valueOf('/mask/app/db.password')).toBe('real');
 });
 
-test('zkui-remove-then-add', async () => {
+test('zkui-remove-then-add: keeps a znode that is removed and added again', async () => {
   await make({ '/rep': '', '/rep/app': '', '/rep/app/feature': 'on' });
   await run((await importing('zkui-remove-then-add', '/rep')).view, 'rep');
   expect(await valueOf('/rep/app/feature')).toBe('on');
 });
 
-test('zkui-utf16', async () => {
+test('zkui-utf16: reads a UTF-16 file', async () => {
   const { view } = await importing('zkui-utf16', '/wide');
   expect(view.sample.map(({ path: at }) => at)).toContain('/wide/app/a');
 });
@@ -186,5 +186,5 @@ test('every import and export case has a test', () => {
     .map((file) => readFileSync(file, 'utf8'))
     .join();
   expect(existsSync(folder)).toBe(true);
-  expect(cases.filter((name) => !own.includes(`test('${name}'`))).toEqual([]);
+  expect(cases.filter((name) => !own.includes(`test('${name}: `))).toEqual([]);
 });

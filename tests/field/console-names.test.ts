@@ -4,7 +4,7 @@ import { found, inTree, running, slow } from './values-scene';
 
 /** Tests names that are hard to distinguish in the browser. */
 
-test('names-that-look-alike', async () => {
+test('names-that-look-alike: distinguishes them in the tree', async () => {
   await fill('names-that-look-alike', running.serverPort);
   await inTree('/menu/price list', async (page) => {
     const rows = page.getByRole('treeitem').filter({ hasText: /^(caf|price)/ });
@@ -14,7 +14,7 @@ test('names-that-look-alike', async () => {
 });
 
 // The open page reloads the deleted znode, which is a 404.
-test('delete-name-with-blanks', async () => {
+test('delete-name-with-blanks: confirms with the trimmed name', async () => {
   await fill('names-with-blanks', running.serverPort);
   for (const name of ['orders ', ' orders', 'orders\u00a0'])
     await inTree(

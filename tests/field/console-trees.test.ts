@@ -19,14 +19,14 @@ const scene = serviceScene('console-trees', (port) => [
 
 const isThere = async (at: string): Promise<boolean> => (await scene.client.exists(at)).value !== null;
 
-test('delete-unreadable', async () => {
+test('delete-unreadable: the plan names an unreadable znode', async () => {
   await fill('unreadable-znode', scene.server.port);
   const view = await plan({ kind: 'deleteTree', paths: ['/shop/app'] });
   const named = [...view.lost, ...view.left].map(({ path: at }) => at);
   expect(named).toContain('/shop/app/key');
 });
 
-test('jute-maxbuffer-raised', async () => {
+test('jute-maxbuffer-raised: edits, copies and imports a large value', async () => {
   const member = await startMember('apache', {
     ...{ port: apachePort, admin: true, flags: ['-Djute.maxbuffer=4194304'] },
     config: { 'admin.serverPort': apacheAdmin },
@@ -63,7 +63,7 @@ test('jute-maxbuffer-raised', async () => {
   }
 });
 
-test('own-export-over-11-mib', async () => {
+test('own-export-over-11-mib: imports a large export unchanged', async () => {
   await fill('large-subtree', scene.server.port);
   const sent = await upload(await exported('/big', 'backup'));
   expect(sent.root).toBe('/big');
@@ -71,7 +71,7 @@ test('own-export-over-11-mib', async () => {
   expect(view).toMatchObject({ state: 'planned', items: 0, unchanged: 25 });
 });
 
-test('over-100000-znodes', async () => {
+test('over-100000-znodes: exports, imports and deletes a large tree', async () => {
   await fill('many-children', scene.server.port);
   const file = await exported('/flat', 'backup');
   const { id } = await upload(file);

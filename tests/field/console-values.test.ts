@@ -152,7 +152,7 @@ test.each(Object.entries(values))('%s', async (name, [shown, sought]) => {
   expect(await found(sought, 'value')).toEqual([`/${name}`]);
 });
 
-test('name-dubbo-provider', async () => {
+test('name-dubbo-provider: shows, filters and finds decoded addresses', async () => {
   const names = namesOf('name-dubbo-provider');
   await create('/providers', Buffer.alloc(0));
   for (const name of names) await create(`/providers/${name}`, Buffer.alloc(0));
@@ -188,7 +188,7 @@ function inSight(row: ReturnType<Page['getByRole']>, text: string): Promise<bool
   }, text);
 }
 
-test('value-bom-line-above', async () => {
+test('value-bom-line-above: keeps the byte order mark first', async () => {
   const bytes = new Uint8Array(stored('value-bom-line-above'));
   const node = { path: '/a', version: 0, czxid: '0x1' };
   const draft = newDraft(node, bytes, await openValue(bytes), { raw: false, shape: null });
@@ -197,7 +197,7 @@ test('value-bom-line-above', async () => {
   expect(text.startsWith('\uFEFF<!-- x -->\n<?xml')).toBe(true);
 });
 
-test('name-trailing-space', async () => {
+test('name-trailing-space: marks the space in the tree', async () => {
   await create('/blank', Buffer.alloc(0));
   for (const name of namesOf('name-trailing-space')) await create(`/blank/${name}`, Buffer.alloc(0));
   await inTree('/blank/app', async (page) => {
@@ -206,7 +206,7 @@ test('name-trailing-space', async () => {
   });
 });
 
-test('names-hiveserver2', async () => {
+test('names-hiveserver2: shows registrations as services, not locks', async () => {
   await create('/hiveserver2', Buffer.alloc(0));
   for (const name of namesOf('names-hiveserver2'))
     await create(`/hiveserver2/${name}`, Buffer.alloc(0), 'ephemeral');
@@ -224,5 +224,5 @@ test('every value and name case has a test', () => {
   const own = [import.meta.filename, path.join(import.meta.dirname, 'console-names.test.ts')]
     .map((file) => readFileSync(file, 'utf8'))
     .join();
-  expect(cases.filter((name) => !own.includes(`'${name}'`))).toEqual([]);
+  expect(cases.filter((name) => !new RegExp(`'${name}[':]`).test(own))).toEqual([]);
 });

@@ -124,7 +124,7 @@ test("Apache's shell", async () => {
   expect(actual).toEqual(expected);
 });
 
-test('node-zookeeper-client', async () => {
+test('node-zookeeper-client behaves the same on both servers', async () => {
   const expected = await nodeClientFacts(apache.address);
   const actual = await nodeClientFacts(ours.address);
   expect(expected.length).toBeGreaterThan(20);

@@ -75,7 +75,7 @@ test('the parts of a path agree with its list of names', () => {
   );
 });
 
-test('a path is within a root exactly if the names of the root come first', () => {
+test('isWithin and isDescendant compare whole names from the left', () => {
   fc.assert(
     fc.property(nameLists, nameLists, (names, rootNames) => {
       const [path, root] = [pathOf(names), pathOf(rootNames)];

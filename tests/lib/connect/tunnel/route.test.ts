@@ -69,7 +69,7 @@ test('never runs a command from the SSH configuration', async () => {
   expect(existsSync(`${home}/ran`)).toBe(false);
 });
 
-test('tolerates Match exec where it cannot change the result', async () => {
+test('accepts an ssh_config “Match exec” block that cannot change the result', async () => {
   const text = 'Match exec x host other\nPort 1\nHost zk1\nProxyJump u@gate\nMatch exec x\nForwardAgent yes';
   expect(await labels(text)).toEqual(['u@gate:22']);
   expect(await labels('Match originalhost zk1 exec x\nProxyJump other', 'u@gate')).toEqual(['u@gate:22']);

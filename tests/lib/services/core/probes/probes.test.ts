@@ -148,7 +148,7 @@ describe('probing a member', () => {
     expect(reading.blindSpots[0]?.what).toBe('notServing');
   });
 
-  test('a hung member is down after two timeouts per word, unless it holds the console’s session', async () => {
+  test('a hung member is down after each command times out twice, unless it holds the console’s session', async () => {
     const fake = await fakeMember({ mntr: null, srvr: null });
     const [down, held] = await Promise.all([probe(fake.member), probe(fake.member, null, true)]);
     expect(down).toMatchObject({ up: false, role: 'down', source: 'none' });

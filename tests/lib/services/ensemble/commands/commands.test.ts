@@ -119,7 +119,7 @@ test('truncates a long response at 1 MiB and flags it', async () => {
   expect(await run('cons')).toMatchObject({ rawBytes: 1_048_576, truncated: true });
 });
 
-test('expensive words share a limit of one per ten seconds per cluster', async () => {
+test('allows one expensive four-letter word per cluster every ten seconds', async () => {
   await run('dump');
   const { retryAfterMs } = await refused(run('wchp'), 'TOO_MANY');
   expect(retryAfterMs).toBeGreaterThan(9_000);
