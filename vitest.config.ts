@@ -19,7 +19,8 @@ function project({ step, timeoutMs, sharesModules = false, ...own }: Project) {
     resolve: { alias },
     test: {
       ...own,
-      isolate: false,
+      // V8 keeps the counters of each copy of a module, so with coverage a reused worker would get slower with each file.
+      isolate: !sharesModules && process.argv.includes('--coverage.enabled'),
       tags: [{ name: 'long', description: 'Rows of a matrix that only the long tier runs.' }],
       testTimeout: timeoutMs,
       hookTimeout: timeoutMs,
