@@ -2,7 +2,6 @@ import { clusterGet } from '@/lib/services/http';
 import { locksQuery, locksResponse } from '@/lib/api/locks';
 import { readLocks } from '@/lib/services/ensemble/locks/locks';
 
-
 export const GET = clusterGet(
   {
     permission: 'clients',

@@ -2,7 +2,6 @@ import { clusterGet, clusterRoute } from '@/lib/services/http';
 import { scanView } from '@/lib/api/locks';
 import { cancelLockScan, readLockScan } from '@/lib/services/ensemble/locks/lock-scans';
 
-
 export const GET = clusterGet(
   { permission: 'clients', where: 'somewhere', reply: scanView },
   (cluster, { params }) => readLockScan(cluster, params.id ?? ''),
