@@ -125,6 +125,7 @@ test('with a recorder, lists, plans, checks and lenses read no znode from the me
   });
 });
 
+// On a busy machine the job falls to its slowest pace, at which the deletes alone take 80 s.
 test('empties a parent that is too wide for members to list, using the recorderâ€™s copy', async () => {
   // The console remembers that this list was too large, and does not ask the member for it again.
   proxy.cutAboveBytes(100_000);
@@ -138,4 +139,4 @@ test('empties a parent that is too wide for members to list, using the recorderâ
   const view = await until('the copy is up to date', planned, patiently.timeout);
   expect(await run(view, 'p0')).toMatchObject({ state: 'done', done: nodes, source: 'recorder' });
   expect((await client.exists(wide)).value?.numChildren).toBe(0);
-});
+}, 240_000);
