@@ -159,7 +159,7 @@ test('caps the number of entries for many different denied requests', async () =
   expect(added.at(-1)).toMatchObject({ who: 'user:eve', details: { times: 150 } });
 });
 
-test('a user sees only the entries for paths on which they have the audit permission', async () => {
+test('a user sees only the entries for paths on which they have the `audit` permission', async () => {
   await fillLog();
   await create('/elsewhere', sue);
   const seen = await lines('?limit=10000', ann);
