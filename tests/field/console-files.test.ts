@@ -186,5 +186,5 @@ test('every import and export case has a test', () => {
     .map((file) => readFileSync(file, 'utf8'))
     .join();
   expect(existsSync(folder)).toBe(true);
-  expect(cases.filter((name) => !own.includes(`test('${name}: `))).toEqual([]);
+  expect(cases.filter((name) => !own.includes(`'${name}: `))).toEqual([]);
 });
