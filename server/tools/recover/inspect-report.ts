@@ -28,12 +28,16 @@ export interface Fault {
   readonly startsOn: readonly Server[];
   /** Part of the data is missing or wrong, even on a server that starts. */
   readonly losesData?: boolean;
+  /** What removes the fault without losing anything. The report describes the data as it is after that. */
+  readonly repair?: z.infer<typeof repair>;
 }
 
 const zxid = z.string().regex(/^0x[0-9a-f]{1,16}$/i, 'must be a zxid, such as 0x100000007');
 const optional = <Type extends z.ZodType>(type: Type) => type.nullable().default(null);
 const absolutePath = z.string().regex(/^(\/|[a-z]:\\|\\\\)/i, 'must be an absolute path');
 const serverId = z.string().regex(/^-?\d{1,19}$/, 'must be a server id');
+
+const repair = z.object({ text: z.string(), commands: z.array(z.string()) });
 
 const memberReport = z.object({
   folder: z.string(),
@@ -43,7 +47,14 @@ const memberReport = z.object({
   faults: z.array(z.string()),
   /** One entry for each of `faults`. */
   faultDetails: z
-    .array(z.object({ kind: z.string(), startsOn: z.array(z.string()), losesData: z.boolean() }))
+    .array(
+      z.object({
+        kind: z.string(),
+        startsOn: z.array(z.string()),
+        losesData: z.boolean(),
+        repair: optional(repair),
+      }),
+    )
     .default([]),
   notes: z.array(z.string()).default([]),
   host: optional(z.string()),
@@ -76,6 +87,12 @@ const memberReport = z.object({
   voters: z.array(z.object({ id: serverId, peer: z.string(), client: z.string().nullable() })).default([]),
   /** The times of some transactions, by zxid. Folders with one history agree on them. */
   marks: z.record(zxid, z.number()).default({}),
+  /** Trees that were replaced, or largely lost, and that `build --at ZXID` still finds in the files. */
+  earlierTrees: z
+    .array(z.object({ zxid, at: optional(z.iso.datetime({ offset: true })), znodes: z.int() }))
+    .default([]),
+  /** From zoo.cfg, or else as stored in the tree. They need new folders too. */
+  observerIds: z.array(serverId).default([]),
   /** How many top-level znodes were ever created, and the czxids of those that exist. Null if there are too many. */
   topLevel: optional(z.object({ creates: z.int(), czxids: z.array(zxid) })),
 });
