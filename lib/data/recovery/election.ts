@@ -27,7 +27,7 @@ export interface Voter {
 export type StartOrder<One> =
   /** Whichever quorum forms, its leader has every write. */
   | { readonly kind: 'any' }
-  /** Only `first` may run until they serve. It is a quorum, and begins with the member that wins. */
+  /** Only `first` may run until they serve, in any order. It begins with the member that has the highest vote. */
   | { readonly kind: 'ordered'; readonly first: readonly One[] }
   /** A leader with every write serves, and the others may join it. */
   | { readonly kind: 'join' }
@@ -63,9 +63,11 @@ function orderOf<One extends Voter>(seen: readonly Seen<One>[], size: number): S
   if (lacking.some((one) => !beats(winner, one))) return { kind: 'build' };
   const canWin = (one: Seen<One>): boolean => intact.filter((other) => !beats(other, one)).length >= quorum;
   if (intact.length === size && !lacking.some(canWin)) return { kind: 'any' };
-  const rank = (one: Seen<One>): number =>
-    one === winner ? 0 : one.isComplete ? 1 : one.voter.state === 'electing' ? 2 : 3;
-  const first = intact.sort((a, b) => rank(a) - rank(b)).slice(0, quorum);
+  const complete = intact.filter(({ isComplete }) => isComplete);
+  const helpers = lacking
+    .sort((a, b) => Number(b.voter.state === 'electing') - Number(a.voter.state === 'electing'))
+    .slice(0, Math.max(quorum - complete.length, 0));
+  const first = [...complete, ...helpers];
   return { kind: 'ordered', first: first.map(({ voter }) => voter) };
 }
 
