@@ -64,10 +64,10 @@ function orderOf<One extends Voter>(seen: readonly Seen<One>[], size: number): S
   const canWin = (one: Seen<One>): boolean => intact.filter((other) => !beats(other, one)).length >= quorum;
   if (intact.length === size && !lacking.some(canWin)) return { kind: 'any' };
   const complete = intact.filter(({ isComplete }) => isComplete);
-  const helpers = lacking
+  const others = lacking
     .sort((a, b) => Number(b.voter.state === 'electing') - Number(a.voter.state === 'electing'))
     .slice(0, Math.max(quorum - complete.length, 0));
-  const first = [...complete, ...helpers];
+  const first = [...complete, ...others];
   return { kind: 'ordered', first: first.map(({ voter }) => voter) };
 }
 

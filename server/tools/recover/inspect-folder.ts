@@ -13,6 +13,7 @@ import { column, noSlot } from '@/server/tree/node-store';
 import { checkLeftovers } from '../data/verify-names';
 import { loadFolder } from './inspect-data';
 import { defaultMaxBuffer, FileCheck } from './inspect-files';
+import { historyOf } from './inspect-history';
 import {
   existingFolders,
   findMemberFiles,
@@ -169,6 +170,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, files: Mem
     folders: existingFolders(files),
     logs: files.logs.length,
     voters: settings.voters.length > 0 ? settings.voters : tree.voters,
+    history: loaded && historyOf(files, loaded.database.tree, lastZxid),
     marks: { ...tree.marks, ...check.marks },
     topLevel: isPartial ? null : tree.topLevel,
   });

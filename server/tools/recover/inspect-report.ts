@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { StorageError } from '@/server/storage/errors';
+import { historyFacts, zxidText as zxid } from './history-facts';
 
 /** The facts about one data folder. Saved reports have the same shape, so new fields need defaults. */
 
@@ -32,7 +33,6 @@ export interface Fault {
   readonly repair?: z.infer<typeof repair>;
 }
 
-const zxid = z.string().regex(/^0x[0-9a-f]{1,16}$/i, 'must be a zxid, such as 0x100000007');
 const optional = <Type extends z.ZodType>(type: Type) => type.nullable().default(null);
 const absolutePath = z.string().regex(/^(\/|[a-z]:\\|\\\\)/i, 'must be an absolute path');
 const serverId = z.string().regex(/^-?\d{1,19}$/, 'must be a server id');
@@ -85,6 +85,8 @@ const memberReport = z.object({
   logs: optional(z.int()),
   /** From zoo.cfg, or else as stored in the tree. */
   voters: z.array(z.object({ id: serverId, peer: z.string(), client: z.string().nullable() })).default([]),
+  /** Null if no tree can be read, and in reports of earlier releases. */
+  history: optional(historyFacts),
   /** The times of some transactions, by zxid. Folders with one history agree on them. */
   marks: z.record(zxid, z.number()).default({}),
   /** Trees that were replaced, or largely lost, and that `build --at ZXID` still finds in the files. */

@@ -1,0 +1,148 @@
+import fs from 'node:fs';
+import { JuteError } from '@/lib/jute/error';
+import { ops } from '@/lib/protocol/ops';
+import { isSystem } from '@/lib/protocol/path';
+import { epochOf, formatZxid, zxidCounter } from '@/lib/protocol/zxid';
+import { latest } from '@/server/recover/survey';
+import { searchLog } from '@/server/source/log-search';
+import type { DataFile } from '@/server/storage/files';
+import type { DataTree } from '@/server/tree/data-tree';
+import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
+import type { EpochEnd, HistoryFacts } from './history-facts';
+import type { MemberFiles } from './inspect-location';
+import { treeStamps, witnessesOf } from './inspect-witnesses';
+
+/** Reads where a folder's epochs end, and what it changed last. */
+
+const epochsMax = 8;
+const recentMax = 16;
+const sessionsMax = 10_000;
+/** The logs of an idle ensemble may have nothing but sessions. */
+const searchBytesMax = 256 << 20;
+/** A leader steps down if a proposal waits longer than syncLimit, which is rarely above 30 s. */
+const commitMsMax = 120_000;
+
+interface Run {
+  readonly from: bigint;
+  to: bigint;
+}
+
+const isDelete = ({ type }: Txn): boolean => type === ops.delete.code || type === ops.deleteContainer.code;
+
+const isChange = (part: Txn): boolean =>
+  isCreateType(part.type)
+    ? !part.ephemeral
+    : isDelete(part) || part.type === ops.setData.code || part.type === ops.setACL.code;
+
+class LogScan {
+  /** Consecutive zxids. */
+  readonly runs: Run[] = [];
+  readonly deleted: { readonly path: string; readonly zxid: bigint }[] = [];
+  /** A Stat has no zxid for these. */
+  readonly aclChanges: string[] = [];
+  lastChange = 0n;
+  committed = 0n;
+  private readonly sessions = new Map<bigint, bigint>();
+  /** One transaction for each second that may not be committed yet. */
+  private readonly waiting: Txn[] = [];
+
+  constructor(log: DataFile, lastZxid: bigint) {
+    searchLog(log.path, 0, (payload, zxid) => {
+      const run = this.runs.at(-1);
+      if (zxid > lastZxid) return;
+      if (run?.to === zxid - 1n) run.to = zxid;
+      else this.runs.push({ from: zxid, to: zxid });
+      try {
+        this.visit(readTxn(payload));
+      } catch (error) {
+        if (!(error instanceof JuteError)) throw error;
+        this.lastChange = zxid;
+      }
+    });
+  }
+
+  private visit(txn: Txn): void {
+    const { type, zxid, clientId, timeMs } = txn;
+    const parts = type === ops.multi.code ? txn.txns : [txn];
+    const isDone = parts.every((part) => part.type !== ops.error.code);
+    if (isDone && parts.some(isChange)) this.lastChange = zxid;
+    for (const { path } of isDone ? parts.filter(isDelete) : [])
+      if (this.deleted.push({ path, zxid }) > recentMax) this.deleted.shift();
+    if (type === ops.setACL.code && this.aclChanges.push(txn.path) > recentMax) this.aclChanges.shift();
+    // A client sends requests only after its session was committed.
+    const opened = type === ops.closeSession.code ? 0n : (this.sessions.get(clientId) ?? 0n);
+    if (opened > this.committed) this.committed = opened;
+    if (this.sessions.size >= sessionsMax) this.sessions.clear();
+    if (type === ops.createSession.code) this.sessions.set(clientId, zxid);
+    const { waiting } = this;
+    while (waiting.length > 0 && timeMs - waiting[0]!.timeMs > commitMsMax)
+      this.committed = latest([this.committed, waiting.shift()!.zxid]);
+    if (timeMs - (waiting.at(-1)?.timeMs ?? -Infinity) >= 1_000) waiting.push(txn);
+  }
+}
+
+/** Reads the newest logs until one has a change, and each log in which a recent epoch ends. */
+function scanLogs(logs: readonly DataFile[], lastZxid: bigint): { scans: LogScan[]; runs: Run[] } {
+  const scans: LogScan[] = [];
+  const runs: Run[] = [];
+  let [bytes, epochs, nextEpoch] = [0, 0, Infinity];
+  for (const log of logs.filter(({ zxid }) => zxid <= lastZxid).reverse()) {
+    const endsEpoch = epochOf(log.zxid) < nextEpoch;
+    nextEpoch = epochOf(log.zxid);
+    if (endsEpoch && (epochs += 1) > epochsMax) break;
+    const needsChange = bytes < searchBytesMax && scans.every(({ lastChange }) => lastChange === 0n);
+    if (endsEpoch || needsChange) {
+      bytes += fs.statSync(log.path).size;
+      scans.unshift(new LogScan(log, lastZxid));
+      runs.push(...scans[0]!.runs);
+    } else runs.push({ from: log.zxid, to: log.zxid });
+  }
+  return { scans, runs };
+}
+
+/** A snapshot between two epochs may have come from a leader, and may hide transactions that no log has. */
+function epochEndsOf(runs: readonly Run[], snapshots: readonly bigint[], stamps: bigint[]): EpochEnd[] {
+  const logged = runs.map(({ to }) => to);
+  const known = [...logged, ...snapshots, ...stamps];
+  const epochs = [...new Set(known.map(epochOf))].sort((a, b) => a - b).slice(-epochsMax);
+  return epochs.map((epoch, at) => {
+    const zxid = latest(known.filter((one) => epochOf(one) === epoch));
+    const next = runs.find(({ from }) => epochOf(from) === epochs[at + 1] && zxidCounter(from) === 1n);
+    const isInFiles = logged.includes(zxid) || snapshots.includes(zxid);
+    const isContinued = next !== undefined && !snapshots.some((one) => one > zxid && one < next.from);
+    const isFinal = at === epochs.length - 1 || (isInFiles && isContinued);
+    return { zxid: formatZxid(zxid), isFinal, isLogged: logged.includes(zxid) };
+  });
+}
+
+export function historyOf(files: MemberFiles, tree: DataTree, lastZxid: bigint): HistoryFacts {
+  const { scans, runs } = scanLogs(files.logs, lastZxid);
+  const isUnlogged = (zxid: bigint): boolean =>
+    zxidCounter(zxid) !== 0n && !runs.some(({ from, to }) => from <= zxid && zxid <= to);
+  const snapshots = files.snapshots.map(({ zxid }) => zxid).filter((zxid) => zxid <= lastZxid);
+  const { byEpoch, lastWrite, lastChildChange, changed } = treeStamps(tree);
+  const deleted = scans
+    .flatMap((scan) => scan.deleted)
+    .filter(({ path }) => !isSystem(path))
+    .slice(-recentMax);
+  const lastChange = latest([
+    ...scans.map((scan) => scan.lastChange),
+    ...[lastWrite, ...[lastChildChange, ...snapshots].filter(isUnlogged)].map((zxid) =>
+      zxid > lastZxid ? lastZxid : zxid,
+    ),
+  ]);
+  const committed = [...scans.map((scan) => scan.committed), ...snapshots];
+  return {
+    epochEnds: epochEndsOf(
+      runs,
+      snapshots,
+      byEpoch.filter((zxid) => zxid <= lastZxid),
+    ),
+    lastChangeZxid: formatZxid(lastChange),
+    // A standalone server, in epoch 0, commits whatever it has logged.
+    committedZxid: formatZxid(epochOf(lastZxid) === 0 ? lastZxid : latest(committed)),
+    isFuzzy: latest(byEpoch) > lastZxid,
+    witnesses: witnessesOf(tree, [...changed, ...scans.flatMap((scan) => scan.aclChanges).slice(-recentMax)]),
+    deleted: deleted.map(({ path, zxid }) => ({ path, zxid: formatZxid(zxid) })),
+  };
+}
