@@ -1,7 +1,6 @@
 import fs from 'node:fs';
 import { JuteError } from '@/lib/jute/error';
 import { ops } from '@/lib/protocol/ops';
-import { isSystem } from '@/lib/protocol/path';
 import { epochOf, formatZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { latest } from '@/server/recover/survey';
 import { searchLog } from '@/server/source/log-search';
@@ -10,7 +9,7 @@ import type { DataTree } from '@/server/tree/data-tree';
 import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
 import type { EpochEnd, HistoryFacts } from './history-facts';
 import type { MemberFiles } from './inspect-location';
-import { treeStamps, witnessesOf } from './inspect-witnesses';
+import { isWitnessPath, treeStamps, witnessesOf } from './inspect-witnesses';
 
 /** Reads where a folder's epochs end, and what it changed last. */
 
@@ -123,7 +122,7 @@ export function historyOf(files: MemberFiles, tree: DataTree, lastZxid: bigint):
   const { byEpoch, lastWrite, lastChildChange, changed } = treeStamps(tree);
   const deleted = scans
     .flatMap((scan) => scan.deleted)
-    .filter(({ path }) => !isSystem(path))
+    .filter(({ path }) => isWitnessPath(path))
     .slice(-recentMax);
   const lastChange = latest([
     ...scans.map((scan) => scan.lastChange),

@@ -1,5 +1,5 @@
 import { isEphemeral } from '@/lib/protocol/owners';
-import { ancestorPaths, isSystem } from '@/lib/protocol/path';
+import { ancestorPaths, isSystem, pathError } from '@/lib/protocol/path';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
 import { specialPaths, type DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
@@ -10,6 +10,10 @@ import type { Witness } from './history-facts';
 const changedMax = 32;
 const witnessesMax = 200;
 const pathLengthMax = 1_024;
+
+/** Whether a client can ask for the path, and a report has room for it. */
+export const isWitnessPath = (path: string): boolean =>
+  path.length <= pathLengthMax && pathError(path) === null && !isSystem(path);
 
 interface TreeStamps {
   /** The highest zxid of each epoch that any Stat has. */
@@ -42,13 +46,13 @@ export function treeStamps({ nodes }: DataTree): TreeStamps {
     if (last > floor && newest.push([last, slot]) >= 32 * changedMax) trim();
   }
   trim();
-  const changed = newest.map(([, slot]) => nodes.path(slot));
+  const changed = newest.map(([, slot]) => nodes.path(slot) || '/');
   return { byEpoch: [...byEpoch.values()], lastWrite, lastChildChange, changed };
 }
 
 /** Ancestors come first, because only their counters show whether a missing znode was deleted. */
 export function witnessesOf({ nodes }: DataTree, changed: readonly string[]): Witness[] {
-  const own = changed.filter((path) => path.length <= pathLengthMax && !isSystem(path));
+  const own = changed.filter(isWitnessPath);
   const paths = new Set(['/', ...own.flatMap((path) => [...ancestorPaths(path), path])]);
   return [...paths].slice(0, witnessesMax).flatMap((path) => {
     const slot = nodes.find(path);
