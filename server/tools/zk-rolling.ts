@@ -1,8 +1,8 @@
 import { parseArgs } from 'node:util';
 import { parseConnectionString } from '@/lib/base/connection-string';
-import { replaceMembers } from './rolling/replace-members';
+import { replaceMembers, type DoneMember } from './rolling/replace-members';
 
-const usage = `Usage: zkRolling --connect host:port,host:port,… [--exec COMMAND] [--wait SECONDS]
+const usage = `Usage: zkRolling --connect host:port,host:port,… [--exec COMMAND] [--wait SECONDS] [--grace SECONDS] [--json]
 
 Replaces the members of an ensemble one at a time: observers, then followers, then the leader.
 
@@ -10,10 +10,21 @@ Replaces the members of an ensemble one at a time: observers, then followers, th
   --exec     a command that stops one member and starts its replacement. It gets ZK_MEMBER=host:port and ZK_ROLE in
              its environment. Without it, zkRolling names each member and waits until you have replaced it.
   --wait     how long one member may take (default 600)
+  --grace    how long a member may still go down after its command has ended (default 20). A member that keeps
+             running is then accepted if it is healthy, and reported as not restarted.
+  --json     prints the result as JSON. Progress and the command's output then go to standard error.
 
 Members must allow srvr. If a health check fails, the exit code is 1. See docs/migration.md.`;
 
 const print = (line: string): void => void process.stdout.write(`${line}\n`);
+
+function secondsOf(flag: string, text: string): number {
+  const seconds = Number(text);
+  if (Number.isInteger(seconds) && seconds >= 1) return seconds;
+  throw new Error(`${flag} must be a whole number of seconds, at least 1, but is "${text}".\n\n${usage}`);
+}
+
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 async function main(): Promise<void> {
   const { values } = parseArgs({
@@ -21,25 +32,45 @@ async function main(): Promise<void> {
       connect: { type: 'string' },
       exec: { type: 'string' },
       wait: { type: 'string', default: '600' },
+      grace: { type: 'string', default: '20' },
+      json: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
   if (values.help) return print(usage);
-  const waitSeconds = Number(values.wait);
-  if (values.connect === undefined || !Number.isInteger(waitSeconds) || waitSeconds < 1)
-    throw new Error(usage);
+  if (values.connect === undefined) throw new Error(usage);
+  const waitSeconds = secondsOf('--wait', values.wait);
+  const graceSeconds = secondsOf('--grace', values.grace);
   const connection = parseConnectionString(values.connect);
   if (typeof connection === 'string') throw new Error(`--connect: ${connection}.`);
   if (connection.members.length < 3)
     throw new Error('Name all members: an ensemble of fewer than three loses its quorum when one stops.');
-  await replaceMembers(connection.members, { command: values.exec, waitSeconds, print });
+  const output = values.json ? process.stderr : process.stdout;
+  const members: DoneMember[] = [];
+  const printResult = (error: string | null): void => {
+    if (values.json) print(JSON.stringify({ ok: error === null, members, error }));
+  };
+  try {
+    await replaceMembers(connection.members, {
+      command: values.exec,
+      waitSeconds,
+      graceSeconds,
+      output,
+      print: (line) => void output.write(`${line}\n`),
+      onDone: (member) => void members.push(member),
+    });
+  } catch (error) {
+    printResult(messageOf(error));
+    throw error;
+  }
+  printResult(null);
 }
 
 main().then(
   // A session that is still connecting must not keep the process alive.
   () => process.stdout.write('', () => process.exit(0)),
   (error: unknown) => {
-    process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
-    process.exit(1);
+    process.stderr.write(`${messageOf(error)}\n`);
+    process.stdout.write('', () => process.exit(1));
   },
 );

@@ -1,3 +1,4 @@
+import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import { startChild, type Child } from '../support/child';
@@ -18,7 +19,15 @@ afterAll(() => ensemble.stop());
 
 function start(...args: string[]): void {
   const connect = ensemble.members.map(({ address }) => address).join(',');
-  rolling = startChild(path.join(root, 'server/bin/zkRolling'), ['--connect', connect, ...args]);
+  const env = { UNITS: ensemble.home, PATH: `${ensemble.home}:${process.env['PATH']}` };
+  rolling = startChild(path.join(root, 'server/bin/zkRolling'), ['--connect', connect, ...args], { env });
+}
+
+const result = () => JSON.parse(/^\{.*\}$/m.exec(rolling.output())![0]);
+
+async function writePids(): Promise<void> {
+  for (const { address, pid } of ensemble.members)
+    await writeFile(path.join(ensemble.home, `${address}.pid`), String(pid));
 }
 
 const requests = () => [...rolling.output().matchAll(/^Replac(?:e|ing) (\S+) \((\w+)\)/gm)];
@@ -39,14 +48,66 @@ test('followers are replaced before the leader', async () => {
   expect(requests().map(([, , role]) => role)).toEqual(['follower', 'follower', 'leader']);
 });
 
-test.each([
-  ['fails', 'exit 3', 'failed: the command ended with 3. No further member was replaced.'],
-  ['restarts nothing', 'true', 'still runs its old process'],
-])('a command that %s stops the run at the first member', async (_, command, message) => {
-  start('--exec', command, '--wait', '10');
+test('a command that fails stops the run at the first member', async () => {
+  start('--exec', 'exit 3', '--json');
   expect(await rolling.exited).toBe(1);
-  expect(rolling.output()).toContain(message);
+  const error = expect.stringContaining('the command ended with 3. No further member was replaced.');
+  expect(result()).toEqual({ ok: false, members: [], error });
   expect(requests()).toHaveLength(1);
+});
+
+test('a command that restarts its member after it has ended is awaited, also for the leader', async () => {
+  await writePids();
+  // Three healthy readings, which end a step, take less time than this delay.
+  start('--exec', '(sleep 3; kill "$(cat "$UNITS/$ZK_MEMBER.pid")") &', '--json');
+  for (const index of [0, 1, 2]) {
+    const member = await requested(index);
+    await until('it has stopped', () => (member.running ? undefined : true), 30_000);
+    expect(requests()).toHaveLength(index + 1);
+    await member.start();
+  }
+  expect(await rolling.exited, rolling.output()).toBe(0);
+  expect(result()).toMatchObject({ ok: true, members: Array(3).fill({ restarted: true }) });
+  expect(requests()[2]![2]).toBe('leader');
+});
+
+test('the script of docs/migration.md can be run again after an interruption', async () => {
+  const page = await readFile(path.join(root, 'docs/migration.md'), 'utf8');
+  const args = ['--exec', /--exec '(.+)'$/m.exec(page)![1]!, '--grace', '1'];
+  // Like the real one, this systemctl stops a unit only if it runs. The test starts the new server.
+  const programs = {
+    ssh: 'sh -c "$2"',
+    systemctl: 'f="$UNITS/$ZK_MEMBER.pid"; if [ -f "$f" ]; then kill "$(cat "$f")"; rm "$f"; fi',
+  };
+  for (const [name, line] of Object.entries(programs))
+    await writeFile(path.join(ensemble.home, name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  await writePids();
+  const replace = async (index: number) => {
+    const member = await requested(index);
+    await until('it has stopped', () => (member.running ? undefined : true), 30_000);
+    await member.start();
+    return member.address;
+  };
+  start(...args);
+  const first = await replace(0);
+  await rolling.kill();
+
+  start(...args, '--json');
+  for (const index of [1, 2]) await replace(index);
+  expect(await rolling.exited, rolling.output()).toBe(0);
+  expect(rolling.output()).toContain(`  ${first} was not restarted within 1 s. It serves as follower`);
+  expect(result().members).toMatchObject([
+    { member: first, restarted: false },
+    { restarted: true },
+    { restarted: true },
+  ]);
+});
+
+test('members that keep running are accepted, including the leader', async () => {
+  start('--exec', 'true', '--grace', '1');
+  expect(await rolling.exited, rolling.output()).toBe(0);
+  const names = requests().map(([, address]) => address);
+  expect(rolling.output()).toContain(`All members serve. These were not restarted: ${names.join(', ')}.`);
 });
 
 test('the run stops when another member goes down', async () => {
@@ -56,4 +117,6 @@ test('the run stops when another member goes down', async () => {
   await other.kill();
   expect(await rolling.exited).toBe(1);
   expect(rolling.output()).toContain(`${other.address} went down, and it was not its turn.`);
+  await other.start();
+  await ensemble.allServing();
 });

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process';
 import { setTimeout as delay } from 'node:timers/promises';
 import { memberName, type Member } from '@/lib/base/connection-string';
 import { ZooKeeperClient } from '@/lib/client/client';
-import { openStep, type Plan } from '@/lib/services/ensemble/restarts/plan';
-import { whyImpossible } from '@/lib/services/ensemble/restarts/readiness';
+import { openStep, type OpenStep, type Plan } from '@/lib/services/ensemble/restarts/plan';
+import { serves, whyImpossible } from '@/lib/services/ensemble/restarts/readiness';
 import { reason, type Reason } from '@/lib/services/ensemble/restarts/reasons';
 import {
   newSteps,
@@ -20,7 +20,20 @@ export interface ReplaceOptions {
   /** Without a command, the user replaces each member. */
   readonly command: string | undefined;
   readonly waitSeconds: number;
+  /** How long a member may still go down after its command has ended. */
+  readonly graceSeconds: number;
+  /** Where the command's standard output goes. */
+  readonly output: NodeJS.WriteStream;
   readonly print: (line: string) => void;
+  readonly onDone: (member: DoneMember) => void;
+}
+
+/** A member that has passed the health checks after its turn. */
+export interface DoneMember {
+  readonly member: string;
+  readonly role: string;
+  readonly version: string | null;
+  readonly restarted: boolean;
 }
 
 const pollMs = 500;
@@ -29,9 +42,18 @@ const pollMs = 500;
 const stopped = (why: Reason | null, suffix = ''): Error =>
   new Error(`${why?.is.en ?? 'The members are not ready'}${suffix}. No further member was replaced.`);
 
-function runCommand(command: string, member: string, role: string): Promise<RestartOutcome> {
+function lateRestartHint(why: Reason | null, unrestarted: readonly string[]): string {
+  const isOutOfTurn = why?.cause === 'otherDown' || why?.cause === 'otherRestarted';
+  return isOutOfTurn && unrestarted.length > 0 ? '. If the command restarts members late, raise --grace' : '';
+}
+
+function runCommand(
+  command: string,
+  { member, role }: OpenStep,
+  output: NodeJS.WriteStream,
+): Promise<RestartOutcome> {
   const env = { ...process.env, ZK_MEMBER: member, ZK_ROLE: role };
-  const child = spawn(command, { shell: true, stdio: 'inherit', env });
+  const child = spawn(command, { shell: true, stdio: ['inherit', output, 'inherit'], env });
   const failed = (why: string): RestartOutcome => ({
     output: '',
     fault: reason('commandFailed', { member, why }),
@@ -55,7 +77,7 @@ async function openSession(members: readonly Member[]): Promise<void> {
 /** Throws if a health check fails, or if one member takes longer than `waitSeconds`. */
 export async function replaceMembers(
   members: readonly Member[],
-  { command, waitSeconds, print }: ReplaceOptions,
+  { command, waitSeconds, graceSeconds, output, print, onDone }: ReplaceOptions,
 ): Promise<void> {
   let last = await readEnsemble(members);
   const isStandalone = last.members.some(({ role }) => role === 'standalone');
@@ -74,8 +96,13 @@ export async function replaceMembers(
     reason: null,
   };
   let waitingSince = last.now;
+  let graceEndsAt = 0;
+  const unrestarted: string[] = [];
   const ports: RollingPorts = {
     async snapshot() {
+      const step = openStep(plan);
+      const isUntouched = step?.attempt.isRestarted === false && serves(last.readings.get(step.member));
+      if (isUntouched && last.now < graceEndsAt) waitingSince = last.now;
       if (last.now - waitingSince > waitSeconds * 1_000)
         throw stopped(plan.reason, ` (waited ${waitSeconds} s)`);
       await delay(pollMs);
@@ -85,23 +112,34 @@ export async function replaceMembers(
     forbidden: () => null,
     note: () => 0,
     async restart(member) {
-      const { role } = openStep(plan)!;
+      const step = openStep(plan)!;
       waitingSince = last.now;
-      if (command === undefined)
-        print(`Replace ${member} (${role}) now: stop it, then start what takes its place.`);
-      else print(`Replacing ${member} (${role}) …`);
-      return command === undefined ? { output: '', fault: null } : runCommand(command, member, role);
+      graceEndsAt = 0;
+      if (command === undefined) {
+        print(`Replace ${member} (${step.role}) now: stop it, then start what takes its place.`);
+        return { output: '', fault: null };
+      }
+      print(`Replacing ${member} (${step.role}) …`);
+      const outcome = await runCommand(command, step, output);
+      graceEndsAt = Date.now() + graceSeconds * 1_000;
+      return { ...outcome, graceEndsAt };
     },
     transact: () => void openSession(members),
-    settle({ member }, failure) {
+    settle({ member, attempt }, failure) {
       const { role, version } = last.readings.get(member)!;
       waitingSince = last.now;
-      if (failure === null)
-        print(`  ${member} serves as ${role}, version ${version ?? 'unknown'}, level with the leader.`);
+      if (failure !== null) return;
+      // With only srvr, a quick restart between two readings can leave no other trace than the version.
+      const restarted = attempt.isRestarted || version !== attempt.version;
+      if (!restarted) unrestarted.push(member);
+      const subject = restarted ? member : `${member} was not restarted within ${graceSeconds} s. It`;
+      print(`  ${subject} serves as ${role}, version ${version ?? 'unknown'}, level with the leader.`);
+      onDone({ member, role, version, restarted });
     },
     save: () => undefined,
   };
   await new RollingRestart(plan, last, 0, ports).run();
-  if (plan.state !== 'done') throw stopped(plan.reason);
-  print('All members were replaced, and serve.');
+  if (plan.state !== 'done') throw stopped(plan.reason, lateRestartHint(plan.reason, unrestarted));
+  if (unrestarted.length === 0) print('All members were replaced, and serve.');
+  else print(`All members serve. These were not restarted: ${unrestarted.join(', ')}.`);
 }

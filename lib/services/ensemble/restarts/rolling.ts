@@ -18,6 +18,11 @@ export interface RestartOutcome {
   readonly fault: Reason | null;
   /** The command failed because its reply was lost, so it may still restart the member. */
   readonly mayAct?: boolean;
+  /**
+   * Set if the command may leave its member running, as an idempotent script does. It may also restart the member after
+   * it has ended, so the old process is accepted only from this time on.
+   */
+  readonly graceEndsAt?: number;
 }
 
 export interface RollingPorts {
@@ -220,15 +225,16 @@ export class RollingRestart {
       if (outcome?.fault && outcome.mayAct !== true) attempt.actsUntil = 0;
       stopIf(others.fault(snapshot) ?? outcome?.fault ?? null);
       if (reading.role === 'standalone') stopIf(reason('alone', { member }));
-      // In a manual restart, the timeout starts only when the member goes down.
-      if (plan.way === 'person' && serves(reading) && !attempt.isRestarted) {
+      // In a manual restart and during a grace period, the timeout starts only when the member goes down.
+      const mayGoDown = plan.way === 'person' || snapshot.now < (outcome?.graceEndsAt ?? 0);
+      if (mayGoDown && serves(reading) && !attempt.isRestarted) {
         since = snapshot.now;
         plan.reason = whyUnhealthy(snapshot, this.before) ?? reason('person', { member });
         continue;
       }
       const wait =
         absence(member, reading) ??
-        (outcome === null ? reason('commandRuns', { member }) : await this.verify(step, good));
+        (outcome === null ? reason('commandRuns', { member }) : await this.verify(step, outcome, good));
       good = wait === null ? good + 1 : 0;
       plan.reason = wait ?? reason('looking');
       if (wait !== null && snapshot.now - since > returnSeconds * 1000)
@@ -240,10 +246,10 @@ export class RollingRestart {
   }
 
   /** Verifies a serving member. Returns what to wait for, and stops the plan if waiting cannot help. */
-  private async verify(step: OpenStep, good: number): Promise<Reason | null> {
+  private async verify(step: OpenStep, outcome: RestartOutcome, good: number): Promise<Reason | null> {
     const { before, last, plan } = this;
     const { member, attempt } = step;
-    if (!attempt.isRestarted) return reason('notRestarted', { member });
+    if (!attempt.isRestarted && outcome.graceEndsAt === undefined) return reason('notRestarted', { member });
     const reading = last.readings.get(member)!;
     stopIf(wrongVersion(step, reading, plan.options) ?? wrongZnodeCount(step, before, last));
     this.digests ??= new DigestCheck(member, () => this.ports.transact());

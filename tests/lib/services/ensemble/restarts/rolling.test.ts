@@ -32,6 +32,33 @@ test('members that answer only srvr are restarted too', async () => {
   expect([(await sim.run()).state, sim.order]).toEqual(['done', 'obca']);
 });
 
+test('with a grace period, a command may restart its member late or not at all', async () => {
+  const delays = fc.array(fc.option(fc.integer({ min: 0, max: 19 })), { minLength: 4, maxLength: 4 });
+  await fc.assert(
+    fc.asyncProperty(delays, fc.boolean(), async (seconds, hasOnlySrvr) => {
+      sim = new Simulated();
+      if (hasOnlySrvr)
+        for (const member of Object.values(sim.members))
+          member.reports = { uptimeMs: null, elections: null, syncedFollowers: null, quorumSize: null };
+      const due = new Map<string, number>();
+      sim.command = async (member) => {
+        expect(due.size).toBe(0);
+        const delay = seconds[sim.commands.length - 1] ?? null;
+        if (delay !== null) due.set(member, sim.now + delay * 1000);
+        return { graceEndsAt: sim.now + 20_000 };
+      };
+      sim.eachSecond = () => {
+        for (const [member, at] of due) if (at <= sim.now && due.delete(member)) sim.kill(member, 5);
+      };
+      // The grace period is longer than the time that a member may take.
+      const { state, steps } = await sim.run({ returnSeconds: 10 });
+      expect([state, due.size, sim.commands.flatMap(({ down }) => down)]).toEqual(['done', 0, []]);
+      expect(steps.map(({ attempt }) => attempt!.isRestarted)).toEqual(seconds.map((one) => one !== null));
+    }),
+    { numRuns: 30 },
+  );
+});
+
 test('waits a minute after an election, and restarts the new leader last', async () => {
   sim.elect('b');
   await sim.run();
