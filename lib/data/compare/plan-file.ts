@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { certainty } from '@/lib/api/certainty';
 import { aclEntry, base64, hexId, znodePath, type AclEntry } from '@/lib/api/common';
+import { sequenceMax } from '@/lib/base/sequence-numbers';
 import { BackupError } from '@/lib/data/backup/error';
 import { requireLinePath } from '@/lib/data/backup/line-path';
 import { linesOf, type Chunks } from '@/lib/data/backup/text-lines';
@@ -11,6 +12,7 @@ import { textOf } from './value-text';
  *
  *   {"format":"zoodeck-plan","version":1,"cluster":"prod","root":"/app","at":"2026-01-31T12:00:00.000Z"}
  *   {"op":"create","path":"/db/host","text":"db1","acl":[…]}                 parents first
+ *   {"op":"counter","path":"/queue","next":10}                               the next sequential child's number
  *   {"op":"set","path":"/db","text":"x=1","version":3,"czxid":"0x1c"}        binary values are base64 in `data`
  *   {"op":"acl","path":"/db","acl":[…],"version":0,"czxid":"0x1c"}
  *   {"op":"delete","path":"/old","version":0,"aversion":0,"czxid":"0x1d"}    children first
@@ -42,11 +44,13 @@ const planLine = z.discriminatedUnion('op', [
     ttlMs: z.int().positive().optional(),
     container: z.literal(true).optional(),
   }),
+  z.strictObject({ op: z.literal('counter'), path: z.string(), next: z.int().min(1).max(sequenceMax) }),
   z.strictObject({ op: z.literal('set'), path: z.string(), ...value, ...seen }),
   z.strictObject({ op: z.literal('acl'), path: z.string(), acl, ...seen }),
   z.strictObject({ op: z.literal('delete'), path: z.string(), ...seen, aversion: z.int().optional() }),
 ]);
 export type PlanLine = z.infer<typeof planLine>;
+type ChangeLine = Exclude<PlanLine, { op: 'counter' }>;
 const planEnd = z.strictObject({ end: z.literal(true) });
 
 export const planHeadLine = (head: Omit<PlanHead, 'format' | 'version'>): string =>
@@ -63,7 +67,7 @@ function valueFields(data: Buffer | null): Pick<PlanLine & { op: 'set' }, 'text'
 }
 
 export interface PlannedLine {
-  readonly op: PlanLine['op'];
+  readonly op: ChangeLine['op'];
   /** Relative to the root of the plan. */
   readonly path: string;
   readonly data?: Buffer | null;
@@ -81,8 +85,13 @@ export function planLineText({ op, path, data, ...more }: PlannedLine): string {
   return `${JSON.stringify({ op, path, ...encodedValue, ...more })}\n`;
 }
 
-export function plannedOf(line: PlanLine): PlannedLine {
-  if (line.op === 'acl' || line.op === 'delete') return line;
+export type CounterLine = PlanLine & { readonly op: 'counter' };
+
+export const counterLineText = (path: string, next: number): string =>
+  `${JSON.stringify({ op: 'counter', path, next })}\n`;
+
+export function plannedOf(line: PlanLine): PlannedLine | CounterLine {
+  if (line.op === 'counter' || line.op === 'acl' || line.op === 'delete') return line;
   const { text, data = null, ...more } = line;
   return {
     ...more,

@@ -18,6 +18,7 @@ export interface CommandShell {
 
 /** The same default as the console's: a small share of a member's capacity. */
 const paceDefault = 8_000;
+const counterLimitHelp = 'how many numbers a sequence counter may advance';
 
 function wholeNumber(text: string): number {
   if (!/^[1-9]\d{0,8}$/.test(text)) throw new InvalidArgumentError('It must be a whole number, 1 or more.');
@@ -91,6 +92,7 @@ export function addBackupCommands(
       '--overwrite',
       'replace values and ACLs that differ; without it, nothing is changed if any differ',
     )
+    .option('--counter-limit <count>', counterLimitHelp, wholeNumber)
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: RestoreOptions) =>
       withReadableErrors(async () => {
@@ -105,6 +107,7 @@ export function addBackupCommands(
     authOf,
   )
     .option('--to <path>', 'apply under this znode instead of the one that was compared')
+    .option('--counter-limit <count>', counterLimitHelp, wholeNumber)
     .option('--dry-run', 'only print what would be done')
     .action((file: string, options: ApplyOptions) =>
       withReadableErrors(async () => {

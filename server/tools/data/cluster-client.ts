@@ -3,6 +3,8 @@ import { withoutPassword } from '@/lib/base/copied-connection';
 import { ZooKeeperClient } from '@/lib/client/client';
 import { retryOnConnectionLoss } from '@/lib/data/subtree/retry';
 import { Pacer } from '@/lib/data/subtree/pace';
+import { digestId } from '@/lib/services/core/acls/digest';
+import type { Identity } from '@/lib/services/core/acls/lockout';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { StorageError } from '@/server/storage/errors';
 import { clientSasl, clientTls } from '../cli/client-tls';
@@ -31,6 +33,8 @@ export interface ClusterClientHandle {
   /** The connection string, without secrets. */
   readonly name: string;
   readonly pace: Pacer;
+  /** The identities that the client logs in with, as far as it knows them. */
+  readonly logins: readonly Identity[];
   readonly run: <T>(work: (client: ZooKeeperClient) => Promise<T>) => Promise<T>;
   /** Tries `multiRead` once, so that walks can use it. A member without it closes the connection, and the session resumes. */
   readonly tryMultiRead: () => Promise<void>;
@@ -63,25 +67,37 @@ function credentialsIn(file: string): Credential[] {
   });
 }
 
+function digestLogins(credentials: readonly Credential[]): Identity[] {
+  return credentials.flatMap(({ scheme, auth }) => {
+    const [user = '', ...password] = auth.toString().split(':');
+    return scheme === 'digest' ? [{ scheme, id: digestId(user, password.join(':')) }] : [];
+  });
+}
+
 export function openClusterClient(options: ClusterClientOptions, readOnly: boolean): ClusterClientHandle {
   const { server, auth, authFile, clientConfiguration = null, pace, silenceMsMax = Infinity } = options;
   const connection = parseConnectionString(server);
   if (typeof connection === 'string')
     throw new StorageError(`--server ${withoutPassword(server)}: ${connection}.`);
+  const tls = clientTls(clientConfiguration, process.env);
+  const sasl = clientSasl(clientConfiguration, process.env);
+  const credentials = [...auth, ...(authFile === undefined ? [] : credentialsIn(authFile))];
+  const saslLogins = sasl === null ? [] : [{ scheme: 'sasl', id: 'username' in sasl ? sasl.username : '' }];
   const client = new ZooKeeperClient({
     connection,
     sessionTimeoutMs,
     requestTimeoutMs: Math.min(requestTimeoutMs, silenceMsMax),
     readOnly,
-    tls: clientTls(clientConfiguration, process.env),
-    sasl: clientSasl(clientConfiguration, process.env),
-    credentials: [...auth, ...(authFile === undefined ? [] : credentialsIn(authFile))],
+    tls,
+    sasl,
+    credentials,
   });
   client.connect();
   let isClosed = false;
   return {
     name: formatConnectionString(connection),
     pace: new Pacer(pace),
+    logins: [...digestLogins(credentials), ...saslLogins],
     run(work) {
       const deadline = Date.now() + silenceMsMax;
       return retryOnConnectionLoss(

@@ -15,13 +15,18 @@ import {
 } from '@/lib/data/compare/plan-file';
 import type { CompareRules } from '@/lib/data/compare/rules';
 import { checkPlannedWrite, sendPlannedWrite } from '@/lib/data/subtree/planned-write';
+import { aclOf, aclView } from '@/lib/protocol/acl';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { absolutePath, parentPath, pathDepth } from '@/lib/protocol/path';
+import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { StorageError } from '@/server/storage/errors';
-import { openClusterClient, type ClusterClientOptions } from './cluster-client';
+import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { SideContent } from './compare-contents';
 import type { LineOutput } from './output';
 import { counted } from './progress';
+import { readLiveZnode } from './restore-node';
+import { RestoredParents } from './restore-parents';
+import { printParentsPlan, printParentsResult } from './restore-parents-text';
 
 /** `zkData compare --plan` writes the changes that sync the right side with the left. `zkData apply` runs them later. */
 
@@ -115,6 +120,7 @@ const reasons = {
 export interface ApplyOptions extends ClusterClientOptions {
   readonly to?: string;
   readonly dryRun?: boolean;
+  readonly counterLimit?: number;
 }
 
 const conflictTexts = {
@@ -133,7 +139,9 @@ async function apply(
   line: PlannedLine,
   dry: Map<string, number> | null,
 ): Promise<string | null> {
-  const { value: stat } = await client.exists(path);
+  // A create needs no Stat, which the ACL of an existing znode may hide.
+  if (line.op === 'create' && (await readLiveZnode(client, path)) !== null) return conflictTexts.NODEEXISTS;
+  const stat = line.op === 'create' ? null : (await client.exists(path)).value;
   const result = checkPlannedWrite(line, stat && { stat, data: 'noAuth', acl: null });
   if (result !== 'send') return conflictTexts[result];
   if (line.op === 'delete') {
@@ -144,9 +152,32 @@ async function apply(
   return null;
 }
 
+/** Reads the whole file, so that a truncated plan changes nothing. */
+async function parentsOf(file: string, root: string, cluster: ClusterClientHandle): Promise<RestoredParents> {
+  const parents = new RestoredParents(cluster);
+  const missing = new Set<string>();
+  for await (const lines of planLines(fs.createReadStream(file)))
+    for (const line of lines) {
+      const path = absolutePath(root, line.path);
+      if (line.op === 'counter') parents.counters.noteSource(path, line.next);
+      if (line.op === 'acl') parents.noteAcl(path, line.acl);
+      if (line.op !== 'create') continue;
+      const isNew = missing.has(parentPath(path));
+      if (!isNew) await cluster.pace.wait(2);
+      const now = isNew ? null : await cluster.run((client) => readLiveZnode(client, path));
+      parents.counters.noteChild(path, now === null);
+      if (line.container === true) parents.counters.noteContainer(path);
+      if (now === null) {
+        missing.add(path);
+        parents.noteAcl(path, line.acl);
+      } else if (isTemporaryAcl(now.acl ?? [], aclOf(line.acl))) parents.noteUnfinished(path, line.acl);
+    }
+  return parents;
+}
+
 const words = { create: 'create', set: 'set value', acl: 'set ACL', delete: 'delete' } as const;
 
-/** Returns how many changes were not made. */
+/** Returns how many changes were not made, including counters that stay behind a new child. */
 export async function runApply(file: string, options: ApplyOptions, out: LineOutput): Promise<number> {
   const isDry = options.dryRun === true;
   const head = await planHeadOf(fs.createReadStream(file, { end: 65_535 }));
@@ -156,14 +187,17 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
   const root = options.to ?? head.root;
   const cluster = openClusterClient(options, isDry);
   const dry = isDry ? new Map<string, number>() : null;
-  let [done, skipped] = [0, 0];
+  let [done, skipped, broken] = [0, 0, 0];
   try {
-    // Validate the whole file first, so that a truncated plan changes nothing.
-    for await (const _ of planLines(fs.createReadStream(file)));
+    const parents = await parentsOf(file, root, cluster);
+    broken += printParentsPlan(await parents.plan(options.counterLimit), out);
     for await (const lines of planLines(fs.createReadStream(file)))
       for (const one of lines) {
-        const line = plannedOf(one);
-        const path = absolutePath(root, line.path);
+        const planned = plannedOf(one);
+        if (planned.op === 'counter') continue;
+        const path = absolutePath(root, planned.path);
+        const acl = planned.acl && aclView(aclOf(parents.aclFor(path, planned.acl)));
+        const line = acl === undefined ? planned : { ...planned, acl };
         await cluster.pace.wait(2);
         const why = await cluster
           .run((client) => apply(client, path, line, dry))
@@ -176,6 +210,7 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
         if (why !== null || isDry)
           out.line(`${words[line.op]} ${path}${why === null ? '' : `: not done, ${why}`}`);
       }
+    if (!isDry) broken += printParentsResult(await parents.finish(), out);
   } catch (error) {
     if (!(error instanceof BackupError)) throw error;
     throw new StorageError(
@@ -185,5 +220,5 @@ export async function runApply(file: string, options: ApplyOptions, out: LineOut
     cluster.close();
   }
   out.line(`${counted(done, 'change')} ${isDry ? 'possible' : 'made'}, ${skipped} left out`);
-  return skipped;
+  return skipped + broken;
 }

@@ -3,6 +3,7 @@ import { BackupError } from '@/lib/data/backup/error';
 import type { BackupHead, BackupNode } from '@/lib/data/backup/format';
 import { openBackup } from '@/lib/data/backup/read';
 import type { ZooKeeperClient } from '@/lib/client/client';
+import { aclOf, aclView } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { ancestorPaths, pathError } from '@/lib/protocol/path';
@@ -12,8 +13,18 @@ import { failureText } from '@/lib/shell/text';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
-import { create, differenceOf, isEphemeralZnode, readLiveZnode, replace } from './restore-node';
-import { Selection, Tally } from './restore-plan';
+import {
+  create,
+  differenceOf,
+  isEphemeralZnode,
+  isUnfinished,
+  readLiveZnode,
+  replace,
+  type LiveZnode,
+} from './restore-node';
+import { RestoredParents } from './restore-parents';
+import { printParentsPlan, printParentsResult } from './restore-parents-text';
+import { Selection, SourceCounters, Tally } from './restore-plan';
 import { printResult, printPlan, type Done, type Found } from './restore-text';
 
 /**
@@ -26,6 +37,7 @@ export interface RestoreOptions extends ClusterClientOptions {
   readonly to?: string;
   readonly overwrite?: boolean;
   readonly dryRun?: boolean;
+  readonly counterLimit?: number;
 }
 
 interface RestoreItem {
@@ -39,19 +51,26 @@ class Restore {
   private readonly window = new ReadWindow();
   private readonly progress = new Progress();
   readonly failures = new Tally<string>();
+  readonly parents: RestoredParents;
 
   constructor(
     private readonly file: string,
     private readonly cluster: ClusterClientHandle,
     private readonly options: RestoreOptions,
-  ) {}
+  ) {
+    this.parents = new RestoredParents(cluster);
+  }
 
   async head(): Promise<BackupHead> {
     return (await openBackup(createReadStream(this.file))).head;
   }
 
   /** Yields the restorable znodes in order, and counts the others in `skipped`. */
-  private async *batches(target: string, skipped?: Tally<Found>): AsyncGenerator<readonly RestoreItem[]> {
+  private async *batches(
+    target: string,
+    skipped?: Tally<Found>,
+    sources?: SourceCounters,
+  ): AsyncGenerator<readonly RestoreItem[]> {
     const selection = new Selection(target);
     const { batches } = await openBackup(createReadStream(this.file));
     for await (const { nodes, unread } of batches) {
@@ -60,6 +79,7 @@ class Restore {
         const path = selection.pathOf(node);
         const why = selection.skipReason(node, path);
         if (why !== null) skipped?.add(why, path);
+        sources?.add(path, why === null ? node.cversion : undefined);
         return why === null ? [{ path, node }] : [];
       });
       for (let at = 0; at < wanted.length; at += batchSize) yield wanted.slice(at, at + batchSize);
@@ -76,18 +96,13 @@ class Restore {
   /** Changes nothing. */
   async plan(target: string): Promise<Tally<Found>> {
     const found = new Tally<Found>();
-    const exists = (await this.cluster.run((client) => client.exists(target))).value !== null;
+    const exists = (await this.cluster.run((client) => readLiveZnode(client, target))) !== null;
+    const sources = new SourceCounters();
     let seen = 0;
-    for await (const batch of this.batches(target, found)) {
+    for await (const batch of this.batches(target, found, sources)) {
       if (exists) await this.cluster.pace.wait(batch.length * 2);
-      const kinds = exists
-        ? await this.each(batch, async (client, { path, node }): Promise<Found> => {
-            const now = await readLiveZnode(client, path);
-            if (now === null) return 'create';
-            if (isEphemeralZnode(now)) return 'ofSession';
-            return differenceOf(node, now) === null ? 'same' : 'differs';
-          })
-        : batch.map((): Found => 'create');
+      const live = exists ? await this.each(batch, (client, { path }) => readLiveZnode(client, path)) : [];
+      const kinds = batch.map((one, index) => this.classify(one, live[index] ?? null));
       batch.forEach(({ path, node }, index) => {
         found.add(kinds[index]!, path);
         if (kinds[index] === 'create' && node.acl === null) found.add('openAcl', path);
@@ -95,6 +110,7 @@ class Restore {
       seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} looked at`);
     }
+    for (const [path, counter] of sources.all()) this.parents.counters.noteSource(path, counter);
     this.progress.clear();
     return found;
   }
@@ -103,12 +119,11 @@ class Restore {
     const done = new Tally<Done>();
     await this.makeParents(target);
     // If znodes already exist, read first, so that members do not have to reject many creates.
-    const readsFirst = before.of('same') + before.of('differs') > 0;
+    const readsFirst = before.of('same') + before.of('hidden') + before.of('differs') > 0;
     let seen = 0;
     for await (const batch of this.batches(target)) {
       await this.cluster.pace.wait(batch.length);
-      const results = await this.each(batch, (client, one) => this.put(client, one, readsFirst));
-      batch.forEach(({ path }, index) => done.add(results[index]!, path));
+      for (const [{ path }, result] of await this.put(batch, readsFirst)) done.add(result, path);
       seen += batch.length;
       this.progress.show(`${counted(seen, 'znode')} restored`);
     }
@@ -116,26 +131,59 @@ class Restore {
     return done;
   }
 
-  /** Idempotent, so that it can be retried after a lost reply. */
-  private async put(
-    client: ZooKeeperClient,
-    { path, node }: RestoreItem,
-    readsFirst: boolean,
-  ): Promise<Done> {
-    try {
-      if (!readsFirst && (await this.tryCreate(client, path, node))) return 'created';
-      const now = await readLiveZnode(client, path);
-      if (now === null) return (await this.tryCreate(client, path, node)) ? 'created' : 'differs';
-      const difference = differenceOf(node, now);
-      if (difference === null) return 'same';
-      if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
-      await replace(client, path, node, now, difference);
-      return 'replaced';
-    } catch (error) {
-      if (!isKeeperError(error)) throw error;
-      this.failures.add(error.code, path);
-      return 'failed';
-    }
+  /** Existing znodes go first, because a new ACL may be what allows their children. */
+  private async put(batch: readonly RestoreItem[], readsFirst: boolean): Promise<Map<RestoreItem, Done>> {
+    const done = new Map<RestoreItem, Done>();
+    const attempt = async (work: (client: ZooKeeperClient, one: RestoreItem) => Promise<Done | null>) => {
+      const left = batch.filter((one) => !done.has(one));
+      const results = await this.each(left, (client, one) =>
+        work(client, one).catch((error: unknown) => {
+          if (!isKeeperError(error)) throw error;
+          return error;
+        }),
+      );
+      results.forEach((result, index) => {
+        if (isKeeperError(result)) this.failures.add(result.code, left[index]!.path);
+        if (result !== null) done.set(left[index]!, typeof result === 'string' ? result : 'failed');
+      });
+    };
+    if (readsFirst) await attempt((client, one) => this.update(client, one));
+    await attempt(async (client, one) =>
+      (await this.tryCreate(client, one.path, this.asWritten(one)))
+        ? 'created'
+        : ((await this.update(client, one)) ?? 'differs'),
+    );
+    return done;
+  }
+
+  /** Returns null if the znode does not exist. Idempotent, so that it can be retried after a lost reply. */
+  private async update(client: ZooKeeperClient, one: RestoreItem): Promise<Done | null> {
+    const { path, node } = one;
+    const now = await readLiveZnode(client, path);
+    if (now === null) return null;
+    const difference = differenceOf(node, now);
+    if (difference === null) return now.data === 'noAuth' ? 'hidden' : 'same';
+    if (this.options.overwrite !== true || isEphemeralZnode(now)) return 'differs';
+    await replace(client, path, this.asWritten(one), now, difference);
+    return 'replaced';
+  }
+
+  private asWritten({ path, node }: RestoreItem): BackupNode {
+    if (node.acl === null) return node;
+    const acl = this.parents.aclFor(path, node.acl);
+    return acl === node.acl ? node : { ...node, acl: aclView(aclOf(acl)) };
+  }
+
+  private classify({ path, node }: RestoreItem, now: LiveZnode | null): Found {
+    const { parents } = this;
+    parents.counters.noteChild(path, now === null);
+    if (node.container === true) parents.counters.noteContainer(path);
+    const difference = now && differenceOf(node, now);
+    if (node.acl !== null && (now === null || difference?.acl === true)) parents.noteAcl(path, node.acl);
+    if (now === null) return 'create';
+    if (isEphemeralZnode(now)) return 'ofSession';
+    if (isUnfinished(node, now)) parents.noteUnfinished(path, node.acl!);
+    return difference !== null ? 'differs' : now.data === 'noAuth' ? 'hidden' : 'same';
   }
 
   private async tryCreate(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
@@ -155,7 +203,7 @@ class Restore {
         client.create(path, null, openAcl, 'persistent').catch(async (error: unknown) => {
           if (isKeeperError(error, 'NODEEXISTS')) return;
           // Members check the permission to create before they check whether the znode exists.
-          if (isKeeperError(error, 'NOAUTH') && (await client.exists(path)).value !== null) return;
+          if (isKeeperError(error, 'NOAUTH') && (await readLiveZnode(client, path)) !== null) return;
           throw error;
         }),
       );
@@ -177,6 +225,7 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     const found = await restore.plan(target);
     const overwrite = options.overwrite === true;
     printPlan(found, overwrite, out);
+    const broken = printParentsPlan(await restore.parents.plan(options.counterLimit), out);
     out.flush();
     const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs'));
     if (conflicts > 0) {
@@ -185,10 +234,14 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
       );
       return conflicts;
     }
-    if (options.dryRun === true) return 0;
+    if (options.dryRun === true) return broken;
     const done = await restore.run(target, found);
     printResult(done, restore.failures, out);
-    return done.of('failed') + done.of('differs');
+    out.flush();
+    const unfinished = printParentsResult(await restore.parents.finish(), out);
+    // A value that could not be compared may still need to be replaced.
+    const hidden = overwrite ? done.of('hidden') : 0;
+    return done.of('failed') + done.of('differs') + hidden + broken + unfinished;
   } catch (error) {
     if (error instanceof BackupError) throw new StorageError(`${file} cannot be restored: ${error.message}.`);
     throw isKeeperError(error) ? new StorageError(failureText(error)) : error;

@@ -1,33 +1,51 @@
 import type { BackupNode } from '@/lib/data/backup/format';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { sendPlannedWrite } from '@/lib/data/subtree/planned-write';
-import { aclView, hiddenDigest } from '@/lib/protocol/acl';
-import type { Acl, Stat } from '@/lib/protocol/data';
-import { isKeeperError } from '@/lib/protocol/errors';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import { permissions, type Acl, type Stat } from '@/lib/protocol/data';
+import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
 import { nodeKindOf } from '@/lib/protocol/owners';
+import { aclGrants } from '@/lib/services/core/acls/lockout';
+import { isTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 
+/** A part that the credentials may not read is null, or `noAuth` for the value. */
 export interface LiveZnode {
-  readonly data: Buffer | null;
-  readonly stat: Stat;
-  readonly acl: readonly Acl[];
+  readonly data: Buffer | null | 'noAuth';
+  readonly stat: Stat | null;
+  readonly acl: readonly Acl[] | null;
+}
+
+function nullIfDenied(error: unknown): null {
+  if (isKeeperError(error, 'NOAUTH')) return null;
+  throw error;
 }
 
 /** Returns null if the znode does not exist. */
 export async function readLiveZnode(client: ZooKeeperClient, path: string): Promise<LiveZnode | null> {
   try {
-    const [read, acl] = await Promise.all([client.getData(path), client.getACL(path)]);
-    return { data: read.value.data, stat: read.value.stat, acl: acl.value.acl };
+    const [read, acl] = await Promise.all([
+      client.getData(path).catch(nullIfDenied),
+      client.getACL(path).catch(nullIfDenied),
+    ]);
+    const stat = (read ?? acl)?.value.stat ?? null;
+    return { data: read === null ? 'noAuth' : read.value.data, stat, acl: acl?.value.acl ?? null };
   } catch (error) {
     if (isKeeperError(error, 'NONODE')) return null;
     throw error;
   }
 }
 
+/** Whether an interrupted restore left the znode with a temporary ACL. */
+export const isUnfinished = (node: BackupNode, now: LiveZnode): boolean =>
+  node.acl !== null && now.acl !== null && isTemporaryAcl(now.acl, aclOf(node.acl));
+
 export const dataOf = ({ data }: BackupNode): Buffer | null =>
   data === null ? null : Buffer.from(data, 'base64');
 
 function hasSameAcl(node: BackupNode, now: LiveZnode): boolean {
-  if (node.acl === null) return true;
+  if (node.acl === null || isUnfinished(node, now)) return true;
+  // The backup's ACL may be the one that hides the znode, unless it lets anyone read.
+  if (now.acl === null) return !aclGrants(aclOf(node.acl), permissions.READ, []);
   const view = aclView(now.acl);
   // Members mask digests for clients without the admin permission.
   const isMasked = hiddenDigest(view) !== null;
@@ -41,15 +59,19 @@ export interface Difference {
   readonly acl: boolean;
 }
 
-/** Returns null if the znode matches the backup. An empty value and no value count as equal. */
+/** Returns null if the readable parts of the znode match the backup. An empty value and no value count as equal. */
 export function differenceOf(node: BackupNode, now: LiveZnode): Difference | null {
-  const [wanted, held] = [dataOf(node) ?? Buffer.alloc(0), now.data ?? Buffer.alloc(0)];
-  const difference = { data: !wanted.equals(held), acl: !hasSameAcl(node, now) };
+  const wanted = dataOf(node) ?? Buffer.alloc(0);
+  const hasSameData =
+    now.data === 'noAuth'
+      ? now.stat === null || now.stat.dataLength === wanted.length
+      : wanted.equals(now.data ?? Buffer.alloc(0));
+  const difference = { data: !hasSameData, acl: !hasSameAcl(node, now) };
   return difference.data || difference.acl ? difference : null;
 }
 
 export const isEphemeralZnode = ({ stat }: LiveZnode): boolean =>
-  nodeKindOf(stat.ephemeralOwner).kind === 'ephemeral';
+  stat !== null && nodeKindOf(stat.ephemeralOwner).kind === 'ephemeral';
 
 export async function create(client: ZooKeeperClient, path: string, node: BackupNode): Promise<void> {
   await sendPlannedWrite(client, path, {
@@ -68,6 +90,7 @@ export async function replace(
   now: LiveZnode,
   difference: Difference,
 ): Promise<void> {
+  if (now.stat === null) throw new KeeperError('NOAUTH', { path });
   const { version, aversion } = now.stat;
   if (difference.data) await sendPlannedWrite(client, path, { op: 'set', data: dataOf(node), version });
   if (difference.acl) await sendPlannedWrite(client, path, { op: 'acl', acl: node.acl!, version: aversion });

@@ -1,5 +1,6 @@
 import { BackupError } from '@/lib/data/backup/error';
 import type { BackupNode } from '@/lib/data/backup/format';
+import { counterInFile } from '@/lib/data/subtree/counter-plan';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import { isSystem, parentPath, pathError } from '@/lib/protocol/path';
 
@@ -37,6 +38,24 @@ export class Selection {
   private skip(path: string, why: LeftOut): LeftOut {
     this.absent.add(path);
     return why;
+  }
+}
+
+/** Derives the sequence counters of a backup's parents. Children count even if they are not restored. */
+export class SourceCounters {
+  private readonly parents = new Map<string, { readonly cversion: number; children: number }>();
+
+  add(path: string, cversion = 0): void {
+    // The root always exists, and its counter also counts ZooKeeper's own znodes.
+    if (path === '/') return;
+    const parent = this.parents.get(parentPath(path));
+    if (parent !== undefined) parent.children += 1;
+    if (cversion !== 0) this.parents.set(path, { cversion, children: 0 });
+  }
+
+  *all(): Generator<readonly [string, number]> {
+    for (const [path, { cversion, children }] of this.parents)
+      yield [path, counterInFile(cversion, children)];
   }
 }
 

@@ -1,8 +1,8 @@
 import type { LineOutput } from './output';
 import type { LeftOut, Tally } from './restore-plan';
 
-export type Found = LeftOut | 'create' | 'same' | 'differs' | 'ofSession' | 'openAcl' | 'unread';
-export type Done = 'created' | 'replaced' | 'same' | 'differs' | 'failed';
+export type Found = LeftOut | 'create' | 'same' | 'hidden' | 'differs' | 'ofSession' | 'openAcl' | 'unread';
+export type Done = 'created' | 'replaced' | 'same' | 'hidden' | 'differs' | 'failed';
 
 const number = (value: number): string => value.toLocaleString('en');
 
@@ -20,10 +20,11 @@ export function printPlan(found: Tally<Found>, overwrite: boolean, out: LineOutp
   };
   out.line(`  ${number(found.of('create'))} to create, ${number(found.of('same'))} unchanged`);
   named('differs', overwrite ? 'to replace' : 'with a different value or ACL');
+  named('hidden', 'that exist and may not be read, so their values are not compared (--auth)');
   named('ofSession', 'blocked by an existing ephemeral znode');
   named('openAcl', 'without an ACL in the backup, restored with an open ACL');
   for (const [kind, text] of skippedTexts) named(kind, `left out, ${text}`);
-  out.line('  Versions, zxids, times and the counters of sequential znodes are not restored.');
+  out.line('  Versions, zxids and times are not restored.');
 }
 
 const failureTexts: Readonly<Record<string, string>> = {
@@ -38,6 +39,8 @@ const failureTexts: Readonly<Record<string, string>> = {
 export function printResult(done: Tally<Done>, failures: Tally<string>, out: LineOutput): void {
   const counts = (['created', 'replaced'] as const).map((kind) => `${number(done.of(kind))} ${kind}`);
   out.line(`${counts.join(', ')}, ${number(done.of('same'))} unchanged`);
+  if (done.of('hidden') > 0)
+    out.line(`${number(done.of('hidden'))} existed and could not be compared: ${done.names('hidden')}`);
   for (const code of failures.kinds())
     out.line(`${number(failures.of(code))} failed: ${failureTexts[code] ?? code}: ${failures.names(code)}`);
   if (done.of('differs') > 0)

@@ -47,6 +47,7 @@ export async function planSaved(
   try {
     for await (const lines of parseFile('planLines', file))
       for (const line of lines) {
+        if (line.op === 'counter') continue;
         const item = itemOf(cluster, path, line);
         requirePath(item.path);
         items.push(item);
