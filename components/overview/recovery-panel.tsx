@@ -6,7 +6,7 @@ import { CopyId } from '@/components/ui/values';
 import type { OverviewResponse } from '@/lib/api/overview';
 import { recoveryOf } from './recovery';
 
-/** Shows which members to start first when the quorum is lost. */
+/** Lists the missing voters when the quorum is lost. Only their disks can show in which order to start them. */
 export function RecoveryPanel({ overview }: { readonly overview: OverviewResponse }) {
   const t = useTranslations('overview.recovery');
   const common = useTranslations('common');
@@ -18,7 +18,7 @@ export function RecoveryPanel({ overview }: { readonly overview: OverviewRespons
       title={t(isCertain ? 'title' : 'unsure')}
       note={missing !== null && missing > 0 && t('missing', { count: missing })}
     >
-      <ol className="list-decimal pl-5">
+      <ul>
         {start.map(({ member, zxid }) => (
           <li key={member} className="py-0.5">
             <span className="font-mono text-xs break-all">{member}</span>{' '}
@@ -29,8 +29,8 @@ export function RecoveryPanel({ overview }: { readonly overview: OverviewRespons
             )}
           </li>
         ))}
-      </ol>
-      <p className="mt-1 text-xs text-ink-2">{t('next')}</p>
+      </ul>
+      <p className="mt-1 max-w-[110ch] text-ink-2">{t('next')}</p>
     </Panel>
   );
 }

@@ -1,7 +1,7 @@
 import type { OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 
-/** Which members to start, in which order and how many, after the quorum is lost or there has long been no leader. */
+/** Which voters are missing, and how many are needed, after the quorum is lost or there has long been no leader. */
 
 export interface Recovery {
   /** Voters that are down, the one last seen with the highest zxid first. */

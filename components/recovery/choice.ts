@@ -45,6 +45,8 @@ export interface Choice {
 
 /** The key of the source whose folders the console has already built. */
 export const downloadKey = 'download';
+/** The placeholder for a source, until the user has chosen the one that `inspect` names. */
+export const undecidedKey = 'undecided';
 
 /** Members that are read within this time differ only because writes arrive between the probes. */
 const roundMs = 400;
@@ -85,6 +87,21 @@ function sourcesOf(view: RecoveryResponse, spans: readonly RestorableSpan[]): So
   return [...members, ...recorded, ...others];
 }
 
+/** The members that may be stopped with writes that the serving members lack. */
+export function membersToCompare({ members, situation }: RecoveryResponse): RecoveryMember[] {
+  const all = members.filter(({ advice }) => advice === 'compare');
+  const listed = members.filter(
+    ({ state, isFailing }) => state !== 'unlisted' && (state !== 'serving' || isFailing),
+  );
+  // An unlisted server is suspect only if no listed member explains the failure.
+  const isUnlistedDown = situation === 'memberFailing' && listed.length === 0;
+  return all.filter(({ state }) => state !== 'unlisted' || isUnlistedDown);
+}
+
+/** Whether the zxids that the console saw may belong to different histories, so that they do not name the newest data. */
+export const isNewestUnknown = ({ members, outage }: RecoveryResponse): boolean =>
+  outage?.hasLostData !== true && members.some(({ isUnseen }) => isUnseen);
+
 function defaultSource(sources: readonly Source[], at: number | null): Source {
   const covering = sources.find(({ span }) => span && at !== null && span.from.at <= at && at <= span.to.at);
   // A member whose zxid went back no longer has what it had before the outage.
@@ -95,13 +112,13 @@ function defaultSource(sources: readonly Source[], at: number | null): Source {
   return covering ?? newestBy(left, ({ zxid }) => zxid)!;
 }
 
-function defaultPlan(
-  { at, kind, situation, outage, members }: RecoveryResponse,
-  member: string | null,
-): Plan {
+function defaultPlan(view: RecoveryResponse, member: string | null): Plan {
+  const { at, kind, situation, outage, members } = view;
   if (situation !== 'healthy' && situation !== 'memberFailing') return 'quorum';
   if (kind === 'standalone') return outage === null ? 'time' : 'quorum';
   const end = outage?.end;
+  const isInDoubt = end?.isRebuilt === false && (end.outcome === 'unknown' || end.outcome === 'mayBeOlder');
+  if (isInDoubt && membersToCompare(view).length > 0) return 'member';
   // The page stays with a rebuild while its members come back.
   if (end && at - end.at < hourMs && (end.isRebuilt || end.outcome !== 'intact')) return 'quorum';
   if (member !== null || situation === 'memberFailing') return 'member';
@@ -109,9 +126,11 @@ function defaultPlan(
   return members.some(({ stoppedAt }) => stoppedAt !== null) ? 'member' : 'time';
 }
 
-function defaultMember(members: readonly RecoveryMember[]): RecoveryMember {
+function defaultMember(view: RecoveryResponse): RecoveryMember {
+  const { members } = view;
   const lastStop = Math.max(...members.map(({ stoppedAt }) => stoppedAt ?? 0));
   return (
+    membersToCompare(view)[0] ??
     members.find(({ isFailing }) => isFailing) ??
     members.find(({ state }) => state !== 'serving' && state !== 'unlisted') ??
     members.find(({ stoppedAt }) => stoppedAt === lastStop) ??
@@ -141,12 +160,14 @@ export function choiceOf(view: RecoveryResponse, spans: readonly RestorableSpan[
   const wanted = query.plan === 'member' && view.kind === 'standalone' ? null : query.plan;
   const plan = wanted ?? defaultPlan(view, query.member);
   const at = plan === 'time' && isValidTime(query.at) ? query.at : null;
-  const sources = sourcesOf(view, spans);
+  const known = sourcesOf(view, spans);
+  const isUndecided = plan === 'quorum' && isNewestUnknown(view);
+  const undecided = isUndecided ? { key: undecidedKey, zxid: null, isBehind: false } : null;
   return {
     plan,
-    member: view.members.find(({ name }) => name === query.member) ?? defaultMember(view.members),
-    sources,
-    source: sources.find(({ key }) => key === query.source) ?? defaultSource(sources, at),
+    member: view.members.find(({ name }) => name === query.member) ?? defaultMember(view),
+    sources: undecided === null ? known : [undecided, ...known],
+    source: known.find(({ key }) => key === query.source) ?? undecided ?? defaultSource(known, at),
     at,
     out: query.out === null ? defaultOut(view, at) : isValidOut(query.out) ? query.out : null,
     isNewAttempt: (query.since ?? 0) > (view.outage?.end?.at ?? Infinity),

@@ -9,8 +9,11 @@ export type Variable = 'ZOO_CFG' | 'DATA' | 'LOGS' | 'ID' | 'IDS' | 'MEMBERS' | 
 export const placeholderOf = (name: Variable): string => `"\${${name}:?}"`;
 
 export interface Command {
-  /** Where to run it: on a member's host, on the console's, or on any with the files or the access that it needs. */
-  readonly on: RecoveryMember | 'console' | 'any';
+  /**
+   * Where to run it: on a member's host, on the console's, on any with the files or the access that it needs, or on the
+   * members' hosts in the order that `inspect` has printed.
+   */
+  readonly on: RecoveryMember | 'console' | 'any' | 'ordered';
   readonly text: string;
   readonly variables: readonly Variable[];
 }
@@ -44,8 +47,20 @@ const hasOneFolder = ({ dataDir, dataLogDir }: RecoveryMember): boolean =>
 const folderArguments = (member: RecoveryMember): Part =>
   hasOneFolder(member) ? dataOf(member) : sh`${dataOf(member)} --log-dir ${logsOf(member)}`;
 
-export const serverCommand = (action: 'start' | 'stop', member: RecoveryMember): Command => ({
-  on: member,
+const foldersOf = (member: RecoveryMember): Part[] =>
+  hasOneFolder(member) ? [dataOf(member)] : [dataOf(member), logsOf(member)];
+
+/** `version-2/.` copies the files even if that folder is a link. Both variables may name one folder. */
+export function backupCommand(member: RecoveryMember): Command {
+  const copies = foldersOf(member).map(
+    (dir) =>
+      sh`{ [ ! -d ${dir}/version-2 ] || [ -d ${dir}/$copy ] || cp -pR ${dir}/version-2/. ${dir}/$copy; }`,
+  );
+  return { on: member, ...chain([sh`copy=version-2.copy-$(date +%s)`, ...copies]) };
+}
+
+export const serverCommand = (action: 'start' | 'stop', on: Command['on']): Command => ({
+  on,
   ...sh`zkServer.sh ${action} ${value(null, 'ZOO_CFG')}`,
 });
 
@@ -56,7 +71,6 @@ export const inspectCommand = (member: RecoveryMember): Command => ({
 
 /** One report per member, and the command that compares them. */
 export function reportCommands(members: readonly RecoveryMember[]): Command[] {
-  if (members.length === 1) return members.map(inspectCommand);
   const reports = members.map((member) => ({
     on: member,
     ...sh`${inspectCommand(member)} --json > member-${value(idIn(member), 'ID')}.json`,
@@ -119,26 +133,39 @@ export function copyCommands(request: BuildRequest, isLocal: boolean): Command[]
     });
 }
 
-function setAside(member: RecoveryMember): Part[] {
-  const folders = hasOneFolder(member) ? [dataOf(member)] : [dataOf(member), logsOf(member)];
-  return [
-    ...folders.map(
-      (dir) => sh`{ [ ! -d ${dir}/version-2 ] || mv ${dir}/version-2 ${dir}/version-2.$(date +%s); }`,
-    ),
-    ...folders.map((dir) => sh`mkdir -p ${dir}/version-2`),
-  ];
-}
+const moveAside = (member: RecoveryMember): Part[] =>
+  foldersOf(member).map(
+    (dir) => sh`{ [ ! -d ${dir}/version-2 ] || mv ${dir}/version-2 ${dir}/version-2.$(date +%s); }`,
+  );
 
 export const setAsideCommand = (member: RecoveryMember): Command => ({
   on: member,
-  ...chain(setAside(member)),
+  ...chain([...moveAside(member), ...foldersOf(member).map((dir) => sh`mkdir -p ${dir}/version-2`)]),
 });
 
-/** It moves nothing unless the new folder has arrived, because that would leave an empty member. */
-export function installCommand(member: RecoveryMember, out: string): Command {
-  const built = sh`${out}/${value(idIn(member), 'ID')}`;
-  const check = sh`ls ${built}/myid ${built}/version-2/snapshot.*`;
-  return { on: member, ...chain([check, ...setAside(member), sh`cp -R ${built}/. ${dataOf(member)}`]) };
+/** On Debian, `myid` is a link to a file that only root can write. */
+function ensureId(member: RecoveryMember): Part[] {
+  const [file, id] = [sh`${dataOf(member)}/myid`, value(idIn(member), 'ID')];
+  return [
+    sh`{ [ -e ${file} ] || echo ${id} > ${file}; }`,
+    sh`{ [ "$(cat ${file})" -eq ${id} ] || ! echo "myid must contain" ${id} >&2; }`,
+  ];
+}
+
+/** It moves nothing until the new folder is complete on the member's disk, because that would leave an empty member. */
+export function installCommand(member: RecoveryMember, out: string, isStandalone: boolean): Command {
+  const [built, data] = [sh`${out}/${value(idIn(member), 'ID')}/version-2`, dataOf(member)];
+  const parts = [
+    sh`ls ${built}/snapshot.*`,
+    sh`mkdir -p ${data}`,
+    ...(isStandalone ? [] : ensureId(member)),
+    sh`new=${data}/version-2.new-$(date +%s)`,
+    sh`cp -R ${built}/. "$new"`,
+    ...moveAside(member),
+    sh`mv "$new" ${data}/version-2`,
+    ...(hasOneFolder(member) ? [] : [sh`mkdir -p ${logsOf(member)}/version-2`]),
+  ];
+  return { on: member, ...chain(parts) };
 }
 
 export function verifyCommand(members: readonly RecoveryMember[]): Command {
@@ -146,3 +173,9 @@ export function verifyCommand(members: readonly RecoveryMember[]): Command {
   const list = addresses.length === 0 || addresses.includes(null) ? null : addresses.join();
   return { on: 'any', ...sh`zkData recover verify ${value(list, 'MEMBERS')}` };
 }
+
+/** It fails if the `serving` members lack data that the stopped `member` has. */
+export const compareCommand = (member: RecoveryMember, serving: readonly RecoveryMember[]): Command => ({
+  on: member,
+  ...sh`${verifyCommand(serving)} --against ${folderArguments(member)}`,
+});

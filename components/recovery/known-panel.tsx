@@ -12,7 +12,7 @@ import type { RecoveryMember, RecoveryResponse } from '@/lib/api/recovery';
 import type { RestorableSpan } from '@/lib/api/recovery-span';
 import { pagePaths } from '@/lib/queries/paths';
 import { usePermissions } from '@/lib/queries/permissions';
-import { knownOf, memberSources } from './choice';
+import { isNewestUnknown, knownOf, memberSources } from './choice';
 import { MemberState } from './member-state';
 
 export interface KnownPanelProps {
@@ -62,7 +62,9 @@ function useColumns(view: RecoveryResponse): Column<RecoveryMember>[] {
     if (zxid === null) return <Unknown />;
     const own = sources.find((source) => source.member === member)!;
     const isNewest =
-      !own.isAfterLoss && sources.every((other) => BigInt(other.zxid ?? 0) <= BigInt(own.zxid ?? -1));
+      !own.isAfterLoss &&
+      !isNewestUnknown(view) &&
+      sources.every((other) => BigInt(other.zxid ?? 0) <= BigInt(own.zxid ?? -1));
     return (
       <span className="inline-flex flex-wrap items-center gap-1.5">
         <CopyId id={zxid} what={common('zxid')} />

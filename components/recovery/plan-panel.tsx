@@ -10,7 +10,7 @@ import { Select } from '@/components/ui/select';
 import { TimeField } from '@/components/ui/time-field';
 import type { RecoveryResponse } from '@/lib/api/recovery';
 import { formatAbsolute } from '@/lib/base/format';
-import { defaultOut, downloadKey, plans, type Choice, type Query, type Source } from './choice';
+import { defaultOut, downloadKey, plans, undecidedKey, type Choice, type Query, type Source } from './choice';
 import { StepList } from './step-list';
 import { stepsOf } from './steps';
 
@@ -93,7 +93,7 @@ function BuildFields({ view, choice, query, onQuery }: PlanPanelProps) {
     member?.name ??
     (span
       ? t('recorder', { time: formatAbsolute(span.to.at, locale, zone) })
-      : t(key === downloadKey ? 'download' : 'file'));
+      : t(key === downloadKey || key === undecidedKey ? key : 'file'));
   const isOutside = source.span && at !== null && (at < source.span.from.at || at > source.span.to.at);
   return (
     <>
@@ -119,6 +119,7 @@ function BuildFields({ view, choice, query, onQuery }: PlanPanelProps) {
         </Field>
       </div>
       {plan !== 'time' && source.isBehind && <Warning text={t('behind')} />}
+      {source.key === undecidedKey && <Warning text={t('newestUnknown')} />}
       {isOutside && <Warning text={t('outside')} />}
     </>
   );

@@ -1,7 +1,9 @@
 import type { RecoveryMember, RecoveryResponse } from '@/lib/api/recovery';
-import { downloadKey, isBack, type Choice } from './choice';
+import { downloadKey, isBack, membersToCompare, undecidedKey, type Choice } from './choice';
 import {
+  backupCommand,
   buildCommands,
+  compareCommand,
   copyCommands,
   inspectCommand,
   installCommand,
@@ -19,7 +21,11 @@ import {
 export interface Step {
   /** A key below `recovery.steps`. */
   readonly id:
+    | 'backup'
     | 'check'
+    | 'order'
+    | 'startInOrder'
+    | 'compare'
     | 'restart'
     | 'stopAll'
     | 'inspect'
@@ -41,6 +47,7 @@ export interface Step {
 /** A key below `recovery.verdicts`. */
 export type Verdict =
   | RecoveryResponse['situation']
+  | 'unseenMember'
   | 'afterLoss'
   | 'empty'
   | 'zxidBack'
@@ -55,7 +62,7 @@ export type Verdict =
 const isDown = (situation: RecoveryResponse['situation']): boolean =>
   situation === 'noQuorum' || situation === 'stopped' || situation === 'unreachable';
 
-export function verdictOf(
+function ensembleVerdict(
   { situation, outage, members }: RecoveryResponse,
   { plan, source }: Choice,
 ): Verdict {
@@ -75,6 +82,11 @@ export function verdictOf(
     : 'incomplete';
 }
 
+export function verdictOf(view: RecoveryResponse, choice: Choice): Verdict {
+  const verdict = ensembleVerdict(view, choice);
+  return verdict === 'memberFailing' && membersToCompare(view).length > 0 ? 'unseenMember' : verdict;
+}
+
 const losses: readonly Verdict[] = [
   'empty',
   'zxidBack',
@@ -88,24 +100,31 @@ export const isLoss = (verdict: Verdict): boolean => losses.includes(verdict);
 const unseen = (id: Step['id'], commands: readonly Command[]): Step => ({ id, state: 'unseen', commands });
 
 /** The console starts and stops the members of its bundled ensemble. */
-const serverCommands = (
-  view: RecoveryResponse,
-  action: 'start' | 'stop',
-  members: readonly RecoveryMember[],
-) => (view.isBundled ? [] : members.map((member) => serverCommand(action, member)));
+const serverCommands = (view: RecoveryResponse, action: 'start' | 'stop', hosts: readonly Command['on'][]) =>
+  view.isBundled ? [] : hosts.map((on) => serverCommand(action, on));
 
 /** A step that concerns all members cannot be seen completely if the connection string leaves one out. */
 const observed = (isDone: boolean, members: readonly RecoveryMember[]): Step['state'] =>
   members.some(({ state }) => state === 'unlisted') ? 'unseen' : isDone ? 'done' : 'waiting';
 
-/** The harmless first attempt, for members that are only stopped. Empty while members serve, and after a loss. */
+/**
+ * The first attempt, for members that are only stopped. Empty while members serve, and after a loss. The console cannot
+ * see which member would win the election, so the order comes from `inspect`.
+ */
 export function firstSteps(view: RecoveryResponse): Step[] {
-  const { situation, members, outage } = view;
+  const { situation, members, outage, kind } = view;
   if (!isDown(situation) || outage?.hasLostData) return [];
-  const away = members.filter(({ state }) => state !== 'running' && state !== 'serving');
+  const backup = unseen('backup', members.map(backupCommand));
+  if (kind === 'standalone')
+    return [
+      backup,
+      unseen('check', members.map(inspectCommand)),
+      { id: 'restart', state: 'waiting', commands: serverCommands(view, 'start', members) },
+    ];
   return [
-    unseen('check', (away.length > 0 ? away : members).map(inspectCommand)),
-    { id: 'restart', state: 'waiting', commands: serverCommands(view, 'start', away) },
+    backup,
+    unseen('order', reportCommands(members)),
+    { id: 'startInOrder', state: 'waiting', commands: serverCommands(view, 'start', ['ordered']) },
   ];
 }
 
@@ -138,7 +157,8 @@ function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
   const made =
     source.key === downloadKey
       ? withOut('unpack', [unpackCommand(out)])
-      : withOut('build', buildCommands(request));
+      : withOut('build', source.key === undecidedKey ? [] : buildCommands(request));
+  const reports = kind === 'standalone' ? members.map(inspectCommand) : reportCommands(members);
   const allServe = members.every(({ state }) => state === 'serving');
   return [
     {
@@ -146,12 +166,13 @@ function rebuildSteps(view: RecoveryResponse, choice: Choice): Step[] {
       state: observed(situation === 'stopped' || wasStopped, members),
       commands: serverCommands(view, 'stop', members),
     },
-    ...(made.id === 'build' ? [unseen('inspect', reportCommands(members))] : []),
+    unseen('backup', members.map(backupCommand)),
+    ...(made.id === 'build' ? [unseen('inspect', reports)] : []),
     { ...made, state: isRebuilt ? 'done' : 'unseen' },
     ...(copies.length === 0 ? [] : [withOut('copy', copies)]),
     withOut(
       'install',
-      members.map((member) => installCommand(member, out)),
+      members.map((member) => installCommand(member, out, kind === 'standalone')),
     ),
     {
       id: 'startAll',
@@ -170,9 +191,10 @@ function memberSteps(view: RecoveryResponse, choice: Choice): Step[] {
   const isNeeded = !member.isObserver && member.state === 'serving' && voters(others) * 2 <= voters(members);
   // After a loss, this member may have the only copy of the data.
   const { isRebuilt = false, outcome } = view.outage?.end ?? {};
-  const isLost = isLoss(verdictOf(view, choice)) && (!isRebuilt || outcome === 'empty');
+  const verdict = verdictOf(view, choice);
+  const isLost = isLoss(verdict) && verdict !== 'mayBeOlder' && (!isRebuilt || outcome === 'empty');
   const isSafe = (situation === 'healthy' || situation === 'memberFailing') && !isNeeded && !isLost;
-  if (!isSafe) return [{ id: 'others', state: 'blocked', commands: [] }];
+  if (!isSafe || member.advice === 'rebuild') return [{ id: 'others', state: 'blocked', commands: [] }];
   const hasReturned = member.state === 'serving' && member.stoppedAt !== null && !member.isFailing;
   return [
     { id: 'others', state: 'done', commands: [verifyCommand(others), inspectCommand(member)] },
@@ -181,6 +203,8 @@ function memberSteps(view: RecoveryResponse, choice: Choice): Step[] {
       state: observed(member.state === 'stopped' || hasReturned, [member]),
       commands: serverCommands(view, 'stop', [member]),
     },
+    unseen('backup', [backupCommand(member)]),
+    ...(member.advice === 'compare' ? [unseen('compare', [compareCommand(member, others)])] : []),
     unseen('setAside', [setAsideCommand(member)]),
     {
       id: 'start',

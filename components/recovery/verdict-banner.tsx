@@ -3,8 +3,11 @@
 import { CircleCheck, Info, OctagonAlert, TriangleAlert } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { cx } from '@/components/ui/cx';
+import { useDisplay } from '@/components/ui/display';
 import { Time } from '@/components/ui/time';
 import type { RecoveryResponse } from '@/lib/api/recovery';
+import { formatList } from '@/lib/base/format';
+import { membersToCompare } from './choice';
 import { isLoss, type Verdict } from './steps';
 
 const styles = {
@@ -31,6 +34,8 @@ export function VerdictBanner({
 }) {
   const t = useTranslations('recovery');
   const { icon: Icon, box, color } = styles[toneOf(verdict)];
+  const { locale } = useDisplay();
+  const names = membersToCompare(view).map(({ name }) => name);
   const { outage } = view;
   const { end = null, znodes: before = null } = outage ?? {};
   return (
@@ -41,7 +46,9 @@ export function VerdictBanner({
     >
       <Icon aria-hidden size={18} className={cx('mt-0.5 shrink-0', color)} />
       <div className="flex min-w-0 flex-col gap-0.5">
-        <p className="text-md font-semibold">{t(`verdicts.${verdict}.title`)}</p>
+        <p className="text-md font-semibold wrap-anywhere">
+          {t(`verdicts.${verdict}.title`, { members: formatList(names, locale) })}
+        </p>
         <p className="max-w-[110ch] text-ink-2">{t(`verdicts.${verdict}.text`)}</p>
         {outage !== null && (
           <p className="text-xs text-ink-2">

@@ -104,7 +104,7 @@ const kinds = {
   /** The member has not served requests since it started, while others do. */
   notJoined: { figure: 'duration', page: 'members', verdict: 'members', offersRecovery: true },
   /** The member stopped serving requests without a restart. */
-  notServing: { figure: 'duration', page: 'members', verdict: 'members' },
+  notServing: { figure: 'duration', page: 'members', verdict: 'members', offersRecovery: true },
   /** The console cannot reach a member that takes part in the ensemble, or seems to. */
   outOfReach: { figure: 'duration', page: 'members', verdict: 'members', namesAbsent: true },
   /** The value is the number of members already restarted. */

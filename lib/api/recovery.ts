@@ -11,6 +11,19 @@ import { memberRole } from './overview';
 export const lastServed = z.object({ at: epochMs, role: memberRole, zxid: hexId.nullable() });
 export type LastServed = z.infer<typeof lastServed>;
 
+/** What must happen before a member is started, or its data is replaced. */
+export const startAdvice = z.enum([
+  /** Nothing: the console saw it in sync with the ensemble that has served ever since. */
+  'start',
+  /** It may have writes that the serving members lack. Its folders must be copied and compared with them. */
+  'compare',
+  /** No member serves. The folders of all members must be copied and inspected together. */
+  'inspect',
+  /** The serving members have lost data, and it may have the only copy. It must stay stopped. */
+  'rebuild',
+]);
+export type StartAdvice = z.infer<typeof startAdvice>;
+
 export const recoveryMember = z.object({
   /** `host:port` as configured, or `server.N` for a server that the connection string leaves out. */
   name: z.string(),
@@ -26,6 +39,10 @@ export const recoveryMember = z.object({
   state: z.enum(['serving', 'running', 'stopped', 'unknown', 'unlisted']),
   /** The diagnosis reports that it is down, keeps restarting, or does not join. */
   isFailing: z.boolean(),
+  /** Null while it serves. */
+  advice: startAdvice.nullable(),
+  /** The console has seen other members serve, but not this one as part of their history. */
+  isUnseen: z.boolean(),
   lastServed: lastServed.nullable(),
   /** The same from before `outage`. */
   beforeOutage: lastServed.nullable(),

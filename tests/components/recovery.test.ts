@@ -3,7 +3,7 @@ import { recoveryOf } from '@/components/overview/recovery';
 import type { MemberView, OverviewResponse } from '@/lib/api/overview';
 import type { Problem } from '@/lib/api/problems';
 
-/** Tests which members to start first when the quorum is lost. */
+/** Tests which members are listed as missing when the quorum is lost. */
 
 const member = (name: string, up: boolean, zxid: string | null, role: 'follower' | 'observer' = 'follower') =>
   ({ name, up, presence: up ? 'notServing' : 'down', lastSeen: { role, zxid } }) as MemberView;

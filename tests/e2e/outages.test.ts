@@ -125,7 +125,7 @@ test('shows each election’s cause: the leader hung, exited, restarted, was cut
   await end();
 });
 
-test('names a member with a full disk, and says which member to start first after quorum loss', async () => {
+test('names a member with a full disk, and lists the missing voter after quorum loss', async () => {
   const { page, end } = await open('overview');
   await ensemble.allServing();
   const small = ensemble.member(smallId);

@@ -95,6 +95,8 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
   await reaches(page, 'others', 'done');
   await reaches(page, 'stop', 'done');
   await reaches(page, 'start', 'waiting');
+  expect(await commandsOf(page, 'compare')).toEqual([]);
+  await runStep(page, 'backup');
   await runStep(page, 'setAside');
   await sh((await commandsOf(page, 'start'))[0]!, first);
   await reaches(page, 'start', 'done');
@@ -130,6 +132,7 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
     .filter({ hasText: `${out}/3` })
     .waitFor();
   expect(await axeFaults(page)).toEqual([]);
+  await runStep(page, 'backup');
   await runStep(page, 'inspect');
   await reaches(page, 'build', 'unseen');
   await runStep(page, 'build');
@@ -142,7 +145,8 @@ test('the guided recovery repairs a member, notices an empty ensemble, and rebui
   await runStep(page, 'verify');
 
   expect((await ensemble.client().getChildren('/app')).value.children).toHaveLength(20);
-  expect((await readdir(first.dataDir)).filter((name) => name.startsWith('version-2.'))).toHaveLength(2);
+  const kept = (await readdir(first.dataDir)).flatMap((name) => /^version-2\.\D*/.exec(name) ?? []);
+  expect(kept.sort()).toEqual(['version-2.', 'version-2.', 'version-2.copy-', 'version-2.copy-']);
   expect(await problemKinds()).not.toContain('dataLost');
   expect(faults).toEqual([]);
 });

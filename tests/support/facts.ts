@@ -24,6 +24,7 @@ export function factsWith(known: Partial<Facts> & Pick<Facts, 'now' | 'trails'>)
     rows,
     availability: known.availability ?? availabilityOf(members, null, { session }),
     dataLoss: null,
+    starts: {},
     logs: [],
     baselines: [],
     limits: { znodes: [], certificates: [], quotas: [], quotasAt: known.now },

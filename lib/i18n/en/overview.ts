@@ -101,11 +101,11 @@ export const overview = {
   },
   changes: { title: 'Recent changes', all: 'View all' },
   recovery: {
-    title: 'Start these members first',
-    unsure: 'If these members have stopped, start them in this order',
+    title: 'These voters are down',
+    unsure: 'These voters do not answer',
     missing: '{count, plural, one {A quorum needs one more voter} other {A quorum needs # more voters}}',
     last: 'last seen at zxid',
-    next: 'Do not restart the members that are still running, and do not delete any data directory. Writes resume as soon as a majority is up.',
+    next: 'Follow the guided recovery before you start them: members that have lost data can win the election, and the others then lose it too. Do not delete any data directory.',
   },
   members: {
     title: 'Members',

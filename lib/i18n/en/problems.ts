@@ -9,6 +9,10 @@ const unreached = 'The console cannot reach {member}';
 export const targetFailure =
   '{why, select, status {it responds with HTTP status {code}} refused {its port refuses connections} noAddress {its host name does not resolve} timeout {it does not respond in time} tls {the TLS connection fails ({code})} login {the mail server rejects the login} rejected {the mail server rejects the message ({code})} other {the connection fails ({code})}}';
 
+/** What must happen before a failing member is started, as `StartAdvice` names it. */
+const beforeStart =
+  '{start, select, compare { It may have writes that the serving members lack. Before you start or repair it, copy its folders and compare them, as the guided recovery shows.} rebuild { Do not start or repair it: the serving members have lost data, and it may have the only copy.} inspect { Before you start or repair it, copy and inspect the folders of all members, as the guided recovery shows.} other {}}';
+
 /** Per kind of problem (lib/api/problem-kinds.ts): what is wrong, and what to do. */
 export const problems = {
   uncertain: 'This is the likely cause, but the metrics allow others.',
@@ -143,14 +147,13 @@ export const problems = {
       'The console cannot read or change znodes until it can log in. {method, select, kerberos {Use Test Kerberos on the Members page to find the step that fails.} other {Check the credentials of this cluster in zoodeck.yaml.}}',
     strangers: 'A client that reconnects to another member may see different data.',
     dataLost:
-      '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}Keep any old data directory or volume. Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other { This stays a problem for 24 hours, and then a note for six days. A recovery with zkData recover build ends it earlier.}}',
+      '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}Keep any old data directory or volume. Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other { Do not start a stopped member: it may have the only copy. This stays a problem for 24 hours, and then a note for six days. A recovery with zkData recover build ends it earlier.}}',
     duplicateId: 'The ensemble has fewer spare voters than its members suggest.',
     noneAnswers: 'The console cannot determine whether ZooKeeper still serves other clients.',
     noLeader:
       '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {{writes, select, no {An election normally takes a few seconds.} other {Voters that the console cannot see may still have a quorum.}}}}',
-    crashLoop: 'Check its log just before each crash.',
-    memberDown:
-      '{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}',
+    crashLoop: `Check its log just before each crash.${beforeStart}`,
+    memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}${beforeStart}`,
     outOfReach:
       '{known, select, session {The console’s existing session still works, but new connections fail.} no {It may still take part in the ensemble.} other {The other members report that it is part of the quorum.}}',
     heavyReads:
@@ -166,8 +169,8 @@ export const problems = {
       '{leads, select, yes {It is the leader, so every write waits for it. } other {}}Check its garbage collection, memory and CPU.',
     slowWrites: 'Compare the members on the Metrics page, and check the network between them.',
     slowReads: 'Check its CPU, and clients that read very large values or lists.',
-    notJoined: 'It has no vote until it joins. Its log usually names the cause.',
-    notServing: 'It has no vote until it joins again. Its log usually names the cause.',
+    notJoined: `It has no vote until it joins. Its log usually names the cause.${beforeStart}`,
+    notServing: `It has no vote until it joins again. Its log usually names the cause.${beforeStart}`,
     refusesClients: 'The Sessions page shows which host has too many connections.',
     breakingConnections:
       '{why, select, answer {A response larger than the client’s jute.maxbuffer is the likely cause: the client then closes the connection.} other {A request larger than the members’ jute.maxbuffer is a common cause: the member then closes the connection and logs its length.}} Otherwise, check the network, and look for long pauses in the client.',

@@ -19,13 +19,17 @@ export const recovery = {
       title: 'The ensemble serves, but not all members are working',
       text: 'First read the log of the failing member, and start it again. Replace its data only if that data is damaged.',
     },
+    unseenMember: {
+      title: 'The ensemble serves, but do not start {members} yet',
+      text: 'The console cannot confirm that the serving members have all the data. A member that joins them loses every write that they lack. Copy and compare its folders first.',
+    },
     noQuorum: {
       title: 'The ensemble has no quorum',
-      text: 'Usually members are only stopped or cut off, and writes resume when a majority is back. Delete nothing.',
+      text: 'Usually members are only stopped or cut off, and writes resume when a majority is back. Copy and inspect the folders before you start a member. Delete nothing.',
     },
     stopped: {
       title: 'All members refuse connections',
-      text: 'They are probably stopped. If their data loads, starting them is enough. Delete nothing.',
+      text: 'They are probably stopped. Copy and inspect the folders before you start a member. Delete nothing.',
     },
     unreachable: {
       title: 'The console cannot determine whether the ensemble works',
@@ -57,7 +61,7 @@ export const recovery = {
     },
     mayBeOlder: {
       title: 'The ensemble serves, but may have older data',
-      text: 'Its leader was not known to have the newest writes. Keep every old folder, and do not start a stopped member before you have inspected its data.',
+      text: 'Its leader was not known to have the newest writes. Keep every old folder, and do not start a stopped member before you have copied and compared its folders.',
     },
     olderSource: {
       title: 'The ensemble was rebuilt, but the chosen source had older data',
@@ -132,8 +136,8 @@ export const recovery = {
     },
     member: {
       name: 'One member',
-      title: 'Replace the data of one member',
-      text: 'The member gets a new copy from the leader. Repair one member at a time. This does not help with a full disk, or with an entry above jute.maxbuffer: free space or raise the limit instead.',
+      title: 'Start or repair one member',
+      text: 'A member that joins takes the leader’s data. Repair one member at a time. Moving its data aside does not help with a full disk, or with an entry above jute.maxbuffer: free space or raise the limit instead.',
     },
     time: {
       name: 'Point in time',
@@ -154,6 +158,9 @@ export const recovery = {
     recorder: 'Recorder, until {time}',
     file: 'Another folder or snapshot',
     download: 'Folders downloaded from Backups',
+    undecided: 'Choose a source',
+    newestUnknown:
+      'The console cannot determine which member has the data to keep. Choose the source that inspect names, and the build commands appear.',
     out: 'Output folder',
     outInvalid:
       'Enter an absolute path with only letters, digits, dots, dashes and underscores. The commands that use it are hidden until then.',
@@ -168,15 +175,31 @@ export const recovery = {
     blocked: 'Not safe now',
   },
   blocked:
-    'The console does not see a quorum that has the data and can work without this member. This member may have the only copy, so leave its folders as they are. Start the other members, or choose “Lost quorum”.',
+    'The console does not see a quorum that has the data and can work without this member. This member may have the only copy, so leave its folders as they are. Follow the advice at the top of this page first, or choose “Lost quorum”.',
   steps: {
+    backup: {
+      title: 'Copy the data folders',
+      text: 'The copy stays beside the original, and keeps any writes that a later step would discard. If the disk has no room for it, copy version-2 to another disk.',
+    },
     check: {
-      title: 'Check that the data of the missing members loads',
-      text: 'This only reads. If a folder is empty or damaged, leave that member stopped.',
+      title: 'Check that the data loads',
+      text: 'This only reads. If the folder is empty or damaged, leave the server stopped.',
     },
     restart: {
-      title: 'Start the members whose data loads',
-      text: 'Leave the running members alone, and check the network between them. If a majority serves again, you do not need to rebuild.',
+      title: 'Start the server if its data loads',
+      text: 'If it serves again, you do not need to rebuild.',
+    },
+    order: {
+      title: 'Inspect the folders of all members together',
+      text: 'This only reads. Include the running members, and any server in zoo.cfg that is not listed here. Copy the reports into one folder. The last command prints which members may start, and in which order.',
+    },
+    startInOrder: {
+      title: 'Start the members in the order that inspect prints',
+      text: 'Follow its steps, and start no other member before they allow it. If it prints a build command, start none, and rebuild the ensemble as described below. If the members already run, check the network between them.',
+    },
+    compare: {
+      title: 'Compare its data with the serving members',
+      text: 'Continue only if this command succeeds. If it reports that the serving members lack data, keep this member stopped and its folders in place, and choose “Lost quorum”.',
     },
     stopAll: {
       title: 'Stop all members',
@@ -200,7 +223,7 @@ export const recovery = {
     },
     install: {
       title: 'Install the new folder on every member',
-      text: 'The old data stays beside it, in a folder version-2 with the time in its name.',
+      text: 'The command moves nothing until the new folder is complete and myid is right. The old data stays beside it, in a folder version-2 with the time in its name.',
     },
     startAll: {
       title: 'Start all members',
@@ -215,12 +238,12 @@ export const recovery = {
       text: 'If systemd or Kubernetes runs ZooKeeper, stop it there instead, or it will be restarted.',
     },
     setAside: {
-      title: 'Move its data aside',
-      text: 'The file myid stays, and the old data is kept in a folder version-2 with the time in its name.',
+      title: 'Move its data aside, if it is damaged',
+      text: 'Skip this step if its data loads. The file myid stays, and the old data is kept in a folder version-2 with the time in its name.',
     },
     start: {
       title: 'Start the member',
-      text: 'It receives the whole tree from the leader, and then serves.',
+      text: 'It syncs with the leader, and then serves.',
     },
     verify: {
       title: 'Verify that all members have the same data',
@@ -231,6 +254,7 @@ export const recovery = {
     member: 'On {host} ({member})',
     console: 'On the console’s host',
     any: 'On a host of your choice',
+    ordered: 'On each member’s host, in that order',
   },
   command: 'command',
   setVariable: 'First set the shell variable <name></name> to {meaning}.',

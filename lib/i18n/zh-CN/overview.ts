@@ -102,11 +102,11 @@ export const overview: Translation<typeof source> = {
   },
   changes: { title: '最近的变更', all: '查看全部' },
   recovery: {
-    title: '请先启动这些成员',
-    unsure: '如果这些成员已停止，请按此顺序启动',
+    title: '这些投票成员不可用',
+    unsure: '这些投票成员没有应答',
     missing: '{count, plural, other {再有 # 个投票成员即可达到法定人数}}',
     last: '最后观测到的 zxid',
-    next: '请勿重启仍在运行的成员，也不要删除任何数据目录。多数成员恢复后即可写入。',
+    next: '启动它们之前，请先按恢复向导操作：丢失数据的成员可能赢得选举，其他成员随后也会丢失数据。请勿删除任何数据目录。',
   },
   members: {
     title: '成员',

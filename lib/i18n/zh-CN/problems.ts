@@ -9,6 +9,9 @@ const unreached = '控制台无法连接 {member}';
 export const targetFailure =
   '{why, select, status {返回 HTTP 状态码 {code}} refused {端口拒绝连接} noAddress {主机名无法解析} timeout {响应超时} tls {TLS 连接失败（{code}）} login {邮件服务器拒绝登录} rejected {邮件服务器拒收（{code}）} other {连接失败（{code}）}}';
 
+const beforeStart =
+  '{start, select, compare {它可能保存着正在服务的成员所缺少的写入。启动或修复它之前，请按恢复向导复制并比较它的目录。} rebuild {请勿启动或修复它：正在服务的成员已丢失数据，它可能保存着唯一的副本。} inspect {启动或修复它之前，请按恢复向导复制并检查所有成员的目录。} other {}}';
+
 export const problems: Translation<typeof source> = {
   uncertain: '这是最可能的原因，但不排除其他原因。',
   causes: {
@@ -137,14 +140,13 @@ export const problems: Translation<typeof source> = {
       '登录成功之前，控制台无法读写 znode。{method, select, kerberos {请在“成员”页测试 Kerberos，找出失败的步骤。} other {请检查 zoodeck.yaml 中该集群的凭据。}}',
     strangers: '客户端重连到其他成员时可能看到不同的数据。',
     dataLost:
-      '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}请保留所有旧的数据目录和存储卷。此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {此问题会显示 24 小时，之后作为提示再保留 6 天。用 zkData recover build 恢复后，它会提前结束。}}',
+      '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}请保留所有旧的数据目录和存储卷。此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。用 zkData recover build 恢复后，它会提前结束。}}',
     duplicateId: '集群的实际冗余比成员数量显示的要少。',
     noneAnswers: '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。',
     noLeader:
       '{lost, select, yes {多数投票成员恢复后即可写入。} other {{writes, select, no {选举通常只需几秒钟。} other {控制台看不到的投票成员可能仍达到法定人数。}}}}',
-    crashLoop: '请查看每次退出前的日志。',
-    memberDown:
-      '{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}',
+    crashLoop: `请查看每次退出前的日志。${beforeStart}`,
+    memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
     outOfReach:
       '{known, select, session {控制台在该成员上的会话仍然有效，但无法新建连接。} no {它可能仍在参与集群。} other {其他成员有 Leader，并且认为该成员正常。}}',
     heavyReads:
@@ -159,8 +161,8 @@ export const problems: Translation<typeof source> = {
     hangs: '{leads, select, yes {它是 Leader，每次写入都要等待它。} other {}}请检查其垃圾回收、内存和 CPU。',
     slowWrites: '请在“指标”页比较各成员，并检查它们之间的网络。',
     slowReads: '请检查其 CPU，以及读取超大值或超长列表的客户端。',
-    notJoined: '加入之前它没有投票权。其日志通常会给出原因。',
-    notServing: '重新加入之前它没有投票权。其日志通常会给出原因。',
+    notJoined: `加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
+    notServing: `重新加入之前它没有投票权。其日志通常会给出原因。${beforeStart}`,
     refusesClients: '“会话”页会显示哪台主机的连接过多。',
     breakingConnections:
       '{why, select, answer {可能的原因是响应超过了客户端的 jute.maxbuffer：客户端随后会关闭连接。} other {常见原因是请求超过了成员的 jute.maxbuffer：成员随后会关闭连接，并在日志中记录其长度。}}如果不是，请检查网络以及该客户端的长时间停顿。',

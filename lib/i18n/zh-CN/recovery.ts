@@ -21,13 +21,17 @@ export const recovery: Translation<typeof source> = {
       title: '集群仍在提供服务，但部分成员不正常',
       text: '请先查看故障成员的日志并重新启动它。仅在其数据损坏时才替换数据。',
     },
+    unseenMember: {
+      title: '集群仍在提供服务，但请先不要启动 {members}',
+      text: '控制台无法确认正在服务的成员拥有全部数据。成员加入后，会丢失它们所缺少的所有写入。请先复制并比较它的目录。',
+    },
     noQuorum: {
       title: '集群未达到法定人数',
-      text: '通常只是成员已停止或网络不通，多数成员恢复后即可写入。请勿删除任何内容。',
+      text: '通常只是成员已停止或网络不通，多数成员恢复后即可写入。启动成员之前，请先复制并检查目录。请勿删除任何内容。',
     },
     stopped: {
       title: '所有成员都拒绝连接',
-      text: '它们很可能已停止。如果数据可以加载，直接启动即可。请勿删除任何内容。',
+      text: '它们很可能已停止。启动成员之前，请先复制并检查目录。请勿删除任何内容。',
     },
     unreachable: {
       title: '控制台无法判断集群是否正常',
@@ -59,7 +63,7 @@ export const recovery: Translation<typeof source> = {
     },
     mayBeOlder: {
       title: '集群正在提供服务，但数据可能较旧',
-      text: '无法确认其 Leader 拥有最新的写入。请保留所有旧目录；启动已停止的成员之前，请先检查它的数据。',
+      text: '无法确认其 Leader 拥有最新的写入。请保留所有旧目录；启动已停止的成员之前，请先复制并比较它的目录。',
     },
     olderSource: {
       title: '集群已重建，但所选来源的数据较旧',
@@ -133,8 +137,8 @@ export const recovery: Translation<typeof source> = {
     },
     member: {
       name: '单个成员',
-      title: '替换单个成员的数据',
-      text: '该成员会从 Leader 获取新的副本。每次只修复一个成员。此方法不适用于磁盘已满或条目超过 jute.maxbuffer 的情况：请改为释放空间或提高上限。',
+      title: '启动或修复单个成员',
+      text: '成员加入后会采用 Leader 的数据。每次只修复一个成员。移走数据不适用于磁盘已满或条目超过 jute.maxbuffer 的情况：请改为释放空间或提高上限。',
     },
     time: {
       name: '时间点',
@@ -154,6 +158,9 @@ export const recovery: Translation<typeof source> = {
     recorder: '记录器，截至 {time}',
     file: '其他目录或快照',
     download: '从“备份”页面下载的目录',
+    undecided: '请选择数据来源',
+    newestUnknown:
+      '控制台无法判断哪个成员保存着需要保留的数据。请选择 inspect 指出的来源，随后会显示构建命令。',
     out: '输出目录',
     outInvalid:
       '请输入绝对路径，且只包含字母、数字、点、连字符和下划线。在此之前，用到该目录的命令不会显示。',
@@ -168,15 +175,31 @@ export const recovery: Translation<typeof source> = {
     blocked: '当前不安全',
   },
   blocked:
-    '控制台无法确认其他成员拥有数据，且在缺少该成员时仍达到法定人数。该成员可能保存着唯一的副本，请不要改动它的目录。请启动其他成员，或选择“失去法定人数”。',
+    '控制台无法确认其他成员拥有数据，且在缺少该成员时仍达到法定人数。该成员可能保存着唯一的副本，请不要改动它的目录。请先按本页顶部的建议操作，或选择“失去法定人数”。',
   steps: {
+    backup: {
+      title: '复制数据目录',
+      text: '副本保存在原目录旁边，可以保住后续步骤会丢弃的写入。如果磁盘空间不足，请把 version-2 复制到其他磁盘。',
+    },
     check: {
-      title: '检查缺失成员的数据能否加载',
-      text: '此命令只读取数据。如果目录为空或已损坏，请不要启动该成员。',
+      title: '检查数据能否加载',
+      text: '此命令只读取数据。如果目录为空或已损坏，请不要启动服务器。',
     },
     restart: {
-      title: '启动数据可以加载的成员',
-      text: '不要改动仍在运行的成员，并检查成员之间的网络。如果多数成员恢复服务，则无需重建。',
+      title: '如果数据可以加载，启动服务器',
+      text: '如果它恢复服务，则无需重建。',
+    },
+    order: {
+      title: '一并检查所有成员的目录',
+      text: '这些命令只读取数据。请包括仍在运行的成员，以及 zoo.cfg 中未在此列出的服务器。请把报告复制到同一个目录。最后一条命令会输出可以启动哪些成员及其顺序。',
+    },
+    startInOrder: {
+      title: '按 inspect 输出的顺序启动成员',
+      text: '请按它的步骤操作，不要提前启动其他成员。如果它输出了 build 命令，请不要启动任何成员，并按下文重建集群。如果成员已在运行，请检查它们之间的网络。',
+    },
+    compare: {
+      title: '将它的数据与正在服务的成员比较',
+      text: '仅在此命令成功时继续。如果它报告正在服务的成员缺少数据，请让该成员保持停止，不要移动它的目录，并选择“失去法定人数”。',
     },
     stopAll: {
       title: '停止所有成员',
@@ -200,7 +223,7 @@ export const recovery: Translation<typeof source> = {
     },
     install: {
       title: '在每个成员上安装新目录',
-      text: '旧数据保留在旁边，目录名为 version-2 加上时间。',
+      text: '在新目录复制完整且 myid 正确之前，此命令不会移动任何内容。旧数据保留在旁边，目录名为 version-2 加上时间。',
     },
     startAll: { title: '启动所有成员', text: '请在每个成员都装好新目录之后再启动。' },
     others: {
@@ -212,10 +235,10 @@ export const recovery: Translation<typeof source> = {
       text: '如果 ZooKeeper 由 systemd 或 Kubernetes 运行，请改在那里停止，否则它会被重启。',
     },
     setAside: {
-      title: '移走它的数据',
-      text: 'myid 文件保持不变，旧数据会保留，目录名为 version-2 加上时间。',
+      title: '如果数据已损坏，移走它的数据',
+      text: '如果它的数据可以加载，请跳过此步骤。myid 文件保持不变，旧数据会保留，目录名为 version-2 加上时间。',
     },
-    start: { title: '启动该成员', text: '它会从 Leader 接收整个数据树，然后开始提供服务。' },
+    start: { title: '启动该成员', text: '它会与 Leader 同步，然后开始提供服务。' },
     verify: {
       title: '验证所有成员的数据一致',
       text: '如果 znode 受 ACL 保护，请加上 --auth 并指定有读取权限的用户。',
@@ -225,6 +248,7 @@ export const recovery: Translation<typeof source> = {
     member: '在 {host} 上（{member}）',
     console: '在控制台所在主机上',
     any: '在您选择的主机上',
+    ordered: '按该顺序在各成员的主机上',
   },
   command: '命令',
   setVariable: '请先设置 shell 变量 <name></name>：{meaning}。',

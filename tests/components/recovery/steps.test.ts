@@ -1,11 +1,12 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { choiceOf, type Query } from '@/components/recovery/choice';
 import { firstSteps, stepsOf, verdictOf } from '@/components/recovery/steps';
 import type { OutageEnd, RecoveryMember, RecoveryResponse } from '@/lib/api/recovery';
 import type { RestorableSpan } from '@/lib/api/recovery-span';
+import { commandOf } from '../../faults/recovery/page';
 import { Random } from '../../sim/random';
 import { removeDir, tempDir } from '../../support/temp';
 
@@ -20,6 +21,7 @@ const member = (id: number, more: Partial<RecoveryMember> = {}): RecoveryMember 
     isObserver: false,
   },
   ...{ dataDir: '/data', dataLogDir: '/data', state: 'stopped', isFailing: false, stoppedAt: null },
+  ...{ advice: null, isUnseen: false },
   ...{ lastServed: served('0x200000005'), beforeOutage: served('0x200000005'), ...more },
 });
 
@@ -75,7 +77,10 @@ const filesIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) =>
-      path.relative(folder, path.join(parentPath, name)).replace(/\.\d{9,}/, '.old'),
+      path
+        .relative(folder, path.join(parentPath, name))
+        .replace(/\.\d{9,}/, '.old')
+        .replace(/-\d{9,}/, ''),
     )
     .sort();
 
@@ -118,7 +123,12 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
 
     plant(dataDir, { 'version-2/snapshot.1': 'old' });
     plant(dataLogDir, { 'version-2/log.1': 'old' });
+    const originals = filesIn(home);
+    expect(run(texts('backup')[0]!)).toBe(0);
     const before = filesIn(home);
+    expect(before).toEqual(
+      originals.flatMap((file) => [file, file.replace('version-2/', 'version-2.copy/')]).sort(),
+    );
     expect(run(texts('install')[0]!)).not.toBe(0);
     expect(filesIn(home)).toEqual(before);
 
@@ -131,7 +141,37 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
         ...installed.flatMap((file) => [`${path.basename(dataDir)}/${file}`, `out/${id}/${file}`]),
       ].sort(),
     );
-    expect(readFileSync(path.join(dataDir, 'myid'), 'utf8')).toBe(String(id));
+    expect(readFileSync(path.join(dataDir, 'myid'), 'utf8')).toBe(`${id}\n`);
+  },
+);
+
+test.each(['page'])(
+  'installing keeps a linked myid, and moves nothing if the id differs or the copy fails (%s)',
+  async (where) => {
+    const home = await scratch();
+    const [data, out] = [path.join(home, 'data'), path.join(home, 'out')];
+    const members = [member(1, { dataDir: data, dataLogDir: data })];
+    const text =
+      where === 'docs' ? commandOf('install') : planOf(viewWith({ members }), { out }).texts('install')[0]!;
+    const env = { ...process.env, DATA: data, LOGS: data, ID: '1', OUT: out };
+    const run = (before = '') => spawnSync('sh', ['-c', before + text], { env, encoding: 'utf8' });
+    plant(data, { 'version-2/log.1': 'old' });
+    plant(path.join(out, '1'), { myid: '1\n', 'version-2/snapshot.2': 'new' });
+    const myid = path.join(home, 'myid');
+    symlinkSync(myid, path.join(data, 'myid'));
+
+    writeFileSync(myid, '2\n');
+    expect(run()).toMatchObject({ status: 1, stderr: 'myid must contain 1\n' });
+    writeFileSync(myid, ' 1');
+    // No file may grow, as on a full disk.
+    expect(run('ulimit -f 0; ').status).not.toBe(0);
+    for (const name of readdirSync(data))
+      if (name.includes('.new-')) rmSync(path.join(data, name), { recursive: true });
+    expect(filesIn(data)).toEqual(['version-2/log.1']);
+
+    expect(run().status).toBe(0);
+    expect(filesIn(data)).toEqual(['version-2.old/log.1', 'version-2/snapshot.2']);
+    expect(readFileSync(myid, 'utf8')).toBe(' 1');
   },
 );
 
@@ -219,9 +259,7 @@ test('no data is moved aside unless a quorum serves without the member', () => {
   for (const situation of ['noQuorum', 'unreachable', 'dataLost', 'strangers'] as const)
     expect(offers(situation, 'zk1:2181')).toBe(false);
   const first = firstSteps(viewWith()).flatMap(({ commands }) => commands.map(({ text }) => text));
-  expect(new Set(first)).toEqual(
-    new Set(['zkData recover inspect /data', 'zkServer.sh start "${ZOO_CFG:?}"']),
-  );
+  expect(first.join()).not.toContain(' mv ');
 });
 
 test('after data loss, emptied members are neither simply restarted nor used as the source', () => {
@@ -254,7 +292,7 @@ test('after data loss, emptied members are neither simply restarted nor used as 
 
 test('downloaded folders need no build, and an invalid folder has no commands', () => {
   const { ids, texts } = planOf(viewWith(), { plan: 'time', source: 'download' });
-  expect(ids.join(' ')).toBe('stopAll unpack copy install startAll verify');
+  expect(ids.join(' ')).toBe('stopAll backup unpack copy install startAll verify');
   expect(texts('unpack')).toEqual(['mkdir /out && unzip "${ZIP:?}" -d /out']);
   expect(texts('copy')).toHaveLength(3);
   const invalid = planOf(viewWith(), { out: 'my folder' });

@@ -7,7 +7,7 @@ export const connectionTest = {
   },
   tcp: {
     refused:
-      'Nothing listens on port {port}. Correct the port in the connection string, or start the member.',
+      'Nothing listens on port {port}. Correct the port in the connection string, or check why the member has stopped.',
     timeout:
       'The host does not answer. Check the address, and the firewalls between the console and the member.',
     unreachable: 'The host cannot be reached ({code}). Check the address and the network.',

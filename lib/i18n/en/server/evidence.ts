@@ -60,7 +60,7 @@ export const evidence = {
       name: 'The process has stopped',
       check:
         'On its host, check whether the ZooKeeper process is running. If it is not, read the end of its log.',
-      fix: 'Read the end of its log, then start it.',
+      fix: 'Read the end of its log before you start it.',
     },
     hostOff: {
       name: 'The host is off or disconnected',
@@ -143,7 +143,7 @@ export const evidence = {
     foreignData: {
       name: 'Its dataDir has data from another ensemble',
       check: 'Look for “accepted epoch” in its log.',
-      fix: 'If the other members have the right data, move its data away, keep myid, and start it empty.',
+      fix: 'Its data may be the only copy. Copy its folders, and compare them with the other members. Replace its data only as the guided recovery shows.',
     },
     serverLines: {
       name: 'Wrong server lines in zoo.cfg, or a wrong myid',
@@ -183,7 +183,7 @@ export const evidence = {
     damagedData: {
       name: 'A damaged snapshot, transaction log or epoch file',
       check: 'Look for “Unable to load database” in the log.',
-      fix: 'If the other members have a quorum, move its data away, keep myid, and start it empty.',
+      fix: 'Copy its folders, and replace its data only as the guided recovery shows.',
     },
     outOfMemory: {
       name: 'Too little memory',
@@ -245,7 +245,7 @@ export const evidence = {
       name: 'Too few voters are running',
       check:
         'Check whether ZooKeeper is running on the voters that do not answer, and on any that the connection string leaves out.',
-      fix: 'Start the voters that have stopped.',
+      fix: 'Follow the guided recovery to start the stopped voters. In the wrong order, members that have lost data can win the election.',
     },
     emptyStart: {
       name: 'The members started with empty data directories',

@@ -68,7 +68,8 @@ export const restarts = {
     commandFailed: checkCommand,
     notBack: '{advice}',
     notReady: '{advice}',
-    otherDown: 'Read its log and start it. Check that the restart did not go to the wrong member.',
+    otherDown:
+      'Read its log, and start it as the guided recovery shows. Check that the restart did not go to the wrong member.',
     otherRestarted: 'Read its log. Check that the restart did not go to the wrong member.',
     alone:
       'Stop it at once: the ensemble does not get its clients’ writes. Then restore the server lines of its configuration.',

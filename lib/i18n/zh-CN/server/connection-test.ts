@@ -8,7 +8,7 @@ export const connectionTest: Translation<typeof source> = {
     notFound: '无法解析名称 {host}。请检查拼写。名称由控制台的服务器解析，而不是您的浏览器。',
   },
   tcp: {
-    refused: '端口 {port} 上没有服务。请更正连接字符串中的端口，或启动该成员。',
+    refused: '端口 {port} 上没有服务。请更正连接字符串中的端口，或查明该成员停止的原因。',
     timeout: '主机没有应答。请检查地址，以及控制台与成员之间的防火墙。',
     unreachable: '无法连接主机（{code}）。请检查地址和网络。',
   },

@@ -54,7 +54,7 @@ export const evidence: Translation<typeof source> = {
     stopped: {
       name: '进程已停止',
       check: '请在其主机上检查 ZooKeeper 进程是否在运行。如果没有运行，请查看其日志末尾。',
-      fix: '请查看其日志末尾，然后启动它。',
+      fix: '启动它之前，请先查看其日志末尾。',
     },
     hostOff: {
       name: '主机已关机或断网',
@@ -134,7 +134,7 @@ export const evidence: Translation<typeof source> = {
     foreignData: {
       name: 'dataDir 中是另一个集群的数据',
       check: '请在其日志中查找“accepted epoch”。',
-      fix: '如果其他成员的数据正确，请移走它的数据，保留 myid，并以空目录启动。',
+      fix: '它的数据可能是唯一的副本。请复制它的目录，并与其他成员比较。请仅按恢复向导替换它的数据。',
     },
     serverLines: {
       name: 'zoo.cfg 的 server 行或 myid 有误',
@@ -174,7 +174,7 @@ export const evidence: Translation<typeof source> = {
     damagedData: {
       name: '快照、事务日志或 epoch 文件损坏',
       check: '请在日志中查找“Unable to load database”。',
-      fix: '如果其他成员达到法定人数，请移走它的数据，保留 myid，并以空目录启动。',
+      fix: '请复制它的目录，并仅按恢复向导替换它的数据。',
     },
     outOfMemory: {
       name: '内存不足',
@@ -230,7 +230,7 @@ export const evidence: Translation<typeof source> = {
     tooFewVoters: {
       name: '运行中的投票成员不足',
       check: '请检查无应答的投票成员，以及连接字符串未列出的投票成员上 ZooKeeper 是否在运行。',
-      fix: '请启动已停止的投票成员。',
+      fix: '请按恢复向导启动已停止的投票成员。如果顺序不对，丢失数据的成员可能赢得选举。',
     },
     emptyStart: {
       name: '成员以空的数据目录启动',

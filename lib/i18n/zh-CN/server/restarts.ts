@@ -67,7 +67,7 @@ export const restarts: Translation<typeof source> = {
     commandFailed: checkCommand,
     notBack: '{advice}',
     notReady: '{advice}',
-    otherDown: '请查看其日志并启动它。请确认重启没有作用到错误的成员上。',
+    otherDown: '请查看其日志，并按恢复向导启动它。请确认重启没有作用到错误的成员上。',
     otherRestarted: '请查看其日志。请确认重启没有作用到错误的成员上。',
     alone: '请立即停止它：其客户端的写入不会进入集群。然后恢复其配置中的 server 行。',
     version: '请安装正确的版本，或按此版本继续。',

@@ -28,8 +28,15 @@ export function ranked(problems: readonly Problem[]): Problem[] {
   return found.filter((problem) => !isEffect(problem)).sort(byUrgency);
 }
 
+/** The fix for a failing member starts it or lets it join, which replaces its data with the leader's. */
+function withStartAdvice(problem: Problem, { starts }: Facts): Problem {
+  const start = ruleOf(problem.kind)?.isMemberFailure ? starts[problem.member ?? ''] : undefined;
+  return start === undefined ? problem : { ...problem, words: { ...problem.words, start } };
+}
+
 export function diagnose(facts: Facts): Problem[] {
   const found = problemDetectors.flatMap((detect) => detect(facts));
   const isExpected = expectedByRestart(facts);
-  return ranked(found.filter((problem) => !isExpected(problem, problemRules[problem.kind].inRestart)));
+  const unexpected = found.filter((problem) => !isExpected(problem, problemRules[problem.kind].inRestart));
+  return ranked(unexpected.map((problem) => withStartAdvice(problem, facts)));
 }

@@ -118,6 +118,8 @@ const sources = {
     // `problemWithin` removes zxids from the evidence.
     within: everybody,
   }),
+  /** What must happen before each member that does not serve is started. */
+  starts: fact({ read: (cluster, now) => recoveryWatch(cluster).startAdvice(now), within: everybody }),
   /** Recognised lines of the members' logs. They confirm or support the candidates of a problem. */
   logs: fact<readonly LogFinding[]>({
     read: logFindings,

@@ -24,10 +24,13 @@ import {
   persistentZnodes,
   type OutageRecord,
 } from '../recovery/record';
+import { isStandalone } from '../recovery/start-advice';
 import { recoveryWatch } from '../recovery/watch';
 
 /** How long a stop or an outage without consequences is shown after its end. */
 const recentMs = 3_600_000;
+
+type MemberFacts = Omit<RecoveryMember, 'advice' | 'isUnseen'>;
 
 const isMemberFailure = ({ kind }: Problem): boolean => ruleOf(kind)?.isMemberFailure === true;
 
@@ -46,7 +49,9 @@ function situationOf({ members, quorum }: Availability, problems: readonly Probl
   if (quorum.writes === 'no' || has('noLeader')) return 'noQuorum';
   if (!states.includes('serving')) return 'unreachable';
   if (has('dataLost')) return 'dataLost';
-  const isComplete = states.every((state) => state === 'serving');
+  const { voters, votersUp, votersUnknown = 0, unlisted } = quorum;
+  const lacksUnlisted = unlisted.length > 0 && (votersUp ?? Infinity) + votersUnknown < (voters ?? 0);
+  const isComplete = states.every((state) => state === 'serving') && !lacksUnlisted;
   return isComplete && !problems.some(isMemberFailure) ? 'healthy' : 'memberFailing';
 }
 
@@ -58,7 +63,7 @@ function shownOutage({ open, last }: OutageRecord, now: number) {
 }
 
 /** Without the id of every listed member, any of these servers might be one of them. */
-function unlistedMembers({ members, servers }: EnsembleLayout): RecoveryMember[] {
+function unlistedMembers({ members, servers }: EnsembleLayout): MemberFacts[] {
   const ids = Object.values(members).map(({ serverId }) => serverId);
   const nothingSeen = {
     dataDir: null,
@@ -92,8 +97,7 @@ function epochsOf(cluster: ClusterSettings, { highest }: OutageRecord): Recovery
 function kindOf(cluster: ClusterSettings, layout: EnsembleLayout, record: OutageRecord) {
   if (cluster.snapshot !== undefined) return 'snapshot';
   if (layout.isKeeper) return 'keeper';
-  const roles = Object.keys(layout.members).map((name) => record.served[name]?.role);
-  return roles.length === 1 && roles[0] === 'standalone' ? 'standalone' : 'ensemble';
+  return isStandalone({ layout, record }) ? 'standalone' : 'ensemble';
 }
 
 export async function visibleRecovery(cluster: ClusterSettings): Promise<RecoveryResponse> {
@@ -113,7 +117,7 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
   const shown = (one: LastServed | undefined): LastServed | null =>
     one === undefined ? null : { at: one.at, role: one.role, zxid: reach.hasAll('read') ? one.zxid : null };
   const seesFolders = reach.hasAll('members') && cluster.snapshot === undefined;
-  const listed = availability.members.map((one, index): RecoveryMember => {
+  const listed = availability.members.map((one, index): MemberFacts => {
     const { name } = one;
     const { serverId = null, dataDir = null, dataLogDir = null } = layout.members[name] ?? {};
     const stop = record.stops[name];
@@ -135,13 +139,23 @@ export async function visibleRecovery(cluster: ClusterSettings): Promise<Recover
     };
   });
   const kind = kindOf(cluster, layout, record);
+  const unlisted = kind === 'standalone' ? [] : unlistedMembers(layout);
+  const advice = watch.startAdvice(
+    now,
+    unlisted.map(({ name }) => name),
+  );
+  const members = [...listed, ...unlisted].map((one) => ({
+    ...one,
+    advice: advice[one.name] ?? null,
+    isUnseen: one.state !== 'serving' && watch.continuity.inHistory?.has(one.name) === false,
+  }));
   return {
     at: now,
     kind,
     isBundled: cluster.bundled,
     chroot: cluster.chroot,
     situation,
-    members: kind === 'standalone' ? listed : [...listed, ...unlistedMembers(layout)],
+    members,
     epochs: epochsOf(cluster, record),
     outage: outage && {
       since: outage.since,

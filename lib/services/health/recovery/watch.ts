@@ -1,5 +1,6 @@
 import 'server-only';
 import { z } from 'zod';
+import type { StartAdvice } from '@/lib/api/recovery';
 import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import { forEachCluster } from '@/lib/config/live-settings';
@@ -9,11 +10,14 @@ import { metricsDatabase } from '@/lib/services/core/databases/database';
 import { writeLater } from '@/lib/services/core/databases/write-batch';
 import { isLargeFleet } from '@/lib/services/core/meter/large-fleet';
 import { clusterProber } from '@/lib/services/core/probes/prober';
+import { availabilityNow } from '@/lib/services/core/probes/quorum-now';
 import { lastEnsembleConfig, reportedConfigs } from '@/lib/services/core/probes/read-config';
 import { readingListeners } from '@/lib/services/core/probes/reading-listeners';
 import { reportedFolders } from '@/lib/services/ensemble/members/settings-watch';
+import { advanceContinuity, noContinuity, type Continuity } from './continuity';
 import { ensembleLayout, layoutAfter, noLayout, type EnsembleLayout } from './layout';
-import { advanceRecord, noRecord, outageRecord, type OutageRecord } from './record';
+import { advanceRecord, isServing, noRecord, outageRecord, type OutageRecord } from './record';
+import { startAdviceOf } from './start-advice';
 
 /** Keeps what a recovery needs across restarts of the console. It uses the regular probes, and queries no member. */
 
@@ -25,6 +29,7 @@ const largeFleetEveryMs = 600_000;
 class RecoveryWatch {
   layout: EnsembleLayout = noLayout;
   record: OutageRecord = noRecord;
+  continuity: Continuity = noContinuity;
   private sources: readonly unknown[] = [];
   private stored = { at: 0, zxids: '' };
   private readonly db = metricsDatabase();
@@ -44,6 +49,7 @@ class RecoveryWatch {
     const rows = clusterProber(this.cluster).list();
     const read = rows.flatMap(({ name, reading }) => (reading === null ? [] : [{ name, reading }]));
     if (read.length < rows.length) return;
+    this.continuity = advanceContinuity(this.continuity, read);
     const before = this.record;
     this.record = advanceRecord(before, read);
     const isEvent = (['stops', 'open', 'last'] as const).some((part) => this.record[part] !== before[part]);
@@ -54,6 +60,21 @@ class RecoveryWatch {
     this.stored = { at: now, zxids };
     if (isEvent) this.write();
     else writeLater(this.db, `recovery ${this.cluster.id}`, () => this.write());
+  }
+
+  /** Returns the advice for the listed members that do not serve, and for the `unlisted` servers. */
+  startAdvice(now: number, unlisted: readonly string[] = []): Record<string, StartAdvice> {
+    const members = [
+      ...availabilityNow(this.cluster).members.map(({ name, presence, row: { reading } }) => ({
+        name,
+        isServing: presence === 'serving' || (reading !== null && isServing(reading)),
+      })),
+      ...unlisted.map((name) => ({ name, isServing: false })),
+    ];
+    if (members.every((one) => one.isServing)) return {};
+    // Listeners are called with a delay, in which a reading may already show another history.
+    this.update(now);
+    return startAdviceOf(this, members, now);
   }
 
   /** Returns whether the layout has changed. */
