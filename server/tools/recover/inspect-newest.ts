@@ -1,7 +1,8 @@
 import { epochOf } from '@/lib/protocol/zxid';
-import { hasData, labelOf, type MemberReport } from './inspect-report';
+import { droppedBy, isBlank, lacksChangesOf, lastChangeOf, type DroppedWrites } from './dropped-writes';
+import { hasData, type MemberReport } from './inspect-report';
 
-/** Orders folders as an election orders members: by epoch, then by zxid. */
+/** Finds the folder with the newest data, and the folders that have writes which it lacks. */
 
 /** The clocks of two leaders may differ by this much. */
 const clockSkewMs = 60_000;
@@ -16,23 +17,59 @@ function epochAmong(member: MemberReport, all: readonly MemberReport[]): number 
 }
 
 /** Positive if `a` has newer data than `b`. A whole tree is worth more than a part of a newer one. */
-export function compareData(a: MemberReport, b: MemberReport, all: readonly MemberReport[]): number {
+function compareData(a: MemberReport, b: MemberReport, all: readonly MemberReport[]): number {
   const byZxid = zxidOf(a) === zxidOf(b) ? 0 : zxidOf(a) > zxidOf(b) ? 1 : -1;
   if (a.isPartial !== b.isPartial) return a.isPartial ? -1 : 1;
   return byZxid === 0 ? 0 : epochAmong(a, all) - epochAmong(b, all) || byZxid;
 }
 
-export function newestOf(all: readonly MemberReport[]): MemberReport | null {
+/** Orders folders as an election orders members: by epoch, then by zxid. */
+function highestOf(some: readonly MemberReport[], all: readonly MemberReport[]): MemberReport | null {
   const order = (a: MemberReport, b: MemberReport): number => {
     if (a.isPartial !== b.isPartial) return compareData(b, a, all);
     return epochAmong(b, all) - epochAmong(a, all) || compareData(b, a, all);
   };
-  const [winner] = all.filter(hasData).sort(order);
+  const [winner] = some.toSorted(order);
   if (winner === undefined) return null;
   const health = (one: MemberReport): number =>
     (one.loads ? 4 : 0) + (one.faults.length === 0 ? 2 : 0) + (one.isRecorder ? 0 : 1);
-  const equals = all.filter((one) => compareData(one, winner, all) === 0);
+  const equals = some.filter((one) => compareData(one, winner, all) === 0);
   return equals.sort((a, b) => health(b) - health(a) || order(a, b))[0]!;
+}
+
+/** Members that started empty have nothing to keep, however high their epoch is. */
+function contenders(all: readonly MemberReport[]): MemberReport[] {
+  const withData = all.filter(hasData);
+  return withData.every(isBlank) ? withData : withData.filter((one) => !isBlank(one));
+}
+
+/** The folders with changes that `winner` lacks, the latest first. */
+export function droppedWrites(winner: MemberReport, all: readonly MemberReport[]): DroppedWrites[] {
+  const ahead = contenders(all).filter((one) => !one.isPartial && lacksChangesOf(winner, one));
+  const isCovered = (one: MemberReport, at: number): boolean =>
+    ahead.some((other, index) => !lacksChangesOf(other, one) && (lacksChangesOf(one, other) || index < at));
+  return ahead
+    .filter((one, at) => !isCovered(one, at))
+    .sort((a, b) => (lastChangeOf(a) < lastChangeOf(b) ? 1 : -1))
+    .map((one) => droppedBy(one, winner, all));
+}
+
+/**
+ * A later epoch wins, unless it has no change of its own and an earlier one has more: choosing that one loses nothing.
+ * A running ensemble is left alone if it may merely have dropped unacknowledged writes.
+ */
+export function newestOf(all: readonly MemberReport[]): MemberReport | null {
+  const members = contenders(all);
+  const winner = highestOf(members, all);
+  if (winner === null || historiesOf(all).length > 1) return winner;
+  const superset = droppedWrites(winner, all).find(
+    ({ member, isAcknowledged }) => !lacksChangesOf(member, winner) && (isAcknowledged || !winner.isRunning),
+  );
+  if (superset === undefined) return winner;
+  return highestOf(
+    members.filter((one) => !lacksChangesOf(one, superset.member)),
+    all,
+  );
 }
 
 /**
@@ -47,7 +84,8 @@ function continues(higher: MemberReport, lower: MemberReport): boolean {
   return added.every((czxid) => BigInt(czxid) > zxidOf(lower)) && creates >= new Set(added).size;
 }
 
-function conflictOf(a: MemberReport, b: MemberReport): string | null {
+/** Why two folders cannot have the same history, or null. */
+export function conflictOf(a: MemberReport, b: MemberReport): string | null {
   const shared = Object.keys(a.marks).filter((zxid) => zxid in b.marks);
   const different = shared.find((zxid) => a.marks[zxid] !== b.marks[zxid]);
   if (different !== undefined) return `they have different transactions with the zxid ${different}`;
@@ -64,16 +102,16 @@ function conflictOf(a: MemberReport, b: MemberReport): string | null {
   return null;
 }
 
-/** Describes the first two folders that cannot have the same history, or returns null. */
-export function historyConflict(all: readonly MemberReport[]): string | null {
-  const members = all.filter(hasData);
-  for (const [index, a] of members.entries())
-    for (const b of members.slice(index + 1)) {
-      const reason = conflictOf(a, b);
-      if (reason !== null)
-        return `${labelOf(a)} and ${labelOf(b)} seem to have different histories: ${reason}. Their zxids cannot be compared.`;
-    }
-  return null;
+/** The newest folder of each separate history, the one with the most znodes first. */
+export function historiesOf(all: readonly MemberReport[]): MemberReport[] {
+  const groups: MemberReport[][] = [];
+  for (const one of contenders(all)) {
+    const group = groups.find((members) => members.every((other) => conflictOf(one, other) === null));
+    if (group === undefined) groups.push([one]);
+    else group.push(one);
+  }
+  const newest = (group: MemberReport[]) => (groups.length > 1 ? newestOf(group)! : group[0]!);
+  return groups.map(newest).sort((a, b) => (b.znodes ?? 0) - (a.znodes ?? 0));
 }
 
 /** The members that have not agreed to the epoch of `newest`. In a running ensemble, these are never a quorum. */

@@ -12,7 +12,7 @@ import { newestOf } from './inspect-newest';
 import { hasData, hasFault, labelOf, parseReports, type MemberReport } from './inspect-report';
 import { printable } from './printable';
 
-/** `zkData recover inspect`: which folders load, which has the newest data, and what to do next. */
+/** `zkData recover inspect`: which folders load, which has the newest data, and how to bring the members back with it. */
 
 const reportBytesMax = 16 << 20;
 
@@ -54,7 +54,7 @@ async function readInput(given: string): Promise<Input> {
   return { given, settings };
 }
 
-export async function inspect(given: readonly string[], options: InspectOptions = {}): Promise<Inspection> {
+export async function reportsOn(given: readonly string[], options: InspectOptions): Promise<MemberReport[]> {
   const inputs: Input[] = [];
   for (const one of given) inputs.push(await readInput(one));
   const logDirs = [...(options.logDir ?? [])];
@@ -77,6 +77,10 @@ export async function inspect(given: readonly string[], options: InspectOptions 
     const reading = inspectFolder(input.given, { ...settings, dataLogDir, ...(limit || {}) });
     members.push(await reading.finally(() => progress.clear()));
   }
+  return members;
+}
+
+export function inspectionOf(members: readonly MemberReport[]): Inspection {
   const newest = newestOf(members);
   return {
     members,
@@ -86,6 +90,9 @@ export async function inspect(given: readonly string[], options: InspectOptions 
     ...adviceFor(members, newest),
   };
 }
+
+export const inspect = async (given: readonly string[], options: InspectOptions = {}): Promise<Inspection> =>
+  inspectionOf(await reportsOn(given, options));
 
 function memberLines(member: MemberReport): string[] {
   const { myid, currentEpoch, acceptedEpoch, lastWriteAt, znodes } = member;

@@ -1,8 +1,10 @@
+import fs from 'node:fs';
 import type { Command } from 'commander';
 import { memberName, parseConnectionString, type Member } from '@/lib/base/connection-string';
 import { withoutPassword } from '@/lib/base/copied-connection';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { isConnectionFault } from '@/lib/client/faults';
+import { planStart } from '@/lib/data/recovery/election';
 import { StorageError } from '@/server/storage/errors';
 import { clientTls } from '../cli/client-tls';
 import { withClientOptions, type AuthParser, type CommandShell } from '../data/backup-commands';
@@ -12,10 +14,14 @@ import {
   type ClusterClientOptions,
 } from '../data/cluster-client';
 import { counted, Progress } from '../data/progress';
+import { reportsOn } from './inspect';
+import { hasFault, labelOf, type MemberReport } from './inspect-report';
 import { printable } from './printable';
+import { inclusionOf, type Inclusion } from './verify-against';
 import {
   compareDigests,
   countProblems,
+  namesOf,
   roleProblems,
   statusOf,
   type DigestCheck,
@@ -26,7 +32,15 @@ import { compareMembers, OutOfSyncError, type TreeComparison, type TreeReader } 
 
 /** `zkData recover verify`: whether running members form one ensemble, and serve the same data. It changes no znode. */
 
-type VerifyOptions = Omit<ClusterClientOptions, 'server'>;
+interface VerifyOptions extends Omit<ClusterClientOptions, 'server'> {
+  /** Stopped members' folders, or reports on them, whose data the serving members must have. */
+  readonly against?: readonly string[];
+  readonly logDir?: readonly string[];
+}
+
+interface FolderCheck extends Inclusion {
+  readonly folder: string;
+}
 
 interface Verification extends Omit<TreeComparison, 'userZnodes' | 'pzxidOnly'> {
   /** Every member serves, and nothing that could be read differs. */
@@ -35,6 +49,7 @@ interface Verification extends Omit<TreeComparison, 'userZnodes' | 'pzxidOnly'> 
   readonly problems: readonly string[];
   readonly warnings: readonly string[];
   readonly digest: DigestCheck | null;
+  readonly against: readonly FolderCheck[];
 }
 
 /** Long enough for an election. */
@@ -88,7 +103,11 @@ function readerOf({ name, pace, run }: ClusterClientHandle): TreeReader {
   };
 }
 
-async function compareTrees(members: readonly Member[], options: VerifyOptions): Promise<TreeComparison> {
+async function compareTrees(
+  members: readonly Member[],
+  stopped: readonly MemberReport[],
+  options: VerifyOptions,
+): Promise<[TreeComparison, FolderCheck[]]> {
   const handles: ClusterClientHandle[] = [];
   const progress = new Progress();
   const open = (member: Member): TreeReader => {
@@ -101,11 +120,61 @@ async function compareTrees(members: readonly Member[], options: VerifyOptions):
     await Promise.all(handles.map((handle) => handle.tryMultiRead()));
     // A new session is a transaction. So two ensembles that were built from one source no longer have the same zxid.
     await open(members[0]!).sync();
-    return await compareMembers(readers, (count) => progress.show(`Compared ${counted(count, 'znode')}`));
+    const against: FolderCheck[] = [];
+    for (const one of stopped)
+      against.push({ folder: labelOf(one), ...(await inclusionOf(one, readers[0]!)) });
+    const onProgress = (count: number): void => progress.show(`Compared ${counted(count, 'znode')}`);
+    return [await compareMembers(readers, onProgress), against];
   } finally {
     progress.clear();
     for (const handle of handles) handle.close();
   }
+}
+
+function inclusionProblem({ folder, verdict, reasons }: FolderCheck): string[] {
+  if (verdict === 'included') return [];
+  const finding =
+    verdict === 'missing'
+      ? `The serving members lack data of ${folder}`
+      : `It is not known whether the serving members have the data of ${folder}`;
+  return [
+    `${finding}: ${reasons.join('; ')}. Keep that folder, and do not start a member with it: the member would drop what they lack. Inspect all members together with zkData recover inspect.`,
+  ];
+}
+
+/** This command sees no disk, so any member that does not serve may have writes that the others lack. */
+function startWarning(members: readonly MemberStatus[]): string[] {
+  const voters = members.map(
+    (status) => ({ status, state: status.serves ? 'serving' : 'stopped', data: null }) as const,
+  );
+  const { unseen, order } = planStart(voters);
+  if (unseen.length === 0) return [];
+  const step =
+    order.kind === 'join'
+      ? 'run this command on the serving members with --against FOLDER'
+      : 'inspect them together with zkData recover inspect';
+  return [
+    `Before you start ${namesOf(unseen.map(({ status }) => status))}, copy the data folders, and ${step}.`,
+  ];
+}
+
+/** A wrong path must not pass for a member that has nothing to lose. */
+async function stoppedMembers({ against = [], logDir = [] }: VerifyOptions): Promise<MemberReport[]> {
+  if (against.length === 0 && logDir.length > 0) throw new StorageError('--log-dir needs --against.');
+  const absent = [...against, ...logDir].find((one) => one !== '-' && !fs.existsSync(one));
+  if (absent !== undefined) throw new StorageError(`${absent} does not exist.`);
+  return reportsOn(against, { logDir });
+}
+
+function folderWarnings(member: MemberReport): string[] {
+  if (hasFault(member, 'noData')) return [`${labelOf(member)} has no data to compare.`];
+  if (BigInt(member.seenZxid) > BigInt(member.lastZxid) || member.isPartial)
+    return [`${labelOf(member)} is damaged, and was compared only as far as it can be read.`];
+  return member.logs === 0
+    ? [
+        `No transaction logs were found for ${labelOf(member)}. If it has a dataLogDir, pass it with --log-dir.`,
+      ]
+    : [];
 }
 
 function warningsFor(members: readonly MemberStatus[], trees: TreeComparison): string[] {
@@ -142,6 +211,7 @@ function membersIn(given: string): readonly Member[] {
 
 export async function verifyMembers(given: string, options: VerifyOptions): Promise<Verification> {
   const [all, keys] = [membersIn(given), keysOf(options)];
+  const stopped = await stoppedMembers(options);
   const members = await Promise.all(all.map((member) => statusOf(member, keys)));
   const serving = all.filter((_, at) => members[at]!.serves);
   const split = roleProblems(members.filter(({ serves }) => serves));
@@ -150,19 +220,26 @@ export async function verifyMembers(given: string, options: VerifyOptions): Prom
   );
   problems.push(...split);
   let trees = notCompared;
+  let against: FolderCheck[] = [];
   try {
-    if (serving.length > 0 && split.length === 0) trees = await compareTrees(serving, options);
+    if (serving.length > 0 && split.length === 0)
+      [trees, against] = await compareTrees(serving, stopped, options);
   } catch (error) {
     if (!(error instanceof MemberError || error instanceof OutOfSyncError)) throw error;
     problems.push(error.message);
   }
+  problems.push(...against.flatMap(inclusionProblem));
   const hasHidden = trees.unreadCount > 0 && serving.length > 1;
   const digest = hasHidden ? await compareDigests(serving, keys) : null;
   if (digest?.isSame === false) problems.push(`The digests of the whole trees differ at ${digest.zxid}.`);
   if (hasHidden) problems.push(...(await countProblems(serving, keys)));
   const { compared, differences, isCutShort, unreadCount, unread } = trees;
   const same = problems.length + differences.length === 0;
-  const warnings = warningsFor(members, trees);
+  const warnings = [
+    ...warningsFor(members, trees),
+    ...stopped.flatMap(folderWarnings),
+    ...(against.length === 0 ? startWarning(members) : []),
+  ];
   return {
     same,
     members,
@@ -172,6 +249,7 @@ export async function verifyMembers(given: string, options: VerifyOptions): Prom
     unreadCount,
     unread,
     digest,
+    against,
     problems,
     warnings,
   };
@@ -187,7 +265,7 @@ function verdictOf({ same, members, differences, isCutShort, unreadCount }: Veri
 }
 
 function verificationLines(result: Verification): string[] {
-  const { members, differences, problems, warnings, digest } = result;
+  const { members, differences, problems, warnings, digest, against } = result;
   return [
     ...members.map(({ member, serves, mode, zxid, znodes }) =>
       znodes === null
@@ -201,6 +279,9 @@ function verificationLines(result: Verification): string[] {
     ...problems.map((problem) => `Problem: ${problem}`),
     ...warnings.map((warning) => `Warning: ${warning}`),
     ...(digest?.isSame === true ? [`The digests of the whole trees are the same at ${digest.zxid}.`] : []),
+    ...against
+      .filter(({ verdict }) => verdict === 'included')
+      .map(({ folder }) => `No write of ${folder} was found missing.`),
     verdictOf(result),
   ].map(printable);
 }
@@ -210,7 +291,14 @@ export function addVerify(recover: Command, authOf: AuthParser, { out, markFaile
     .command('verify')
     .description('check that running members form one ensemble, and serve the same data')
     .argument('<members...>', 'host:port,host:port');
+  const add = (text: string, before: readonly string[] = []): string[] => [...before, text];
   withClientOptions(command, authOf)
+    .option(
+      '--against <folder>',
+      "also check that they have a stopped member's data: a dataDir, zoo.cfg or report",
+      add,
+    )
+    .option('--log-dir <dir>', 'the dataLogDir, if it is a separate folder; once for each --against', add)
     .option('--json', 'one JSON object')
     .action(async (given: string[], options: VerifyOptions & { readonly json?: boolean }) => {
       const result = await verifyMembers(given.join(','), options);

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build } from '@/server/recover/build';
 import { lockFolder } from '@/server/storage/lock';
-import { inspect, inspectionLines } from '@/server/tools/recover/inspect';
+import { inspect, inspectionLines, inspectionOf } from '@/server/tools/recover/inspect';
 import { Random } from '@/tests/sim/random';
 import { MemberFolder } from '../source/histories';
 import { temporaryFolder } from '../storage/folders';
@@ -136,12 +136,37 @@ test.each(Object.keys(damages))(
 );
 
 describe('the newest data', () => {
-  test("is not a deposed leader's uncommitted tail", async () => {
-    const [deposed, follower] = await ensemble([9, 5]);
-    setEpoch(follower!, 3);
-    const result = await inspectAll([deposed!, follower!]);
-    expect(result.newest).toBe(follower!.dataDir);
-    expect(result.warnings.join()).toContain('never acknowledged');
+  /** Two members went on in epoch 3 without the last write of the first. */
+  async function withDroppedWrite(laterWrites: number): Promise<MemberFolder[]> {
+    const members = await ensemble([5, 5, 5]);
+    const [session] = members.map((member) => member.openSession());
+    members[0]!.create('/dropped', '', session!);
+    for (const member of members.slice(1)) {
+      const own = setEpoch(member.newEpoch(), 3).openSession();
+      for (let count = 0; count < laterWrites; count += 1) member.create(`/later-${count}`, '', own);
+    }
+    return members;
+  }
+
+  test("is not a former leader's last write, which is offered as an alternative", async () => {
+    const members = await withDroppedWrite(2);
+    const result = await inspectAll(members);
+    expect(result).toMatchObject({ newest: members[1]!.dataDir, action: 'start' });
+    expect(result.warnings).toEqual([expect.stringMatching(/never acknowledged.*do not tell which/)]);
+    expect(result.steps.find(({ kind }) => kind === 'build')).toMatchObject({ when: 'chosen', members: [0] });
+  });
+
+  test('is in the earlier epoch if the later one has changed nothing', async () => {
+    const members = await withDroppedWrite(0);
+    expect(await inspectAll(members)).toMatchObject({ newest: members[0]!.dataDir, action: 'build' });
+  });
+
+  test('is left to the operator if both sides have committed writes', async () => {
+    const members = await withDroppedWrite(2);
+    members[0]!.create('/by-a-new-session', '', members[0]!.openSession());
+    const { action, steps } = await inspectAll(members);
+    const sources = steps.filter(({ kind }) => kind === 'build').flatMap((one) => one.members);
+    expect([action, sources]).toEqual(['check', [0, 1]]);
   });
 
   test('is not in a folder with a new epoch file that has lost its logs', async () => {
@@ -161,7 +186,10 @@ describe('the newest data', () => {
     const other = new MemberFolder(temporaryFolder()).newEpoch().write(9);
     const result = await inspectAll([member!, other]);
     expect(result.action).toBe('check');
-    expect(result.steps.flatMap(({ commands }) => commands)).toEqual([]);
+    expect(result.steps.filter(({ kind }) => kind === 'build' || kind === 'start')).toMatchObject([
+      { kind: 'build', when: 'chosen' },
+      { kind: 'build', when: 'chosen' },
+    ]);
   });
 
   /** Inspects the folders as if their logs had been purged: no transaction shows whether they share a history. */
@@ -201,7 +229,7 @@ test('reports an entry above jute.maxbuffer, with the value to set', async () =>
   const result = await inspectAll([member!]);
   expect(result.members[0]).toMatchObject({ loads: false, lastZxid: formatZxid(lastOf(member!)) });
   expect(result.members[0]!.faults.join()).toMatch(/on \/big has 30000\d\d bytes.*-Djute\.maxbuffer=3145728/);
-  expect(inspectionLines(result).join('\n')).not.toContain(' mv ');
+  expect(result.steps.map(({ kind }) => kind)).not.toContain('resync');
   expect((await inspect([member!.dataDir], { maxBuffer: 3_145_728 })).members[0]!.faults).toEqual([]);
   const config = path.join(temporaryFolder(), 'zoo.cfg');
   fs.writeFileSync(config, `dataDir=${member!.dataDir}\njute.maxbuffer=0x300000\n`);
@@ -236,19 +264,27 @@ test('detects a running member, and does not count a recorder as a voter', async
 });
 
 describe('the next step', () => {
-  const commandsOf = ({ steps }: Awaited<ReturnType<typeof inspect>>) => steps.flatMap((one) => one.commands);
+  const commandsOf = ({ steps }: Awaited<ReturnType<typeof inspect>>, kind: string) =>
+    steps.filter((one) => one.kind === kind).flatMap((one) => one.commands);
 
-  test('moves one damaged folder aside after verifying the other members', async () => {
+  test('copies the folders, and moves a damaged one aside when the others serve', async () => {
     const members = await ensemble([5, 5, 5], path.join(temporaryFolder(), "it's $HOME"));
     addLog(members[1]!, Buffer.alloc(0));
     const files = fs.readdirSync(members[1]!.folder);
     const result = await inspectAll(members);
-    const [check, move] = commandsOf(result);
-    expect([result.action, check]).toEqual(['resync', 'zkData recover verify HOST:PORT,HOST:PORT']);
-    execFileSync('sh', ['-c', move!]);
-    const [, emptied, kept] = fs.readdirSync(members[1]!.dataDir).sort();
-    expect([emptied, kept].map((name) => fs.readdirSync(path.join(members[1]!.dataDir, name!)))).toEqual([
+    expect(result.action).toBe('resync');
+    expect(result.steps.map(({ kind, members: whom }) => `${kind} ${whom.join()}`)).toEqual([
+      'copy 0,1,2',
+      'stop 1',
+      'start 0,2',
+      'resync 1',
+      'verify 0',
+    ]);
+    execFileSync('sh', ['-ec', ['copy', 'resync'].flatMap((kind) => commandsOf(result, kind)).join('\n')]);
+    const [, ...folders] = fs.readdirSync(members[1]!.dataDir).sort();
+    expect(folders.map((name) => fs.readdirSync(path.join(members[1]!.dataDir, name)))).toEqual([
       [],
+      files,
       files,
     ]);
   });
@@ -257,12 +293,12 @@ describe('the next step', () => {
     const members = await ensemble([5, 5, 5]);
     for (const lost of members.slice(1)) fs.rmSync(lost.folder, { recursive: true });
     const result = await inspectAll(members);
-    const [command, ...installs] = commandsOf(result).slice(0, -1);
+    const [[command], installs] = [commandsOf(result, 'build'), commandsOf(result, 'install')];
     const [out] = /recovered-\d{8}T\d{6}Z/.exec(command!)!;
     expect(command).toBe(`zkData recover build ${members[0]!.folder} --out ${out} --ids 1,2,3`);
     expect(result.warnings.join()).toContain('Two empty members');
     const cwd = temporaryFolder();
-    execFileSync('sh', ['-c', `${installs.join('\n')}\ntrue`], { cwd });
+    execFileSync('sh', ['-c', `${installs.join('\n')}\ntrue`], { cwd, stdio: 'ignore' });
     expect((await inspectAll(members)).members[0]!.lastZxid).toBe(result.members[0]!.lastZxid);
     await build({
       source: members[0]!.folder,
@@ -273,6 +309,35 @@ describe('the next step', () => {
     execFileSync('sh', ['-ec', installs.join('\n')], { cwd });
     const after = await inspectAll(members);
     expect([after.action, ...after.members.flatMap(({ faults }) => faults)]).toEqual(['start']);
+  });
+
+  test('names the member that starts first if a quorum lacks the last write', async () => {
+    const members = await ensemble([5, 5, 5]);
+    members[2]!.create('/last', '', members[2]!.openSession());
+    const { steps } = await inspectAll(members);
+    expect(steps.map(({ kind, members: whom }) => `${kind} ${whom.join()}`)).toEqual([
+      'copy 0,1,2',
+      'stop 1',
+      'start 2,0',
+      'start 1',
+      'verify 2',
+    ]);
+    expect(steps[2]!.text).toContain(`Start ${members[2]!.dataDir} first`);
+  });
+
+  test('starts a single member only after it was compared with the others', async () => {
+    const { steps } = await inspectAll(await ensemble([5]));
+    expect(steps.map(({ kind, when }) => `${kind} ${when}`)).toEqual([
+      ...['copy always', 'inspect always', 'compare always', 'start compared'],
+      ...['stop notCompared', 'build notCompared', 'install notCompared', 'verify always'],
+    ]);
+  });
+
+  test('builds for observers that were not inspected', async () => {
+    const [report] = (await inspectAll(await ensemble([5]))).members;
+    const voters = ['1', '5', '9'].map((id) => ({ id, peer: `zk${id}:2888:3888`, client: null }));
+    const result = inspectionOf([{ ...report!, voters, observerIds: ['12'] }]);
+    expect(commandsOf(result, 'build')).toEqual([expect.stringMatching(/ --ids 1,5,9,12$/)]);
   });
 
   test('starts nothing if only a minority has the built folders', async () => {
@@ -336,7 +401,7 @@ test('suggests the recorder if the members have started empty', async () => {
   }
   const result = await inspectAll(members.map(({ member }) => member));
   expect(result.warnings).toEqual([expect.stringContaining("has only ZooKeeper's own znodes")]);
-  expect(result.steps[0]!.text).toMatch(/keep every member stopped.*recorder/);
+  expect(result.steps[1]!.text).toMatch(/keep every member stopped.*recorder/);
   expect(inspectionLines(result).join()).not.toContain('No folder has to be replaced');
   expect((await inspectAll(await ensemble([5, 5, 5]))).warnings).toEqual([]);
 });

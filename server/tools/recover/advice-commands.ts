@@ -1,0 +1,103 @@
+import path from 'node:path';
+import { shellLine } from '@/lib/base/shell-line';
+import { epochOf } from '@/lib/protocol/zxid';
+import { isServersFolder, type Ensemble } from './advice-ensemble';
+import { hasFault, type MemberReport } from './inspect-report';
+
+/** The shell commands of the advice. None deletes or overwrites data. */
+
+/** The least by which `build` raises the epoch. */
+const epochMargin = 10_000;
+
+export const stampOf = (time: string): string => time.replace(/[-:]|\.\d+/g, '');
+
+const stampFor = ({ inspectedAt }: MemberReport): string => stampOf(inspectedAt ?? 'old');
+
+export const onHost = ({ report, host }: MemberReport, command: string): string =>
+  report === null || host === null ? command : `${command} # on ${host.replace(/[^\w.-]/g, '_')}`;
+
+export const logOptions = ({ snapDir, logDir, logs }: MemberReport): string[] =>
+  logDir === null || logDir === snapDir || logs === 0 ? [] : ['--log-dir', logDir];
+
+const sourceOf = (member: MemberReport): string[] => [
+  member.snapDir ?? path.resolve(member.folder),
+  ...logOptions(member),
+];
+
+const copyOf = (member: MemberReport, folder: string): string => `${folder}.copy-${stampFor(member)}`;
+
+/** `mkdir` refuses an existing folder, so that a second run cannot overwrite the first copy. */
+export function copyCommands(member: MemberReport): string[] {
+  const isFull = hasFault(member, 'diskFull');
+  return member.folders.map((folder, at) => {
+    const name = `${member.myid ?? 'member'}-${at === 0 ? 'data' : 'logs'}-${stampFor(member)}`;
+    const target = isFull ? `"\${OTHER_DISK:?}"/${name}` : shellLine([copyOf(member, folder)]);
+    return onHost(member, `mkdir ${target} && ${shellLine(['cp', '-pR', `${folder}/.`])} ${target}`);
+  });
+}
+
+const moveParts = (member: MemberReport): string[] =>
+  member.folders
+    .filter(isServersFolder)
+    .map(
+      (folder) =>
+        `${shellLine(['mv', folder, `${folder}.${stampFor(member)}`])} && ${shellLine(['mkdir', folder])}`,
+    );
+
+export const moveCommands = (member: MemberReport): string[] =>
+  moveParts(member).map((command) => onHost(member, command));
+
+/** Nothing is moved unless the new data can be read. An existing myid stays, because it may be a link to a file of root's. */
+export function installCommands(member: MemberReport, out: string): string[] {
+  const { myid, snapDir } = member;
+  if (snapDir === null || !isServersFolder(snapDir)) return [];
+  const built = `${out}/${myid ?? 'ID'}`;
+  const dataDir = path.dirname(snapDir);
+  const parts = [
+    `cat ${built}/version-2/* >/dev/null`,
+    ...moveParts(member),
+    ...(member.folders.includes(snapDir) ? [] : [shellLine(['mkdir', '-p', snapDir])]),
+    shellLine(['cp', '-R', `${built}/version-2`, ...(myid === null ? [`${built}/myid`] : []), dataDir]),
+  ];
+  return [onHost(member, parts.join(' &&\n'))];
+}
+
+export function idOptions({ ids, size }: Ensemble): string[] {
+  return ids === null ? ['--members', String(size)] : ['--ids', ids.join(',')];
+}
+
+const highestEpochOf = ({ lastZxid, currentEpoch, acceptedEpoch }: MemberReport): number =>
+  Math.max(epochOf(BigInt(lastZxid)), currentEpoch ?? 0, acceptedEpoch ?? 0);
+
+export function buildCommand(ensemble: Ensemble, source: MemberReport, out: string, at?: string): string {
+  const isCut = source.faultDetails.some(({ losesData, repair }) => losesData && repair === null);
+  const point = at ?? (isCut ? source.lastZxid : undefined);
+  // Members refuse clients that have seen a later epoch, such as that of an earlier build.
+  const highest = Math.max(...ensemble.all.map(highestEpochOf));
+  const isBehind = highest - highestEpochOf(source) > epochMargin / 2;
+  const [folder, ...logs] = sourceOf(source);
+  const options = [
+    ...logs,
+    ...(point === undefined ? [] : ['--at', point]),
+    ...(isBehind ? ['--epoch', String(highest + epochMargin)] : []),
+    ...idOptions(ensemble),
+  ];
+  return shellLine(['zkData', 'recover', 'build', folder!, '--out', out, ...options]);
+}
+
+/** `against` is a stopped member, or the copy of one that has been started since. */
+export function verifyCommand(
+  ensemble: Ensemble,
+  without: readonly MemberReport[],
+  against?: { readonly member: MemberReport; readonly isCopy: boolean },
+): string {
+  const addresses =
+    ensemble.addressesWithout(without) ?? (ensemble.isStandalone ? 'HOST:PORT' : 'HOST:PORT,HOST:PORT');
+  const command = ['zkData', 'recover', 'verify', addresses];
+  if (against === undefined) return shellLine(command);
+  const { member, isCopy } = against;
+  const source = sourceOf(member).map((word) =>
+    isCopy && member.folders.includes(word) ? copyOf(member, word) : word,
+  );
+  return shellLine([...command, '--against', ...source]);
+}

@@ -1,0 +1,201 @@
+import { shellLine } from '@/lib/base/shell-line';
+import { counted } from '../data/progress';
+import {
+  buildCommand,
+  copyCommands,
+  idOptions,
+  installCommands,
+  logOptions,
+  moveCommands,
+  onHost,
+  verifyCommand,
+} from './advice-commands';
+import type { Ensemble } from './advice-ensemble';
+import { isLost, names } from './advice-warnings';
+import { hasData, hasFault, labelOf, type MemberReport } from './inspect-report';
+
+/** The single steps of the advice. Each says in words, and in fields for programs, what to do with which members. */
+
+type StepKind =
+  | 'copy'
+  | 'fix'
+  | 'inspect'
+  | 'compare'
+  | 'choose'
+  | 'stop'
+  | 'start'
+  | 'resync'
+  | 'build'
+  | 'install'
+  | 'verify';
+
+/** `compared` and `notCompared` depend on the step `compare`. Only the operator can decide about `chosen`. */
+export type Condition = 'always' | 'compared' | 'notCompared' | 'chosen';
+
+export interface Step {
+  readonly kind: StepKind;
+  readonly when: Condition;
+  /** Positions in the report's `members`. */
+  readonly members: readonly number[];
+  readonly text: string;
+  readonly commands: readonly string[];
+}
+
+export const under = (when: Condition, opening: string, [first, ...rest]: readonly Step[]): Step[] =>
+  first === undefined
+    ? []
+    : [
+        { ...first, when, text: `${opening}${first.text[0]!.toLowerCase()}${first.text.slice(1)}` },
+        ...rest.map((one) => ({
+          ...one,
+          when,
+          text: `Then ${one.text[0]!.toLowerCase()}${one.text.slice(1)}`,
+        })),
+      ];
+
+export class Steps {
+  constructor(
+    private readonly ensemble: Ensemble,
+    /** Each report has a name of its own, so that its commands cannot install the folders of an earlier build. */
+    readonly out: string,
+  ) {}
+
+  step(kind: StepKind, members: readonly MemberReport[], text: string, ...commands: string[]): Step {
+    const positions = members.map((one) => this.ensemble.all.indexOf(one));
+    return { kind, when: 'always', members: positions, text, commands };
+  }
+
+  /** A copy could fill the disk of a member that serves. */
+  private get copied(): MemberReport[] {
+    const withFiles = this.ensemble.members.filter((one) => !isLost(one));
+    const stopped = withFiles.filter(({ isRunning }) => !isRunning);
+    return stopped.length > 0 ? stopped : withFiles;
+  }
+
+  copy(): Step[] {
+    const { copied } = this;
+    if (copied.length === 0) return [];
+    const room = copied.some((one) => hasFault(one, 'diskFull'))
+      ? 'Set OTHER_DISK to a folder with enough room.'
+      : 'If a disk has no room for that, copy to another one.';
+    const text = `Copy the folders before you start or change any member. A member that joins a leader drops every write that the leader lacks. ${room}`;
+    return [this.step('copy', copied, text, ...copied.flatMap(copyCommands))];
+  }
+
+  fixes(): Step[] {
+    const { all, members } = this.ensemble;
+    const steps: Step[] = [];
+    const needed = Math.max(0, ...all.map((one) => one.neededMaxBuffer ?? 0));
+    if (needed > 0)
+      steps.push(
+        this.step(
+          'fix',
+          members,
+          'Raise jute.maxbuffer on every member, for example in conf/java.env. A new folder does not help, because the leader sends the same data again.',
+          `export SERVER_JVMFLAGS="$SERVER_JVMFLAGS -Djute.maxbuffer=${needed}"`,
+        ),
+      );
+    for (const one of members.filter((member) => hasFault(member, 'diskFull'))) {
+      const text = `Enlarge the disk of ${labelOf(one)}, or free space on it. Do not delete snapshots or logs by hand.`;
+      const purge = [
+        'zkData',
+        'purge',
+        one.snapDir ?? one.folder,
+        '-n',
+        '3',
+        ...logOptions(one),
+        '--dry-run',
+      ];
+      const canPurge = one.faultDetails.every(({ kind }) => kind === 'diskFull' || kind === 'logCutOff');
+      steps.push(
+        canPurge
+          ? this.step('fix', [one], `${text} This lists the files that can go.`, shellLine(purge))
+          : this.step('fix', [one], text),
+      );
+    }
+    for (const one of all)
+      for (const { text, commands } of one.faultDetails.flatMap(({ repair }) => repair ?? []))
+        steps.push(this.step('fix', [one], text, ...commands.map((command) => onHost(one, command))));
+    for (const one of members.filter((member) => hasFault(member, 'myid')))
+      steps.push(
+        this.step('fix', [one], `Write the number of its server.N line to the myid file of ${labelOf(one)}.`),
+      );
+    return steps;
+  }
+
+  inspectOthers(): Step {
+    const { configured, voters, size } = this.ensemble;
+    const covered =
+      configured.length > 0
+        ? `${voters.length} of ${size} voters`
+        : `${counted(voters.length, 'member')}, and assumes an ensemble of ${size}`;
+    return this.step(
+      'inspect',
+      [],
+      `Start nothing yet. This report covers ${covered}. The others may have newer data, or may serve without this data. Inspect them too, even if they run: save each report with --json, pass all the files to zkData recover inspect, and follow that advice instead. Continue here only if you cannot.`,
+    );
+  }
+
+  /** `without` are the members that are known not to serve. */
+  compare(newest: MemberReport, without: readonly MemberReport[]): Step {
+    const { all, members } = this.ensemble;
+    const stopped = all.filter((one) => hasData(one) && !one.isPartial && !one.isRunning);
+    const member = stopped.includes(newest) || newest.isRecorder ? newest : null;
+    const command = verifyCommand(this.ensemble, without, member ? { member, isCopy: false } : undefined);
+    const waiting = members.filter(({ isRunning }) => !isRunning);
+    const keep = waiting.length === 0 ? '' : `Keep ${names(waiting)} stopped. `;
+    const text = `${keep}Check whether the other members serve${member ? `, and have the data of ${labelOf(member)}` : ''}.`;
+    return this.step('compare', member ? [member] : [], text, command);
+  }
+
+  stop(members: readonly MemberReport[], text: string): Step {
+    return this.step('stop', members, text);
+  }
+
+  start(members: readonly MemberReport[], text: string): Step[] {
+    return members.length === 0 ? [] : [this.step('start', members, text)];
+  }
+
+  resync(): Step[] {
+    return this.ensemble.broken.map((one) => {
+      const moves = moveCommands(one);
+      const task =
+        moves.length === 0
+          ? `Check the myid file of ${labelOf(one)} and that its version-2 is empty`
+          : `${one.isRunning ? `Stop ${labelOf(one)}, move its data` : `Move the data of ${labelOf(one)}`} away as the server's user`;
+      const text = `${task}, and start this member. Wait until it has copied the data from the leader, and serves.`;
+      return this.step('resync', [one], text, ...moves);
+    });
+  }
+
+  build(source: MemberReport, text: string, at?: string): Step {
+    const { ids, isStandalone } = this.ensemble;
+    const guess =
+      ids === null && !isStandalone ? ' Use --ids if the server ids in zoo.cfg are different.' : '';
+    return this.step('build', [source], text + guess, buildCommand(this.ensemble, source, this.out, at));
+  }
+
+  buildFromElsewhere(text: string, ...options: string[]): Step {
+    const words = ['zkData recover build SOURCE', ...options, '--out', this.out, ...idOptions(this.ensemble)];
+    return this.step('build', [], text, words.join(' '));
+  }
+
+  install(): Step {
+    const { members } = this.ensemble;
+    return this.step(
+      'install',
+      members,
+      `Install the build on every member, as the server's user: move its version-2 folders away, and copy ${this.out}/ID/version-2 into its dataDir. ID is the number of its server.N line, which must also be in its myid file. Start the members only when all have the new data.`,
+      ...members.flatMap((member) => installCommands(member, this.out)),
+    );
+  }
+
+  /** `kept` is the member whose data the ensemble must have afterwards. */
+  verify(kept: MemberReport | null): Step {
+    const isCopied = kept !== null && this.copied.includes(kept) && kept.faults.length === 0;
+    const member = isCopied && kept.folders.length > 0 && !kept.isRunning ? kept : null;
+    const command = verifyCommand(this.ensemble, [], member ? { member, isCopy: true } : undefined);
+    const text = `Check that all members serve the same data${member ? `, and that it includes the copy of ${labelOf(member)}` : ''}.`;
+    return this.step('verify', member ? [member] : [], text, command);
+  }
+}
