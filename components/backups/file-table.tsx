@@ -47,17 +47,27 @@ export function FileTable({ cluster, owner, onRestore }: FileTableProps) {
       }),
     onDelete: setDeleted,
     onRestore:
-      onRestore && ((file) => onRestore({ schedule: id, name: file.name, at: file.at, zxid: file.zxid })),
+      onRestore &&
+      ((file) =>
+        onRestore({ schedule: id, name: file.name, at: file.at, zxid: file.zxid, missing: file.missing })),
   });
   if (files.length === 0) return null;
   const isOnDisk = files.some((file) => file.name === deleted && file.notUploaded);
-  const shown = showsAll ? files : files.slice(0, initialRows);
+  const shown = files.filter(({ kept }, index) => showsAll || index < initialRows || kept !== null);
   const remove = (file: string): void =>
     step.mutate({ step: 'deleteFile', id, file }, { onSettled: () => setDeleted(null) });
   return (
     <div className="border-t border-line">
       {step.error !== null && <ErrorNote error={step.error} className="m-3" />}
       {downloads.error !== null && <ErrorNote error={downloads.error} className="m-3" />}
+      {files.map(
+        ({ name: file, at, kept }) =>
+          kept !== null && (
+            <p key={file} className="m-3 rounded-base bg-warn-soft px-3 py-2 text-warn-text">
+              {t.rich('keptText', { ...kept, at: () => <Time at={at} /> })}
+            </p>
+          ),
+      )}
       <Table label={t('label', { name })} columns={columns} rows={shown} rowKey={(file) => file.name} />
       {shown.length < files.length && (
         <div className="border-t border-line px-3 py-1.5">
@@ -91,14 +101,15 @@ interface FileActions {
 }
 
 function useColumns(actions: FileActions): Column<BackupFileView>[] {
+  const parts = useTranslations('common.missingParts');
   const t = useTranslations('backups.files');
   return [
     {
       key: 'at',
       head: t('at'),
       className: 'whitespace-nowrap',
-      cell: ({ at, complete, before, zxid, notUploaded }) => (
-        <span className="flex items-center gap-x-1.5 max-sm:flex-wrap">
+      cell: ({ at, complete, before, kept, missing, zxid, notUploaded }) => (
+        <span className="flex items-center gap-x-1.5 gap-y-0.5 max-xl:flex-wrap">
           <Time at={at} ageClassName="text-ink-3" />
           {!complete && (
             <Badge tone="warn" title={t('incompleteHint')}>
@@ -112,6 +123,9 @@ function useColumns(actions: FileActions): Column<BackupFileView>[] {
           )}
           {zxid !== null && <Badge title={t('consistentHint', { zxid })}>{t('consistent', { zxid })}</Badge>}
           {before && <Badge title={t('beforeHint')}>{t('before')}</Badge>}
+          {kept !== null && <Badge tone="warn">{t('kept')}</Badge>}
+          {missing?.includes('ttls') && <Badge title={parts('kindsHint')}>{parts('kinds')}</Badge>}
+          {missing?.includes('quotas') && <Badge title={parts('quotasHint')}>{parts('quotas')}</Badge>}
         </span>
       ),
     },

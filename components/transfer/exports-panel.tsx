@@ -7,6 +7,7 @@ import { avoidControls } from '@/components/ui/avoid-controls';
 import { Button, IconButton } from '@/components/ui/button';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatNumber } from '@/lib/base/format';
+import { MissingParts } from '@/components/ui/missing-parts';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { VisibleText } from '@/components/ui/visible-text';
 import type { ExportView } from '@/lib/api/transfer';
@@ -57,6 +58,7 @@ function ExportRow({ item }: { readonly item: FollowedExport }) {
         </p>
         {view !== undefined && <Amount view={view} />}
         {view !== undefined && (!isOver || state === 'done') && <TreeOriginNote origin={view} />}
+        {state === 'done' && <MissingParts missing={view?.missing ?? []} />}
         {state === 'done' && (view?.unread ?? 0) > 0 && (
           <p className="text-xs text-warn-text">{t('unread', { count: view?.unread ?? 0 })}</p>
         )}

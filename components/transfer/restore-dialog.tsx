@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, type FormEvent } from 'react';
 import { useTranslations } from 'use-intl';
 import { Button } from '@/components/ui/button';
 import { Dialog } from '@/components/ui/dialog';
+import { MissingParts } from '@/components/ui/missing-parts';
 import { ErrorNote } from '@/components/ui/states';
 import { Switch } from '@/components/ui/switch';
 import { Time } from '@/components/ui/time';
@@ -82,6 +83,7 @@ export function RestoreDialog({ cluster, file, onClose, onPlan }: RestoreDialogP
       <form id="restore-backup" onSubmit={submit} className="flex flex-col gap-4">
         {error !== null && <ErrorNote error={error} onRetry={read} />}
         {file.zxid !== null && <TreeOriginNote origin={{ source: 'recorder', zxid: file.zxid }} />}
+        <MissingParts missing={file.missing ?? []} />
         <PathFields
           root={root}
           paths={paths}

@@ -37,6 +37,20 @@ export const backupSettings = z.strictObject({
 });
 export type BackupSettings = Readonly<z.infer<typeof backupSettings>>;
 
+/** What a backup may lack. Members report containers and TTL znodes as persistent, and quotas are outside of a chroot. */
+export const backupParts = ['ttls', 'containers', 'quotas'] as const;
+export const backupPart = z.enum(backupParts);
+export type BackupPart = z.infer<typeof backupPart>;
+
+/** Data was lost between two backups: the tree was emptied or replaced, went back to older data, or was largely deleted. */
+export const dataLoss = z.object({
+  kind: z.enum(['replaced', 'older', 'deleted']),
+  /** The znodes in the two backups, without ephemerals. */
+  nodesBefore: z.int(),
+  nodesAfter: z.int(),
+});
+export type DataLoss = z.infer<typeof dataLoss>;
+
 export const backupFile = z.object({
   name: z.string(),
   at: epochMs,
@@ -49,8 +63,12 @@ export const backupFile = z.object({
   zxid: hexId.nullable(),
   /** False if some znodes could not be read. */
   complete: z.boolean(),
-  /** The file predates the discovery of another cluster, or older data, at this address. Schedules never delete it. */
+  /** The file predates the discovery of another cluster, or older data, at this address. */
   before: z.boolean(),
+  /** Set if retention keeps the file because data was lost after it. */
+  kept: dataLoss.nullable(),
+  /** Null until the console has read the first line of a file that it did not write. */
+  missing: z.array(backupPart).nullable(),
   /** The file is still on the console's disk, because it has not reached its destination. */
   notUploaded: z.boolean(),
 });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { backupPart } from './backups';
 import { epochMs, znodePath } from './common';
 import { jobRootsMax } from './limits';
 import { treeOrigin } from './tree-origin';
@@ -40,6 +41,8 @@ export const exportView = z.object({
   /** The size of the values. */
   bytes: z.int(),
   error: z.object({ code: z.string(), message: z.string() }).nullable(),
+  /** What a file in the format `backup` or `jsonl` lacks. It is known once the download has begun. */
+  missing: z.array(backupPart),
   ...treeOrigin.shape,
 });
 export type ExportView = z.infer<typeof exportView>;

@@ -16,7 +16,7 @@ export type OwnerKind = 'none' | 'session' | 'container' | 'ttl';
 
 export const containerOwner = -(1n << 63n);
 const containerHigh = 0x8000_0000 | 0;
-const ttlTop = 0xff00_0000 | 0;
+export const ttlTop = 0xff00_0000 | 0;
 
 export function ownerKind(high: number, low: number, types: ExtendedTypes): OwnerKind {
   if (high === 0 && low === 0) return 'none';

@@ -35,6 +35,10 @@ export function parseLimits(text: string): Limits {
   };
 }
 
+/** Whether a text has the form that Apache's members can parse. They parse it while they apply a transaction. */
+export const isLimitsText = (text: string): boolean =>
+  /^count=-?\d{1,19},bytes=-?\d{1,19}(=?(;[A-Za-z]{1,40}=-?\d{1,19}){1,8})?$/.test(text);
+
 /** Formats the limits as Apache's zkCli does. */
 export function limitsText({ count, bytes, countHard, bytesHard }: Limits): string {
   return `count=${count},bytes=${bytes}=;byteHardLimit=${bytesHard};countHardLimit=${countHard}`;

@@ -23,6 +23,8 @@ export interface CopyWalkOptions {
   /** Null for all levels. */
   readonly depth: number | null;
   readonly hasValues: boolean;
+  /** Shows the owners that mark containers and TTL znodes, which members report as 0. */
+  readonly hasKinds?: boolean;
   /** It also applies to values, if the walk has them. */
   readonly filter?: TextFilter | undefined;
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { BackupSettings, BackupsResponse } from '@/lib/api/backups';
+import type { BackupPart, BackupSettings, BackupsResponse } from '@/lib/api/backups';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { dropUpload } from './uploads';
 
@@ -16,6 +16,7 @@ export interface RestoredFile {
   readonly name: string;
   readonly at: number;
   readonly zxid: string | null;
+  readonly missing: readonly BackupPart[] | null;
 }
 
 const backupsQuery = (cluster: string) => apiQuery('GET clusters/[cluster]/backups', { cluster });

@@ -15,6 +15,7 @@ import { isGzip, linesOf } from '@/lib/data/backup/text-lines';
 import { aclOf } from '@/lib/protocol/acl';
 import { containerOwner, isTtlMs, ttlOwner } from '@/lib/protocol/owners';
 import { absolutePath, parentPath, pathError } from '@/lib/protocol/path';
+import { limitsPath, statsPath } from '@/lib/protocol/quota';
 import { formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { gunzipUntilDamage } from '@/server/storage/snapshot-compression';
 import { closedAcl, openAclId } from '@/server/tree/acl-cache';
@@ -96,9 +97,18 @@ class BackupTree {
       nodes.set(slot, column.ephemeralOwner + 1, lowHalf(owner));
     }
     tree.adopt(slot);
+    if (node.quota !== undefined && this.lastPath !== '/') this.addQuota(this.lastPath, node.quota);
     this.count += 1;
     this.hasStats ||= node.mtime !== undefined;
     if (node.acl === null) this.unknownAcls += 1;
+  }
+
+  private addQuota(owner: string, limits: string): void {
+    const { tree } = this.database;
+    const slot = this.slotOf(limitsPath(owner));
+    tree.nodes.setData(slot, Buffer.from(limits));
+    tree.adopt(slot);
+    this.slotOf(statsPath(owner));
   }
 
   addUnread(relative: string): void {
@@ -114,6 +124,7 @@ class BackupTree {
       const creates = Math.ceil((nodes.get(slot, column.cversion) + children) / 2);
       nodes.set(slot, column.cversion, nodes.get(slot, column.cversion) === 0 ? children : creates);
     }
+    database.tree.quotas.recountAll();
     const named = parseZxid(head.zxid ?? '');
     const zxid = named !== null && named > 0n ? named : null;
     database.tree.setLastZxid(zxid ?? 0n);

@@ -1,6 +1,7 @@
 import { highHalf } from '@/lib/base/ints';
 import { JuteWriter } from '@/lib/jute/writer';
 import type { Acl } from '@/lib/protocol/data';
+import { ttlTop } from '@/lib/protocol/owners';
 import { rowInt, rowInts, rowLong, type CopyBatch, type CopyWalkOptions } from '@/lib/protocol/tree-copy';
 import type { FrozenTree } from './frozen-tree';
 import { column, noSlot } from './node-store';
@@ -34,14 +35,14 @@ function putLong(rows: Int32Array, at: number, row: Int32Array, from: number): v
 }
 
 /** Writes a Stat as clients see it. See also server/processors/stat-reply.ts. */
-function putStat(rows: Int32Array, at: number, row: Int32Array, base: number, hasSession: boolean): void {
+function putStat(rows: Int32Array, at: number, row: Int32Array, base: number, showsOwner: boolean): void {
   putLong(rows, at + 2 * rowLong.czxid, row, base + column.czxid);
   putLong(rows, at + 2 * rowLong.mzxid, row, base + column.mzxid);
   putLong(rows, at + 2 * rowLong.ctime, row, base + column.ctime);
   putLong(rows, at + 2 * rowLong.mtime, row, base + column.mtime);
   putLong(rows, at + 2 * rowLong.pzxid, row, base + column.pzxid);
   const owner = at + 2 * rowLong.ephemeralOwner;
-  if (hasSession) putLong(rows, owner, row, base + column.ephemeralOwner);
+  if (showsOwner) putLong(rows, owner, row, base + column.ephemeralOwner);
   else rows[owner] = rows[owner + 1] = 0;
   const children = row[base + column.numChildren]!;
   rows[at + rowInt.version] = row[base + column.version]!;
@@ -49,6 +50,12 @@ function putStat(rows: Int32Array, at: number, row: Int32Array, base: number, ha
   rows[at + rowInt.aversion] = row[base + column.aversion]!;
   rows[at + rowInt.dataLength] = row[base + column.dataLength]!;
   rows[at + rowInt.numChildren] = children;
+}
+
+/** The reader would take a TTL in the format of 3.5.3 for a session id. */
+function normalizeTtl(rows: Int32Array, at: number): void {
+  const half = at + 2 * rowLong.ephemeralOwner + high;
+  rows[half] = ttlTop | (rows[half]! & 0xff);
 }
 
 /** Appends `path` from `start` on, in UTF-8. */
@@ -146,7 +153,8 @@ export class TreeCursor {
       const path = image === null ? nodes.path(slot) : image.path;
       const at = count * rowInts;
       const kind = tree.kindOf(row[base + column.ephemeralOwner]!, row[base + column.ephemeralOwner + 1]!);
-      putStat(rows, at, row, base, kind === 'session');
+      putStat(rows, at, row, base, kind === 'session' || options.hasKinds === true);
+      if (kind === 'ttl' && options.hasKinds === true) normalizeTtl(rows, at);
       const aclId = row[base + column.aclId]!;
       let aclIndex = aclIndexes.get(aclId);
       if (aclIndex === undefined)

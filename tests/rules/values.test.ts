@@ -34,6 +34,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'bulk/jobs/restore-forecast',
   ],
   'They use no value of what they read': [
+    'bulk/backups/retention',
     'core/acls/planned-acls',
     'core/trees/copy-access',
     'history/changes/own-rows',

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, renameSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { installHost } from '@/lib/config/host';
@@ -40,9 +40,9 @@ export interface HostOptions {
 export interface ServicesHost {
   /** Names of log events at warning or above, in order. */
   readonly warnings: string[];
-  /** Removed by `stop`. */
+  /** Removed by `stop`, or moved to `keptAs` for a restart. */
   readonly dataDir: string;
-  stop(): Promise<void>;
+  stop(options?: { readonly keptAs: string }): Promise<void>;
 }
 
 export function cluster(id: string, ports: readonly number[], options: HostOptions = {}): ClusterSettings {
@@ -130,9 +130,10 @@ export function startServices(
   return {
     warnings,
     dataDir,
-    async stop() {
+    async stop(options) {
       const errors = await stopHooks.run();
       hasStopped = true;
+      if (options !== undefined) renameSync(dataDir, options.keptAs);
       rmSync(dataDir, { recursive: true, force: true });
       if (errors.length > 0) throw new AggregateError(errors, 'A stop hook failed.');
     },

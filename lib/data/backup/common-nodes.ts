@@ -10,7 +10,10 @@ const base64 = /^[A-Za-z0-9+/]*={0,2}$/;
 /** A persistent znode as Zoodeck writes it, before and after its ACL. */
 const lineStart = /\{"path":("[ !#-[\]-~]*"),"data":(?:null|"([A-Za-z0-9+/]*={0,2})"),"acl":/y;
 const number = String.raw`(0|[1-9]\d{0,14})`;
-const lineEnd = new RegExp(String.raw`,"version":${number},"cversion":${number},"mtime":${number}\}$`, 'y');
+const lineEnd = new RegExp(
+  String.raw`,"version":${number},"cversion":${number},"mtime":${number}(?:,"ctime":${number})?\}$`,
+  'y',
+);
 const knownPermissions: ReadonlySet<unknown> = new Set(permissionNames);
 /** Within the schema's limits for both a scheme and an id. */
 const aclCharsMax = 255;
@@ -35,7 +38,7 @@ function hasCommonFields(json: Fields): boolean {
   for (const key in json) {
     const value = json[key];
     if (key === 'path' || key === 'data' || key === 'acl') continue;
-    if (key === 'version' || key === 'cversion' || key === 'mtime') {
+    if (key === 'version' || key === 'cversion' || key === 'mtime' || key === 'ctime') {
       if (!Number.isSafeInteger(value)) return false;
     } else if ((key !== 'ephemeral' && key !== 'container') || value !== true) return false;
   }
@@ -64,7 +67,7 @@ export class CommonNodes {
     // A slice would keep the text of the whole batch in memory, for as long as the caller keeps the path.
     const path = JSON.parse(start[1]!) as string;
     if (pathError(path) !== null) return null;
-    return {
+    const node: BackupNode = {
       path,
       data,
       acl: this.lastAcl,
@@ -72,6 +75,8 @@ export class CommonNodes {
       cversion: Number(end[2]),
       mtime: Number(end[3]),
     };
+    if (end[4] !== undefined) node.ctime = Number(end[4]);
+    return node;
   }
 
   /** Returns null if the schema has to decide. Neighbours with the same ACL get the same array. */

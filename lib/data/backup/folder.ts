@@ -104,15 +104,6 @@ async function sizeOf(file: string): Promise<number | null> {
   return found?.size ?? null;
 }
 
-/** Returns the files to delete, from a list that is newest first. The newest complete backup is always kept. */
-export function surplusBackupsOf<File extends Pick<StoredBackup, 'complete'>>(
-  files: readonly File[],
-  keep: number,
-): File[] {
-  const newestComplete = files.find(({ complete }) => complete);
-  return files.slice(Math.max(1, keep)).filter((file) => file !== newestComplete);
-}
-
 /** Removes the owner's unfinished files from earlier backups. */
 export async function removeAbandoned(folder: string, mark: string, now: number): Promise<void> {
   for (const name of await readdir(folder)) {

@@ -1,5 +1,7 @@
 import { z } from 'zod';
+import { backupPart, backupParts, type BackupPart } from '@/lib/api/backups';
 import { aclEntry, base64, hexId } from '@/lib/api/common';
+import { isLimitsText } from '@/lib/protocol/quota';
 
 /**
  * The backup format: gzipped JSON lines. docs/backups.md describes it for other programs.
@@ -10,7 +12,8 @@ import { aclEntry, base64, hexId } from '@/lib/api/common';
  *   {"end":true,"nodes":1,"unread":1,"sha256":"…"}     the hash of all lines above, each with one newline
  *   {"end":false,"nodes":1,"unread":1,"why":"…"}       the last line of a backup that failed
  *
- * A backup from the recorder's copy also has `zxid` in its first line.
+ * A backup from the recorder's copy also has `zxid` in its first line. Later fields were added without a new version,
+ * because earlier releases ignore fields that they do not know.
  *
  * Version 1 was not compressed and had no checksum. Its last line listed the unreadable paths.
  */
@@ -27,8 +30,16 @@ export const backupHead = z.object({
   at: z.string().default(''),
   /** Set if all znodes are as they were after this transaction. */
   zxid: hexId.optional().catch(undefined),
+  /** For a backup from members: their last transaction when it began. */
+  startZxid: hexId.optional().catch(undefined),
+  /** What the source could not report. */
+  missing: z.array(backupPart).optional().catch(undefined),
 });
 export type BackupHead = z.infer<typeof backupHead>;
+
+/** A file that does not say what it lacks is from a release that saved none of these parts. */
+export const missingPartsOf = ({ missing }: Pick<BackupHead, 'missing'>): readonly BackupPart[] =>
+  missing ?? backupParts;
 
 export const backupNode = z.object({
   path: z.string(),
@@ -42,10 +53,14 @@ export const backupNode = z.object({
   ephemeral: z.literal(true).optional(),
   container: z.literal(true).optional(),
   ttlMs: z.int().positive().optional(),
+  /** The value of its quota's `zookeeper_limits` znode. It stays text, because the limits have 64 bits. */
+  quota: z.string().refine(isLimitsText, 'must be like count=100,bytes=-1').optional(),
   /** These cannot be restored. They are for information, and show what a restored znode has lost. */
   version: z.int().optional(),
   cversion: z.int().optional(),
   mtime: z.number().optional(),
+  /** Left out at version 0, where it equals `mtime`. */
+  ctime: z.number().optional(),
 });
 export type BackupNode = z.infer<typeof backupNode>;
 

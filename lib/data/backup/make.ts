@@ -18,6 +18,7 @@ import type { BackupHead } from './format';
 import { gzipText } from './pack';
 import { openBackup } from './read';
 import type { MaskedCount } from './subtrees';
+import type { Chunks } from './text-lines';
 import { backupText, type BackupSource, type BackupProgress } from './write';
 
 /**
@@ -44,8 +45,8 @@ export interface CheckedBackup {
 }
 
 /** Reads a backup to its end. Throws a BackupError if it is truncated or its checksum differs. */
-export async function checkBackup(file: string): Promise<CheckedBackup> {
-  const { head, batches } = await openBackup(createReadStream(file));
+export async function checkBackup(file: string | Chunks): Promise<CheckedBackup> {
+  const { head, batches } = await openBackup(typeof file === 'string' ? createReadStream(file) : file);
   let [nodes, unread] = [0, 0];
   const slice = new TimeSlice();
   for await (const batch of batches) {

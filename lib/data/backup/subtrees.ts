@@ -20,7 +20,7 @@ export async function* walkForBackup(
 ): AsyncGenerator<readonly WalkedZnode[]> {
   const roots = topmost(paths);
   const missing = new Set(roots);
-  for await (const nodes of tree.walk(roots, { acl: true, data: true, withoutSystem: true })) {
+  for await (const nodes of tree.walk(roots, { acl: true, data: true, kinds: true, withoutSystem: true })) {
     if (missing.size > 0) for (const { path } of nodes) missing.delete(path);
     for (const { acl } of nodes) if (acl !== null && hiddenDigest(acl) !== null) counts.masked += 1;
     yield nodes;

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import type { BackupPart } from '@/lib/api/backups';
 import { aclView } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { nodeKindOf } from '@/lib/protocol/owners';
@@ -6,6 +7,7 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
 import { backupVersion, type BackupNode } from './format';
+import type { Quotas } from './quotas';
 
 /** Text is yielded in parts of about this length. Otherwise a batch of large values would be in memory several times. */
 const partChars = 262_144;
@@ -17,12 +19,26 @@ export interface BackupProgress {
   bytes: number;
 }
 
-export interface BackupSource {
+export interface BackupExtras {
+  /** Whether the Stats show containers and TTL znodes. */
+  readonly hasKinds: boolean;
+  /** Null if they could not be read. */
+  readonly quotas: Quotas | null;
+}
+
+export const missingIn = ({ hasKinds, quotas }: BackupExtras): BackupPart[] => [
+  ...(hasKinds ? [] : (['ttls', 'containers'] as const)),
+  ...(quotas === null ? (['quotas'] as const) : []),
+];
+
+export interface BackupSource extends BackupExtras {
   readonly cluster: string;
   /** The nearest common ancestor of all roots. */
   readonly root: string;
   /** Set if all znodes are as they were after this transaction. */
   readonly zxid?: string | null;
+  /** Otherwise, the members' last transaction when the backup began. */
+  readonly startZxid?: string | undefined;
   readonly nodes: AsyncIterable<readonly WalkedZnode[]>;
   /** Describes a failure while reading, for the last line of the file. If this is absent, the error is thrown. */
   readonly describeFailure?: (error: unknown) => string;
@@ -35,8 +51,8 @@ function kindFields(stat: WalkedZnode['stat']): Pick<BackupNode, 'ephemeral' | '
   return kind.kind === 'persistent' ? {} : { [kind.kind]: true };
 }
 
-/** Returns a function that formats the ACL and the kind of a znode. It is fast for neighbours with the same ACL. */
-export function aclAndKindFormatter(): (node: WalkedZnode) => string {
+/** Returns a function that formats a znode's ACL, kind and quota. It is fast for neighbours with the same ACL. */
+export function attributesFormatter(quotas: Quotas | null): (node: WalkedZnode) => string {
   let last: readonly Acl[] | null = null;
   let text = 'null';
   const isLast = (acl: readonly Acl[] | null): boolean =>
@@ -46,17 +62,19 @@ export function aclAndKindFormatter(): (node: WalkedZnode) => string {
         const other = last![at]!;
         return perms === other.perms && scheme === other.scheme && id === other.id;
       }));
-  return ({ acl, stat }) => {
+  return ({ path, acl, stat }) => {
     if (!isLast(acl)) text = acl === null || acl.length === 0 ? 'null' : JSON.stringify(aclView(acl));
     last = acl;
     const kind =
       stat === null || stat.ephemeralOwner === 0n ? '' : JSON.stringify(kindFields(stat)).slice(1, -1);
-    return kind === '' ? `"acl":${text}` : `"acl":${text},${kind}`;
+    const fields = kind === '' ? `"acl":${text}` : `"acl":${text},${kind}`;
+    const quota = quotas === null || quotas.size === 0 ? undefined : quotas.get(path);
+    return quota === undefined ? fields : `${fields},"quota":${JSON.stringify(quota)}`;
   };
 }
 
 /** Builds the JSON by hand, which is several times faster than `JSON.stringify` of an object. */
-function lineOf(node: WalkedZnode, root: string, aclAndKindOf: (node: WalkedZnode) => string): string {
+function lineOf(node: WalkedZnode, root: string, attributesOf: (node: WalkedZnode) => string): string {
   const path = JSON.stringify(pathSuffix(root, node.path));
   if (!node.readable) return `{"path":${path},"unread":true}\n`;
   const { stat, data } = node;
@@ -65,7 +83,8 @@ function lineOf(node: WalkedZnode, root: string, aclAndKindOf: (node: WalkedZnod
     stat === null
       ? ''
       : `,"version":${stat.version},"cversion":${stat.cversion},"mtime":${Number(stat.mtime)}`;
-  return `{"path":${path},"data":${value},${aclAndKindOf(node)}${versions}}\n`;
+  const created = stat === null || stat.version === 0 ? '' : `,"ctime":${Number(stat.ctime)}`;
+  return `{"path":${path},"data":${value},${attributesOf(node)}${versions}${created}}\n`;
 }
 
 /** Streams the uncompressed text of a backup, and updates `progress`. */
@@ -84,10 +103,12 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
     root,
     at,
     zxid: source.zxid ?? undefined,
+    startZxid: source.startZxid,
+    missing: missingIn(source),
   };
   yield hashed(`${JSON.stringify(head)}\n`);
   const counts = () => ({ nodes: progress.nodes, unread: progress.unread });
-  const aclAndKindOf = aclAndKindFormatter();
+  const attributesOf = attributesFormatter(source.quotas);
   const slice = new TimeSlice();
   try {
     for await (const nodes of source.nodes) {
@@ -96,7 +117,7 @@ export async function* backupText(source: BackupSource, progress: BackupProgress
         if (node.readable) progress.nodes += 1;
         else progress.unread += 1;
         progress.bytes += node.data?.byteLength ?? 0;
-        part += lineOf(node, root, aclAndKindOf);
+        part += lineOf(node, root, attributesOf);
         if (part.length < partChars) continue;
         yield hashed(part);
         part = '';

@@ -12,6 +12,8 @@ export interface TreeOrigin {
 export interface SourceWalkOptions extends TreeWalkOptions {
   /** A copy may then leave out leaves that cannot match. `kept` must cover every path that `isMasked` may hide. */
   readonly filter?: TextFilter;
+  /** A copy then shows containers and TTL znodes in `ephemeralOwner`. Members always report these as persistent. */
+  readonly kinds?: boolean;
 }
 
 export interface SourceZnode extends WalkedZnode {

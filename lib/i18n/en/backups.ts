@@ -63,8 +63,10 @@ export const backups = {
     consistentHint:
       'Read from the recorder’s copy. All znodes are as they were after the transaction {zxid}.',
     before: 'Earlier cluster',
-    beforeHint:
-      'Made before another cluster, or older data, was found at this address. Schedules never remove it.',
+    beforeHint: 'Made before another cluster, or older data, was found at this address.',
+    kept: 'Kept',
+    keptText:
+      'The backup from <at></at> is kept, because {kind, select, replaced {the tree was emptied or replaced} older {the tree went back to older data} other {a large part of the tree was deleted}} after it (znodes: {nodesBefore, number} before, {nodesAfter, number} after). Delete it when you no longer need it.',
     notUploaded: 'Not uploaded',
     notUploadedHint:
       'The file is on the console’s disk, and can be restored from there. It is uploaded with the next backup.',

@@ -49,6 +49,13 @@ export const common = {
   yes: 'Yes',
   no: 'No',
   zxid: 'zxid',
+  missingParts: {
+    kinds: 'No TTLs or containers',
+    kindsHint:
+      'TTLs and containers are missing from this file, so such znodes are restored as persistent ones. Members do not report them; the recorder’s copy has them.',
+    quotas: 'No quotas',
+    quotasHint: 'Quotas are missing from this file.',
+  },
   treeOrigin: {
     recorder: 'Read from the recorder’s copy at zxid {zxid}',
     copy: 'Read from a copy of the tree',

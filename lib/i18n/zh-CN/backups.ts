@@ -63,7 +63,10 @@ export const backups: Translation<typeof source> = {
     consistent: '一致性位点 {zxid}',
     consistentHint: '读取自记录器的副本。所有 znode 均为事务 {zxid} 之后的状态。',
     before: '先前的集群',
-    beforeHint: '生成于此地址出现另一个集群或较旧数据之前。定时备份不会删除它。',
+    beforeHint: '生成于此地址出现另一个集群或较旧数据之前。',
+    kept: '已保留',
+    keptText:
+      '已保留 <at></at> 的备份，因为此后{kind, select, replaced {树被清空或替换} older {树回退到了较旧的数据} other {树的很大一部分被删除}}（znode 数：之前 {nodesBefore, number}，之后 {nodesAfter, number}）。不再需要时请将其删除。',
     notUploaded: '未上传',
     notUploadedHint: '该文件在控制台的磁盘上，可直接用于恢复，并将随下次备份一起上传。',
     disk: '控制台的磁盘',

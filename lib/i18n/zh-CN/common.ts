@@ -52,6 +52,13 @@ export const common: Translation<typeof source> = {
   yes: '是',
   no: '否',
   zxid: ' zxid',
+  missingParts: {
+    kinds: '不含 TTL 和容器',
+    kindsHint:
+      '此文件不含 TTL 和容器信息，这类 znode 将恢复为持久 znode。成员不会报告这些信息，记录器的副本中才有。',
+    quotas: '不含配额',
+    quotasHint: '此文件不含配额。',
+  },
   treeOrigin: {
     recorder: '读取自记录器的副本，截至 zxid {zxid}',
     copy: '读取自数据树的副本',

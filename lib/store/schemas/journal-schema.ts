@@ -164,4 +164,9 @@ export const journalMigrations: readonly string[] = [
   `CREATE TABLE restoreRetention (
      cluster TEXT PRIMARY KEY, hours INTEGER NOT NULL, bytes INTEGER NOT NULL
    ) WITHOUT ROWID;`,
+  // What a backup lacks, and whether data was lost between it and the next one.
+  `ALTER TABLE backupRuns ADD COLUMN missing TEXT;
+   CREATE TABLE backupLosses (
+     mark TEXT NOT NULL, file TEXT NOT NULL, loss TEXT, PRIMARY KEY (mark, file)
+   ) WITHOUT ROWID;`,
 ];

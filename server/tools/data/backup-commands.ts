@@ -3,7 +3,8 @@ import { BackupError } from '@/lib/data/backup/error';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { StorageError } from '@/server/storage/errors';
 import { failureText } from '@/lib/shell/text';
-import { runBackup, runCheckBackup, type BackupOptions, type CheckOptions } from './backup-cluster';
+import { runCheckBackup, type CheckOptions } from './backup-check';
+import { runBackup, type BackupOptions } from './backup-cluster';
 import type { LineOutput } from './output';
 import { runApply, type ApplyOptions } from './plan-commands';
 import { counted } from './progress';
@@ -64,7 +65,11 @@ export function addBackupCommands(
   )
     .option('--folder <dir>', 'write into this folder, with a generated file name')
     .option('--file <file>', 'write to this file instead; - is standard output')
-    .option('--keep <count>', 'keep this many backups of the same kind in the folder', wholeNumber)
+    .option(
+      '--keep <count>',
+      'keep this many backups of the same kind, and the last one before a data loss',
+      wholeNumber,
+    )
     .option('--name <word>', 'the cluster name in the backup and its file name', 'zookeeper')
     .action((paths: string[], options: BackupOptions) =>
       withReadableErrors(async () => {
@@ -116,7 +121,7 @@ export function addBackupCommands(
     );
   zkData
     .command('check-backup')
-    .description('verify backups: checksums, counts, age')
+    .description('verify backups: checksums, counts, age, lost data')
     .argument('<place...>', 'backups, or folders of them')
     .option('--max-age-hours <count>', 'the maximum age of the newest good backup', wholeNumber)
     .action((locations: string[], options: CheckOptions) =>

@@ -1,7 +1,14 @@
 import 'server-only';
 import { randomBytes } from 'node:crypto';
 import { z } from 'zod';
-import type { BackupSettings } from '@/lib/api/backups';
+import {
+  backupPart,
+  backupParts,
+  dataLoss,
+  type BackupPart,
+  type BackupSettings,
+  type DataLoss,
+} from '@/lib/api/backups';
 import { parseStored, parseStoredOrNull } from '@/lib/base/stored-json';
 
 import type { BackupRunHistory, StoredBackupRun } from './due';
@@ -32,6 +39,15 @@ export interface FileContent {
   readonly zxid: string | null;
   readonly nodes: number;
   readonly paths: readonly string[] | null;
+  readonly missing: readonly BackupPart[];
+}
+
+const storedParts = z.array(backupPart);
+
+interface ContentRow extends Pick<FileContent, 'zxid' | 'nodes'> {
+  readonly file: string;
+  readonly paths: string | null;
+  readonly missing: string | null;
 }
 
 interface RunRow {
@@ -84,11 +100,11 @@ export class BackupStore {
   }
 
   addRun(cluster: string, name: string, run: StoredBackupRun): void {
-    const { at, endedAt, file, nodes, unread, bytes, fault, paths, zxid = null } = run;
+    const { at, endedAt, file, nodes, unread, bytes, fault, paths, zxid = null, missing } = run;
     this.db
       .prepare(
-        `INSERT INTO backupRuns (cluster, name, at, ended, file, nodes, unread, bytes, fault, paths, zxid)
-         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
+        `INSERT INTO backupRuns (cluster, name, at, ended, file, nodes, unread, bytes, fault, paths, zxid, missing)
+         VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)`,
       )
       .run(
         cluster,
@@ -102,6 +118,7 @@ export class BackupStore {
         fault,
         paths && JSON.stringify(paths),
         zxid,
+        missing === undefined ? null : JSON.stringify(missing),
       );
     this.db
       .prepare(
@@ -135,12 +152,41 @@ export class BackupStore {
   contents(cluster: string, name: string): ReadonlyMap<string, FileContent> {
     const rows = this.db
       .prepare(
-        'SELECT file, nodes, paths, zxid FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
+        'SELECT file, nodes, paths, zxid, missing FROM backupRuns WHERE cluster = ? AND name = ? AND file IS NOT NULL',
       )
-      .all(cluster, name) as { file: string; nodes: number; paths: string | null; zxid: string | null }[];
+      .all(cluster, name) as ContentRow[];
     return new Map(
-      rows.map(({ file, nodes, paths, zxid }) => [file, { nodes, zxid, paths: pathsOf(paths) }]),
+      rows.map(({ file, nodes, paths, zxid, missing }) => [
+        file,
+        {
+          nodes,
+          zxid,
+          paths: pathsOf(paths),
+          missing: parseStoredOrNull(storedParts, missing, 'backup run') ?? backupParts,
+        },
+      ]),
     );
+  }
+
+  /** Returns what was lost after each file that has been compared with the next one. */
+  losses(mark: string): ReadonlyMap<string, DataLoss | null> {
+    const rows = this.db.prepare('SELECT file, loss FROM backupLosses WHERE mark = ?').all(mark);
+    return new Map(
+      (rows as { file: string; loss: string | null }[]).map(({ file, loss }) => [
+        file,
+        parseStoredOrNull(dataLoss, loss, 'backup comparison'),
+      ]),
+    );
+  }
+
+  putLoss(mark: string, file: string, loss: DataLoss | null): void {
+    this.db
+      .prepare('INSERT OR REPLACE INTO backupLosses (mark, file, loss) VALUES (?, ?, ?)')
+      .run(mark, file, loss && JSON.stringify(loss));
+  }
+
+  removeLoss(mark: string, file: string): void {
+    this.db.prepare('DELETE FROM backupLosses WHERE mark = ? AND file = ?').run(mark, file);
   }
 
   /** Returns the mark that identifies a schedule's files, and when it was first seen. Both outlive the schedule. */

@@ -1,4 +1,4 @@
-import type { BackupProblem, BackupRun } from '@/lib/api/backups';
+import type { BackupPart, BackupProblem, BackupRun } from '@/lib/api/backups';
 import { minuteMs } from '@/lib/base/duration';
 
 /** Decides when a backup is due, and when a missing one is a problem. Pure. */
@@ -15,6 +15,8 @@ export type StoredBackupRun = BackupRun & {
   readonly paths: readonly string[] | null;
   /** Set for a new run whose file is consistent at this zxid. */
   readonly zxid?: string | null;
+  /** Set for a new run with a file. */
+  readonly missing?: readonly BackupPart[] | undefined;
 };
 
 export interface BackupRunHistory {

@@ -1,30 +1,56 @@
 import 'server-only';
+import { createReadStream } from 'node:fs';
 import { unlink } from 'node:fs/promises';
 import path from 'node:path';
+import type { DataLoss } from '@/lib/api/backups';
 import { consoleHost } from '@/lib/config/host';
-import { listBackups, surplusBackupsOf, type StoredBackup } from '@/lib/data/backup/folder';
+import { listBackups, type StoredBackup } from '@/lib/data/backup/folder';
+import { keptForLosses } from '@/lib/data/backup/retention';
+import { applyRetention, type BackupSeries } from '@/lib/data/backup/series';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import type { BucketFolder } from './s3/bucket-folder';
-import type { Schedule } from './schedules';
+import { backupStore, type Schedule } from './schedules';
 
-/** Deletes the backups of a schedule beyond its retention count. A failure is logged, and the next backup tries again. */
+/** Applies the retention rule to the backups of a schedule. A failure is logged, and the next backup tries again. */
 
 /** Files older than this time belong to the cluster that was at this address before. */
 export const clusterReplacedAt = (cluster: string): number => lineageOf(cluster).setBack?.at ?? 0;
 
-/** Keeps files from before the cluster was replaced, because they may be all that is left of it. */
+/** Returns the losses for which retention keeps files of a schedule, by the files' names. */
+export function keptFilesOf({ id }: Schedule, files: readonly StoredBackup[]): Map<string, DataLoss> {
+  const losses = backupStore().losses(id);
+  const kept = keptForLosses(files.map((file) => ({ ...file, loss: losses.get(file.name) ?? null })));
+  return new Map([...kept].map(([{ name }, loss]) => [name, loss]));
+}
+
 async function dropSurplus(
-  { cluster, settings }: Schedule,
+  { id, cluster, settings }: Schedule,
   list: () => Promise<readonly StoredBackup[]>,
-  remove: (name: string) => Promise<void>,
+  { open, remove }: Pick<BackupSeries, 'open' | 'remove'>,
 ): Promise<string | null> {
   const { log } = consoleHost();
   try {
-    const current = (await list()).filter(({ at }) => at >= clusterReplacedAt(cluster.id));
-    for (const { name } of surplusBackupsOf(current, settings.keep)) {
-      await remove(name);
-      log.info({ event: 'backupDropped', cluster: cluster.id, file: name }, 'an old backup was dropped');
-    }
+    const contents = backupStore().contents(cluster.id, settings.name);
+    const series: BackupSeries = {
+      files: await list(),
+      losses: backupStore().losses(id),
+      replacedAt: clusterReplacedAt(cluster.id),
+      // The run of the newest file is not stored yet.
+      pathsOf: (file) => contents.get(file)?.paths ?? settings.paths,
+      open,
+      storeLoss(file, loss) {
+        backupStore().putLoss(id, file, loss);
+        if (loss === null) return;
+        const fields = { event: 'backupKept', cluster: cluster.id, file, ...loss };
+        log.warn(fields, 'data was lost after a backup, so retention keeps it');
+      },
+      async remove(file) {
+        await remove(file);
+        backupStore().removeLoss(id, file);
+        log.info({ event: 'backupDropped', cluster: cluster.id, file }, 'an old backup was dropped');
+      },
+    };
+    await applyRetention(series, settings.keep);
     return null;
   } catch (error) {
     const fields = { event: 'backupsNotDropped', cluster: cluster.id, schedule: settings.name, err: error };
@@ -35,11 +61,10 @@ async function dropSurplus(
 
 export async function dropSurplusFiles(schedule: Schedule): Promise<void> {
   const { id, localFolder } = schedule;
-  await dropSurplus(
-    schedule,
-    () => listBackups(localFolder, id),
-    (name) => unlink(path.join(localFolder, name)),
-  );
+  await dropSurplus(schedule, () => listBackups(localFolder, id), {
+    open: (name) => createReadStream(path.join(localFolder, name)),
+    remove: (name) => unlink(path.join(localFolder, name)),
+  });
 }
 
 export async function dropSurplusObjects(schedule: Schedule, bucket: BucketFolder): Promise<void> {
@@ -47,7 +72,10 @@ export async function dropSurplusObjects(schedule: Schedule, bucket: BucketFolde
     await bucket.list();
     return (bucket.files ?? []).filter(({ mark }) => mark === schedule.id);
   };
-  const fault = await dropSurplus(schedule, list, (name) => bucket.remove(name));
+  const fault = await dropSurplus(schedule, list, {
+    open: (name) => bucket.read(name),
+    remove: (name) => bucket.remove(name),
+  });
   if (fault === null) bucket.retentionFaults.delete(schedule.id);
   else bucket.retentionFaults.set(schedule.id, `Old backups were not deleted. ${fault}`);
 }

@@ -1,5 +1,6 @@
 import 'server-only';
 import { mkdir } from 'node:fs/promises';
+import type { BackupPart } from '@/lib/api/backups';
 import { isApiError } from '@/lib/api/errors';
 import { BackupError } from '@/lib/data/backup/error';
 import {
@@ -9,6 +10,7 @@ import {
   type SubtreeBackupProgress,
 } from '@/lib/data/backup/make';
 import { walkForBackup } from '@/lib/data/backup/subtrees';
+import { missingIn } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
 import { consoleHost } from '@/lib/config/host';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
@@ -19,6 +21,7 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { asPurpose } from '@/lib/services/core/meter/meter';
 import { withTree } from '@/lib/services/core/trees/source';
+import { readBackupExtras } from '../transfer/backup-extras';
 import type { StoredBackupRun } from './due';
 import { dropSurplusFiles } from './retention';
 import { defaultBackupFolder, type Schedule } from './schedules';
@@ -33,7 +36,7 @@ export interface BackupWork extends Uploading {
   readonly progress: SubtreeBackupProgress;
 }
 
-type Made = MadeBackup & Pick<TreeOrigin, 'zxid'>;
+type Made = MadeBackup & Pick<TreeOrigin, 'zxid'> & { readonly missing: readonly BackupPart[] };
 
 export async function runBackup(schedule: Schedule, work: BackupWork): Promise<StoredBackupRun> {
   const at = clock.now();
@@ -60,6 +63,7 @@ export async function runBackup(schedule: Schedule, work: BackupWork): Promise<S
     fault,
     paths: settings.paths,
     zxid: made?.zxid ?? null,
+    missing: made?.missing,
   };
 }
 
@@ -91,9 +95,11 @@ async function make(
           throw new BackupError('another cluster, or older data, was found at the address while it was read');
       };
       const { zxid } = tree.origin;
-      const source = { cluster: cluster.id, root: commonAncestorOf(paths), zxid, nodes: nodes() };
+      const root = commonAncestorOf(paths);
+      const extras = await readBackupExtras(cluster, tree, root);
+      const source = { cluster: cluster.id, root, zxid, ...extras, nodes: nodes() };
       const made = await makeBackup(folder, { cluster: cluster.id, paths, mark: id }, source, progress);
-      return { ...made, zxid };
+      return { ...made, zxid, missing: missingIn(extras) };
     });
   } finally {
     release();

@@ -9,7 +9,7 @@ import { dueAt, problemOf, type BackupRunHistory } from './due';
 import { accessibleFiles } from './files';
 import { lastFolderListing, readFolder, type FolderListing } from './listings';
 import { mayAccessBackup } from './access';
-import { clusterReplacedAt } from './retention';
+import { clusterReplacedAt, keptFilesOf } from './retention';
 import { bucketFolderOf } from './s3/bucket-folder';
 import { destinations, locationOf } from './s3/destinations';
 import { backupScheduler } from './scheduler';
@@ -56,6 +56,7 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
   const contents = contentsOf(schedule);
   const bucket = destination === null ? null : bucketFolderOf(cluster.id, destination);
   const before = clusterReplacedAt(cluster.id);
+  const kept = keptFilesOf(schedule, folder.files ?? []);
   return {
     ...settings,
     paths: [...settings.paths],
@@ -76,6 +77,8 @@ async function viewOf(schedule: Schedule): Promise<BackupSchedule> {
       nodes: contents.get(file.name)?.nodes ?? null,
       zxid: contents.get(file.name)?.zxid ?? null,
       before: file.at < before,
+      kept: kept.get(file.name) ?? null,
+      missing: contents.get(file.name)?.missing.slice() ?? null,
       notUploaded: destination !== null && file.inBucket !== true,
     })),
     // The folder need not exist before the first backup.
@@ -103,6 +106,8 @@ async function bucketViewOf(set: BackupSet & { destination: string }): Promise<B
       nodes: null,
       zxid: bucket?.headOf(file.name)?.zxid ?? null,
       before: file.at < before,
+      kept: null,
+      missing: null,
       notUploaded: false,
     })),
     folderFault: fault,

@@ -1,7 +1,7 @@
 import 'server-only';
 import type { ExportFormat } from '@/lib/api/transfer';
 import { gzipText } from '@/lib/data/backup/pack';
-import { aclAndKindFormatter, backupText } from '@/lib/data/backup/write';
+import { attributesFormatter, backupText, missingIn } from '@/lib/data/backup/write';
 import { clock } from '@/lib/config/clock';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { pathSuffix } from '@/lib/protocol/path';
@@ -16,6 +16,7 @@ async function exportBackup(content: ExportContent, emit: Emit): Promise<void> {
   const errors: unknown[] = [];
   const source = {
     ...content,
+    ...(await content.extras()),
     nodes: content.nodes({ acl: true, data: true }),
     describeFailure(error: unknown) {
       errors.push(error);
@@ -33,6 +34,7 @@ const unreadableNamedMax = 1_000;
 /** Writes version 1 of the backup format, plain JSON lines, for programs that depend on it. */
 async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
   const { cluster, root, zxid } = content;
+  const extras = await content.extras();
   const head = {
     format: 'zoodeck',
     version: 1,
@@ -40,11 +42,12 @@ async function exportLines(content: ExportContent, emit: Emit): Promise<void> {
     root,
     at: new Date(clock.now()).toISOString(),
     zxid: zxid ?? undefined,
+    missing: missingIn(extras),
   };
   await emit(`${JSON.stringify(head)}\n`);
-  const aclAndKindOf = aclAndKindFormatter();
+  const attributesOf = attributesFormatter(extras.quotas);
   const lineOf = (node: WalkedZnode): string =>
-    `{"path":${JSON.stringify(pathSuffix(root, node.path))},"data":${JSON.stringify(dataView(node.data))},${aclAndKindOf(node)}}\n`;
+    `{"path":${JSON.stringify(pathSuffix(root, node.path))},"data":${JSON.stringify(dataView(node.data))},${attributesOf(node)}}\n`;
   let nodes = 0;
   let unreadable = 0;
   const unreadablePaths: string[] = [];

@@ -4,6 +4,7 @@ import { ApiError } from '@/lib/api/errors';
 import type { ExportView } from '@/lib/api/transfer';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { missingIn, type BackupExtras } from '@/lib/data/backup/write';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import type { TreeOrigin, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -16,6 +17,7 @@ import { Runner } from '@/lib/services/core/running/runner';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { Revealed } from '@/lib/services/core/redaction/revealed';
 import { openTree } from '@/lib/services/core/trees/source';
+import { readBackupExtras } from './backup-extras';
 import { withSpool, type Emit } from './spool';
 
 /** Tracks running and recent exports. Browsers do not show why a download failed, so the page polls for the reason. */
@@ -36,6 +38,7 @@ export interface ExportContent {
   readonly zxid: string | null;
   /** Yields the znodes, without system znodes. Throws if the export is stopped or the browser disconnects. */
   readonly nodes: (wants: Pick<TreeWalkOptions, 'acl' | 'data'>) => AsyncGenerator<readonly WalkedZnode[]>;
+  readonly extras: () => Promise<BackupExtras>;
   readonly describeFailure: (error: unknown) => string;
 }
 
@@ -46,6 +49,7 @@ export class ExportRun extends Run {
   private progress = { nodes: 0, unread: 0, bytes: 0 };
   private isAborted = (): boolean => false;
   private origin: TreeOrigin = { source: 'members', zxid: null };
+  private missing: ExportView['missing'] = [];
   /** The tree that waits for the download. */
   private announced: { readonly tree: TreeSource; readonly cancelExpiry: () => void } | null = null;
 
@@ -61,9 +65,9 @@ export class ExportRun extends Run {
   }
 
   get view(): ExportView {
-    const { id, path, startedAt: at, progress, error, origin } = this;
+    const { id, path, startedAt: at, progress, error, missing, origin } = this;
     const state = this.state === 'running' && !this.isFetched ? 'waiting' : this.state;
-    return { id, path, at, state, ...progress, error, source: origin.source, zxid: origin.zxid };
+    return { id, path, at, state, ...progress, error, missing, source: origin.source, zxid: origin.zxid };
   }
 
   override get isRunning(): boolean {
@@ -104,6 +108,7 @@ export class ExportRun extends Run {
         root: this.path,
         zxid: this.seen.sight.isWhole ? tree.origin.zxid : null,
         nodes: (wants) => this.nodes(tree, wants),
+        extras: () => this.extras(tree),
         describeFailure: (error) => this.failureOf(error).message,
       };
       try {
@@ -134,6 +139,16 @@ export class ExportRun extends Run {
     return announced?.tree;
   }
 
+  /** Never rejects: the file has no first line yet, and the walk that follows reports a lost connection. */
+  private async extras(tree: TreeSource): Promise<BackupExtras> {
+    const extras = await readBackupExtras(this.cluster, tree, this.path, this.seen.sight).catch(() => ({
+      hasKinds: false,
+      quotas: null,
+    }));
+    this.missing = missingIn(extras);
+    return extras;
+  }
+
   private async *nodes(
     tree: TreeSource,
     wants: Pick<TreeWalkOptions, 'acl' | 'data'>,
@@ -142,7 +157,13 @@ export class ExportRun extends Run {
     const revealed = new Revealed();
     // A system's tree is useless without its credentials.
     const gate = new ValueGate(this.cluster, { reveals: 'systems', onRevealed: revealed.add });
-    const options = { ...wants, withoutSystem: true, sight: this.seen.sight, isMasked: gate.hides };
+    const options = {
+      ...wants,
+      kinds: true,
+      withoutSystem: true,
+      sight: this.seen.sight,
+      isMasked: gate.hides,
+    };
     const slice = new TimeSlice();
     try {
       for await (const batch of tree.walk(this.roots, options))

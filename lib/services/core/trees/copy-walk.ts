@@ -214,6 +214,7 @@ export async function* walkCopy(
       roots: roots.slice(from, from + rootsPerRequest).map((root) => fromChroot(cluster, root)),
       depth: options.depth ?? null,
       hasValues: options.data === true,
+      hasKinds: options.kinds === true,
       filter,
     };
     for await (const rows of copyRows(link, request, () => walk.skipped)) {

@@ -23,7 +23,14 @@ async function* one<T>(item: T) {
 
 async function written(nodes: WalkedZnode[], more: Partial<BackupSource> = {}) {
   const told = { nodes: 0, unread: 0, bytes: 0 };
-  const source = { cluster: 'prod', root: '/kafka', nodes: one(nodes), ...more };
+  const source = {
+    cluster: 'prod',
+    root: '/kafka',
+    hasKinds: true,
+    quotas: new Map(),
+    nodes: one(nodes),
+    ...more,
+  };
   const parts: string[] = [];
   for await (const part of backupText(source, told)) parts.push(part);
   return parts.join('');
@@ -61,6 +68,19 @@ describe('a backup', () => {
     expect(nodes[2]).toMatchObject({ container: true });
     expect(nodes[3]).toMatchObject({ ttlMs: 60_000 });
     expect(unread).toEqual(['/d']);
+  });
+
+  test('has each quota in the line of its znode, and says what it lacks', async () => {
+    const quota = 'count=5,bytes=9223372036854775807=;byteHardLimit=-1;countHardLimit=7';
+    const nodes = ['/kafka', '/kafka/a', '/kafka/b', '/kafka/c'].map((path) => node(path));
+    const text = await written(nodes, { quotas: new Map([['/kafka/b', quota]]) });
+    const found = await read(text);
+    expect(found.head.missing).toEqual([]);
+    expect(found.nodes.map((line) => line.quota)).toEqual([undefined, undefined, quota, undefined]);
+    expect(new Set(found.nodes.map(({ ctime }) => ctime))).toEqual(new Set([1_700_000_000_000]));
+    await expect(read(text.replace('count=5', 'count=five'))).rejects.toThrow('quota is not valid');
+    const { head } = await read(await written(nodes, { hasKinds: false, quotas: null }));
+    expect(head.missing).toEqual(['ttls', 'containers', 'quotas']);
   });
 
   test('is rejected if a byte is changed, a line is missing or it is truncated', async () => {

@@ -1,8 +1,10 @@
-import { expect, test } from 'vitest';
-import { backupFileName, surplusBackupsOf } from '@/lib/data/backup/folder';
-import { Random } from '../../../sim/random';
+import { readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { backupFileName, removeAbandoned } from '@/lib/data/backup/folder';
+import { removeDir, tempDir } from '../../../support/temp';
 
-/** File names of backups in a folder, and which backups retention deletes. */
+/** File names of backups in a folder, and the files that killed processes leave. */
 
 const owner = { cluster: 'prod', paths: ['/'], mark: '0a1b2c3d' };
 
@@ -16,18 +18,23 @@ test('names sort by time and are plain ASCII, whatever the paths', () => {
   expect(backupFileName(owner, at, false)).toMatch(/_incomplete\.jsonl\.gz$/);
 });
 
-test('retention always keeps the newest backups and the newest complete one', () => {
-  const random = new Random(7);
-  for (let round = 0; round < 2_000; round += 1) {
-    const files = Array.from({ length: random.int(0, 12) }, (_, at) => ({
-      at,
-      complete: random.chance(0.5),
-    }));
-    const keep = random.int(1, 6);
-    const gone = surplusBackupsOf(files, keep);
-    const left = files.filter((file) => !gone.includes(file));
-    expect(left.slice(0, keep)).toEqual(files.slice(0, keep));
-    expect(left.some(({ complete }) => complete)).toBe(files.some(({ complete }) => complete));
-    expect(left.length).toBeLessThanOrEqual(keep + 1);
-  }
+test('only the owner’s unfinished files that nobody has written to for an hour are removed', async () => {
+  const folder = await tempDir('abandoned');
+  onTestFinished(() => removeDir(folder));
+  const now = Date.now();
+  const make = (mark: string, minutes: number, ending: string): string => {
+    const at = now - minutes * 60_000;
+    const name = backupFileName({ ...owner, mark }, at, true) + ending;
+    writeFileSync(path.join(folder, name), '');
+    utimesSync(path.join(folder, name), new Date(at), new Date(at));
+    return name;
+  };
+  make(owner.mark, 61, '.1234abcd.part');
+  const others = [
+    make(owner.mark, 59, '.1234abcd.part'),
+    make('ffffffff', 61, '.1234abcd.part'),
+    make(owner.mark, 61, ''),
+  ];
+  await removeAbandoned(folder, owner.mark, now);
+  expect(readdirSync(folder).sort()).toEqual(others.sort());
 });

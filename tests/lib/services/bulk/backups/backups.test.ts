@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import * as file from '@/app/api/clusters/[cluster]/backups/[id]/files/[name]/route';
 import * as one from '@/app/api/clusters/[cluster]/backups/[id]/route';
 import * as all from '@/app/api/clusters/[cluster]/backups/route';
 import type { BackupSchedule, BackupSettings, BackupsResponse } from '@/lib/api/backups';
@@ -102,6 +103,32 @@ test('deletes the oldest backups after verifying a new one, and leaves other fil
   expect(third.files.map(({ name }) => name)).not.toContain(first.files[0]!.name);
   expect(third.files).toHaveLength(2);
   expect(readdirSync(folder)).toHaveLength(3);
+});
+
+test('keeps the last backup before a mass deletion across a restart, until the user deletes it', async () => {
+  const [good] = (await ended('config')).files;
+  expect(good).toMatchObject({ kept: null, missing: ['ttls', 'containers'] });
+  // Files are named by the second, so earlier names save waiting for the next one.
+  const age = (name: string, year: number): string => {
+    const aged = name.replace(/^\d{4}/, String(year));
+    renameSync(path.join(folder, name), path.join(folder, aged));
+    return aged;
+  };
+  const name = age(good!.name, 2000);
+  for (let index = 0; index < 30; index += 1) await client.delete(`/app/${index}`, -1);
+  const kept = { name, kept: { kind: 'deleted', nodesBefore: 31, nodesAfter: 1 } };
+  let schedule = await backUp('config');
+  expect(schedule.files).toMatchObject([{ kept: null }, kept]);
+  const data = path.join(dir, 'console');
+  await host.stop({ keptAs: data });
+  host = startServices([configured(server.port)], data);
+  for (const year of [2001, 2002]) {
+    age(schedule.files[0]!.name, year);
+    schedule = await backUp('config');
+  }
+  expect(schedule.files).toMatchObject([{ kept: null }, { kept: null }, kept]);
+  await callRoute(file.DELETE, 'DELETE', 'prod', { params: { id: schedule.id, name } });
+  expect(readdirSync(folder)).toHaveLength(2);
 });
 
 test('reports a failed backup with its reason and keeps the good backups', async () => {

@@ -1,0 +1,111 @@
+import { createReadStream } from 'node:fs';
+import { stat } from 'node:fs/promises';
+import path from 'node:path';
+import type { DataLoss } from '@/lib/api/backups';
+import { hourMs } from '@/lib/base/duration';
+import { BackupError } from '@/lib/data/backup/error';
+import { listBackups, parseBackupName, toFolderError } from '@/lib/data/backup/folder';
+import { missingPartsOf } from '@/lib/data/backup/format';
+import { checkBackup, type CheckedBackup } from '@/lib/data/backup/make';
+import { compareFiles } from '@/lib/data/backup/series';
+import { notedLossOf } from './backup-retention';
+import { lossText, partsText } from './backup-text';
+import type { LineOutput } from './output';
+import { counted } from './progress';
+
+/** `zkData check-backup`. An intact file is not a good backup if the cluster had lost its data when it was made. */
+
+export interface CheckOptions {
+  readonly maxAgeHours?: number;
+}
+
+interface IntactFile extends CheckedBackup {
+  readonly file: string;
+  /** Identifies the backups of the same server and paths. */
+  readonly mark: string | undefined;
+  /** The loss between this backup and the next one. */
+  readonly loss: DataLoss | null;
+}
+
+/** Newest first. */
+async function filesOf(location: string): Promise<string[]> {
+  try {
+    if (!(await stat(location)).isDirectory()) return [location];
+    return (await listBackups(location, null)).map(({ name }) => path.join(location, name));
+  } catch (error) {
+    throw toFolderError(error, location);
+  }
+}
+
+async function readIntact(file: string, newer: readonly IntactFile[]): Promise<IntactFile> {
+  const checked = await checkBackup(file);
+  const mark = parseBackupName(path.basename(file))?.mark;
+  const next = newer.findLast((one) => one.mark === mark);
+  const noted = await notedLossOf(file);
+  const loss = noted ?? (next ? await compareFiles({ open: createReadStream }, file, next.file) : null);
+  return { ...checked, file, mark, loss };
+}
+
+/** Returns the earlier backup from before a loss, if this one has at most half of its znodes. */
+function fullerThan(backup: IntactFile, all: readonly IntactFile[]): IntactFile | undefined {
+  return all
+    .slice(all.indexOf(backup) + 1)
+    .find(({ mark, loss }) => mark === backup.mark && loss !== null && backup.nodes * 2 <= loss.nodesBefore);
+}
+
+function describe({ file, head, nodes, unread, loss }: IntactFile): string {
+  const missing = missingPartsOf(head);
+  return [
+    `${file}: ${counted(nodes, 'znode')} of ${head.cluster}:${head.root}, made ${head.at}`,
+    ...(head.zxid === undefined ? [] : [`consistent at ${head.zxid}`]),
+    ...(unread === 0 ? [] : [`${counted(unread, 'znode')} could not be read`]),
+    ...(nodes + unread === 1 && head.root === '/' ? ['the tree is empty'] : []),
+    ...(missing.length === 0 ? [] : [`without ${partsText(missing)}`]),
+    ...(loss === null ? [] : [`the last one before ${lossText(loss)}`]),
+  ].join(', ');
+}
+
+/** Prints the intact files. Returns the number of series whose newest backup still lacks the lost data. */
+function report(intact: readonly IntactFile[], out: LineOutput): number {
+  for (const backup of intact)
+    out.line(`${fullerThan(backup, intact) === undefined ? 'good' : 'suspect'} ${describe(backup)}`);
+  const newest = intact.filter((backup) => intact.find(({ mark }) => mark === backup.mark) === backup);
+  const fuller = newest.flatMap((backup) => fullerThan(backup, intact) ?? []);
+  for (const { file } of fuller)
+    out.line(
+      `The newest backup lacks most of the data in ${file}. Restore that file. If the loss was intended, move it out of the folder, with any older ones.`,
+    );
+  return fuller.length;
+}
+
+/** Reads backups completely. Returns the number of damaged files, unrepaired losses and locations without a recent backup. */
+export async function runCheckBackup(
+  locations: readonly string[],
+  { maxAgeHours }: CheckOptions,
+  out: LineOutput,
+): Promise<number> {
+  let faults = 0;
+  for (const location of locations) {
+    const files = await filesOf(location);
+    const intact: IntactFile[] = [];
+    for (const file of files) {
+      try {
+        intact.push(await readIntact(file, intact));
+      } catch (error) {
+        if (!(error instanceof BackupError)) throw error;
+        faults += 1;
+        out.line(`damaged ${file}: ${error.message}`);
+        out.flush();
+      }
+    }
+    faults += report(intact, out);
+    if (files.length === 0) out.line(`${location} has no backup.`);
+    const newest = intact.reduce((most, { head }) => Math.max(most, Date.parse(head.at) || 0), 0);
+    const isOld = maxAgeHours !== undefined && Date.now() - newest > maxAgeHours * hourMs;
+    if (isOld && files.length > 0)
+      out.line(`${location} has no good backup of the last ${maxAgeHours} hours.`);
+    if (files.length === 0 || isOld) faults += 1;
+    out.flush();
+  }
+  return faults;
+}
