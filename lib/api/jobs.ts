@@ -95,6 +95,38 @@ export const planSkipReason = z.enum([
 ]);
 export type PlanSkipReason = z.infer<typeof planSkipReason>;
 
+/** Why a cleanup by age did not delete a child that was in its plan. */
+export const childSkipReason = z.enum([
+  'value',
+  'acl',
+  /** A child of the znode was created, even if it was deleted again. */
+  'children',
+  'deleted',
+  'recreated',
+  'duringPlan',
+  /** The job was stopped between two transactions of this child. */
+  'stopped',
+  /** The child needs several transactions, and the znode could not be restored after one of them. */
+  'notRestorable',
+  /** Members refused to delete the znode. It is also in `faults`. */
+  'failed',
+]);
+export type ChildSkipReason = z.infer<typeof childSkipReason>;
+
+/** `znode` is where the reason was found. `restored` counts znodes that the job had deleted, and created again. */
+const skippedChild = z.object({
+  path: z.string(),
+  why: childSkipReason,
+  znode: z.string(),
+  restored: z.int(),
+});
+export type SkippedChild = z.infer<typeof skippedChild>;
+export const skippedChildren = z.object({
+  children: z.int(),
+  znodes: z.int(),
+  listed: z.array(skippedChild),
+});
+
 /** Why undo cannot restore a znode that the plan changes or deletes. */
 export const irreversibleReason = z.enum(['unreadable', 'aclHidden', 'aclTooLong', 'tooLarge']);
 export type IrreversibleReason = z.infer<typeof irreversibleReason>;
@@ -138,6 +170,10 @@ export const jobView = z.object({
   restoredTo: epochMs.optional(),
   /** For `deleteChildren` with an age: the children that are older than `before`. `recent` counts the others. */
   cleanup: z.object({ before: epochMs, ageOf: childAge, recent: z.int() }).optional(),
+  /** The children that such a cleanup has skipped while it ran. They do not make it fail. */
+  skipped: skippedChildren.optional(),
+  /** The child that such a cleanup is deleting in several transactions. Stopping the job restores it. */
+  partialChild: z.string().optional(),
   /** Where the plan read the tree. Absent until it has begun to read. */
   ...treeOrigin.partial().shape,
   /** A later job undid this one. */
@@ -249,7 +285,7 @@ export const jobItemRow = z.object({
   seq: z.int(),
   op: z.enum(jobOps),
   path: z.string(),
-  state: z.enum(['pending', 'done', 'failed']),
+  state: z.enum(['pending', 'done', 'failed', 'skipped']),
   code: z.string().nullable(),
   message: z.string().nullable(),
 });

@@ -16,9 +16,8 @@ import { storedItemArgs } from './stored-job';
 export const stages: Readonly<Record<JobOp, number>> = { create: 0, set: 1, acl: 2, delete: 3 };
 export const stageSize = 2 ** 40;
 
-const pending = 0;
-const succeeded = 1;
-const failedState = 2;
+export const itemStates = { pending: 0, done: 1, failed: 2, skipped: 3 } as const;
+const { pending, done: succeeded, failed: failedState, skipped } = itemStates;
 /** Without the hint, SQLite would scan all items of a job, because they are already in order. */
 const byState = 'jobItems INDEXED BY jobItemsByState';
 /** The number of rows that are read or deleted at a time, so that other requests are served in between. */
@@ -29,6 +28,9 @@ export interface ItemArgs {
   readonly version?: number;
   /** The expected ACL version, for a delete. */
   readonly aversion?: number;
+  /** For a cleanup by age: these show whether a child was created since the plan, even if it is gone again. */
+  readonly cversion?: number;
+  readonly numChildren?: number;
   /** These zxids, in hex, identify the intended znode. */
   readonly czxid?: string;
   readonly mzxid?: string;
@@ -82,8 +84,8 @@ interface StoredItem {
   readonly data: Buffer | null;
 }
 
-const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHEN ${succeeded} THEN 'done' ELSE 'failed' END
-  AS state, code, message`;
+const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHEN ${succeeded} THEN 'done'
+  WHEN ${skipped} THEN 'skipped' ELSE 'failed' END AS state, code, message`;
 
 export interface ItemsQuery {
   /** Returns items after this sequence number. Omitted for the first page. */

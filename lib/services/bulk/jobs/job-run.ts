@@ -34,7 +34,7 @@ const chunkBytes = 4_000_000;
 /** Copies read their values when they run, so their chunks are limited by count. */
 const chunkCopies = 16;
 /** This many failed znodes indicate a general problem, so the job stops. */
-const faultsMax = 100;
+export const faultsMax = 100;
 
 /** A delete has no value and many fit in one transaction, so it costs members less than other changes. */
 export const deleteCost = 0.5;

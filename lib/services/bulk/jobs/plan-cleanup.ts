@@ -9,10 +9,11 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode, WalkPosition } from '@/lib/data/subtree/walk';
 import type { Stat } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
-import { isEphemeral } from '@/lib/protocol/owners';
+import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import { wideParentAdvice } from '@/lib/services/core/clusters/long-lists';
 import { requirePath } from '@/lib/services/core/clusters/views';
+import type { ItemArgs } from './job-items';
 import type { PlanBuilder } from './plan';
 import { TreeDeletes } from './tree-deletes';
 import { expectedReads } from './expected-reads';
@@ -21,7 +22,8 @@ import { requireExists, requireNotSystem } from './request-checks';
 
 /**
  * Plans to delete the children of a znode, and keeps the znode itself. With an age, a child is deleted with its whole
- * subtree or not at all. Memory use does not grow with the number of children.
+ * subtree or not at all, which cleanup/cleanup-run.ts ensures. Memory use does not grow with the number of
+ * children.
  */
 
 type CleanupRequest = JobRequestOf<'deleteChildren'>;
@@ -46,6 +48,12 @@ function rootOf(place: WalkPosition): string {
   let at = place;
   while (at.parent !== null) at = at.parent;
   return at.path;
+}
+
+/** What the run needs to notice a change anywhere in a child, to size its transactions, and to restore a znode. */
+function wholeChildArgs({ cversion, numChildren, dataLength, ephemeralOwner }: Stat): ItemArgs {
+  const kind = nodeKindOf(ephemeralOwner);
+  return { cversion, numChildren, reads: dataLength, ...(kind.kind !== 'persistent' && { kind }) };
 }
 
 class OldChildren {
@@ -155,7 +163,8 @@ async function planCleanup(
   plan.facts.expected = await expectedReads(cluster, [path], plan);
   const tree = await plan.treeOf(cluster);
   const { cleanup } = plan.facts;
-  const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, tree), plan);
+  const acls = await PlannedAcls.of(cluster, tree);
+  const deletes = new TreeDeletes(cluster, acls, plan, cleanup && wholeChildArgs);
   const old = cleanup === undefined ? null : new OldChildren(tree, path, cleanup, plan, deletes);
   for await (const nodes of tree.walk([path], { acl: true, ...(old !== null && { depth: 1 }) })) {
     plan.facts.read += nodes.length;

@@ -10,6 +10,7 @@ import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { JournalEntry } from '@/lib/services/core/journal/journal-store';
+import { lastingChangesOf } from './cleanup/lasting-changes';
 import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
@@ -73,10 +74,14 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
     return target;
   };
   const slice = new TimeSlice();
+  const isLasting = lastingChangesOf(job);
   for (let before = Number.MAX_SAFE_INTEGER; ;) {
     await slice.yieldIfDue();
     const changes = journal().jobItems(job, before, pageRows);
-    const items = changes.map((change) => itemOf(change, plan)).filter((item) => item !== null);
+    const items = changes
+      .filter(isLasting)
+      .map((change) => itemOf(change, plan))
+      .filter((item) => item !== null);
     // A move can have changes in two clusters, one after the other.
     while (items.length > 0) {
       const { cluster } = items[0]!;

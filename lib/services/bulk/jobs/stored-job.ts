@@ -45,6 +45,8 @@ export const storedError = jobView.shape.error;
 export const storedItemArgs = z.looseObject({
   version: z.int().optional(),
   aversion: z.int().optional(),
+  cversion: z.int().optional(),
+  numChildren: z.int().optional(),
   czxid: z.string().optional(),
   mzxid: z.string().optional(),
   acl: storedAcl.optional(),

@@ -5,6 +5,7 @@ import type { Acl, Stat } from '@/lib/protocol/data';
 import { isEphemeral } from '@/lib/protocol/owners';
 import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
+import type { ItemArgs } from './job-items';
 import { aclLoss, valueLoss } from './losses';
 import { zxidsOf, type Planned, type PlanBuilder } from './plan';
 
@@ -27,6 +28,7 @@ export class TreeDeletes {
     private readonly cluster: ClusterSettings,
     private readonly acls: PlannedAcls,
     private readonly plan: PlanBuilder,
+    private readonly moreArgs?: (stat: Stat) => ItemArgs,
   ) {}
 
   /** Plans to delete a znode unless its children are unknown, and counts its value and its owner. */
@@ -50,7 +52,12 @@ export class TreeDeletes {
     const isAllowed =
       parent === undefined ? await acls.parentAllows(path, 'DELETE') : acls.grants(parent.acl, 'DELETE');
     if (!isAllowed) plan.noteDenied(path);
-    const args = { version: stat.version, aversion: stat.aversion, ...zxidsOf(stat) };
+    const args = {
+      version: stat.version,
+      aversion: stat.aversion,
+      ...zxidsOf(stat),
+      ...this.moreArgs?.(stat),
+    };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);
     // Only its own session can create an ephemeral again, so it is not counted as a loss.
     const loss = isEphemeral(stat.ephemeralOwner) ? null : await this.lossOf(path, stat, acl);
