@@ -28,6 +28,8 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
   const { data, error, refetch } = useJobItem(cluster, job, seq);
   if (error !== null) return <ErrorNote error={error} onRetry={() => void refetch()} />;
   if (data === undefined) return <Skeleton className="h-16" />;
+  if (data.item.state === 'skipped') return <p className="text-ink-2">{t('childSkipped')}</p>;
+  if (data.item.code === 'NOT_RESTORED') return <p className="text-ink-2">{t('notRestored')}</p>;
   if (!data.isKnown) return <p className="text-ink-2">{t('notKept')}</p>;
   const { before, after, item, fault } = data;
   if (item.state === 'failed') return <p className="text-ink-2">{t('notDone')}</p>;

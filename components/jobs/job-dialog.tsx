@@ -30,7 +30,8 @@ export function JobDialog(props: JobDialogProps) {
   const showDoneToast = useDoneToast();
   const { view, step, error, plan, drop } = usePlannedJob(cluster.id, request, (done) => {
     showDoneToast(done);
-    onDone(done);
+    // The dialog stays open, because it names the skipped children.
+    if ((done.skipped?.children ?? 0) === 0) onDone(done);
   });
   const close = () => {
     drop();

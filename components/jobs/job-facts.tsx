@@ -198,6 +198,9 @@ function Summary({ view }: { readonly view: JobView }) {
   const { isDeletion, emptyText } = jobKindOf(view.kind);
   if (view.items === 0 && emptyText !== undefined) return <p className="font-medium">{t(emptyText)}</p>;
   if (view.items === 0) return <p className="font-medium">{t('nothing', { count: view.unchanged })}</p>;
+  // The plan's figures include the skipped children.
+  if (view.state === 'done' && (view.skipped?.children ?? 0) > 0)
+    return <p className="tnum font-semibold">{t('counts.delete', { state: 'over', count: view.done })}</p>;
   const bytes = formatBytes(view.bytes, locale);
   return (
     <p>

@@ -139,6 +139,7 @@ function Item({ item, withOp, isOpen, onOpen, children }: ItemProps) {
       <span className="min-w-0 font-mono text-xs break-all">
         <VisibleText text={item.path} />
       </span>
+      {item.state === 'skipped' && <span className="text-xs text-ink-3">{t('items.skipped')}</span>}
       {item.state === 'failed' && (
         <span className="text-xs text-danger-text">{`${item.code ?? ''}: ${item.message ?? ''}`}</span>
       )}

@@ -5,6 +5,7 @@ import { useDisplay } from '@/components/ui/display';
 import { formatDuration, formatNumber } from '@/lib/base/format';
 import type { JobView } from '@/lib/api/jobs';
 import { ProgressBar } from '@/components/ui/progress-bar';
+import { SkippedChildren } from './skipped-children';
 import { useFaultText } from './use-fault-text';
 
 /** Shorter durations are not worth showing. */
@@ -42,11 +43,14 @@ export function JobProgress({ view }: { readonly view: JobView }) {
           )}
         </p>
       )}
-      {view.items > 0 && <ProgressBar label={t('progress')} value={view.done} max={view.items} />}
+      {view.items > 0 && (
+        <ProgressBar label={t('progress')} value={view.done + (view.skipped?.znodes ?? 0)} max={view.items} />
+      )}
       <p role="status" className="tnum text-sm text-ink-2">
         {status}
         {view.state === 'running' && left !== null && ` · ${t('leftAtLeast', { time: left })}`}
       </p>
+      <SkippedChildren view={view} />
       {view.faults.length > 0 && (
         <ul aria-label={t('faults')} className="max-h-40 overflow-auto text-xs" tabIndex={0}>
           {view.faults.map((fault, index) => (

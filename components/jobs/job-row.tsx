@@ -75,6 +75,7 @@ function useDetail(view: JobView): string {
     isPartial
       ? t('progress', { done, count: items })
       : undoes === undefined && items > 1 && t('count', { count: items }),
+    (view.skipped?.children ?? 0) > 0 && t('skipped', { count: view.skipped!.children }),
     faultCount > 0 && t('faults', { count: faultCount }),
     approval?.asked.note ?? by.reason ?? proposal?.note,
   ]

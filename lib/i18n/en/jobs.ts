@@ -189,6 +189,9 @@ export const jobs = {
     },
     notKept: 'The history does not have the values of this change.',
     willSkip: 'This change will not be applied.',
+    skipped: 'skipped',
+    childSkipped: 'This znode is kept, because the job skipped the child that contains it.',
+    notRestored: 'This znode was deleted, and could not be restored. Fix the cause, and undo the job.',
     notDone: 'This change failed. The znode was not changed.',
   },
   proposal: {
@@ -315,6 +318,7 @@ export const jobs = {
     pointInTime: 'to {time}',
     count: '{count, plural, one {# change} other {# changes}}',
     progress: '{done, number} of {count, plural, one {# change} other {# changes}}',
+    skipped: '{count, plural, one {# child} other {# children}} skipped',
     faults: '{count, plural, one {# error} other {# errors}}',
     running: '{count, plural, one {# job} other {# jobs}} running',
     interrupted: '{count, plural, one {# job} other {# jobs}} interrupted',
@@ -360,12 +364,29 @@ export const jobs = {
       creation: 'An old child is deleted even if its subtree has changed recently.',
     },
     notes: {
-      old: 'Each child is deleted with its subtree. Children that are or contain ephemerals are kept. You review the plan first.',
+      old: 'Each child is deleted with its subtree. Children that are or contain ephemerals are kept, and so are those that change after the plan. You review the plan first.',
       all: 'Each child is deleted with its subtree, including ephemerals. The znode itself is kept. You review the plan first.',
     },
     before: { subtree: 'Unchanged since', creation: 'Created before' },
     recent: 'Newer children kept',
     nothing: 'There are no children to delete.',
+    skipped: '{count, plural, one {# child was} other {# children were}} skipped:',
+    moreSkipped: 'The report lists the others.',
+    skipWhy: {
+      value: 'The value of {znode} was changed after the plan.',
+      acl: 'The ACL of {znode} was changed after the plan.',
+      children: 'A child of {znode} was created after the plan.',
+      deleted: '{znode} was deleted after the plan.',
+      recreated: '{znode} was deleted and created again after the plan.',
+      duringPlan: 'It changed while the plan was made.',
+      stopped: 'The job was stopped during its deletion.',
+      notRestorable:
+        'It is too large for one transaction, and the console could not restore {znode} after a change. Use Delete subtree instead.',
+      failed: '{znode} could not be deleted.',
+    },
+    restored: '{count, plural, one {# deleted znode was} other {# deleted znodes were}} restored.',
+    partial:
+      '{path} may be partly deleted. Resume the job to finish it, or discard the job to restore the deleted znodes.',
   },
   menu: {
     copy: 'Copy or move',
