@@ -1,4 +1,12 @@
-import type { BackupDestination, DestinationEntry } from './backup-destinations';
+import type { z } from 'zod';
+import {
+  region,
+  webIdentityFields,
+  type AccessKeys,
+  type BackupDestination,
+  type DestinationEntry,
+  type WebIdentity,
+} from './backup-destinations';
 import type { ConfigIssueCollector } from './collector';
 import type { ConfigFile } from './file-schema';
 import { Secret } from './secret';
@@ -7,7 +15,10 @@ import { pemOf } from './tls';
 
 interface DestinationInputs extends SecretInputs {
   readonly file: { readonly name: string; readonly content: ConfigFile } | null;
+  readonly absolutePath: (name: string, from: 'file' | 'workingDirectory') => string;
 }
+
+const defaultRegion = 'us-east-1';
 
 /** `fetch` rejects other characters in a header, and its error would quote the key. */
 const keyError = (text: string): string | null =>
@@ -33,6 +44,79 @@ function checkNames({ file }: DestinationInputs, collect: ConfigIssueCollector):
   );
 }
 
+type Connection = Pick<BackupDestination, 'region' | 'credentials'>;
+
+function withKeys(
+  entry: DestinationEntry,
+  field: string,
+  inputs: DestinationInputs,
+  collect: ConfigIssueCollector,
+): Connection {
+  const read = (key: Exclude<keyof AccessKeys, 'kind'>) =>
+    new Secret(secretOf(entry[key]!, `${field}.${key}`, inputs, collect, keyError) ?? '');
+  return {
+    region: entry.region ?? defaultRegion,
+    credentials: {
+      kind: 'keys',
+      accessKeyId: read('accessKeyId'),
+      secretAccessKey: read('secretAccessKey'),
+      sessionToken: entry.sessionToken === undefined ? null : read('sessionToken'),
+    },
+  };
+}
+
+/** Only a bucket at Amazon has a default, so that a token for another provider is never sent there. */
+function amazonSts(endpoint: string, stsRegion: string): string | undefined {
+  const domain = /\.(amazonaws\.com(\.cn)?)$/.exec(new URL(endpoint).hostname)?.[1];
+  return domain && `https://sts.${stsRegion}.${domain}`;
+}
+
+function withWebIdentity(
+  entry: DestinationEntry,
+  field: string,
+  inputs: DestinationInputs,
+  collect: ConfigIssueCollector,
+): Connection {
+  const { env, absolutePath } = inputs;
+  const given = entry.webIdentity ?? {};
+  // Unlike other variables, these are checked without quoting them: a misplaced value could be the token.
+  const variable = (name: string, schema: z.ZodType<string>): string | undefined => {
+    const value = env[name] || undefined;
+    const message = value && schema.safeParse(value).error?.issues[0]?.message;
+    if (message) collect.faults.push({ source: name, field: '', message });
+    return value;
+  };
+  const missing = (key: string, name: string): string => {
+    const message = `is required without accessKeyId and secretAccessKey, unless ${name} is set`;
+    collect.faults.push({ source: inputs.file!.name, field: `${field}.webIdentity.${key}`, message });
+    return '';
+  };
+  const required = (key: 'roleArn' | 'tokenFile', name: string): string =>
+    given[key] ?? variable(name, webIdentityFields[key]) ?? missing(key, name);
+  const ownRegion = variable('AWS_REGION', region) ?? variable('AWS_DEFAULT_REGION', region);
+  const bucketRegion = entry.region ?? ownRegion ?? defaultRegion;
+  const stsEndpoint = given.stsEndpoint ?? variable('AWS_ENDPOINT_URL_STS', webIdentityFields.stsEndpoint);
+  const ca = given.ca ?? (stsEndpoint === undefined ? undefined : entry.ca);
+  const credentials: WebIdentity = {
+    kind: 'webIdentity',
+    roleArn: required('roleArn', 'AWS_ROLE_ARN'),
+    tokenFile: absolutePath(
+      required('tokenFile', 'AWS_WEB_IDENTITY_TOKEN_FILE'),
+      given.tokenFile === undefined ? 'workingDirectory' : 'file',
+    ),
+    sessionName:
+      given.sessionName ?? variable('AWS_ROLE_SESSION_NAME', webIdentityFields.sessionName) ?? 'zoodeck',
+    sts: {
+      url:
+        stsEndpoint ??
+        amazonSts(entry.endpoint, ownRegion ?? bucketRegion) ??
+        missing('stsEndpoint', 'AWS_ENDPOINT_URL_STS'),
+      ca: pemOf({ ca }, given.ca === undefined ? field : `${field}.webIdentity`, inputs, collect).ca,
+    },
+  };
+  return { region: bucketRegion, credentials };
+}
+
 export function destinationsOf(
   inputs: DestinationInputs,
   collect: ConfigIssueCollector,
@@ -40,21 +124,16 @@ export function destinationsOf(
   checkNames(inputs, collect);
   return (inputs.file?.content.backupDestinations ?? []).map((entry, index) => {
     const field = `backupDestinations[${index}]`;
-    const read = (key: string, reference: DestinationEntry['accessKeyId']) =>
-      new Secret(secretOf(reference, `${field}.${key}`, inputs, collect, keyError) ?? '');
-    const { name, region, bucket, sessionToken } = entry;
+    const { name, bucket } = entry;
     const { protocol, host } = new URL(entry.endpoint);
     const prefix = (entry.prefix ?? '').replace(/^\/|\/$/g, '');
     return {
       name,
       url: entry.pathStyle ? `${protocol}//${host}/${bucket}` : `${protocol}//${bucket}.${host}`,
-      region,
       bucket,
       prefix: prefix === '' ? '' : `${prefix}/`,
       ca: pemOf({ ca: entry.ca }, field, inputs, collect).ca,
-      accessKeyId: read('accessKeyId', entry.accessKeyId),
-      secretAccessKey: read('secretAccessKey', entry.secretAccessKey),
-      sessionToken: sessionToken === undefined ? null : read('sessionToken', sessionToken),
+      ...(entry.accessKeyId === undefined ? withWebIdentity : withKeys)(entry, field, inputs, collect),
       encryption: entry.encryption ?? null,
       kmsKeyId: entry.kmsKeyId ?? null,
       timeoutMs: entry.timeoutSeconds * 1_000,

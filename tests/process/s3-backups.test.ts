@@ -240,6 +240,8 @@ test('roles and masks apply to backups in a bucket, and a form can only choose a
   for (const more of [
     { destination: 'elsewhere' },
     { destination: 'offsite', bucket: 'other' },
+    { destination: 'offsite', endpoint: `http://127.0.0.1:${s3.port}` },
+    { destination: 'offsite', webIdentity: { stsEndpoint: `http://127.0.0.1:${s3.port}` } },
     { folder: own.folder },
     {},
   ])

@@ -25,3 +25,11 @@ export function destinationWith(
   });
   return settings.backupDestinations![0]!;
 }
+
+/** Resolves a destination without keys. Its only variables are `env`, so those of the test's process never apply. */
+export function keylessDestination(entry: object, env: Record<string, string>, ca = ''): BackupDestination {
+  const text = JSON.stringify({ backupDestinations: [{ name: 'offsite', bucket: 'backups', ...entry }] });
+  const file = { name: 'zoodeck.yaml', content: parseConfigFile('zoodeck.yaml', text) };
+  const inputs = { options: {}, env, file, readText: () => ca, absolutePath: (path: string) => path };
+  return resolveConfig(inputs).settings.backupDestinations![0]!;
+}

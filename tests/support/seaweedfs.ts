@@ -29,7 +29,8 @@ const portOptions = [
   ...['master', 'volume', 'filer'].flatMap((part) => [`${part}.port`, `${part}.port.grpc`]),
 ];
 
-export async function startSeaweedFs(): Promise<S3Server> {
+/** `iam` configures its STS, which listens on the same ports. */
+export async function startSeaweedFs(iam?: object): Promise<S3Server> {
   const home = await tempDir('seaweedfs');
   const ports = await freePorts(portOptions.length);
   const [port, tlsPort] = ports as [number, number];
@@ -49,6 +50,7 @@ export async function startSeaweedFs(): Promise<S3Server> {
     ...portOptions.map((option, index) => `-${option}=${ports[index]}`),
     ...['filer', 's3'].map((part) => `-${part}.localSocket=${path.join(home, `${part}.sock`)}`),
     `-s3.config=${file('s3.json', JSON.stringify({ identities }))}`,
+    ...(iam === undefined ? [] : [`-s3.iam.config=${file('iam.json', JSON.stringify(iam))}`]),
     `-s3.cert.file=${file('cert.pem', memberPem)}`,
     `-s3.key.file=${file('key.pem', memberKey)}`,
   ];

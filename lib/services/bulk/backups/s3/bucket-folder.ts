@@ -9,9 +9,11 @@ import { perCluster } from '@/lib/config/per-cluster';
 import { parseBackupName, type StoredBackup } from '@/lib/data/backup/folder';
 import type { BackupHead } from '@/lib/data/backup/format';
 import { backupHeadOf } from '@/lib/data/backup/read';
+import type { BucketAccess } from './client';
 import { findDestination, keyPrefixOf } from './destinations';
 import { storageError } from './errors';
-import { deleteObject, listObjects, readObject, uploadObject, type UploadWork } from './objects';
+import { deleteObject, listObjects, readObject } from './objects';
+import { uploadObject, type UploadWork } from './upload-object';
 
 /** The backups of one cluster at one destination. The bucket is listed only for a page or a backup, and never at rest. */
 
@@ -41,6 +43,7 @@ export class BucketFolder {
   private readonly edits = new Map<string, BucketBackup | null>();
   private readonly heads = new Map<string, Pick<BackupHead, 'root' | 'zxid'> | null>();
   private headsPausedUntil = 0;
+  private readonly access: BucketAccess = { destination: () => this.destination };
 
   constructor(
     private settings: BackupDestination,
@@ -69,7 +72,7 @@ export class BucketFolder {
     if (this.pending !== null) return this.pending;
     const { destination } = this;
     this.edits.clear();
-    this.pending = listObjects(destination, this.keyOf(''))
+    this.pending = listObjects(this.access, this.keyOf(''))
       .then(
         (sizes) => this.replace(sizes),
         (error: unknown) => {
@@ -110,7 +113,7 @@ export class BucketFolder {
     else this.known?.set(name, file);
   }
 
-  /** The library's own errors may quote a response. */
+  /** An unexpected error may quote a response. */
   private asStorageError(error: unknown): Error {
     if (isApiError(error)) return error;
     const code = (error as NodeJS.ErrnoException).code ?? (error as Error).name;
@@ -120,15 +123,15 @@ export class BucketFolder {
 
   async upload(path: string, file: StoredBackup, work: Omit<UploadWork, 'destination'>): Promise<void> {
     const { name, bytes } = file;
-    await uploadObject(path, this.keyOf(name), { ...work, destination: () => this.destination }).catch(
-      (error: unknown) => Promise.reject(this.asStorageError(error)),
+    await uploadObject(path, this.keyOf(name), { ...work, ...this.access }).catch((error: unknown) =>
+      Promise.reject(this.asStorageError(error)),
     );
     this.note(name, { name, bytes, ...parseBackupName(name)! });
   }
 
   async read(name: string, bytes?: number): Promise<Readable> {
     try {
-      return await readObject(this.destination, this.keyOf(name), { bytes });
+      return await readObject(this.access, this.keyOf(name), bytes);
     } catch (error) {
       if (isApiError(error, 'UNKNOWN_BACKUP')) this.note(name, null);
       throw error;
@@ -136,7 +139,7 @@ export class BucketFolder {
   }
 
   async remove(name: string): Promise<void> {
-    await deleteObject(this.destination, this.keyOf(name));
+    await deleteObject(this.access, this.keyOf(name));
     this.note(name, null);
   }
 

@@ -1,99 +1,118 @@
 import 'server-only';
 import { setTimeout as delay } from 'node:timers/promises';
-import { S3mini } from 's3mini';
-import { EnvHttpProxyAgent, fetch, type RequestInit } from 'undici';
-import { isApiError } from '@/lib/api/errors';
-import { trustOptions } from '@/lib/client/authorities';
-import type { BackupDestination } from '@/lib/config/backup-destinations';
-import { errorCodeIn, isConnectionLost, networkError, refusalError, storageError } from './errors';
+import { AwsV4Signer } from 'aws4fetch';
+import type { AccessKeys, BackupDestination } from '@/lib/config/backup-destinations';
+import { discardKeys, keysOf } from './credentials';
+import { isTransient, notLikeS3, refusalError, storageError, TransientError } from './errors';
+import { exchange, type ByteRange, type HttpRequest, type Reply } from './http';
 
-/** Creates S3 clients whose requests time out, survive brief failures, and fail with an ApiError that has no secrets. */
+/** Sends signed requests to a bucket. They survive transient errors, and fail with an ApiError that has no secrets. */
 
-const retryDelaysMs = [200, 1_000];
-const connectMaxMs = 10_000;
+const briefDelaysMs = [200, 1_000];
+/** Long enough for a server's restart, and for a reload that brings a new session token. */
+const patientDelaysMs = [...briefDelaysMs, 3_000, 7_000];
+const timeoutsMax = 3;
 
-/** Idle connections close by themselves, so the agent of replaced settings needs no cleanup. */
-const agents = new WeakMap<BackupDestination, EnvHttpProxyAgent>();
-
-function agentOf(destination: BackupDestination): EnvHttpProxyAgent {
-  const { ca, timeoutMs } = destination;
-  if (!agents.has(destination)) {
-    const trust = {
-      ...trustOptions(ca === null ? undefined : [ca]),
-      timeout: Math.min(timeoutMs, connectMaxMs),
-    };
-    const timeouts = { headersTimeout: timeoutMs, bodyTimeout: timeoutMs };
-    agents.set(
-      destination,
-      new EnvHttpProxyAgent({ connect: trust, requestTls: trust, proxyTls: trustOptions(), ...timeouts }),
-    );
-  }
-  return agents.get(destination)!;
+export interface BucketAccess {
+  /** Called for each attempt, because keys may rotate during a long transfer. */
+  readonly destination: () => BackupDestination;
+  readonly signal?: AbortSignal;
+  /** Retries for longer, because a failure would lose a transfer and no page waits. */
+  readonly isPatient?: boolean;
+  /** Lowers the destination's timeout. */
+  readonly timeoutMaxMs?: number;
 }
 
-/** Returns null if the request should be repeated. */
-async function attempt(destination: BackupDestination, url: string, init: RequestInit, mayRetry: boolean) {
-  const { method = 'GET' } = init;
-  try {
-    const response = await fetch(url, { ...init, redirect: 'manual', dispatcher: agentOf(destination) });
-    const { status, headers, ok } = response;
-    const isListing = new URL(url).searchParams.has('list-type');
-    if (ok && method === 'GET' && !isListing) return response;
-    const body = await response.text();
-    // The request that completes an upload can fail with status 200.
-    if (!ok || errorCodeIn(body) !== null) {
-      if (mayRetry && (ok || status >= 500 || status === 429)) return null;
-      throw refusalError(destination, { method, status, headers, body });
-    }
-    // Any other page would look like an empty bucket.
-    if (isListing && !body.includes('</ListBucketResult>'))
-      throw storageError(destination, 'the server does not respond like S3; check endpoint and pathStyle');
-    // s3mini knows only named entities.
-    const text = body.replaceAll('&#39;', '&apos;').replaceAll('&#34;', '&quot;');
-    return new Response(text === '' ? null : text, { status, headers: { etag: headers.get('etag') ?? '' } });
-  } catch (error) {
-    if (isApiError(error)) throw error;
-    if (mayRetry && isConnectionLost(error)) return null;
-    throw networkError(destination, error);
-  }
+export interface S3Request {
+  readonly method: 'GET' | 'PUT' | 'POST' | 'DELETE';
+  /** Empty for the bucket itself. */
+  readonly key: string;
+  readonly query?: Readonly<Record<string, string>>;
+  readonly headers?: Readonly<Record<string, string>>;
+  readonly body?: Buffer | string;
+  readonly range?: ByteRange;
+  /** Error codes that are returned to the caller instead of thrown. */
+  readonly tolerated?: readonly string[];
+  /** Recognizes a whole reply. A proxy can cut one without an error, or send its own page. */
+  readonly isComplete?: (reply: Reply) => boolean;
 }
 
-async function send(destination: BackupDestination, url: string, init: RequestInit) {
-  for (let retries = 0; ; retries += 1) {
-    const response = await attempt(destination, url, init, retries < retryDelaysMs.length);
-    if (response !== null) return response;
-    await delay(retryDelaysMs[retries]);
-  }
-}
+export const endsDocument = (root: string) => (reply: Reply) => reply.body.includes(`</${root}>`);
 
-interface Signer {
-  _sign(method: string, key: string, query: object, headers: Record<string, string>): unknown;
-  _buildCanonicalQueryString(query: object): string;
-}
+/** The strict form of RFC 3986, which signatures use. */
+const encode = (text: string): string =>
+  encodeURIComponent(text).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
 
-/** s3mini has no option for session tokens, and signs five characters of a query without the escapes that S3 expects. */
-function completeSigner(signer: Signer, { sessionToken }: BackupDestination): void {
-  const sign = signer._sign.bind(signer);
-  const queryOf = signer._buildCanonicalQueryString.bind(signer);
-  const token: Record<string, string> =
-    sessionToken === null ? {} : { 'x-amz-security-token': sessionToken.reveal() };
-  signer._sign = (method, key, query, headers) => sign(method, key, query, { ...headers, ...token });
-  signer._buildCanonicalQueryString = (query) =>
-    queryOf(query).replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);
-}
-
-export function s3Client(destination: BackupDestination, signal?: AbortSignal): S3mini {
-  const client = new S3mini({
-    endpoint: destination.url,
+async function signed(
+  destination: BackupDestination,
+  keys: AccessKeys,
+  { method, key, query = {}, headers, body, range }: S3Request,
+): Promise<Omit<HttpRequest, 'timeoutMs'>> {
+  const search = Object.entries(query).map(([name, value]) => `${name}=${encode(value)}`);
+  const path = key.split('/').map(encode).join('/');
+  const url = `${destination.url}/${path}${search.length === 0 ? '' : `?${search.join('&')}`}`;
+  const signature = await new AwsV4Signer({
+    method,
+    url,
+    headers,
+    service: 's3',
     region: destination.region,
-    accessKeyId: destination.accessKeyId.reveal(),
-    secretAccessKey: destination.secretAccessKey.reveal(),
-    fetch: (url, init) => {
-      const { method, headers, body } = init as RequestInit & { headers: Record<string, string> };
-      const request = { method, body, signal, headers: { ...headers, 'accept-encoding': 'identity' } };
-      return send(destination, url as string, request) as Promise<Response>;
-    },
+    accessKeyId: keys.accessKeyId.reveal(),
+    secretAccessKey: keys.secretAccessKey.reveal(),
+    sessionToken: keys.sessionToken?.reveal(),
+  }).sign();
+  // With a range, `fetch` itself asks for the unchanged bytes.
+  const unsigned: Record<string, string> =
+    range === undefined
+      ? { 'accept-encoding': 'identity' }
+      : { range: `bytes=${range.from}-${range.from + range.bytes - 1}` };
+  return { url, method, body, range, headers: { ...Object.fromEntries(signature.headers), ...unsigned } };
+}
+
+/** Servers report expired keys with various codes, and some only with AccessDenied. */
+const rejectsKeys = ({ status, code }: Reply): boolean =>
+  status === 401 || status === 403 || /Token/.test(code ?? '');
+
+async function attempt(
+  access: BucketAccess,
+  request: S3Request,
+  mayReplaceKeys: () => boolean,
+): Promise<Reply> {
+  const { signal, timeoutMaxMs = Infinity } = access;
+  const destination = access.destination();
+  const keys = await keysOf(destination, signal);
+  const timeoutMs = Math.min(destination.timeoutMs, timeoutMaxMs);
+  const reply = await exchange(destination, destination, {
+    ...(await signed(destination, keys, request)),
+    timeoutMs,
+    signal,
   });
-  completeSigner(client as unknown as Signer, destination);
-  return client;
+  if (reply.status < 300 && reply.code === null) {
+    if (request.isComplete?.(reply) ?? true) return reply;
+    throw new TransientError(storageError(destination, notLikeS3));
+  }
+  if (request.tolerated?.includes(reply.code ?? '')) return reply;
+  const failure = refusalError(destination, request.method, reply);
+  const hasOtherKeys = destination.credentials.kind === 'webIdentity' || access.destination() !== destination;
+  if (hasOtherKeys && rejectsKeys(reply) && mayReplaceKeys()) discardKeys(destination, keys);
+  else if (!isTransient(reply)) throw failure;
+  throw new TransientError(failure);
+}
+
+/** Each attempt gets current keys and a new signature, and includes reading the reply. */
+export async function send(access: BucketAccess, request: S3Request): Promise<Reply> {
+  const delaysMs = access.isPatient === true ? patientDelaysMs : briefDelaysMs;
+  let timeouts = 0;
+  let rejections = 0;
+  for (let retries = 0; ; retries += 1) {
+    try {
+      return await attempt(access, request, () => (rejections += 1) === 1);
+    } catch (error) {
+      if (!(error instanceof TransientError)) throw error;
+      if (error.isTimeout) timeouts += 1;
+      if (retries === delaysMs.length || timeouts === timeoutsMax) throw error.failure;
+      // The jitter keeps schedules that were throttled together from returning together.
+      await delay(delaysMs[retries]! * (0.9 + Math.random() / 5), undefined, { signal: access.signal });
+    }
+  }
 }

@@ -2,16 +2,18 @@ import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'nod
 import type { AddressInfo } from 'node:net';
 import { inspect } from 'node:util';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { listObjects, uploadObject } from '@/lib/services/bulk/backups/s3/objects';
-import { destinationWith } from '../../../../support/backup-destination';
+import type { BackupDestination } from '@/lib/config/backup-destinations';
+import { listObjects } from '@/lib/services/bulk/backups/s3/objects';
+import { uploadObject } from '@/lib/services/bulk/backups/s3/upload-object';
+import { destinationWith, keylessDestination } from '../../../../support/backup-destination';
 import { freePort } from '../../../../support/ports';
 
 /** The configuration of destinations, and responses that SeaweedFS cannot produce. */
 const requests: { method: string; headers: IncomingHttpHeaders }[] = [];
-let respond: (response: ServerResponse) => void;
+let respond: (response: ServerResponse, url: string) => void;
 const server = createServer((request, response) => {
   requests.push({ method: request.method!, headers: request.headers });
-  request.resume().on('end', () => respond(response));
+  request.resume().on('end', () => respond(response, request.url!));
 });
 let endpoint: string;
 beforeAll(async () => {
@@ -58,19 +60,22 @@ test('failures are explained without quoting the server', async () => {
     [307, { location: `${endpoint}/elsewhere` }, '', 'redirects'],
     [200, {}, '<html>Log in</html>', 'does not respond like S3'],
   ];
-  for (const [status, headers, body, reason] of cases) {
-    respond = (response) => response.writeHead(status, headers).end(body);
-    const failure = await listObjects(destinationWith({ endpoint }), 'c/').catch((cause: unknown) =>
-      inspect(cause),
-    );
+  respond = (response, url) => {
+    const [status, headers, body] = cases[Number(/prefix=(\d+)/.exec(url)?.[1])] ?? [];
+    if (status !== undefined) response.writeHead(status, headers).end(body);
+  };
+  const expectFailure = async (destination: BackupDestination, folder: string, reason: string) => {
+    const failure = await listObjects({ destination: () => destination }, folder).catch(inspect);
     expect(failure).toContain(reason);
     expect(failure).not.toMatch(/KEYID|session-token/);
-  }
-  respond = () => undefined;
-  const slow = { ...destinationWith({ endpoint }), timeoutMs: 50 };
-  await expect(listObjects(slow, 'c/')).rejects.toThrow(/did not respond within|CONNECT_TIMEOUT/);
+  };
+  const destination = destinationWith({ endpoint });
   const closed = destinationWith({ endpoint: `http://127.0.0.1:${await freePort()}` });
-  await expect(listObjects(closed, 'c/')).rejects.toThrow('is unreachable (ECONNREFUSED)');
+  await Promise.all([
+    ...cases.map(([, , , reason], index) => expectFailure(destination, `${index}/`, reason)),
+    expectFailure({ ...destination, timeoutMs: 50 }, 'silent/', 'did not respond within 0.05 s'),
+    expectFailure(closed, 'c/', 'is unreachable (ECONNREFUSED)'),
+  ]);
 });
 
 test('an upload signs its token and encryption headers, retries, and is deleted if verification fails', async () => {
@@ -90,9 +95,59 @@ test('an upload signs its token and encryption headers, retries, and is deleted 
   await expect(uploadObject(import.meta.filename, 'c/file', work)).rejects.toThrow(
     'differs from the original',
   );
-  expect(requests.map(({ method }) => method)).toEqual(['PUT', 'PUT', 'GET', 'DELETE']);
+  expect(requests.map(({ method }) => method)).toEqual(['PUT', 'PUT', 'GET', 'PUT', 'GET', 'DELETE']);
   for (const { headers } of requests) expect(headers['x-amz-security-token']).toBe('session-token');
   expect(requests[0]!.headers.authorization).toMatch(
     /SignedHeaders=content-md5;.*x-amz-security-token;x-amz-server-side-encryption;x-amz-server-side-encryption-aws-kms-key-id,/,
   );
+});
+
+const podVariables = { AWS_ROLE_ARN: 'arn:aws:iam::1:role/pod', AWS_WEB_IDENTITY_TOKEN_FILE: '/token' };
+
+test('a destination without keys takes its web identity from the file, or else from the variables of EKS', () => {
+  const env = {
+    ...podVariables,
+    AWS_REGION: 'eu-west-1',
+    AWS_ROLE_SESSION_NAME: 'pod',
+    AWS_ENDPOINT_URL_STS: endpoint,
+  };
+  expect(keylessDestination({ endpoint }, env)).toMatchObject({
+    region: 'eu-west-1',
+    credentials: {
+      roleArn: env.AWS_ROLE_ARN,
+      tokenFile: '/token',
+      sessionName: 'pod',
+      sts: { url: endpoint },
+    },
+  });
+  const own = { roleArn: 'arn:minio:iam:::role/own', tokenFile: '/own', sessionName: 'own' };
+  const webIdentity = { ...own, stsEndpoint: `${endpoint}/sts` };
+  expect(keylessDestination({ endpoint, region: 'home', webIdentity }, env)).toMatchObject({
+    region: 'home',
+    credentials: { ...own, sts: { url: `${endpoint}/sts` } },
+  });
+  const keys = { accessKeyId: { secretFile: 'id' }, secretAccessKey: { secretFile: 'key' } };
+  expect(keylessDestination({ endpoint, ...keys }, env, 'text')).toMatchObject({
+    region: 'us-east-1',
+    credentials: { kind: 'keys' },
+  });
+});
+
+test('an incomplete web identity is an error in the settings, and has no fallback', () => {
+  const env = { ...podVariables, AWS_ENDPOINT_URL_STS: endpoint };
+  const cases: [object, Record<string, string>, string][] = [
+    [{}, { ...env, AWS_ROLE_ARN: '' }, 'roleArn: is required without accessKeyId and secretAccessKey'],
+    [{}, { ...env, AWS_WEB_IDENTITY_TOKEN_FILE: '' }, 'unless AWS_WEB_IDENTITY_TOKEN_FILE is set'],
+    [{}, podVariables, 'unless AWS_ENDPOINT_URL_STS is set'],
+    [{}, { ...env, AWS_ROLE_ARN: 'the-token' }, 'AWS_ROLE_ARN: must be an ARN'],
+    [{}, { ...env, AWS_REGION: 'x.invalid/' }, 'AWS_REGION: must be a region'],
+    [{}, { ...env, AWS_ENDPOINT_URL_STS: `${endpoint}/?the-token` }, 'without a query'],
+    [{ accessKeyId: { secretEnv: 'ID' } }, env, 'secretAccessKey: is required'],
+    [{ sessionToken: { secretEnv: 'ID' }, webIdentity: {} }, env, 'cannot be combined'],
+  ];
+  for (const [entry, variables, message] of cases) {
+    const resolve = () => keylessDestination({ endpoint, ...entry }, variables);
+    expect(resolve).toThrow(message);
+    expect(resolve).not.toThrow('the-token');
+  }
 });

@@ -1,0 +1,175 @@
+import 'server-only';
+import { createHash } from 'node:crypto';
+import { open, type FileHandle } from 'node:fs/promises';
+import { posix } from 'node:path';
+import { isApiError } from '@/lib/api/errors';
+import type { BackupDestination } from '@/lib/config/backup-destinations';
+import { consoleHost } from '@/lib/config/host';
+import { parseBackupName } from '@/lib/data/backup/folder';
+import { endsDocument, send, type BucketAccess } from './client';
+import { storageError } from './errors';
+import { partBytes, type Reply } from './http';
+import { deleteObject, rangesOf } from './objects';
+import { elementsOf, escapeXml, textOf } from './xml';
+
+/** Uploads a file, and verifies it by reading it back. Memory holds one part at a time. */
+
+const partsMax = 10_000;
+const uploadsMax = 2;
+const cleanupMs = 5_000;
+
+export interface UploadWork extends Pick<BucketAccess, 'destination'> {
+  readonly signal: AbortSignal;
+  readonly onSent: (bytes: number) => void;
+}
+
+interface Upload extends UploadWork, Omit<BucketAccess, 'signal'> {
+  readonly file: FileHandle;
+  readonly size: number;
+  readonly key: string;
+}
+
+const objectHeadersOf = ({ encryption, kmsKeyId }: BackupDestination): Record<string, string> => ({
+  'content-type': 'application/gzip',
+  ...(encryption !== null && { 'x-amz-server-side-encryption': encryption }),
+  ...(kmsKeyId !== null && { 'x-amz-server-side-encryption-aws-kms-key-id': kmsKeyId }),
+});
+
+/** The server rejects a body that does not match. */
+const digestOf = (part: Buffer) => ({ 'content-md5': createHash('md5').update(part).digest('base64') });
+
+async function* partsOf({ file, size, destination, signal }: Upload): AsyncGenerator<Buffer, void> {
+  const buffer = Buffer.alloc(Math.min(size, Math.max(partBytes, Math.ceil(size / partsMax))));
+  for (let at = 0; at < size; at += buffer.length) {
+    signal.throwIfAborted();
+    const part = buffer.subarray(0, size - at);
+    const { bytesRead } = await file.read(part, 0, part.length, at);
+    if (bytesRead < part.length) throw storageError(destination(), 'the local file could not be read');
+    yield part;
+  }
+}
+
+async function hashOf(parts: AsyncIterable<Buffer>): Promise<string> {
+  const hash = createHash('sha256');
+  for await (const part of parts) hash.update(part);
+  return hash.digest('hex');
+}
+
+/** Returns false if the server did not confirm the upload. Only reading the object shows whether it is there. */
+async function sendParts(upload: Upload, uploadId: string): Promise<boolean> {
+  const { key } = upload;
+  const parts: string[] = [];
+  let sent = 0;
+  for await (const body of partsOf(upload)) {
+    const partNumber = String(parts.length + 1);
+    const { code, headers } = await send(upload, {
+      method: 'PUT',
+      key,
+      query: { partNumber, uploadId },
+      headers: digestOf(body),
+      body,
+      tolerated: ['NoSuchUpload'],
+      isComplete: (reply) => reply.headers.get('etag') !== null,
+    });
+    if (code !== null) return false;
+    parts.push(
+      `<Part><PartNumber>${partNumber}</PartNumber><ETag>${escapeXml(headers.get('etag')!)}</ETag></Part>`,
+    );
+    upload.onSent((sent += body.length));
+  }
+  const { code } = await send(upload, {
+    method: 'POST',
+    key,
+    query: { uploadId },
+    headers: { 'content-type': 'application/xml' },
+    body: `<CompleteMultipartUpload>${parts.join('')}</CompleteMultipartUpload>`,
+    // The repeat of a request whose reply was lost gets the first. A delayed copy of a part can change its ETag.
+    tolerated: ['NoSuchUpload', 'InvalidPart'],
+    isComplete: endsDocument('CompleteMultipartUploadResult'),
+  });
+  return code === null;
+}
+
+const markOf = (key: string): string | undefined => parseBackupName(posix.basename(key))?.mark;
+
+/**
+ * Aborts the open upload, and those of the same schedule whose ids are unknown: after a lost reply, an outage or a
+ * killed console. A schedule makes one upload at a time, and no other console has its mark. Never rejects.
+ */
+async function abortUploads({ key, destination, signal }: Upload, openId: string | null): Promise<void> {
+  const deadline = signal.aborted ? AbortSignal.timeout(cleanupMs) : undefined;
+  const access = { destination, signal: deadline, timeoutMaxMs: cleanupMs };
+  const abort = (of: string, uploadId: string): Promise<Reply> =>
+    send(access, { method: 'DELETE', key: of, query: { uploadId }, tolerated: ['NoSuchUpload'] });
+  const folder = posix.dirname(key);
+  const isOwn = (other: string): boolean =>
+    other === key ||
+    (posix.dirname(other) === folder && markOf(key) !== undefined && markOf(other) === markOf(key));
+  try {
+    if (openId !== null) await abort(key, openId);
+    // MinIO lists only the uploads of an exact key.
+    for (const prefix of [key, `${folder}/`]) {
+      const isComplete = endsDocument('ListMultipartUploadsResult');
+      const { body } = await send(access, {
+        method: 'GET',
+        key: '',
+        query: { uploads: '', prefix },
+        isComplete,
+      });
+      for (const found of elementsOf(body.toString(), 'Upload'))
+        if (isOwn(textOf(found, 'Key'))) await abort(textOf(found, 'Key'), textOf(found, 'UploadId'));
+    }
+  } catch (error) {
+    const fields = { event: 'uploadsNotAborted', reason: isApiError(error) ? error.message : 'timeout' };
+    consoleHost().log.warn(fields, 'incomplete multipart uploads may remain in a bucket');
+  }
+}
+
+/** The object appears only when all of it has arrived. */
+async function sendFile(upload: Upload): Promise<void> {
+  const { key, size } = upload;
+  const headers = objectHeadersOf(upload.destination());
+  if (size <= partBytes) {
+    for await (const body of partsOf(upload))
+      await send(upload, { method: 'PUT', key, headers: { ...headers, ...digestOf(body) }, body });
+    return upload.onSent(size);
+  }
+  let openId: string | null = null;
+  try {
+    const idOf = ({ body }: Reply): string => textOf(body.toString(), 'UploadId');
+    const isComplete = (reply: Reply): boolean => idOf(reply) !== '';
+    openId = idOf(await send(upload, { method: 'POST', key, query: { uploads: '' }, headers, isComplete }));
+    if (await sendParts(upload, openId)) openId = null;
+  } finally {
+    await abortUploads(upload, openId);
+  }
+}
+
+/** Returns null if the bucket has no such object. */
+const storedHashOf = (upload: Upload): Promise<string | null> =>
+  hashOf(rangesOf(upload, upload.key, upload.size + 1)).catch((error: unknown) => {
+    if (isApiError(error, 'UNKNOWN_BACKUP')) return null;
+    throw error;
+  });
+
+/** An object that is missing or differs from the file is uploaded once more. If it still differs, it is deleted. */
+export async function uploadObject(path: string, key: string, work: UploadWork): Promise<void> {
+  const file = await open(path);
+  try {
+    const upload: Upload = { ...work, file, key, size: (await file.stat()).size, isPatient: true };
+    const original = await hashOf(partsOf(upload));
+    let stored: string | null = null;
+    for (let uploads = 0; uploads < uploadsMax; uploads += 1) {
+      await sendFile(upload);
+      stored = await storedHashOf(upload);
+      if (stored === original) return;
+    }
+    if (stored === null) throw storageError(work.destination(), 'the server did not keep the uploaded file');
+    await deleteObject({ destination: work.destination }, key).catch(() => undefined);
+    throw storageError(work.destination(), 'the uploaded file differs from the original');
+  } catch (error) {
+    throw work.signal.aborted ? storageError(work.destination(), 'the upload was stopped') : error;
+  } finally {
+    await file.close();
+  }
+}
