@@ -117,6 +117,22 @@ test.each<readonly [string, object, readonly string[]]>([
   expect(JSON.stringify(manifests)).not.toContain('subPath');
 });
 
+test('only the console gets the service account, which the chart creates on request', async () => {
+  const annotations = { 'eks.amazonaws.com/role-arn': 'arn:aws:iam::123456789012:role/zoodeck' };
+  const cases: [object, string | undefined, object[]][] = [
+    [{}, undefined, []],
+    [{ name: 'existing' }, 'existing', []],
+    [{ create: true, annotations }, 'zoodeck', [{ metadata: { name: 'zoodeck', annotations } }]],
+  ];
+  for (const [serviceAccount, name, created] of cases) {
+    const manifests = await render({ console: { serviceAccount } });
+    const accountOf = (set: string): unknown =>
+      Reflect.get(statefulSetOf(manifests, set).spec.template.spec, 'serviceAccountName');
+    expect([accountOf('zoodeck'), accountOf(ensembleName)]).toEqual([name, undefined]);
+    expect(manifests.filter(({ kind }) => kind === 'ServiceAccount')).toMatchObject(created);
+  }
+});
+
 test('chart values reach zoodeck.yaml, zoo.cfg and the Ingress', async () => {
   const manifests = await render(everything);
   const settings = consoleSettings(manifests);

@@ -27,6 +27,13 @@ console:
   ensembleCluster: {}
   # Names of existing Secrets. Each key becomes the file /etc/zoodeck/secrets/NAME/KEY, for secretFile and tls.
   existingSecrets: []
+  # For backups in S3 with a web identity. Without `create` and `name`, the pod uses the namespace's default account.
+  serviceAccount:
+    create: false
+    # The name of an existing account, or of the created one. That has the console's name by default.
+    name: ''
+    # For the created account, such as eks.amazonaws.com/role-arn.
+    annotations: {}
 
   service:
     type: ClusterIP

@@ -24,6 +24,9 @@ spec:
         {{- merge (dict "checksum/restart-settings" (include "zoodeck.console.restartChecksum" .)) ($console.podAnnotations | default dict) | toYaml | nindent 8 }}
     spec:
       {{- include "zoodeck.podSettings" $this | nindent 6 }}
+      {{- with include "zoodeck.console.serviceAccountName" . }}
+      serviceAccountName: {{ quote . }}
+      {{- end }}
       containers:
         - name: zoodeck
           {{- include "zoodeck.containerSettings" $this | nindent 10 }}
