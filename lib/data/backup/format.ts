@@ -37,9 +37,11 @@ export const backupHead = z.object({
 });
 export type BackupHead = z.infer<typeof backupHead>;
 
-/** A file that does not say what it lacks is from a release that saved none of these parts. */
-export const missingPartsOf = ({ missing }: Pick<BackupHead, 'missing'>): readonly BackupPart[] =>
-  missing ?? backupParts;
+/** Earlier releases saved none of these parts, and did not say so. Another program may have written some: `found`. */
+export const missingPartsOf = (
+  { missing }: Pick<BackupHead, 'missing'>,
+  found: ReadonlySet<BackupPart> = new Set(),
+): readonly BackupPart[] => missing ?? backupParts.filter((part) => !found.has(part));
 
 export const backupNode = z.object({
   path: z.string(),
@@ -63,6 +65,12 @@ export const backupNode = z.object({
   ctime: z.number().optional(),
 });
 export type BackupNode = z.infer<typeof backupNode>;
+
+/** Adds the parts that a znode's line shows its file to have. */
+export function noteParts({ container, ttlMs, quota }: BackupNode, found: Set<BackupPart>): void {
+  if (container === true || ttlMs !== undefined) found.add('ttls').add('containers');
+  if (quota !== undefined) found.add('quotas');
+}
 
 export const backupUnread = z.object({ path: z.string(), unread: z.literal(true) });
 

@@ -1,7 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import type { BackupNode } from '@/lib/data/backup/format';
+import type { BackupPart } from '@/lib/api/backups';
+import { missingPartsOf, noteParts, type BackupNode } from '@/lib/data/backup/format';
 import { isBackup, openBackup } from '@/lib/data/backup/read';
 import type { Chunks } from '@/lib/data/backup/text-lines';
 import { isTtlMs } from '@/lib/protocol/owners';
@@ -21,7 +22,11 @@ export interface ImportPart extends Partial<Pick<ParsedImport, 'deletes' | 'left
   readonly nodes: readonly { readonly node: ImportNode; readonly line?: number }[];
   readonly unread?: readonly string[];
   /** Only in the last part. */
-  readonly end?: { readonly isBackup: boolean; readonly isUnreadKnown: boolean };
+  readonly end?: {
+    readonly isBackup: boolean;
+    readonly isUnreadKnown: boolean;
+    readonly missing?: readonly BackupPart[];
+  };
 }
 
 export const chunksOf = (file: ImportFile): Chunks =>
@@ -53,7 +58,9 @@ function* inParts(nodes: ImportPart['nodes']): Generator<ImportPart> {
 
 async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
   const backup = await openBackup(chunksOf(file));
+  const parts = new Set<BackupPart>();
   for await (const { nodes, unread } of backup.batches) {
+    for (const { node } of nodes) noteParts(node, parts);
     yield* inParts(
       nodes.map(({ node, line }) => ({
         line,
@@ -62,13 +69,15 @@ async function* backupParts(file: ImportFile): AsyncGenerator<ImportPart> {
           data: node.data === null ? null : Buffer.from(node.data, 'base64'),
           acl: node.acl,
           ...(node.cversion !== undefined && { cversion: node.cversion }),
+          ...(node.quota !== undefined && { quota: node.quota }),
           ...kindOf(node, line),
         },
       })),
     );
     if (unread.length > 0) yield { nodes: [], unread: unread.map((one) => checkedPath(one)) };
   }
-  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.isUnreadKnown() } };
+  const missing = missingPartsOf(backup.head, parts);
+  yield { nodes: [], end: { isBackup: true, isUnreadKnown: backup.isUnreadKnown(), missing } };
 }
 
 export async function* importParts(file: ImportFile, options: ParseOptions): AsyncGenerator<ImportPart> {

@@ -16,6 +16,8 @@ export interface ImportNode {
   readonly isNot?: 'ephemeral' | 'masked' | 'damaged';
   /** Absent for a plain persistent znode. */
   readonly kind?: NodeKind;
+  /** The text of its quota's limits. */
+  readonly quota?: string;
   /** The cversion of the saved znode, which numbered its sequential children. */
   readonly cversion?: number;
   /** A folder is created if it is missing, and never changed. */

@@ -13,6 +13,7 @@ import { failureText } from '@/lib/shell/text';
 import { openClusterClient, type ClusterClientHandle, type ClusterClientOptions } from './cluster-client';
 import type { LineOutput } from './output';
 import { counted, Progress } from './progress';
+import { ExpiringParents, RestoredKinds } from './restore-kinds';
 import {
   create,
   differenceOf,
@@ -25,6 +26,7 @@ import {
 import { RestoredParents } from './restore-parents';
 import { printParentsPlan, printParentsResult } from './restore-parents-text';
 import { Selection, SourceCounters, Tally } from './restore-plan';
+import { RestoredQuotas } from './restore-quotas';
 import { printResult, printPlan, type Done, type Found } from './restore-text';
 
 /**
@@ -52,11 +54,14 @@ class Restore {
   private readonly progress = new Progress();
   readonly failures = new Tally<string>();
   readonly parents: RestoredParents;
+  readonly kinds = new RestoredKinds();
+  private readonly expiring = new ExpiringParents();
 
   constructor(
     private readonly file: string,
     private readonly cluster: ClusterClientHandle,
     private readonly options: RestoreOptions,
+    private readonly quotas: RestoredQuotas,
   ) {
     this.parents = new RestoredParents(cluster);
   }
@@ -105,6 +110,8 @@ class Restore {
       const kinds = batch.map((one, index) => this.classify(one, live[index] ?? null));
       batch.forEach(({ path, node }, index) => {
         found.add(kinds[index]!, path);
+        this.kinds.note(path, node, kinds[index] === 'create');
+        this.quotas.note(path, node.quota);
         if (kinds[index] === 'create' && node.acl === null) found.add('openAcl', path);
       });
       seen += batch.length;
@@ -134,8 +141,11 @@ class Restore {
   /** Existing znodes go first, because a new ACL may be what allows their children. */
   private async put(batch: readonly RestoreItem[], readsFirst: boolean): Promise<Map<RestoreItem, Done>> {
     const done = new Map<RestoreItem, Done>();
-    const attempt = async (work: (client: ZooKeeperClient, one: RestoreItem) => Promise<Done | null>) => {
-      const left = batch.filter((one) => !done.has(one));
+    const attempt = async (
+      work: (client: ZooKeeperClient, one: RestoreItem) => Promise<Done | null>,
+      items = batch,
+    ) => {
+      const left = items.filter((one) => !done.has(one));
       const results = await this.each(left, (client, one) =>
         work(client, one).catch((error: unknown) => {
           if (!isKeeperError(error)) throw error;
@@ -148,11 +158,24 @@ class Restore {
       });
     };
     if (readsFirst) await attempt((client, one) => this.update(client, one));
-    await attempt(async (client, one) =>
+    const { expiring } = this;
+    const createOne = async (client: ZooKeeperClient, one: RestoreItem): Promise<Done> =>
       (await this.tryCreate(client, one.path, this.asWritten(one)))
         ? 'created'
-        : ((await this.update(client, one)) ?? 'differs'),
+        : ((await this.update(client, one)) ?? 'differs');
+    for (const one of batch) expiring.add(one.path, this.asWritten(one));
+    await attempt((client, one) =>
+      createOne(client, one).catch((error: unknown) => {
+        if (isKeeperError(error, 'NONODE') && !expiring.isEmpty) return null;
+        throw error;
+      }),
     );
+    const createAgain = async (client: ZooKeeperClient, one: RestoreItem): Promise<Done> =>
+      (await expiring.createWithParents(client, one.path, this.asWritten(one)))
+        ? 'created'
+        : createOne(client, one);
+    for (const one of batch) if (!done.has(one)) await attempt(createAgain, [one]);
+    expiring.keepAbove(batch.at(-1)!.path);
     return done;
   }
 
@@ -168,7 +191,8 @@ class Restore {
     return 'replaced';
   }
 
-  private asWritten({ path, node }: RestoreItem): BackupNode {
+  private asWritten({ path, node: saved }: RestoreItem): BackupNode {
+    const node = this.kinds.asWritten(saved);
     if (node.acl === null) return node;
     const acl = this.parents.aclFor(path, node.acl);
     return acl === node.acl ? node : { ...node, acl: aclView(aclOf(acl)) };
@@ -214,7 +238,8 @@ class Restore {
 export async function runRestore(file: string, options: RestoreOptions, out: LineOutput): Promise<number> {
   const cluster = openClusterClient(options, options.dryRun === true);
   try {
-    const restore = new Restore(file, cluster, options);
+    const quotas = new RestoredQuotas(cluster, options, out);
+    const restore = new Restore(file, cluster, options, quotas);
     const head = await restore.head();
     const target = options.to ?? head.root;
     const fault = pathError(target);
@@ -225,9 +250,11 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
     const found = await restore.plan(target);
     const overwrite = options.overwrite === true;
     printPlan(found, overwrite, out);
-    const broken = printParentsPlan(await restore.parents.plan(options.counterLimit), out);
+    await restore.kinds.plan(head, options.dryRun === true ? null : cluster, out);
+    await quotas.plan();
+    const broken = printParentsPlan(await restore.parents.plan(options.counterLimit), out) + quotas.leftOut;
     out.flush();
-    const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs'));
+    const conflicts = found.of('ofSession') + (overwrite ? 0 : found.of('differs')) + quotas.conflicts;
     if (conflicts > 0) {
       out.line(
         `Nothing was changed. ${overwrite ? 'End the sessions' : 'Use --overwrite to replace them'}, or choose another path with --to.`,
@@ -235,13 +262,15 @@ export async function runRestore(file: string, options: RestoreOptions, out: Lin
       return conflicts;
     }
     if (options.dryRun === true) return broken;
+    const notRaised = await quotas.apply('early');
     const done = await restore.run(target, found);
     printResult(done, restore.failures, out);
     out.flush();
     const unfinished = printParentsResult(await restore.parents.finish(), out);
+    const notSet = notRaised + (await quotas.apply('late'));
     // A value that could not be compared may still need to be replaced.
     const hidden = overwrite ? done.of('hidden') : 0;
-    return done.of('failed') + done.of('differs') + hidden + broken + unfinished;
+    return done.of('failed') + done.of('differs') + hidden + broken + unfinished + notSet;
   } catch (error) {
     if (error instanceof BackupError) throw new StorageError(`${file} cannot be restored: ${error.message}.`);
     throw isKeeperError(error) ? new StorageError(failureText(error)) : error;

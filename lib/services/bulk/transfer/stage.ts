@@ -1,6 +1,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import path from 'node:path';
+import type { BackupPart } from '@/lib/api/backups';
 import type { PlanSkipReason } from '@/lib/api/jobs';
 import { BackupError } from '@/lib/data/backup/error';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
@@ -30,6 +31,8 @@ export interface StagedImport {
   readonly left: readonly { readonly path: string; readonly why: PlanSkipReason }[];
   /** Whether the file has no ACLs at all, like most files of other programs. */
   readonly lacksAcls: boolean;
+  /** What a backup lacks. Empty for the files of other programs. */
+  readonly missing: readonly BackupPart[];
 }
 
 async function stage(
@@ -41,7 +44,12 @@ async function stage(
   const subtree = new FileSubtree(options.subtree ?? '/');
   const { name, keepTop = false, asItIs } = options;
   const slice = new TimeSlice();
-  const found = { deletes: [] as string[], left: [] as StagedImport['left'], lacksAcls: false };
+  const found = {
+    deletes: [] as string[],
+    left: [] as StagedImport['left'],
+    lacksAcls: false,
+    missing: [] as StagedImport['missing'],
+  };
   let [hasNodes, hasAcls] = [false, false];
   for await (const part of parseFile('importParts', { file, options: { name, keepTop, asItIs } })) {
     const nodes = part.nodes.flatMap((one) => subtree.take(one.node).map((node) => ({ ...one, node })));
@@ -57,6 +65,7 @@ async function stage(
       subtree.requireFound(hasNodes, staging.isNamedUnread(''));
       found.deletes = subtree.takeTrees(part.deletes ?? []);
       found.left = (part.left ?? []).flatMap((one) => subtree.take(one));
+      found.missing = part.end.missing ?? [];
       found.lacksAcls = !part.end.isBackup && hasNodes && !hasAcls;
     }
     if (cancelled()) break;

@@ -36,6 +36,7 @@ const endOf = (at: string): string => `${keyOf(at)}\u0002`;
 const storedDetails = z.looseObject({
   isNot: z.enum(['ephemeral', 'masked', 'damaged']).optional(),
   kind: storedNodeKind.optional(),
+  quota: z.string().optional(),
   cversion: z.number().optional(),
   isFolder: z.literal(true).optional(),
 });

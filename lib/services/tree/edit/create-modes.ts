@@ -5,8 +5,8 @@ import { hasOperation, kindOfVersion, knowledgeOf } from '@/lib/client/capabilit
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { singleton } from '@/lib/config/singleton';
-import { openAcl } from '@/lib/protocol/data';
-import { isKeeperError, KeeperError } from '@/lib/protocol/errors';
+import { probeCreateMode } from '@/lib/data/subtree/create-probe';
+import { KeeperError } from '@/lib/protocol/errors';
 import { type Op, ops } from '@/lib/protocol/ops';
 import { isEphemeral } from '@/lib/protocol/owners';
 import { requireVisible } from '@/lib/services/core/access/visibility';
@@ -20,12 +20,6 @@ import { readParentAcl } from './parent-acl';
 /** The zoo.cfg line that enables TTL znodes. Every member needs it, both Apache's and ours. */
 export const enableTtl = 'extendedTypesEnabled=true';
 
-/**
- * Creating this path always fails, because of the null character. A member that supports the mode rejects the name, and
- * any other rejects the mode, which leaves only a failed transaction in the log. TTL support is always probed, because
- * no four-letter word reports it. Containers are probed only if a member's version is unknown or too old.
- */
-const impossiblePath = '/\0';
 const rememberedMs = 300_000;
 
 type Probed = 'container' | 'persistentWithTtl';
@@ -52,17 +46,12 @@ async function supports(cluster: ClusterSettings, client: ZooKeeperClient, mode:
   const key = `${cluster.id} ${client.status.member} ${mode}`;
   const remembered = known().get(key);
   if (remembered !== undefined) return remembered;
-  let supported = true;
-  try {
-    await client.create(impossiblePath, null, openAcl, mode, 1_000);
-  } catch (error) {
-    if (!(error instanceof Error) || error.name !== 'KeeperError') throw error;
-    supported = !isKeeperError(error, 'UNIMPLEMENTED');
-  }
+  const supported = await probeCreateMode(client, mode);
   known().set(key, supported);
   return supported;
 }
 
+/** TTL support is always probed. Containers are probed only if a member's version is unknown or too old. */
 export async function canCreate(
   cluster: ClusterSettings,
   client: ZooKeeperClient,

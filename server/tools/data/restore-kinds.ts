@@ -1,0 +1,100 @@
+import type { BackupPart } from '@/lib/api/backups';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { missingPartsOf, noteParts, type BackupHead, type BackupNode } from '@/lib/data/backup/format';
+import { probeCreateMode } from '@/lib/data/subtree/create-probe';
+import { aclOf } from '@/lib/protocol/acl';
+import { openAcl } from '@/lib/protocol/data';
+import type { MultiOp } from '@/lib/protocol/multi';
+import { isWithin, parentPath } from '@/lib/protocol/path';
+import { createFlags } from '@/lib/protocol/proto';
+import { missingLines } from './backup-text';
+import type { ClusterClientHandle } from './cluster-client';
+import type { LineOutput } from './output';
+import { counted } from './progress';
+import { dataOf, readLiveZnode } from './restore-node';
+import { Tally } from './restore-plan';
+
+/** The containers and TTL znodes of `zkData restore`. They become persistent if the members cannot create them. */
+
+type Mode = 'container' | 'persistentWithTtl';
+
+const texts: Readonly<Record<Mode, readonly [noun: string, need: string]>> = {
+  container: ['container', 'ZooKeeper 3.5 or later'],
+  persistentWithTtl: ['TTL znode', 'extendedTypesEnabled=true'],
+};
+
+const modeOf = ({ container, ttlMs }: BackupNode): Mode | null =>
+  ttlMs !== undefined ? 'persistentWithTtl' : container === true ? 'container' : null;
+
+export class RestoredKinds {
+  private readonly created = new Tally<Mode>();
+  private readonly unsupported = new Set<Mode>();
+  private readonly parts = new Set<BackupPart>();
+
+  note(path: string, node: BackupNode, isCreated: boolean): void {
+    const mode = modeOf(node);
+    noteParts(node, this.parts);
+    if (mode !== null && isCreated) this.created.add(mode, path);
+  }
+
+  /** Prints the plan. A dry run has no `cluster`, because only a failed write shows what the members support. */
+  async plan(head: BackupHead, cluster: ClusterClientHandle | null, out: LineOutput): Promise<void> {
+    for (const mode of this.created.kinds()) {
+      const isSupported = await cluster?.run((client) => probeCreateMode(client, mode));
+      if (isSupported === false) this.unsupported.add(mode);
+      const [noun, need] = texts[mode];
+      const fate =
+        isSupported === undefined
+          ? `to create, as persistent unless the members have ${need}`
+          : isSupported
+            ? 'to create'
+            : `to create as persistent, because the members lack ${need}`;
+      out.line(`  ${counted(this.created.of(mode), noun)} ${fate}: ${this.created.names(mode)}`);
+    }
+    for (const line of missingLines(missingPartsOf(head, this.parts))) out.line(`  ${line}`);
+  }
+
+  asWritten(node: BackupNode): BackupNode {
+    const mode = modeOf(node);
+    return mode !== null && this.unsupported.has(mode)
+      ? { ...node, container: undefined, ttlMs: undefined }
+      : node;
+  }
+}
+
+function creationOf(path: string, node: BackupNode): MultiOp {
+  const fields = { path, data: dataOf(node), acl: node.acl === null ? [...openAcl] : aclOf(node.acl) };
+  if (node.ttlMs !== undefined)
+    return { op: 'createTTL', ...fields, flags: createFlags.persistentWithTtl, ttl: BigInt(node.ttlMs) };
+  if (node.container === true) return { op: 'createContainer', ...fields, flags: createFlags.container };
+  return { op: 'create', ...fields, flags: createFlags.persistent };
+}
+
+/** Members may delete a restored container or TTL znode before its first child arrives. It is then created again. */
+export class ExpiringParents {
+  private readonly nodes = new Map<string, BackupNode>();
+
+  add(path: string, node: BackupNode): void {
+    if (modeOf(node) !== null) this.nodes.set(path, node);
+  }
+
+  /** Forgets the znodes whose subtrees are finished. Files with these kinds are in depth-first order. */
+  keepAbove(last: string): void {
+    for (const path of this.nodes.keys()) if (!isWithin(last, path)) this.nodes.delete(path);
+  }
+
+  get isEmpty(): boolean {
+    return this.nodes.size === 0;
+  }
+
+  /** Creates a znode in one transaction with its expired ancestors. Returns false if it has none. */
+  async createWithParents(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
+    const creates = [creationOf(path, node)];
+    for (let at = parentPath(path); at !== '/' && this.nodes.has(at); at = parentPath(at)) {
+      if ((await readLiveZnode(client, at)) !== null) break;
+      creates.unshift(creationOf(at, this.nodes.get(at)!));
+    }
+    if (creates.length > 1) await client.multi(creates);
+    return creates.length > 1;
+  }
+}
