@@ -169,4 +169,10 @@ export const journalMigrations: readonly string[] = [
    CREATE TABLE backupLosses (
      mark TEXT NOT NULL, file TEXT NOT NULL, loss TEXT, PRIMARY KEY (mark, file)
    ) WITHOUT ROWID;`,
+  // The progress of a cleanup by age, and the znodes of a child that it deletes in several transactions.
+  `ALTER TABLE jobs ADD COLUMN cleanup TEXT;
+   CREATE TABLE savedZnodes (
+     job TEXT NOT NULL, seq INTEGER NOT NULL, acl TEXT NOT NULL, counter INTEGER NOT NULL, data BLOB, PRIMARY KEY (job, seq)
+   );
+   CREATE TRIGGER dropSavedZnodes AFTER DELETE ON jobs BEGIN DELETE FROM savedZnodes WHERE job = old.id; END;`,
 ];

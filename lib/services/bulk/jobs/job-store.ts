@@ -6,6 +6,7 @@ import { clock } from '@/lib/config/clock';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { storedActor } from '@/lib/services/core/access/stored-actor';
 
+import { CleanupStore } from './cleanup/cleanup-store';
 import { JobItems } from './job-items';
 import type { Db } from '@/lib/store/sqlite/driver';
 import { storedError, storedFacts } from './stored-job';
@@ -157,6 +158,10 @@ export class JobStore {
   counts(job: string): Counts {
     const row = this.db.prepare('SELECT items, done, faults FROM jobs WHERE id = ?').get(job);
     return (row as Counts | undefined) ?? { items: 0, done: 0, faults: 0 };
+  }
+
+  cleanupOf(job: string): CleanupStore {
+    return new CleanupStore(this.db, job);
   }
 
   private prune(): void {

@@ -22,6 +22,8 @@ import { needsLogin } from '@/lib/services/core/access/person';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
 import { clusterChanged } from '@/lib/services/core/probes/changed';
 import { decide, noteApproval, applyApprovalRule, applyNewApprovalRules } from './approval';
+import { CleanupRun } from './cleanup/cleanup-run';
+import type { CleanupStore } from './cleanup/cleanup-store';
 import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
 import { undoneEntryOf } from './job-origin';
@@ -284,8 +286,11 @@ async function work(
     return known.get(id) ?? current;
   };
   let ended: JobRecord;
+  let cleanup: CleanupStore | undefined;
   try {
-    const run = new JobRun({ job, store, clusterOf, cancelled: () => active.stopAsked });
+    const context = { job, store, clusterOf, cancelled: () => active.stopAsked };
+    cleanup = job.facts.cleanup && store.cleanupOf(job.id);
+    const run = cleanup === undefined ? new JobRun(context) : new CleanupRun(context, cleanup);
     ended = { ...job, state: await asJournaled(sent, () => run.run()) };
   } catch (error) {
     ended = {
@@ -294,7 +299,10 @@ async function work(
       error: jobErrorOf(cluster, job, error),
     };
   }
-  if (active.isInterrupted && ended.state === 'cancelled') ended = { ...ended, state: 'interrupted' };
+  // A partly deleted child needs attention, unless its cluster is gone.
+  const isUnfinished = Boolean(cleanup?.progress.partial) && ended.error?.code !== 'CLUSTER_REPLACED';
+  if ((active.isInterrupted || isUnfinished) && ended.state === 'cancelled')
+    ended = { ...ended, state: 'interrupted' };
   try {
     saveJob(store, ended);
     settleHead(store, ended, sent);
@@ -320,18 +328,27 @@ function settleHead(store: JobStore, { id, head, state }: JobRecord, sent?: Jour
     state === 'done' || (raced > 0 && applied === items)
       ? { outcome: 'done' }
       : { outcome: 'failed', message: `${applied} of ${items} znodes; ${state}.` };
-  const note = raced > 0 && { code: lostRace.code };
+  const { children } = store.cleanupOf(id).progress.skipped;
+  const skips = { code: 'CHILDREN_SKIPPED', message: `Skipped children: ${children}.` };
+  const note = raced > 0 ? { code: lostRace.code } : children > 0 && state === 'done' && skips;
   journalSafely((journal) => journal.settle(head, { ...result, ...note, items: applied, sent }));
 }
 
-/** Stops a job after the current chunk, or cancels one that is not running. Applied changes are not undone. */
+/**
+ * Stops a job after the current chunk, or cancels one that is not running. Applied changes are not undone, except that a
+ * cleanup by age restores a partly deleted child.
+ */
 export function stopJob(cluster: ClusterSettings, id: string): JobView {
   const job = findJob(cluster, id);
   requireControl(job);
   const { store, busy } = jobs();
   const active = busy.get(id);
   if (active !== undefined) active.stopAsked = true;
-  else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
+  else if (job.state === 'interrupted' && store.cleanupOf(id).progress.partial !== null) {
+    requireChanges(job, currentActor());
+    begin(cluster, job, currentActor());
+    busy.get(id)!.stopAsked = true;
+  } else if (job.state === 'planned' || job.state === 'interrupted' || job.state === 'waiting') {
     const cancelled: JobRecord = { ...job, state: 'cancelled' };
     store.put(cancelled);
     settleHead(store, cancelled);

@@ -84,8 +84,13 @@ export function viewOf(job: JobRecord): JobView {
   const { items, done, faults } = store.counts(job.id);
   const { author: _, ...facts } = planning().get(job.id)?.facts ?? job.facts;
   const access = currentPermissions(job.cluster);
+  const cleanup = facts.cleanup && store.cleanupOf(job.id).progress;
+  const left = items - done - faults - (cleanup?.skipped.znodes ?? 0);
+  const partialChild = cleanup?.partial?.path;
   return {
     ...facts,
+    ...(cleanup !== undefined && { skipped: cleanup.skipped }),
+    ...(partialChild !== undefined && { partialChild }),
     // A quota above the caller's subtree also counts other users' znodes.
     quotas: facts.quotas.filter(({ path }) => access.below('read', path)),
     ...(facts.undoes !== undefined && { undoes: visibleScope(job, facts.undoes) }),
@@ -99,12 +104,12 @@ export function viewOf(job: JobRecord): JobView {
     items,
     done,
     faultCount: faults,
-    leastSeconds: leastSecondsOf(items - done - faults, facts.ops.delete),
+    leastSeconds: leastSecondsOf(left, facts.ops.delete),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
     isOwn: isOwnJob(job),
     isUndone: job.head !== null && journal().undoneBy(job.cluster, job.head) !== null,
-    resumable: isResumable(job) && done + faults < items,
+    resumable: isResumable(job) && (left > 0 || partialChild !== undefined),
     sample: store.items.sample(job.id, jobListedMax),
     faults: store.items.faults(job.id, jobListedMax),
   };

@@ -99,7 +99,10 @@ test('a cleanup lists what it keeps, skips znodes changed after planning, and ca
     '/q/held aboveStaying',
   ]);
   await client.setData('/q/late', Buffer.from('in use'), -1);
-  expect(await run(view, 'q')).toMatchObject({ done: 3, faults: [{ path: '/q/late' }] });
+  expect(await run(view, 'q')).toMatchObject({
+    ...{ state: 'done', done: 3, faults: [] },
+    skipped: { children: 1, listed: [{ path: '/q/late', why: 'value' }] },
+  });
   expect(await childrenOf('/q')).toEqual(['busy', 'held', 'late', 'new']);
   expect(await run(await plan({ kind: 'restore', job: view.id }))).toMatchObject({ state: 'done', done: 3 });
   expect((await client.getData('/q/old/a')).value.data?.toString()).toBe('a');

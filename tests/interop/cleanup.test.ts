@@ -1,0 +1,175 @@
+import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import * as job from '@/app/api/clusters/[cluster]/jobs/[id]/route';
+import type { JobView } from '@/lib/api/jobs';
+import type { ZooKeeperClient } from '@/lib/client/client';
+import { openAcl, permissions } from '@/lib/protocol/data';
+import { journal } from '@/lib/services/core/journal/journal';
+import { cleanupOf, contentsOf, journaledDeletes, raceCleanup, smallLimit, table } from '../support/cleanups';
+import { connectTo } from '../support/connect';
+import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
+import { plan, run } from '../support/import-jobs';
+import { startInterceptor, type Interceptor } from '../support/intercept';
+import { inLongTier } from '../support/matrix';
+import { startMember, type Member } from '../support/member';
+import { plant } from '../support/plant';
+
+// Cleanups by age on Apache's server. It accepts 40,000 bytes, which only the cluster `unaware` exceeds.
+let member: Member;
+let proxy: Interceptor;
+let host: ServicesHost;
+let client: ZooKeeperClient;
+
+beforeAll(async () => {
+  member = await startMember('apache', { flags: ['-Djute.maxbuffer=40000'] });
+  proxy = await startInterceptor(member.port);
+  host = startServices([
+    cluster('c', [proxy.port], smallLimit),
+    cluster('unaware', [proxy.port], { juteMaxBuffer: 1_000_000 }),
+    cluster('chroot', [proxy.port], { ...smallLimit, chroot: `/${'long'.repeat(20)}` }),
+  ]);
+  client = connectTo(member.port);
+});
+afterEach(() => void (proxy.before = null));
+afterAll(async () => {
+  await client?.close();
+  await host?.stop();
+  await proxy?.stop();
+  await member?.stop();
+});
+
+/** Acts once, directly before the nth transaction. */
+function beforeTransaction(number: number, act: () => Promise<unknown>): void {
+  let left = number;
+  proxy.before = async ({ isTransaction }) => void (isTransaction && (left -= 1) === 0 && (await act()));
+}
+
+const without = (permission: number) => [{ ...openAcl[0]!, perms: permissions.ALL & ~permission }];
+const childrenOf = async (path: string) => (await client.getChildren(path)).value.children.sort();
+
+async function race(from: number, count: number): Promise<void> {
+  const ended: JobView[] = [];
+  for (let seed = from; seed < from + count; seed += 1)
+    ended.push(await raceCleanup(client, proxy, { seed, losses: seed % 3 }));
+  expect(ended.some(({ skipped }) => skipped!.listed.some(({ restored }) => restored > 0))).toBe(true);
+}
+
+test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 6));
+test('each child is whole or gone with more seeds', { ...inLongTier, timeout: 900_000 }, () => race(100, 60));
+
+test('a lock stops the deletion of a large child at once, and its queues work after the restore', async () => {
+  await plant(client, { ...table('/locked/t', 150), '/locked/other': '' });
+  const queues = Array.from({ length: 150 }, (_, at) => `/locked/t/parts/p${at}/columns`);
+  const add = async (queue: string) =>
+    (await client.create(`${queue}/q-`, null, openAcl, 'persistentSequential')).value.path;
+  await Promise.all(queues.flatMap((queue) => [add(queue), add(queue), add(queue)]));
+  await Promise.all(
+    queues.flatMap((queue) => [0, 2].map((at) => client.delete(`${queue}/q-000000000${at}`, -1))),
+  );
+  await plant(client, { '/locked/newest': '' });
+  const planned = await plan(await cleanupOf('/locked'));
+  let transactions = 0;
+  let after = 0;
+  proxy.before = async ({ isTransaction, bytes }) => {
+    if (!isTransaction || bytes < 1_000 || (transactions += 1) !== 4) return;
+    await client.create('/locked/t/locks/lock', null, openAcl, 'ephemeral');
+    after = transactions;
+  };
+  const before = Object.keys(await contentsOf(client, '/locked/t'));
+  const ended = await run(planned, 'locked');
+  const listed = [{ path: '/locked/t', why: 'children', znode: '/locked/t/locks' }];
+  expect(ended).toMatchObject({ state: 'done', done: 2, skipped: { listed } });
+  expect(ended.skipped!.listed[0]!.restored).toBeGreaterThan(100);
+  expect(ended.skipped!.listed[0]!.restored).toBeLessThanOrEqual(after * 60);
+  expect(Object.keys(await contentsOf(client, '/locked/t')).sort()).toEqual(
+    [...before, '/locked/t/locks/lock'].sort(),
+  );
+  for (const path of await Promise.all(queues.map(add))) expect(Number(path.slice(-10))).toBeGreaterThan(2);
+  expect(journal().head(ended.id)!.row).toMatchObject({
+    outcome: 'done',
+    items: 2,
+    code: 'CHILDREN_SKIPPED',
+  });
+});
+
+test('stopping the job restores the child in progress', async () => {
+  await plant(client, table('/stop/t', 150));
+  const before = await contentsOf(client, '/stop');
+  const planned = await plan(await cleanupOf('/stop'));
+  beforeTransaction(3, () => callRoute(job.DELETE, 'DELETE', 'c', { params: { id: planned.id } }));
+  const ended = await run(planned, 'stop');
+  expect(ended).toMatchObject({ state: 'cancelled', done: 0, skipped: { listed: [{ why: 'stopped' }] } });
+  expect(await contentsOf(client, '/stop')).toEqual(before);
+  expect(journaledDeletes(ended)).toEqual([]);
+});
+
+test('nothing is restored into a child that another client has replaced', async () => {
+  await plant(client, table('/replaced/t', 150));
+  const planned = await plan(await cleanupOf('/replaced'));
+  beforeTransaction(3, async () => {
+    const paths = Object.keys(await contentsOf(client, '/replaced/t'))
+      .sort()
+      .reverse();
+    await client.multi(paths.map((path) => ({ op: 'delete', path, version: -1 })));
+    await plant(client, { '/replaced/t': 'new' });
+  });
+  const listed = [{ why: 'recreated', restored: 0 }];
+  expect(await run(planned, 'replaced')).toMatchObject({ state: 'done', skipped: { listed } });
+  expect(await childrenOf('/replaced/t')).toEqual([]);
+});
+
+test('znodes that cannot be restored are deleted last, or their child is skipped if there are too many', async () => {
+  await plant(client, { ...table('/sealed/few', 150), ...table('/sealed/many', 150) });
+  await client.setACL('/sealed/few/parts/p7', without(permissions.CREATE), -1);
+  await client.setACL('/sealed/many/parts', without(permissions.CREATE), -1);
+  const before = await contentsOf(client, '/sealed/many');
+  const listed = [{ path: '/sealed/many', why: 'notRestorable', restored: 0 }];
+  expect(await run(await plan(await cleanupOf('/sealed')), 'sealed')).toMatchObject({
+    state: 'done',
+    skipped: { listed },
+  });
+  expect(await childrenOf('/sealed')).toEqual(['many']);
+  expect(await contentsOf(client, '/sealed/many')).toEqual(before);
+});
+
+test.each([2, 150])(
+  'a delete that an ACL denies fails the job, and leaves a child of %i parts untouched',
+  async (parts) => {
+    const root = `/denied${parts}`;
+    await plant(client, { ...table(`${root}/t`, parts), [`${root}/other`]: '' });
+    await client.setACL(`${root}/t/parts/p1`, without(permissions.DELETE), -1);
+    const before = await contentsOf(client, `${root}/t`);
+    expect(await run(await plan(await cleanupOf(root)), root.slice(1))).toMatchObject({
+      ...{ state: 'failed', done: 1, faults: [{ path: `${root}/t/parts/p1/columns`, code: 'NOAUTH' }] },
+      skipped: { listed: [{ why: 'failed', restored: 0 }] },
+    });
+    expect(await contentsOf(client, `${root}/t`)).toEqual(before);
+  },
+);
+
+test('znodes that a new ACL keeps from being restored are reported as failures', async () => {
+  await plant(client, table('/barred/t', 150));
+  const planned = await plan(await cleanupOf('/barred'));
+  beforeTransaction(5, () => client.setACL('/barred/t/parts', without(permissions.CREATE), -1));
+  const ended = await run(planned, 'barred');
+  expect(ended).toMatchObject({ state: 'failed', skipped: { listed: [{ why: 'acl' }] } });
+  expect(new Set(ended.faults.map(({ code }) => code))).toEqual(new Set(['NOT_RESTORED']));
+  await client.setACL('/barred/t/parts', openAcl, -1);
+  expect((await run(await plan({ kind: 'restore', job: ended.id }))).done).toBe(ended.faultCount);
+  expect(Object.keys(await contentsOf(client, '/barred/t'))).toHaveLength(planned.items);
+});
+
+test('transactions shrink if the members have a lower jute.maxbuffer than the console assumes', async () => {
+  await plant(client, table('/unaware/t', 700));
+  const ended = await run(await plan(await cleanupOf('/unaware'), 'unaware'), 'unaware');
+  expect([ended.state, await childrenOf('/unaware')]).toEqual(['done', []]);
+});
+
+test('the size of a transaction includes the chroot', async () => {
+  const root = `/${'long'.repeat(20)}/old`;
+  await plant(client, table(`${root}/t`, 30));
+  const planned = await plan(await cleanupOf('/old'), 'chroot');
+  let largest = 0;
+  proxy.before = async ({ bytes }) => void (largest = Math.max(largest, bytes));
+  expect([(await run(planned, 'old')).state, await childrenOf(root)]).toEqual(['done', []]);
+  expect(largest).toBeLessThanOrEqual(smallLimit.juteMaxBuffer);
+});
