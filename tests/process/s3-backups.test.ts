@@ -18,6 +18,7 @@ import { dropSurplusObjects } from '@/lib/services/bulk/backups/retention';
 import { requireBucketFolder } from '@/lib/services/bulk/backups/s3/bucket-folder';
 import { schedulesOf } from '@/lib/services/bulk/backups/schedules';
 import { backupProblems } from '@/lib/services/bulk/backups/views';
+import { ModelTree } from '../lib/data/backup/model-tree';
 import { Random } from '../sim/random';
 import { destinationWith } from '../support/backup-destination';
 import { compare, listed, tree } from '../support/comparisons';
@@ -268,15 +269,24 @@ test('retention deletes the same files as a model does, among over 1,000 unrelat
   await pMap(others, (key) => s3.bucket.putObject(key, key.includes('odd') ? '' : 'x'), { concurrency: 8 });
   const bucket = requireBucketFolder('c', 'offsite');
   let model: { name: string; complete: boolean }[] = [];
+  const tree = new ModelTree();
+  /** The last backup before the tree is replaced, and the last complete one. */
+  let beforeLoss: unknown[] = [];
   for (let round = 0, hour = 1; round < 6; round += 1) {
+    if (round === 2) {
+      beforeLoss = [model[0], model.find((each) => each.complete)];
+      tree.reset();
+    }
+    tree.create(tree.has('/app') ? `/app/${round}` : '/app');
     for (let count = random.int(1, 4); count > 0; count -= 1) {
       const complete = random.chance(0.4);
       model.unshift({ name: nameAt((hour += 1), schedule.id, complete), complete });
-      await s3.bucket.putObject(`model/c/${model[0]!.name}`, 'x');
+      await s3.bucket.putObject(`model/c/${model[0]!.name}`, (await tree.backup()).toString());
     }
     const keep = random.int(1, 3);
     model = model.filter(
-      (_, index, files) => index < keep || index === files.findIndex((each) => each.complete),
+      (one, index, files) =>
+        index < keep || beforeLoss.includes(one) || index === files.findIndex((each) => each.complete),
     );
     await dropSurplusObjects({ ...schedule, settings: { ...schedule.settings, keep } }, bucket);
     const left = (await s3.bucket.listObjects('/', 'model/c/2020-'))!.map(({ Key }) =>

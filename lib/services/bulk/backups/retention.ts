@@ -31,12 +31,13 @@ async function dropSurplus(
   const { log } = consoleHost();
   try {
     const contents = backupStore().contents(cluster.id, settings.name);
+    const files = await list();
     const series: BackupSeries = {
-      files: await list(),
+      files,
       losses: backupStore().losses(id),
       replacedAt: clusterReplacedAt(cluster.id),
       // The run of the newest file is not stored yet.
-      pathsOf: (file) => contents.get(file)?.paths ?? settings.paths,
+      pathsOf: (file) => contents.get(file)?.paths ?? (file === files[0]?.name ? settings.paths : null),
       open,
       storeLoss(file, loss) {
         backupStore().putLoss(id, file, loss);

@@ -1,8 +1,15 @@
 import 'server-only';
-import type { BackupProblem, BackupSchedule, BackupsResponse, BucketBackups } from '@/lib/api/backups';
+import type {
+  BackupPart,
+  BackupProblem,
+  BackupSchedule,
+  BackupsResponse,
+  BucketBackups,
+} from '@/lib/api/backups';
 import { systemTimeZone } from '@/lib/config/backup-calendar';
 import { clock } from '@/lib/config/clock';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { missingPartsOf } from '@/lib/data/backup/format';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { dueAt, problemOf, type BackupRunHistory } from './due';
@@ -96,6 +103,10 @@ async function bucketViewOf(set: BackupSet & { destination: string }): Promise<B
   const bucket = bucketFolderOf(cluster.id, destination);
   await bucket?.readHeads(files ?? []);
   const before = clusterReplacedAt(cluster.id);
+  const missingOf = (name: string): BackupPart[] | null => {
+    const head = bucket?.headOf(name);
+    return head ? [...missingPartsOf(head)] : null;
+  };
   return {
     id,
     destination,
@@ -107,7 +118,7 @@ async function bucketViewOf(set: BackupSet & { destination: string }): Promise<B
       zxid: bucket?.headOf(file.name)?.zxid ?? null,
       before: file.at < before,
       kept: null,
-      missing: null,
+      missing: missingOf(file.name),
       notUploaded: false,
     })),
     folderFault: fault,

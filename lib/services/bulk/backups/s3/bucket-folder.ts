@@ -41,7 +41,7 @@ export class BucketFolder {
   private pendingBriefly: Promise<unknown> = Promise.resolve();
   /** Uploads and deletions since the pending listing began, which it may have missed. */
   private readonly edits = new Map<string, BucketBackup | null>();
-  private readonly heads = new Map<string, Pick<BackupHead, 'root' | 'zxid'> | null>();
+  private readonly heads = new Map<string, BackupHead | null>();
   private headsPausedUntil = 0;
   private readonly access: BucketAccess = { destination: () => this.destination };
 
@@ -144,7 +144,7 @@ export class BucketFolder {
   }
 
   /** Null until `readHeads` has read the file's first line. */
-  headOf(name: string): Pick<BackupHead, 'root' | 'zxid'> | null {
+  headOf(name: string): BackupHead | null {
     return this.heads.get(name) ?? null;
   }
 
