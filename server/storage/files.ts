@@ -46,6 +46,7 @@ export const lockName = 'zoodeck.lock';
 
 const logPattern = /^log\.([0-9a-f]{1,16})$/i;
 const snapshotPattern = /^snapshot\.([0-9a-f]{1,16})(?:\.(gz|snappy))?$/i;
+const renamedPattern = /^(log|snapshot)\.([0-9a-f]{1,16})[^0-9a-zA-Z]/;
 const unfinishedPattern = /^\.snapshot\.[0-9a-f]{1,16}\.unfinished$/;
 
 function fromHex(text: string): bigint {
@@ -82,6 +83,18 @@ export function listSnapshots(snapDir: string, disk: Disk = systemDisk): Snapsho
       const compression = (match[2]?.toLowerCase() ?? 'none') as SnapshotCompression;
       return [{ path: path.join(snapDir, name), zxid: fromHex(match[1]!), compression }];
     })
+    .sort(byZxid);
+}
+
+/** Lists files such as `log.5.gz` or `snapshot.5.bak` that have no regular file with the same zxid, oldest first. */
+export function listRenamed(folder: string, kind: 'log' | 'snapshot', disk: Disk): DataFile[] {
+  const regular = kind === 'log' ? listLogs(folder, disk) : listSnapshots(folder, disk);
+  return names(folder, disk)
+    .flatMap((name) => {
+      const match = renamedPattern.exec(name);
+      return match?.[1] === kind ? [{ path: path.join(folder, name), zxid: fromHex(match[2]!) }] : [];
+    })
+    .filter((file) => !regular.some(({ zxid }) => zxid === file.zxid) && disk.stat(file.path).size > 0)
     .sort(byZxid);
 }
 

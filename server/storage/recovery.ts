@@ -3,7 +3,15 @@ import { formatZxid, zxidNone } from '@/lib/protocol/zxid';
 import type { Replayable, Snapshotable } from './contract';
 import { readFrom, withFile, type Disk } from './disk';
 import { diskError, recoveryAdvice, StorageError } from './errors';
-import { listLogs, listSnapshots, type DataFile, type Folders, truncateFile, removeFile } from './files';
+import {
+  listLogs,
+  listRenamed,
+  listSnapshots,
+  type DataFile,
+  type Folders,
+  truncateFile,
+  removeFile,
+} from './files';
 import { describeJump, type Jump } from './jumps';
 import { loadFirstReadable, replayLogs, snapshotsForState } from './loader';
 import { readLog, type LogEnd } from './log-reader';
@@ -47,6 +55,7 @@ export async function recover(
   const startedMs = options.disk.nowMs();
   const snapshotZxid = await restoreNewest(state, options);
   const logs = listLogs(options.logDir, options.disk);
+  refuseRenamed(snapshotZxid, logs, options);
   syncExisting(logs.at(-1), options);
   const isDeclaredNew = takeInitializeFile(options);
   let from = snapshotZxid ?? 0n;
@@ -73,6 +82,23 @@ export async function recover(
     txnCount,
     txnMs: options.disk.nowMs() - replayStartedMs,
   };
+}
+
+/** Nothing else shows that the newest log is missing. A server that started without it would use its zxids again. */
+function refuseRenamed(base: bigint | null, logs: readonly DataFile[], options: RecoveryOptions): void {
+  const { snapDir, logDir, disk } = options;
+  const from = base ?? 0n;
+  const lastLog = logs.at(-1)?.zxid ?? 0n;
+  const [missed] = [
+    ...listRenamed(logDir, 'log', disk).filter(
+      (file) => !logs.some(({ zxid }) => zxid > file.zxid && zxid <= from + 1n),
+    ),
+    ...listRenamed(snapDir, 'snapshot', disk).filter(({ zxid }) => zxid > from && zxid >= lastLog),
+  ];
+  if (missed !== undefined)
+    throw new StorageError(
+      `${missed.path} was compressed or renamed, and may have transactions that no other file has. ${recoveryAdvice}`,
+    );
 }
 
 /** A killed server may leave bytes and names that are only in the page cache. Sync them before relying on them. */

@@ -79,7 +79,7 @@ export function checkLeftovers(folder: string, report: Report): void {
       report(
         'warning',
         /^\w+\.[0-9a-f]{1,15}\./i.test(name)
-          ? `${file} is ignored by this server, but Apache's reads it. Move it out of this folder.`
+          ? `${file} is not read by this server, but Apache's reads it. zkData recover inspect shows whether it is needed.`
           : `${file} has a name that no server reads.`,
       );
   }
