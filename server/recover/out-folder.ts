@@ -12,9 +12,10 @@ import { RecoverError } from './error';
  */
 
 const stagingPrefix = 'unfinished-build-';
-/** The servers' user must own the folders anyway, and snapshots have secrets. */
+/** Snapshots have secrets, so the folders are private. */
 export const folderMode = 0o750;
-export const fileMode = 0o640;
+/** As Apache's own files. Apache starts empty if root has copied a private snapshot into its version-2. */
+export const fileMode = 0o644;
 
 const statOf = (file: string) => fs.statSync(file, { bigint: true, throwIfNoEntry: false });
 

@@ -114,7 +114,9 @@ test('members get private, independent copies', async () => {
     contentsOf(folder).map((name) => fs.statSync(path.join(folder, name))),
   );
   expect(new Set(files.map(({ ino }) => ino)).size).toBe(10);
-  expect(files.filter(({ mode }) => (mode & 0o007) !== 0)).toEqual([]);
+  const guards = folders.flatMap((folder) => [folder, path.join(folder, 'version-2')]);
+  expect(guards.filter((folder) => (fs.statSync(folder).mode & 0o007) !== 0)).toEqual([]);
+  expect(files.filter(({ mode }) => (mode & 0o022) !== 0)).toEqual([]);
 });
 
 test('rejects an --out that is in use or overlaps the source', async () => {
