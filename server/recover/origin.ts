@@ -1,5 +1,5 @@
 import { findRecordedPoint, RecordingGapError, type RecordedPoint } from './restore-point';
-import { findSource, hasLogs } from '@/server/source/find';
+import { findSource } from '@/server/source/find';
 import type { Point, ServerFiles } from '@/server/source/source';
 import { RecoverError } from './error';
 
@@ -26,10 +26,7 @@ export async function originOf(
 ): Promise<Origin> {
   const recorded = recordedPointIn(source, at);
   if (recorded !== null) return { files: recorded.source, at: recorded.at, recorded };
-  // A member that was just synced or built has no log yet.
-  const files = await findSource(source, {
-    logDir: logDir !== undefined && hasLogs(logDir) ? logDir : undefined,
-  });
+  const files = await findSource(source, { logDir, at, mayLackLogs: true });
   if (files.kind !== 'backup') return { files, at, recorded };
   throw new RecoverError(
     'source',

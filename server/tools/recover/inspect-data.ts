@@ -16,6 +16,8 @@ export interface FolderData {
   /** The last transaction that an entry or a file's name proves. */
   readonly endZxid: bigint;
   readonly faults: readonly Fault[];
+  /** Null if there are no files. */
+  readonly found: Survey | null;
 }
 
 const digestFault: Fault = {
@@ -50,9 +52,13 @@ async function loadExactly(found: Survey): Promise<[LoadedSource, Fault[]]> {
   }
 }
 
-export async function loadFolder({ snapDir, snapshots, logs }: MemberFiles): Promise<FolderData> {
+export async function loadFolder({
+  snapDir,
+  snapshots,
+  logs,
+}: Pick<MemberFiles, 'snapDir' | 'snapshots' | 'logs'>): Promise<FolderData> {
   if (snapshots.length + logs.length === 0)
-    return { loaded: null, isPartial: false, endZxid: 0n, faults: [] };
+    return { loaded: null, isPartial: false, endZxid: 0n, faults: [], found: null };
   const found = survey({ kind: 'folder', path: snapDir, snapshots, logs });
   const nothing = (error: unknown): null => {
     if (error instanceof SourceError || error instanceof RecoverError) return null;
@@ -66,5 +72,5 @@ export async function loadFolder({ snapDir, snapshots, logs }: MemberFiles): Pro
   if (exact === null && loaded !== null && !isPartial && last < found.endZxid)
     faults.push(gapFault(found, last, ''));
   if (kinds.has('digestMismatch')) faults.push(digestFault);
-  return { loaded, isPartial, endZxid: found.endZxid, faults };
+  return { loaded, isPartial, endZxid: found.endZxid, faults, found };
 }

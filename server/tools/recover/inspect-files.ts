@@ -17,7 +17,7 @@ import { endMark } from '@/server/storage/snapshot-format';
 import { readSnapshot, SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { readTxn } from '@/server/tree/txn';
 import { counted } from '../data/progress';
-import { namesIn, type MemberFiles } from './inspect-location';
+import type { MemberFiles } from './inspect-location';
 import { servers, type Fault, type Server } from './inspect-report';
 
 /** Checks each snapshot and log, and predicts which servers it stops (Apache's FileSnap and FileTxnIterator). */
@@ -170,14 +170,6 @@ export class FileCheck {
     return { kind, message: `${problem} No other snapshot can be read.${risk}`, startsOn: [] };
   }
 
-  /** Apache also reads a copy such as `log.100000001.bak`. */
-  private get renamedLogs(): DataFile[] {
-    return namesIn(this.files.logDir).flatMap((name) => {
-      const hex = /^log\.([0-9a-f]{1,15})\./i.exec(name)?.[1];
-      return hex === undefined ? [] : { path: path.join(this.files.logDir, name), zxid: BigInt(`0x${hex}`) };
-    });
-  }
-
   private checkLogs(): void {
     const { logs } = this.files;
     const firstFrom = (zxid: bigint): bigint => logs.findLast((log) => log.zxid <= zxid)?.zxid ?? 0n;
@@ -186,11 +178,6 @@ export class FileCheck {
     const zoodeckFrom = firstFrom((this.base?.zxid ?? 0n) + 1n);
     const chosen = logs.toReversed().filter((log) => log.zxid >= apacheFrom || this.hasBudgetFor(log));
     for (const log of chosen.reverse()) this.checkLog(log, log.zxid >= apacheFrom, log.zxid >= zoodeckFrom);
-    for (const log of this.renamedLogs)
-      if (log.zxid >= apacheFrom && !hasHeader(log.path)) {
-        const message = `${log.path} has no header, and Apache reads it in spite of its name. Move it out of this folder.`;
-        this.faults.push({ kind: 'logHeader', message, startsOn: ['Zoodeck'] });
-      }
   }
 
   private mark(zxid: bigint, payload: Buffer): void {

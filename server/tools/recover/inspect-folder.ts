@@ -5,24 +5,25 @@ import path from 'node:path';
 import { earlierSpansFolder } from '@/lib/data/history/spans';
 import { epochOf, formatZxid, parseZxid } from '@/lib/protocol/zxid';
 import { imageAt } from '@/server/recorder/images';
+import { earlierTreeText, findEarlierTrees } from '@/server/recover/earlier-trees';
+import { namesIn } from '@/server/source/data-files';
+import { layoutOf, type Layout } from '@/server/source/layout';
+import { membersIn } from '@/server/source/members';
 import type { LoadedSource } from '@/server/source/source';
 import { lockName } from '@/server/storage/files';
 import { lockHolder } from '@/server/storage/lock';
 import { specialPaths, type DataTree } from '@/server/tree/data-tree';
 import { column, noSlot } from '@/server/tree/node-store';
 import { checkLeftovers } from '../data/verify-names';
+import { accessFindings, deniedIn } from './inspect-access';
 import { loadFolder } from './inspect-data';
 import { defaultMaxBuffer, FileCheck } from './inspect-files';
 import { historyOf } from './inspect-history';
-import {
-  existingFolders,
-  findMemberFiles,
-  namesIn,
-  votersIn,
-  type MemberFiles,
-  type MemberSettings,
-} from './inspect-location';
-import { reportWith, servers, type Fault, type MemberReport } from './inspect-report';
+import { existingFolders, membership, type MemberFiles, type MemberSettings } from './inspect-location';
+import { incomingFiles, layoutFindings, memberFilesOf } from './inspect-repairs';
+import { faultFields, reportWith, servers, type Fault, type MemberReport } from './inspect-report';
+import { UnreadError, withUnpacked } from './inspect-unpack';
+import { unreadReport } from './inspect-unread';
 import { checkEpochs, checkMyid, checkSpace, folderState, writerOf } from './inspect-volume';
 
 /** Reports on one member's folder. It only reads. */
@@ -30,16 +31,12 @@ import { checkEpochs, checkMyid, checkSpace, folderState, writerOf } from './ins
 const treeMarksMax = 16;
 const topLevelMax = 1_000;
 
-function faultText({ kind, message, startsOn, losesData = false }: Fault): string {
-  if (kind === 'noData' || kind === 'noLogs' || kind === 'noSnapshot') return message;
-  const stopped = servers.filter((server) => !startsOn.includes(server));
-  const verb = (list: readonly string[], one: string, many: string): string =>
-    `${stopped.length === 0 ? 'All servers' : list.join(' and ')} ${list.length === 1 ? one : many}`;
-  if (startsOn.length === 0) return `${message} No server starts with this data.`;
-  const starting = `${verb(startsOn, 'starts', 'start')} anyway${losesData ? ', but without some of the data' : ''}.`;
-  if (stopped.length === 0) return `${message} ${starting}`;
-  return `${message} ${verb(stopped, 'does', 'do')} not load it. ${starting}`;
-}
+/** ZooKeeper 3.4 writes its first snapshot after about snapCount transactions. Logs with digests are from 3.6 or later. */
+const isHealthy34 = ({ snapshots }: MemberFiles, loaded: LoadedSource | null, isPartial: boolean): boolean =>
+  snapshots.length === 0 && loaded !== null && !isPartial && loaded.database.drift() === null;
+
+const upgradeNote =
+  'The folder has no snapshot yet, which is normal for ZooKeeper 3.4: the logs have the whole tree, and 3.4 starts with them. A later release, or Zoodeck, needs -Dzookeeper.snapshot.trust.empty=true (from 3.5.6) until it has written a snapshot. Remove the flag then.';
 
 function missingFileFaults(files: MemberFiles, loaded: LoadedSource | null, isPartial: boolean): Fault[] {
   const { snapshots, logs, snapDir, logDir } = files;
@@ -48,11 +45,12 @@ function missingFileFaults(files: MemberFiles, loaded: LoadedSource | null, isPa
     const state = fs.existsSync(snapDir) ? 'has no snapshot and no log' : 'does not exist';
     return [{ kind: 'noData', message: `${snapDir} ${state}. ${danger}`, startsOn: [] }];
   }
+  if (isHealthy34(files, loaded, isPartial)) return [];
   if (snapshots.length === 0) {
     const advice =
       loaded === null || isPartial
         ? 'The logs lack the first transactions, so snapshot.trust.empty would lose data. If this is a dataLogDir, name the dataDir, and pass this folder with --log-dir.'
-        : 'The logs begin with the first transaction, as after an upgrade from 3.4, so snapshot.trust.empty=true can load them.';
+        : 'The logs begin with the first transaction, so snapshot.trust.empty=true can load them.';
     return [
       {
         kind: 'noSnapshot',
@@ -81,7 +79,7 @@ function topLevelSlots({ nodes }: DataTree): number[] | null {
 /** The creation of some znodes shows a shared history, even after the logs are purged. */
 function treeFacts({
   database: { tree },
-}: LoadedSource): Pick<MemberReport, 'marks' | 'voters' | 'topLevel'> {
+}: LoadedSource): Pick<MemberReport, 'marks' | 'voters' | 'observerIds' | 'topLevel'> {
   const { nodes } = tree;
   const czxidOf = (slot: number): string => formatZxid(nodes.getLong(slot, column.czxid));
   const top = topLevelSlots(tree);
@@ -96,13 +94,20 @@ function treeFacts({
   );
   const topLevel = top && { creates: nodes.get(nodes.find('/'), column.cversion), czxids: top.map(czxidOf) };
   const config = imageAt(tree, specialPaths.config);
-  return { marks: Object.fromEntries(times), topLevel, voters: votersIn(String(config?.data ?? '')) };
+  return { marks: Object.fromEntries(times), topLevel, ...membership(membersIn(String(config?.data ?? ''))) };
 }
 
 function folderNotes(files: MemberFiles, settings: MemberSettings, check: FileCheck): string[] {
   const notes: string[] = [];
   for (const folder of existingFolders(files))
-    checkLeftovers(folder, (_level, message) => message.includes(lockName) || notes.push(message));
+    checkLeftovers(
+      folder,
+      (level, message) => level !== 'note' || message.includes(lockName) || notes.push(message),
+    );
+  if (path.basename(files.snapDir) !== 'version-2' || path.basename(files.logDir) !== 'version-2')
+    notes.push(
+      'These files are taken for a copy. A server reads only the folder version-2 in its dataDir and dataLogDir.',
+    );
   if (files.snapshots.length > 0 && files.logs.length === 0 && settings.dataLogDir === undefined)
     notes.push(
       'The folder has no transaction logs. If the member has a dataLogDir, pass it with --log-dir: the last zxid is too low without it.',
@@ -114,10 +119,10 @@ function folderNotes(files: MemberFiles, settings: MemberSettings, check: FileCh
   return notes;
 }
 
-async function inspectFiles(folder: string, settings: MemberSettings, files: MemberFiles) {
+async function inspectFiles(folder: string, settings: MemberSettings, layout: Layout, files: MemberFiles) {
   const check = new FileCheck(files, settings.maxBuffer ?? defaultMaxBuffer);
   await check.run();
-  const { loaded, isPartial, endZxid, faults: dataFaults } = await loadFolder(files);
+  const { loaded, isPartial, endZxid, faults: dataFaults, found } = await loadFolder(files);
   const { faults, notes } = check;
   const lastZxid = parseZxid(loaded?.facts.zxid ?? '') ?? 0n;
   // A damaged log explains the gap.
@@ -136,21 +141,32 @@ async function inspectFiles(folder: string, settings: MemberSettings, files: Mem
     );
   notes.push(...(note === null ? others : [note, ...others.filter((one) => !/currentEpoch\.tmp/.test(one))]));
   const losesData = isPartial || faults.some((fault) => fault.losesData === true);
+  if (isHealthy34(files, loaded, isPartial)) notes.push(upgradeNote);
+  const earlier = found && loaded && !isPartial && !isRecorder ? await findEarlierTrees(found, loaded) : null;
+  notes.push(...(earlier?.trees.map(earlierTreeText) ?? []), ...(earlier?.notes ?? []));
+  const access = accessFindings(files, incomingFiles(layout, files));
+  const placement = await layoutFindings(layout, files, lastZxid);
+  // The repairs must run in this order. They come before the other faults, which describe the repaired folder.
+  faults.unshift(...access.faults, ...placement.faults);
+  notes.push(...access.notes, ...placement.notes);
   const current = epochs.currentEpoch ?? 0;
   // The epoch file vouches for the data only if nothing before that epoch may be missing.
   const isEpochBacked =
     !losesData &&
     files.logs.length > 0 &&
     (check.emptyTail === null || epochOf(check.emptyTail.zxid) >= current);
-  const tree = loaded === null ? { marks: {}, voters: [], topLevel: null } : treeFacts(loaded);
+  const tree = loaded === null ? { marks: {}, ...membership([]), topLevel: null } : treeFacts(loaded);
+  const { voters, observerIds = [] } = settings.voters.length > 0 ? settings : tree;
   const at = loaded?.facts.at ?? null;
   const committed = check.committedZxid < lastZxid ? check.committedZxid : lastZxid;
   return reportWith({
     folder,
-    loads: !isPartial && faults.every(({ startsOn }) => startsOn.length === servers.length),
+    loads:
+      !isPartial &&
+      faults.every(({ startsOn }) => startsOn.length === servers.length) &&
+      !placement.faults.some((fault) => fault.losesData === true),
     lastZxid: formatZxid(lastZxid),
-    faults: faults.map(faultText),
-    faultDetails: faults.map((one) => ({ ...one, startsOn: [...one.startsOn], losesData: !!one.losesData })),
+    ...faultFields(faults),
     notes,
     host: os.hostname(),
     inspectedAt: new Date().toISOString(),
@@ -169,20 +185,30 @@ async function inspectFiles(folder: string, settings: MemberSettings, files: Mem
     logDir: files.logDir,
     folders: existingFolders(files),
     logs: files.logs.length,
-    voters: settings.voters.length > 0 ? settings.voters : tree.voters,
+    voters,
+    observerIds,
+    earlierTrees: (earlier?.trees ?? []).map((one) => ({
+      zxid: formatZxid(one.zxid),
+      at: one.atMs === null ? null : new Date(one.atMs).toISOString(),
+      znodes: one.znodes,
+    })),
     history: loaded && historyOf(files, loaded.database.tree, lastZxid),
     marks: { ...tree.marks, ...check.marks },
     topLevel: isPartial ? null : tree.topLevel,
   });
 }
 
-export async function inspectFolder(folder: string, settings: MemberSettings): Promise<MemberReport> {
-  const files = await findMemberFiles(settings);
-  const before = folderState(files);
-  const report = await inspectFiles(folder, settings, files);
-  const holder = lockHolder(files.snapDir);
-  const writer = typeof holder === 'number' ? holder : writerOf(files);
-  if (writer === null && folderState(files) === before) {
+async function inspectLayout(folder: string, settings: MemberSettings): Promise<MemberReport> {
+  const layout = layoutOf(settings);
+  const before = folderState(layout);
+  const report = await withUnpacked(layout, async ({ snapshots, logs, original }) => {
+    const files = { ...memberFilesOf(layout), snapshots, logs };
+    const read = await inspectFiles(folder, settings, layout, files);
+    return { ...read, faults: read.faults.map(original), notes: read.notes.map(original) };
+  });
+  const holder = lockHolder(layout.snapDir);
+  const writer = typeof holder === 'number' ? holder : writerOf(layout);
+  if (writer === null && folderState(layout) === before) {
     const doubt =
       'A server in another container or on another host has locked the folder. Check that it is stopped.';
     return holder === 'unknown' ? { ...report, notes: [doubt, ...report.notes] } : report;
@@ -191,4 +217,16 @@ export async function inspectFolder(folder: string, settings: MemberSettings): P
     writer === null ? 'Files changed while they were read' : `Process ${writer} is using the folder`;
   const note = `${sign}, so the member is still running, and files may look cut off. Stop it before you change the folder.`;
   return { ...report, isRunning: true, notes: [note, ...report.notes] };
+}
+
+export async function inspectFolder(folder: string, given: MemberSettings): Promise<MemberReport> {
+  const dataLogDir = given.dataLogDir && path.resolve(given.dataLogDir);
+  const settings = { ...given, dataDir: path.resolve(given.dataDir), dataLogDir };
+  try {
+    return await inspectLayout(folder, settings);
+  } catch (error) {
+    const reason = error instanceof UnreadError ? error.message : deniedIn(error);
+    if (reason === null) throw error;
+    return unreadReport(folder, settings, reason);
+  }
 }

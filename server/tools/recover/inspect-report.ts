@@ -20,7 +20,13 @@ export type FaultKind =
   | 'epoch'
   | 'myid'
   | 'maxBuffer'
-  | 'diskFull';
+  | 'diskFull'
+  | 'access'
+  | 'misplaced'
+  | 'renamed'
+  | 'spareFile'
+  | 'otherData'
+  | 'unread';
 
 export interface Fault {
   readonly kind: FaultKind;
@@ -72,6 +78,8 @@ const memberReport = z.object({
   znodes: optional(z.int()),
   /** Only a part of the tree can be recovered. */
   isPartial: z.boolean().default(false),
+  /** Files could not be read, so the folder may have any data. Nothing may be decided until it is inspected again. */
+  isUnread: z.boolean().default(false),
   /** The highest zxid that any file shows, recoverable or not. */
   seenZxid: zxid.default('0x0'),
   /** The last transaction that a quorum is known to have committed. */
@@ -101,6 +109,22 @@ const memberReport = z.object({
 export type MemberReport = z.infer<typeof memberReport>;
 
 export const reportWith = (fields: z.input<typeof memberReport>): MemberReport => memberReport.parse(fields);
+
+function faultText({ kind, message, startsOn, losesData = false }: Fault): string {
+  if (/^(noData|noLogs|noSnapshot|access|otherData|unread)$/.test(kind)) return message;
+  const stopped = servers.filter((server) => !startsOn.includes(server));
+  const verb = (list: readonly string[], one: string, many: string): string =>
+    `${stopped.length === 0 ? 'All servers' : list.join(' and ')} ${list.length === 1 ? one : many}`;
+  if (startsOn.length === 0) return `${message} No server starts with this data.`;
+  const starting = `${verb(startsOn, 'starts', 'start')} anyway${losesData ? ', but without some of the data' : ''}.`;
+  if (stopped.length === 0) return `${message} ${starting}`;
+  return `${message} ${verb(stopped, 'does', 'do')} not load it. ${starting}`;
+}
+
+export const faultFields = (faults: readonly Fault[]) => ({
+  faults: faults.map(faultText),
+  faultDetails: faults.map((one) => ({ ...one, startsOn: [...one.startsOn], losesData: !!one.losesData })),
+});
 
 const savedReport = z.object({ members: z.array(memberReport).min(1) });
 

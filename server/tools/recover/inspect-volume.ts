@@ -2,8 +2,10 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { formatBytes } from '@/lib/base/format';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
+import { namesIn } from '@/server/source/data-files';
+import type { Folders } from '@/server/storage/files';
 import { firstLine, parseEpoch } from '../data/verify-names';
-import { existingFolders, namesIn, type MemberFiles } from './inspect-location';
+import { existingFolders, type MemberFiles } from './inspect-location';
 import type { Fault } from './inspect-report';
 
 /** Checks what surrounds the snapshots and logs: myid, the epoch files, free space, and a server that still runs. */
@@ -13,8 +15,7 @@ export interface Findings {
   readonly notes: string[];
 }
 
-export function checkMyid({ snapDir }: MemberFiles, { faults }: Findings): string | null {
-  const file = path.join(path.dirname(snapDir), 'myid');
+export function checkMyid({ myidFile: file }: MemberFiles, { faults }: Findings): string | null {
   const text = firstLine(file);
   if (text === null || /^-?\d{1,19}$/.test(text)) return text && String(BigInt(text));
   const message = `${file} holds ${JSON.stringify(text.slice(0, 40))}, which is not a server id.`;
@@ -23,29 +24,29 @@ export function checkMyid({ snapDir }: MemberFiles, { faults }: Findings): strin
 }
 
 /** Follows Apache's QuorumPeer.loadDataBase, and EpochFiles. */
-export function checkEpochs({ snapDir }: MemberFiles, lastZxid: bigint, { faults }: Findings) {
+export function checkEpochs({ epochDir }: MemberFiles, lastZxid: bigint, { faults }: Findings) {
   const fault = (message: string, startsOn: Fault['startsOn']): void =>
     void faults.push({ kind: 'epoch', message, startsOn });
   const read = (name: string): number | null => {
-    const text = firstLine(path.join(snapDir, name));
+    const text = firstLine(path.join(epochDir, name));
     const epoch = text === null ? null : parseEpoch(text);
     if (text !== null && epoch === null)
-      fault(`${path.join(snapDir, name)} holds ${JSON.stringify(text.slice(0, 40))}, not an epoch.`, []);
+      fault(`${path.join(epochDir, name)} holds ${JSON.stringify(text.slice(0, 40))}, not an epoch.`, []);
     return epoch;
   };
   const [currentEpoch, acceptedEpoch] = [read('currentEpoch'), read('acceptedEpoch')];
   const ofLast = epochOf(lastZxid);
   const current = currentEpoch ?? ofLast;
   const pending =
-    current < ofLast ? parseEpoch(firstLine(path.join(snapDir, 'currentEpoch.tmp')) ?? '') : null;
+    current < ofLast ? parseEpoch(firstLine(path.join(epochDir, 'currentEpoch.tmp')) ?? '') : null;
   if (current < ofLast && pending === null)
     fault(
-      `The epoch in ${path.join(snapDir, 'currentEpoch')} is ${current}, which is older than the last zxid ${formatZxid(lastZxid)} (epoch ${ofLast}).`,
+      `The epoch in ${path.join(epochDir, 'currentEpoch')} is ${current}, which is older than the last zxid ${formatZxid(lastZxid)} (epoch ${ofLast}).`,
       ['Zoodeck'],
     );
   if ((acceptedEpoch ?? ofLast) < (pending ?? current))
     fault(
-      `${path.join(snapDir, 'acceptedEpoch')} is ${acceptedEpoch ?? 'missing'}, but the current epoch is ${pending ?? current}.`,
+      `${path.join(epochDir, 'acceptedEpoch')} is ${acceptedEpoch ?? 'missing'}, but the current epoch is ${pending ?? current}.`,
       acceptedEpoch === null || current <= ofLast ? ['Zoodeck'] : [],
     );
   const note = `currentEpoch is ${current}, but Apache 3.8 and 3.9 take ${pending} from currentEpoch.tmp. Keep that file.`;
@@ -84,13 +85,13 @@ export function checkSpace(files: MemberFiles, snapshotBytes: number, { faults, 
 }
 
 /** Changes if any file does. */
-export function folderState({ snapDir, logDir }: MemberFiles): string {
+export function folderState({ snapDir, logDir }: Folders): string {
   const files = [snapDir, logDir].flatMap((folder) => namesIn(folder).map((name) => path.join(folder, name)));
   return files.map((file) => `${file} ${fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs}`).join();
 }
 
 /** Apache has no lock file. On Linux, a server shows by the log that it has open for writing. */
-export function writerOf({ logs }: MemberFiles): string | null {
+export function writerOf({ logs }: Pick<MemberFiles, 'logs'>): string | null {
   const log = logs.at(-1)?.path;
   if (log === undefined || !fs.existsSync(log) || !fs.existsSync('/proc/self/fd')) return null;
   const target = fs.realpathSync(log);

@@ -10,6 +10,7 @@ import { inspectFolder } from './inspect-folder';
 import { settingsIn, type MemberSettings } from './inspect-location';
 import { newestOf } from './inspect-newest';
 import { hasData, hasFault, labelOf, parseReports, type MemberReport } from './inspect-report';
+import { unreadAdvice } from './inspect-unread';
 import { printable } from './printable';
 
 /** `zkData recover inspect`: which folders load, which has the newest data, and how to bring the members back with it. */
@@ -81,13 +82,14 @@ export async function reportsOn(given: readonly string[], options: InspectOption
 }
 
 export function inspectionOf(members: readonly MemberReport[]): Inspection {
-  const newest = newestOf(members);
+  const unread = unreadAdvice(members);
+  const newest = unread === null ? newestOf(members) : null;
   return {
     members,
     newest: newest?.folder ?? null,
     newestIndex: newest && members.indexOf(newest),
     newestHost: newest?.host ?? null,
-    ...adviceFor(members, newest),
+    ...(unread ?? adviceFor(members, newest)),
   };
 }
 
@@ -97,6 +99,12 @@ export const inspect = async (given: readonly string[], options: InspectOptions 
 function memberLines(member: MemberReport): string[] {
   const { myid, currentEpoch, acceptedEpoch, lastWriteAt, znodes } = member;
   const state = hasFault(member, 'noData') ? 'has no data' : member.loads ? 'loads' : 'does not load';
+  const problems = [
+    ...member.faults.map((fault) => `  Problem: ${fault}`),
+    ...member.notes.map((note) => `  Note: ${note}`),
+    '',
+  ];
+  if (member.isUnread) return [`${labelOf(member)}: cannot be read`, ...problems];
   const identity = [
     ...(member.isRecorder
       ? ['recorder']
@@ -116,9 +124,7 @@ function memberLines(member: MemberReport): string[] {
     ...(member.folder.endsWith('.cfg') ? member.folders.map((folder) => `  ${folder}`) : []),
     `  ${identity.join(', ')}`,
     ...(hasData(member) ? [`  ${data.join(', ')}`] : []),
-    ...member.faults.map((fault) => `  Problem: ${fault}`),
-    ...member.notes.map((note) => `  Note: ${note}`),
-    '',
+    ...problems,
   ];
 }
 
@@ -127,7 +133,9 @@ export function inspectionLines({ members, newestIndex, action, warnings, steps 
   return [
     ...members.flatMap(memberLines),
     newest === null
-      ? 'No folder has data.'
+      ? members.some(({ isUnread }) => isUnread)
+        ? 'The newest data is unknown.'
+        : 'No folder has data.'
       : `${action === 'check' ? 'Highest epoch' : 'Newest data'}: ${labelOf(newest)}, up to ${newest.lastZxid}`,
     ...warnings.map((warning) => `Warning: ${warning}`),
     '',

@@ -163,7 +163,10 @@ async function stoppedMembers({ against = [], logDir = [] }: VerifyOptions): Pro
   if (against.length === 0 && logDir.length > 0) throw new StorageError('--log-dir needs --against.');
   const absent = [...against, ...logDir].find((one) => one !== '-' && !fs.existsSync(one));
   if (absent !== undefined) throw new StorageError(`${absent} does not exist.`);
-  return reportsOn(against, { logDir });
+  const members = await reportsOn(against, { logDir });
+  const unread = members.find(({ isUnread }) => isUnread);
+  if (unread !== undefined) throw new StorageError(unread.faults.join(' '));
+  return members;
 }
 
 function folderWarnings(member: MemberReport): string[] {
