@@ -149,9 +149,10 @@ export const problems = {
     dataLost:
       '{refuses, select, yes {Members refuse clients that have seen a newer zxid, until these clients restart. } other {}}Keep any old data directory or volume. Earlier plans cannot run, and earlier changes cannot be undone.{how, select, rebuilt {} other { Do not start a stopped member: it may have the only copy. This stays a problem for 24 hours, and then a note for six days. A recovery with zkData recover build ends it earlier.}}',
     duplicateId: 'The ensemble has fewer spare voters than its members suggest.',
-    noneAnswers: 'The console cannot determine whether ZooKeeper still serves other clients.',
+    noneAnswers:
+      'The console cannot determine whether ZooKeeper still serves other clients.{how, select, refused { Follow the guided recovery before you start a member.} other {}}',
     noLeader:
-      '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {{writes, select, no {An election normally takes a few seconds.} other {Voters that the console cannot see may still have a quorum.}}}}',
+      '{lost, select, yes {Writes work again as soon as a majority of the voters is up.} other {{writes, select, no {An election normally takes a few seconds.} other {Voters that the console cannot see may still have a quorum.}}{some, select, yes { Follow the guided recovery before you start a member.} other {}}}}',
     crashLoop: `Check its log just before each crash.${beforeStart}`,
     memberDown: `{known, select, no {The console cannot determine whether it still takes part in the ensemble.} other {It serves no clients at this address.}}${beforeStart}`,
     outOfReach:

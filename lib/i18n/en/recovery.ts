@@ -152,7 +152,7 @@ export const recovery = {
   bundled:
     'The console runs these members, and restarts any that stop. Copy the commands first. Then stop the console to stop the members, and start it to start them.',
   fields: {
-    member: 'Damaged member',
+    member: 'Failing member',
     at: 'Point in time',
     source: 'Source',
     recorder: 'Recorder, until {time}',
@@ -179,7 +179,7 @@ export const recovery = {
   steps: {
     backup: {
       title: 'Copy the data folders',
-      text: 'The copy stays beside the original, and keeps any writes that a later step would discard. If the disk has no room for it, copy version-2 to another disk.',
+      text: 'The copy stays beside the original, and keeps any writes that a later step would discard. If the disk has no room for it, copy version-2 to another disk. One copy is enough.',
     },
     check: {
       title: 'Check that the data loads',
@@ -195,11 +195,11 @@ export const recovery = {
     },
     startInOrder: {
       title: 'Start the members in the order that inspect prints',
-      text: 'Follow its steps, and start no other member before they allow it. If it prints a build command, start none, and rebuild the ensemble as described below. If the members already run, check the network between them.',
+      text: 'Follow its steps, and start no other member before they allow it. If it says to build new folders instead, start none, and rebuild the ensemble as described below. If the members already run, check the network between them.',
     },
     compare: {
       title: 'Compare its data with the serving members',
-      text: 'Continue only if this command succeeds. If it reports that the serving members lack data, keep this member stopped and its folders in place, and choose “Lost quorum”.',
+      text: 'Continue only if this command succeeds. Otherwise keep this member stopped and its folders in place, and follow the command’s advice. If the serving members lack data, choose “Lost quorum”.',
     },
     stopAll: {
       title: 'Stop all members',
@@ -239,7 +239,7 @@ export const recovery = {
     },
     setAside: {
       title: 'Move its data aside, if it is damaged',
-      text: 'Skip this step if its data loads. The file myid stays, and the old data is kept in a folder version-2 with the time in its name.',
+      text: 'Skip this step if the member was only stopped. The file myid stays, and the old data is kept in a folder version-2 with the time in its name.',
     },
     start: {
       title: 'Start the member',

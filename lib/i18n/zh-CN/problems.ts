@@ -142,9 +142,10 @@ export const problems: Translation<typeof source> = {
     dataLost:
       '{refuses, select, yes {见过更新 zxid 的客户端在重启之前会被成员拒绝。} other {}}请保留所有旧的数据目录和存储卷。此前的计划无法再执行，此前的变更也无法撤销。{how, select, rebuilt {} other {不要启动已停止的成员：它可能保存着唯一的副本。此问题会显示 24 小时，之后作为提示再保留 6 天。用 zkData recover build 恢复后，它会提前结束。}}',
     duplicateId: '集群的实际冗余比成员数量显示的要少。',
-    noneAnswers: '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。',
+    noneAnswers:
+      '控制台无法判断 ZooKeeper 是否仍在为其他客户端提供服务。{how, select, refused {启动成员之前，请先按恢复向导操作。} other {}}',
     noLeader:
-      '{lost, select, yes {多数投票成员恢复后即可写入。} other {{writes, select, no {选举通常只需几秒钟。} other {控制台看不到的投票成员可能仍达到法定人数。}}}}',
+      '{lost, select, yes {多数投票成员恢复后即可写入。} other {{writes, select, no {选举通常只需几秒钟。} other {控制台看不到的投票成员可能仍达到法定人数。}}{some, select, yes {启动成员之前，请先按恢复向导操作。} other {}}}}',
     crashLoop: `请查看每次退出前的日志。${beforeStart}`,
     memberDown: `{known, select, no {控制台无法判断它是否仍在参与集群。} other {它没有在该地址为客户端提供服务。}}${beforeStart}`,
     outOfReach:

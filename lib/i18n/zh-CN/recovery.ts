@@ -152,7 +152,7 @@ export const recovery: Translation<typeof source> = {
   bundled:
     '这些成员由控制台运行，停止后会被自动重启。请先复制命令。停止控制台即可停止成员，启动控制台即可启动成员。',
   fields: {
-    member: '损坏的成员',
+    member: '故障成员',
     at: '时间点',
     source: '数据来源',
     recorder: '记录器，截至 {time}',
@@ -179,7 +179,7 @@ export const recovery: Translation<typeof source> = {
   steps: {
     backup: {
       title: '复制数据目录',
-      text: '副本保存在原目录旁边，可以保住后续步骤会丢弃的写入。如果磁盘空间不足，请把 version-2 复制到其他磁盘。',
+      text: '副本保存在原目录旁边，可以保住后续步骤会丢弃的写入。如果磁盘空间不足，请把 version-2 复制到其他磁盘。复制一次即可。',
     },
     check: {
       title: '检查数据能否加载',
@@ -195,11 +195,11 @@ export const recovery: Translation<typeof source> = {
     },
     startInOrder: {
       title: '按 inspect 输出的顺序启动成员',
-      text: '请按它的步骤操作，不要提前启动其他成员。如果它输出了 build 命令，请不要启动任何成员，并按下文重建集群。如果成员已在运行，请检查它们之间的网络。',
+      text: '请按它的步骤操作，不要提前启动其他成员。如果它要求改为构建新目录，请不要启动任何成员，并按下文重建集群。如果成员已在运行，请检查它们之间的网络。',
     },
     compare: {
       title: '将它的数据与正在服务的成员比较',
-      text: '仅在此命令成功时继续。如果它报告正在服务的成员缺少数据，请让该成员保持停止，不要移动它的目录，并选择“失去法定人数”。',
+      text: '仅在此命令成功时继续。否则请让该成员保持停止，不要移动它的目录，并按该命令的建议操作。如果正在服务的成员缺少数据，请选择“失去法定人数”。',
     },
     stopAll: {
       title: '停止所有成员',
@@ -236,7 +236,7 @@ export const recovery: Translation<typeof source> = {
     },
     setAside: {
       title: '如果数据已损坏，移走它的数据',
-      text: '如果它的数据可以加载，请跳过此步骤。myid 文件保持不变，旧数据会保留，目录名为 version-2 加上时间。',
+      text: '如果该成员只是停止了，请跳过此步骤。myid 文件保持不变，旧数据会保留，目录名为 version-2 加上时间。',
     },
     start: { title: '启动该成员', text: '它会与 Leader 同步，然后开始提供服务。' },
     verify: {

@@ -71,9 +71,8 @@ class RecoveryWatch {
       })),
       ...unlisted.map((name) => ({ name, isServing: false })),
     ];
-    if (members.every((one) => one.isServing)) return {};
-    // Listeners are called with a delay, in which a reading may already show another history.
-    this.update(now);
+    // Listeners are called with a delay, and never for readings from before they were added.
+    if (this.continuity.round === 0 || members.some((one) => !one.isServing)) this.update(now);
     return startAdviceOf(this, members, now);
   }
 
