@@ -145,7 +145,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   },
 );
 
-test.each(['page'])(
+test.each(['page', 'docs'])(
   'installing keeps a linked myid, and moves nothing if the id differs or the copy fails (%s)',
   async (where) => {
     const home = await scratch();

@@ -194,17 +194,18 @@ export class Drill {
 
   /** "One damaged member". */
   async replace(member: EnsembleMember): Promise<void> {
-    await this.run('verifyOthers', member, {
-      OTHERS: addresses(this.members.filter((one) => one !== member)),
-    });
     await this.kill([member]);
+    await this.run('copy', member);
+    await this.run('compare', member, { OTHERS: addresses(this.members.filter((one) => one !== member)) });
     await this.run('moveAside', member);
     await this.start([member]);
     await this.assertRecovered();
   }
 
-  /** Steps 2 and 3 of "A lost quorum". Returns the member with the newest data. */
+  /** Steps 1 to 3 of "A lost quorum". Returns the member with the newest data. */
   async buildFromNewest(): Promise<EnsembleMember> {
+    // A small disk has no room for a copy, which then belongs on another one.
+    if (!this.setup.hasSmallDisks) for (const member of this.members) await this.run('copy', member);
     for (const member of this.members) await this.run('inspect', member);
     const advice = await this.run('combine');
     const reports = this.members.map(({ id }) => path.join(this.ensemble.home, `member-${id}.json`));
@@ -223,8 +224,7 @@ export class Drill {
 
   /** The remaining steps of "A lost quorum". The tree must then be as it was after `zxid`. */
   async install(zxid = this.workload.model.zxid): Promise<void> {
-    for (const member of this.members)
-      for (const step of ['moveAside', 'install'] as const) await this.run(step, member);
+    for (const member of this.members) await this.run('install', member);
     this.rebuilds += 1;
     this.workload.model.rewind(zxid);
     await this.start();

@@ -14,13 +14,14 @@ export const pageCommands = [...page.matchAll(/^ *```sh\n([^]*?)^ *```/gm)]
   .filter((block) => block !== '');
 
 const patterns = {
-  verifyOthers: /verify "\$OTHERS"/,
-  moveAside: / mv /,
+  copy: /cp -pR/,
+  compare: /verify "\$OTHERS" --against/,
+  moveAside: /^for dir /,
   verify: /verify "\$MEMBERS"/,
   inspect: /inspect "\$DATA"/,
   combine: /inspect member-/,
   build: /build "\$DATA".*"\$OUT"$/,
-  install: /^cp /,
+  install: /cp -R /,
   history: /zkData history/,
   dryRun: /--dry-run$/,
   buildAt: /--at "\$AT"$/,
