@@ -105,3 +105,18 @@ test('an in-place repair keeps the original under a name that servers ignore', (
   );
   expect(fs.readdirSync(folder)).not.toContain('log.2.repaired');
 });
+
+test('a refused in-place repair leaves no copy, so it works once the obstacle is gone', () => {
+  const file = damaged('log.5', [1]);
+  const kept = path.join(folder, 'before-repaired.log.5');
+  fs.writeFileSync(kept, 'mine');
+  const before = fs.readdirSync(folder);
+  expect(zkData('repair', '--in-place', file)).toMatchObject({
+    status: 2,
+    stdout: '',
+    stderr: expect.stringContaining('already exists'),
+  });
+  expect(fs.readdirSync(folder)).toEqual(before);
+  fs.rmSync(kept);
+  expect(zkData('repair', '--in-place', file).status).toBe(0);
+});

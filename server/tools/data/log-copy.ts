@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { fileHeaderBytes, txnHeaderBytes } from '@/lib/protocol/txn';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { syncFolderNow } from '@/lib/store/files/durable-file';
 import { adler32 } from '@/server/storage/adler32';
 import { diskError, StorageError } from '@/server/storage/errors';
 import { FileWindow } from '@/server/storage/file-window';
@@ -89,16 +90,24 @@ class NewLog {
   finish(): void {
     this.flush();
     fs.fsyncSync(this.fd);
-    fs.closeSync(this.fd);
   }
 
-  discard(): void {
+  close(): void {
     fs.closeSync(this.fd);
-    fs.rmSync(this.file, { force: true });
   }
 }
 
-/** Writes the copy with `fill`, and returns its name. Returns null and keeps no file if `fill` returns false. */
+function replace(file: string, copied: string, kept: string): void {
+  fs.renameSync(file, kept);
+  try {
+    fs.renameSync(copied, file);
+  } catch (error) {
+    fs.renameSync(kept, file);
+    throw error;
+  }
+}
+
+/** Writes the copy with `fill`, and returns its name. Returns null if `fill` returns false. Only a success leaves a file. */
 function copy(
   file: string,
   suffix: string,
@@ -107,22 +116,25 @@ function copy(
 ): string | null {
   const lock = options.isInPlace ? lockFolder(path.dirname(path.resolve(file)), () => {}) : null;
   try {
-    const into = new NewLog(options.out ?? `${file}.${suffix}`);
-    let isWanted = false;
-    try {
-      isWanted = fill(into);
-    } finally {
-      if (!isWanted) into.discard();
-    }
-    if (!isWanted) return null;
-    into.finish();
-    if (!options.isInPlace) return into.file;
     const kept = path.join(path.dirname(file), `before-${suffix}.${path.basename(file)}`);
-    if (fs.existsSync(kept))
+    if (options.isInPlace && fs.existsSync(kept))
       throw new StorageError(`${kept} already exists, and ${file} would be renamed to it; move it away.`);
-    fs.renameSync(file, kept);
-    fs.renameSync(into.file, file);
-    return file;
+    const into = new NewLog(options.out ?? `${file}.${suffix}`);
+    let written: string | null = null;
+    try {
+      try {
+        if (!fill(into)) return null;
+        into.finish();
+      } finally {
+        into.close();
+      }
+      if (options.isInPlace) replace(file, into.file, kept);
+      written = options.isInPlace ? file : into.file;
+    } finally {
+      if (written === null) fs.rmSync(into.file, { force: true });
+    }
+    syncFolderNow(path.dirname(written));
+    return written;
   } finally {
     lock?.release();
   }
