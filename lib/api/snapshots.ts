@@ -19,6 +19,10 @@ export const damageKinds = [
   /** There is no snapshot, and the logs begin only at `laterZxid`. */
   'missingStart',
   'digestMismatch',
+  /** The transactions from `zxid` to `laterZxid` end an epoch, and may never have been committed. */
+  'uncertain',
+  /** A new leader may already have had other writes at the requested time. */
+  'leaderChange',
 ] as const;
 
 const limitKinds = [
@@ -27,6 +31,10 @@ const limitKinds = [
   'noLogs',
   /** The requested time is after the last transaction. */
   'endsEarlier',
+  /** The later snapshot `file` lacks the transactions from `zxid` to `laterZxid`, so they are left out. */
+  'dropped',
+  /** The logs end with the transactions from `zxid` to `laterZxid`, and do not show that those were committed. */
+  'unconfirmed',
   'unknownAcls',
   /** A backup has versions and modification times. Its first format has no Stats at all. */
   'someStats',

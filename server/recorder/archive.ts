@@ -108,6 +108,7 @@ export async function writeArchive(
     out,
     at: { zxid },
     ids: [1],
+    isCommitted: true,
     nowMs: task.nowMs,
     seenEpoch: epochOf(task.newestZxid),
     onPlan: (plan) => onPlan({ ...plan, at: atMs }),

@@ -45,6 +45,11 @@ export interface BuildPlan {
   readonly lost: Losses & { readonly sessions: number; readonly ephemerals: number };
   readonly warnings: readonly BuildWarning[];
   readonly isUncertain: boolean;
+  /**
+   * The last changes of the logs, which they cannot show to be committed. A new leader commits such changes too, so
+   * they make the state wrong only if the ensemble continued without this member.
+   */
+  readonly unconfirmed: { readonly from: string; readonly to: string } | null;
 }
 
 export interface BuildResult extends BuildPlan {
@@ -101,7 +106,13 @@ async function prepare({ files, at, recorded }: Origin, request: BuildRequest): 
     );
   const state = { source: request.source, zxid: formatZxid(zxid), at: facts.at, znodes: tree.nodes.size - 1 };
   const isUncertain = warnings.some((one) => one.isUncertain);
-  const plan = { ...state, sourceEpoch, epoch, newZxid: formatZxid(newZxid), lost, warnings, isUncertain };
+  const last = loaded.unconfirmed;
+  const doubts = {
+    warnings,
+    isUncertain,
+    unconfirmed: last ? { from: last.zxid!, to: last.laterZxid! } : null,
+  };
+  const plan = { ...state, sourceEpoch, epoch, newZxid: formatZxid(newZxid), lost, ...doubts };
   return { plan, database, hasDigest };
 }
 

@@ -31,6 +31,8 @@ export interface EarlierTree {
   readonly zxid: bigint;
   readonly atMs: number | null;
   readonly znodes: number;
+  /** Its last transactions may never have been committed. */
+  readonly isUncertain: boolean;
 }
 
 export interface EarlierTrees {
@@ -47,8 +49,15 @@ interface Candidate {
   readonly isLogged?: boolean;
 }
 
-export const earlierTreeText = ({ zxid, atMs, znodes }: EarlierTree): string =>
-  `The files still have a tree that another one has replaced, with ${znodes.toLocaleString('en')} znodes, last written at ${timeText(atMs ?? 0)}. zkData recover build --at ${formatZxid(zxid)} restores it.`;
+export const earlierTreeText = ({ zxid, atMs, znodes, isUncertain }: EarlierTree): string =>
+  `The files still have a tree that another one has replaced, with ${znodes.toLocaleString('en')} znodes, last written at ${timeText(atMs ?? 0)}. zkData recover build --at ${formatZxid(zxid)} restores it.${isUncertain ? ' Its last transactions may never have been committed.' : ''}`;
+
+const treeOf = ({ database, facts }: LoadedSource): EarlierTree => ({
+  zxid: database.lastApplied,
+  atMs: facts.at,
+  znodes: facts.znodes,
+  isUncertain: facts.notes.some(({ kind }) => kind === 'uncertain'),
+});
 
 const firstTimeOf = (log: DataFile): bigint => {
   const [head, at] = [headOf(log.path), fileHeaderBytes + entryHeadBytes + timeOffsetInPayload];
@@ -176,9 +185,9 @@ class Search {
     return after.isReplaced || after.isEmptied;
   }
 
-  private record({ database, facts }: LoadedSource, onlyIn: DataFile | null): void {
-    if (onlyIn === null)
-      this.trees.push({ zxid: database.lastApplied, atMs: facts.at, znodes: facts.znodes });
+  private record(loaded: LoadedSource, onlyIn: DataFile | null): void {
+    const { facts } = loaded;
+    if (onlyIn === null) this.trees.push(treeOf(loaded));
     else
       this.notes.push(
         `${onlyIn.path} has another tree with ${facts.znodes.toLocaleString('en')} znodes, which was replaced. Its logs are gone, so name that file as the source of zkData recover build.`,
@@ -211,11 +220,11 @@ class Search {
 export async function findEarlierTrees(found: Survey, current: LoadedSource): Promise<EarlierTrees> {
   const search = new Search(found, current);
   await search.run();
-  const { database, facts } = current;
+  const { facts } = current;
   // The highest zxid is then that of the old tree, and the server has run with the other one since.
   const isOutlived = search.trees.some(
     ({ atMs, znodes }) => (atMs ?? 0) > (facts.at ?? Infinity) && znodes < facts.znodes,
   );
-  const own = isOutlived ? [{ zxid: database.lastApplied, atMs: facts.at, znodes: facts.znodes }] : [];
+  const own = isOutlived ? [treeOf(current)] : [];
   return { trees: [...search.trees, ...own].sort((a, b) => a.znodes - b.znodes), notes: search.notes };
 }

@@ -15,6 +15,8 @@ export class RecoverError extends Error {
     readonly code: RecoverErrorCode,
     message: string,
     readonly lastReachableZxid: bigint | null = null,
+    /** The state at that zxid may have transactions that were never committed. */
+    readonly isUncertain = false,
   ) {
     super(message);
   }

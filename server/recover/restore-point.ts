@@ -11,6 +11,7 @@ import {
   type SpanPoint,
 } from '@/lib/data/history/spans';
 import { epochOf, formatZxid } from '@/lib/protocol/zxid';
+import { rebuiltEpochsMin } from '@/server/source/epoch-end';
 import { readLogs } from '@/server/source/logs';
 import { SourceError, timeText, type Point, type ServerFiles } from '@/server/source/source';
 import { listLogs, listSnapshots } from '@/server/storage/files';
@@ -40,8 +41,6 @@ export class RecordingGapError extends SourceError {
   }
 }
 
-/** Elections raise the epoch by one. Only a rebuilt ensemble is this far ahead. */
-const rebuiltEpochsMin = 1_000;
 /** The root, and /zookeeper with its two children. */
 const reservedZnodes = 4;
 

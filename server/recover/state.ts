@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { endText } from '@/server/source/end-notes';
 import { loadServerFiles, rangeText, unreachableEnd } from '@/server/source/server-files';
 import {
   timeText,
@@ -27,6 +28,16 @@ export function damageText({ kind, file, offset, zxid, laterZxid, detail }: Sour
   return `${file} is ${kind === 'logCutOff' ? 'cut off' : 'damaged'} at offset ${offset}, after transaction ${zxid}.`;
 }
 
+export function doubtText(note: SourceNote): string {
+  const remedy =
+    note.kind === 'dropped'
+      ? 'A former leader can log writes that are never committed, so the build leaves that part out. If the other members lost data instead, add --include-dropped.'
+      : `The last certain zxid is ${formatZxid(BigInt(note.zxid!) - 1n)}.`;
+  return `${endText(note)} ${remedy}`;
+}
+
+export const otherMemberText = 'Prefer the folder of another member, whose logs have no gap there.';
+
 function causesOf(range: ReachableRange, { endZxid, emptyLogs }: Survey): string[] {
   const notes = range.notes.filter(({ zxid }) => BigInt(zxid ?? 0) >= range.to).slice(0, listedMax);
   if (range.endsByDigest)
@@ -36,6 +47,8 @@ function causesOf(range: ReachableRange, { endZxid, emptyLogs }: Survey): string
     ];
   if (notes.length > 0) return notes.map(damageText);
   if (range.to >= endZxid) return ['The source ends earlier.'];
+  if (range.doubts.some(({ kind }) => kind === 'dropped'))
+    return ['Its logs have a gap at a change of leader.'];
   const empty = emptyLogs.find(({ zxid }) => zxid > range.to);
   return [
     `The source shows transactions up to ${formatZxid(endZxid)}, but no log has those after ${formatZxid(range.to)}.`,
@@ -53,11 +66,15 @@ function refusal({ ranges: all, skipped }: UnreachableError, found: Survey, poin
     `${path} does not have the state at ${pointText(point)}.`,
     ...skipped.slice(0, listedMax).map(damageText),
   ];
+  const isUncertain = last?.doubts.some(({ kind }) => kind === 'uncertain') ?? false;
   if (last !== undefined) {
     const zxid = formatZxid(last.to);
     sentences.push(
       ...causesOf(last, found),
-      `The last reachable zxid is ${zxid} (${timeText(last.toMs)}). To build up to it, add --at ${zxid}.`,
+      ...(isUncertain || last.to < found.endZxid ? [otherMemberText] : []),
+      ...last.doubts.slice(-listedMax).map(doubtText),
+      `The last reachable zxid is ${zxid} (${timeText(last.toMs)})${isUncertain ? ', and its state is uncertain' : ''}.`,
+      `To build up to it, add --at ${zxid}.`,
     );
   }
   const later = snapshots.findLast(
@@ -81,7 +98,7 @@ function refusal({ ranges: all, skipped }: UnreachableError, found: Survey, poin
     );
   }
   if (logs.length === 0) sentences.push('If the transaction logs are in another folder, add --log-dir.');
-  return new RecoverError('unreachable', sentences.join(' '), last?.to ?? null);
+  return new RecoverError('unreachable', sentences.join(' '), last?.to ?? null, isUncertain);
 }
 
 /** A cut-off last entry was never acknowledged. A damaged one may have been. */

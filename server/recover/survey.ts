@@ -1,8 +1,8 @@
-import fs from 'node:fs';
 import path from 'node:path';
 import { longNumber, getInt } from '@/lib/base/ints';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 import { epochOf, zxidCounter } from '@/lib/protocol/zxid';
+import { epochIn } from '@/server/source/epoch-file';
 import { headOf } from '@/server/source/find';
 import { entryBytesMin, searchLog } from '@/server/source/log-search';
 import type { ServerFiles } from '@/server/source/source';
@@ -29,12 +29,6 @@ const epochFiles = ['currentEpoch', 'acceptedEpoch'].flatMap((name) => [name, `$
 
 export const latest = (zxids: readonly bigint[]): bigint =>
   zxids.reduce((max, zxid) => (zxid > max ? zxid : max), 0n);
-
-/** A damaged epoch file counts as 0. The margin covers what it may have had. */
-function epochIn(file: string): number {
-  const text = fs.existsSync(file) ? headOf(file).toString('latin1').trim() : '';
-  return /^\d{1,10}$/.test(text) && Number(text) < 2 ** 31 ? Number(text) : 0;
-}
 
 const isBlank = (head: Buffer): boolean => head.findLastIndex((byte) => byte !== 0) < fileHeaderBytes;
 
@@ -77,6 +71,7 @@ export function survey(found: ServerFiles): Survey {
   const folders = foldersOf(found);
   const allLogs = folders.flatMap((folder) => listLogs(folder));
   const neighbours = [...allLogs, ...folders.flatMap((folder) => listSnapshots(folder))];
+  // The margin of the new epoch covers what a damaged epoch file may have had.
   const highestEpoch = Math.max(
     epochOf(latest([endZxid, ...named, ...neighbours.map(({ zxid }) => zxid)])),
     ...folders.flatMap((folder) => epochFiles.map((name) => epochIn(path.join(folder, name)))),

@@ -5,7 +5,7 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { shortened, timeText, type LoadedSource, type Point } from '@/server/source/source';
 import type { DataTree } from '@/server/tree/data-tree';
 import { column, noSlot, type NodeStore } from '@/server/tree/node-store';
-import { damageText } from './state';
+import { damageText, doubtText, otherMemberText } from './state';
 import type { Survey } from './survey';
 
 export interface BuildWarning {
@@ -42,6 +42,17 @@ function noteWarning(note: SourceNote, { facts, newestZxid }: LoadedSource, foun
       return [
         doubt(kind, "The tree's digest differs from the recorded one. Prefer another member's folder."),
       ];
+    case 'uncertain':
+      return [doubt(kind, `${doubtText(note)} ${otherMemberText}`)];
+    case 'dropped':
+      return [warning(kind, doubtText(note))];
+    case 'leaderChange':
+      return [
+        doubt(
+          kind,
+          `The leader changed around that time, and the new one may already have had writes that the source lacks. ${otherMemberText}`,
+        ),
+      ];
     case 'unknownAcls':
       return [
         doubt(kind, `The snapshot lacks the ACL of ${count} znodes. Only the super user can access them.`),
@@ -74,7 +85,8 @@ function pointWarnings({ database, facts }: LoadedSource, found: Survey, point?:
   if (point === undefined) return [];
   if ('zxid' in point) {
     const message = `No transaction has the zxid ${formatZxid(point.zxid)}. The last one before it is ${facts.zxid}.`;
-    return point.zxid === zxid ? [] : [warning('unusedZxid', message)];
+    const isDropped = facts.notes.some(({ kind }) => kind === 'dropped');
+    return point.zxid === zxid || isDropped ? [] : [warning('unusedZxid', message)];
   }
   const asked = timeText(point.timeMs);
   const warnings: BuildWarning[] = [];

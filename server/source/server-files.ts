@@ -6,6 +6,7 @@ import type { DataFile } from '@/server/storage/files';
 import { loadFirstReadable, snapshotsForState } from '@/server/storage/loader';
 import type { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { damageOf, emptyBase, loadBase, salvageBase, type BaseTree } from './base-tree';
+import { droppedNotes, uncertainNotes } from './end-notes';
 import { isFirstEver, lastZxidAt } from './logs';
 import { noLimit, replay, type Replayed } from './replay';
 import {
@@ -16,22 +17,48 @@ import {
   UnreachableError,
   type LoadedSource,
   type LoadOptions,
+  type LogEnding,
   type Point,
   type ReachableRange,
   type ServerFiles,
 } from './source';
+import { findUncertainEnds } from './uncertain-ends';
 
 /** Loads a member's snapshots and logs up to a point, or as far as they can be read. */
 
 interface Loaded extends Replayed {
   /** No later transaction has left a trace in the tree. */
   readonly isExact: boolean;
+  readonly ends: readonly LogEnding[];
+  /** The replay stopped before the dropped transactions of this end. */
+  readonly cut: LogEnding | undefined;
 }
 
 const zxidOf = ({ base }: Replayed): bigint => base.database.lastApplied;
 
-export function rangeText({ from, fromMs, to, toMs }: ReachableRange): string {
-  const last = `${formatZxid(to)} (${timeText(toMs)})`;
+/** A digest of a later epoch that matches shows that the ensemble kept the end. */
+function doubtsOf(loaded: Loaded): SourceNote[] {
+  const zxid = zxidOf(loaded);
+  const isMatching = loaded.base.database.drift() === 0n;
+  return [
+    ...loaded.ends.flatMap((end) => (isMatching && zxid > end.to ? [] : uncertainNotes(end, zxid))),
+    ...(loaded.cut === undefined ? [] : droppedNotes(loaded.cut)),
+  ];
+}
+
+/** A leader without a quorum does not see what its successor writes in the meantime. */
+function isDuringLeaderChange(loaded: Loaded, timeMs: number): boolean {
+  const zxid = zxidOf(loaded);
+  const isNext = ({ from, to, isInterrupted }: LogEnding): boolean =>
+    isInterrupted && from <= zxid + 1n && zxid <= to;
+  return loaded.ends.some((end) => isNext(end) && (timeMs > loaded.timeMs || end.from <= zxid));
+}
+
+const isUnconfirmed = ({ kind }: SourceNote): boolean => kind === 'unconfirmed';
+
+export function rangeText({ from, fromMs, to, toMs, doubts }: ReachableRange): string {
+  const uncertain = doubts.find(({ kind }) => kind === 'uncertain');
+  const last = `${formatZxid(to)} (${timeText(toMs)}${uncertain ? `; uncertain from ${uncertain.zxid} on` : ''})`;
   return from === to ? `only ${last}` : `${formatZxid(from)} (${timeText(fromMs)}) to ${last}`;
 }
 
@@ -78,9 +105,24 @@ class Loader {
     if (start !== null && (start.zxid > limit || this.skipped.has(start))) return null;
     const base = await this.load(start);
     if (base.endZxid > limit) return null;
-    const replayed = await replay(base, () => this.load(start), this.files, limit, this.options);
-    if (start === null && this.options.isStrict === true && !this.beginsEmpty(replayed)) return null;
-    return { ...replayed, isExact: this.isExact(replayed) };
+    const loaded = await this.replayKept(base, () => this.load(start), limit);
+    // A former leader that is elected again takes a snapshot with the end of its log.
+    if (base.endZxid >= (loaded.cut?.droppedFrom ?? noLimit)) return null;
+    return start === null && this.options.isStrict === true && !this.beginsEmpty(loaded) ? null : loaded;
+  }
+
+  /** Stops before the first transaction that the ensemble dropped. */
+  private async replayKept(base: BaseTree, again: () => Promise<BaseTree>, limit: bigint): Promise<Loaded> {
+    const { files, options } = this;
+    const ends = options.isCommitted === true ? [] : await findUncertainEnds(files, base.zxid, limit);
+    const isDropped = ({ droppedFrom }: LogEnding): boolean => droppedFrom !== null && droppedFrom <= limit;
+    const end = options.includesDropped === true ? undefined : ends.find(isDropped);
+    const last = end === undefined ? limit : end.droppedFrom! - 1n;
+    const replayed = await replay(base, again, files, last, options);
+    // A gap may have stopped the replay earlier.
+    const cut = replayed.next === 'transaction' || zxidOf(replayed) >= last ? end : undefined;
+    const next = cut === undefined ? replayed.next : 'unknown';
+    return { ...replayed, next, isExact: this.isExact(replayed), ends, cut };
   }
 
   private beginsEmpty({ base, beginsEmpty, count }: Replayed): boolean {
@@ -110,8 +152,7 @@ class Loader {
     const file = this.files.snapshots.reduce((best, one) => (bytesOf(one) >= bytesOf(best) ? one : best));
     const [base, note] = await salvageBase(file, this.options);
     const again = async (): Promise<BaseTree> => (await salvageBase(file, this.options))[0];
-    const replayed = await replay(base, again, this.files, noLimit, this.options);
-    return this.result({ ...replayed, isExact: this.isExact(replayed) }, [note]);
+    return this.result(await this.replayKept(base, again, noLimit), [note]);
   }
 
   /** Prefers an older snapshot to one that may be ahead of `zxid`. */
@@ -120,9 +161,11 @@ class Loader {
     for (const start of this.starts) {
       const loaded = await this.from(start, zxid);
       if (loaded === null) continue;
+      // Dropped transactions changed nothing, so the state before them is also the state after them.
+      const isReached = zxidOf(loaded) === zxid || zxid <= (loaded.cut?.to ?? -1n);
       // A zxid that no leader has used is reached if the next transaction follows without a gap.
-      if (zxidOf(loaded) !== zxid && (loaded.next !== 'transaction' || zxidOf(loaded) === 0n)) break;
-      if (zxidOf(loaded) !== zxid && !(await this.endsItsEpoch(loaded))) break;
+      if (!isReached && (loaded.next !== 'transaction' || zxidOf(loaded) === 0n)) break;
+      if (!isReached && !(await this.endsItsEpoch(loaded))) break;
       if (loaded.isExact || start === this.starts.at(-1)) return loaded;
       fallback ??= start;
     }
@@ -142,8 +185,11 @@ class Loader {
       const asked = 'zxid' in point ? formatZxid(point.zxid) : new Date(point.timeMs).toISOString();
       throw await this.unreachable(asked);
     }
-    const isLater = 'timeMs' in point && loaded.next === 'end' && point.timeMs > loaded.timeMs;
-    return this.result(loaded, isLater ? [{ kind: 'endsEarlier' }] : []);
+    if ('zxid' in point) return this.result(loaded, []);
+    const notes: SourceNote[] = [];
+    if (loaded.next === 'end' && point.timeMs > loaded.timeMs) notes.push({ kind: 'endsEarlier' });
+    if (isDuringLeaderChange(loaded, point.timeMs)) notes.push({ kind: 'leaderChange' });
+    return this.result(loaded, notes);
   }
 
   private async atTime(timeMs: number): Promise<Loaded | null> {
@@ -159,7 +205,7 @@ class Loader {
 
   /** Before a gap, the state is known only for the time of the last transaction. */
   private async lasting(loaded: Loaded | null, timeMs: number): Promise<Loaded | null> {
-    if (loaded === null || timeMs <= loaded.timeMs) return loaded;
+    if (loaded === null || timeMs <= (loaded.cut?.toMs ?? loaded.timeMs)) return loaded;
     return loaded.next !== 'unknown' && (await this.endsItsEpoch(loaded)) ? loaded : null;
   }
 
@@ -191,6 +237,7 @@ class Loader {
         toMs: loaded.timeMs,
         notes,
         endsByDigest,
+        doubts: doubtsOf(loaded).filter((note) => !isUnconfirmed(note)),
       });
     }
     const hint = this.files.logs.length === 0 ? ' Other points need the transaction logs.' : '';
@@ -218,10 +265,13 @@ class Loader {
     if (logs.length === 0) notes.push({ kind: 'noLogs' });
     const { unknownCount: count } = database.tree.acls;
     if (count > 0) notes.push({ kind: 'unknownAcls', count });
+    const doubts = doubtsOf(loaded);
+    notes.push(...doubts.filter((note) => !isUnconfirmed(note)));
     const known = { kind, file: file && path.basename(file.path), at: knownTime(loaded.timeMs) };
     const facts = factsOf(database, { ...known, logs: logs.length, replayed: loaded.count }, notes);
     const { unverifiedSkips } = loaded;
-    return { database, facts, newestZxid: endZxid > zxid ? endZxid : zxid, unverifiedSkips };
+    const newestZxid = endZxid > zxid ? endZxid : zxid;
+    return { database, facts, newestZxid, unverifiedSkips, unconfirmed: doubts.find(isUnconfirmed) };
   }
 }
 

@@ -6,11 +6,19 @@ import { SessionTracker } from '@/server/session/session-tracker';
 import { StorageError } from '@/server/storage/errors';
 import type { DataFile } from '@/server/storage/files';
 import type { CrcHelper } from '@/server/storage/snapshot-reader';
+import type { UncertainEnd } from './epoch-end';
 
 /** A source is a snapshot, a data folder or a backup. Nothing in this folder writes to one. */
 
 /** The source cannot be opened. The message is for users. */
 export class SourceError extends StorageError {}
+
+export interface LogEnding extends UncertainEnd {
+  /** The time of its last transaction. */
+  readonly toMs: number;
+  /** The name of the later snapshot that it was compared with. */
+  readonly laterFile: string | undefined;
+}
 
 /** The states that a source has without a gap, from the first to the last. */
 export interface ReachableRange {
@@ -22,6 +30,8 @@ export interface ReachableRange {
   readonly notes: readonly SourceNote[];
   /** Only the digests show that transactions are missing after it. */
   readonly endsByDigest: boolean;
+  /** Its last transactions that may never have been committed, and the dropped ones after them. */
+  readonly doubts: readonly SourceNote[];
 }
 
 /** The source does not have the requested state. */
@@ -60,6 +70,10 @@ export interface LoadOptions {
   readonly isStrict?: boolean;
   /** With `isStrict`: a digest that stops matching at an election does not count as a gap. */
   readonly ignoresDigests?: boolean | undefined;
+  /** Also applies the transactions that a later snapshot lacks. */
+  readonly includesDropped?: boolean | undefined;
+  /** The logs are a copy of a recorder's, and so have only committed transactions. */
+  readonly isCommitted?: boolean;
   readonly crcHelper?: CrcHelper | undefined;
   /** Called often. `file` is the path of the file that is being read. */
   readonly onProgress?: (file: string, znodes: number, transactions: number) => void;
@@ -72,6 +86,8 @@ export interface LoadedSource {
   readonly newestZxid: bigint;
   /** The last zxid before each place where one is missing, and no digest shows whether a transaction had it. */
   readonly unverifiedSkips?: readonly bigint[];
+  /** The changes at the very end of the logs. Most members have some, so this is not among the notes. */
+  readonly unconfirmed?: SourceNote | undefined;
 }
 
 const tickTimeMs = 2_000;

@@ -1,5 +1,9 @@
 import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
+import { droppedNotes, endText, lastKept, uncertainNotes } from '@/server/source/end-notes';
+import { commitOf, endWith } from '@/server/source/epoch-end';
+import type { LogEnding } from '@/server/source/source';
+import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import { StorageError } from '@/server/storage/errors';
 import { listLogs, listSnapshots } from '@/server/storage/files';
 import { isHoleByZxids } from '@/server/storage/jumps';
@@ -55,14 +59,18 @@ const verbs: Readonly<Record<Touch, string>> = {
 const aclText = (content: Content | null | undefined): string =>
   content?.acl?.map(({ scheme, id, perms }) => `${scheme}:${id}:${perms}`).join(',') ?? 'not known';
 
-export type PrintedTxn = Pick<Txn, 'timeMs' | 'zxid' | 'clientId'>;
+export interface PrintedTxn extends Pick<Txn, 'timeMs' | 'zxid' | 'clientId'> {
+  /** The files do not show that it was committed. */
+  readonly isUncertain?: boolean;
+}
 
 export function lineOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChange): string {
   const shown = kind === 'acl' ? aclText : valueText;
   const what =
     kind === 'create' ? shown(after) : after === null ? shown(before) : `${shown(before)} -> ${shown(after)}`;
   const when = new Date(txn.timeMs).toISOString();
-  return `${when} ${formatZxid(txn.zxid)} session ${formatSessionId(txn.clientId)} ${verbs[kind]} ${path}: ${what}`;
+  const mark = txn.isUncertain === true ? ' (uncertain: may not have been committed)' : '';
+  return `${when} ${formatZxid(txn.zxid)} session ${formatSessionId(txn.clientId)} ${verbs[kind]} ${path}: ${what}${mark}`;
 }
 
 const contentJson = (content: Content | null | undefined) =>
@@ -77,7 +85,20 @@ export function jsonOf(txn: PrintedTxn, { path, kind, before, after }: ZnodeChan
     path,
     before: contentJson(before),
     after: contentJson(after),
+    ...(txn.isUncertain === true && { isUncertain: true }),
   });
+}
+
+/** Whether `last` ends an epoch whose uncertain changes are in the tree, which began with the snapshot at `begin`. */
+function leavesUncertainValues(ends: readonly LogEnding[], last: bigint, begin: bigint): boolean {
+  const end = ends.find(({ to }) => to === last);
+  return end !== undefined && (end.firstChange !== end.droppedFrom || begin === last);
+}
+
+function explain(end: LogEnding, complain: Complain): void {
+  for (const note of uncertainNotes(end, lastKept(end))) complain(endText(note));
+  for (const note of droppedNotes(end))
+    complain(`${endText(note)} That part is left out here; zkData log prints it.`);
 }
 
 /** Returns false if transactions are missing, and reports them to `complain`. */
@@ -92,6 +113,13 @@ export async function printHistory(
   const history = new ZnodeHistory(database, options.path);
   const logs = listLogs(location.logDir);
   if (logs.length === 0) throw new StorageError(`${location.logDir} holds no transaction log.`);
+  const snapshots = listSnapshots(location.snapDir);
+  const ends = await findUncertainEnds(
+    { kind: 'folder', path: location.snapDir, snapshots, logs },
+    0n,
+    options.to,
+  );
+  const explained = new Set<LogEnding>();
   let isComplete = true;
   // The walk begins before the snapshot, because earlier transactions are printed too.
   new LogWalk(logs, 0n, {
@@ -101,10 +129,26 @@ export async function printHistory(
         complain(`Transactions between ${formatZxid(jump.last)} and ${formatZxid(zxid)} are missing.`);
         if (zxid > begin) history.missed(zxid);
       }
+      if (jump !== null && zxid > begin && leavesUncertainValues(ends, jump.last, begin))
+        history.missed(zxid);
       const txn = readTxn(payload);
-      const changes = zxid > begin ? history.apply(txn) : history.earlier(txn);
-      if (zxid >= options.from && zxid <= options.to)
-        for (const change of changes) out.line(options.isJson ? jsonOf(txn, change) : lineOf(txn, change));
+      const commit = commitOf(ends, zxid);
+      const changes = zxid > begin && commit !== 'dropped' ? history.apply(txn) : history.earlier(txn);
+      if (zxid < options.from || zxid > options.to || changes.length === 0) return true;
+      const end = endWith(ends, zxid);
+      // The mark on each line is enough for the ordinary end of a log.
+      if (end?.isInterrupted === true && !explained.has(end)) {
+        explained.add(end);
+        explain(end, complain);
+      }
+      const printed = {
+        timeMs: txn.timeMs,
+        zxid,
+        clientId: txn.clientId,
+        isUncertain: commit === 'uncertain',
+      };
+      for (const change of commit === 'dropped' ? [] : changes)
+        out.line(options.isJson ? jsonOf(printed, change) : lineOf(printed, change));
       return true;
     },
   }).run();

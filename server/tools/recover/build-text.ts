@@ -1,5 +1,6 @@
 import type { BuildPlan, BuildResult } from '@/server/recover/build';
 import type { Losses } from '@/server/recover/losses';
+import { endText } from '@/server/source/end-notes';
 import { timeText } from '@/server/source/source';
 import { counted } from '../data/progress';
 
@@ -22,6 +23,14 @@ function sequenceLines({ sequences, otherSequentialCreates: others }: Losses): s
   ];
 }
 
+function unconfirmedLines(unconfirmed: BuildPlan['unconfirmed']): string[] {
+  if (unconfirmed === null) return [];
+  const text = endText({ kind: 'unconfirmed', zxid: unconfirmed.from, laterZxid: unconfirmed.to });
+  return [
+    `Note: ${text} That is normal. But if other members continued without this one, build from one of them.`,
+  ];
+}
+
 export function planLines({ lost, warnings, ...plan }: BuildPlan): string[] {
   const { transactions, unreadableTransactions: unreadable, lastZxid } = lost;
   return [
@@ -38,6 +47,7 @@ export function planLines({ lost, warnings, ...plan }: BuildPlan): string[] {
     '  any write that the source lacks; its sequence numbers may be handed out again',
     ...sequenceLines(lost),
     ...warnings.map(({ message, isUncertain }) => `${isUncertain ? 'Uncertain' : 'Warning'}: ${message}`),
+    ...unconfirmedLines(plan.unconfirmed),
   ];
 }
 

@@ -17,6 +17,7 @@ interface BuildGiven {
   readonly epoch?: string;
   readonly logDir?: string;
   readonly ignoreDigests?: boolean;
+  readonly includeDropped?: boolean;
   readonly dryRun?: boolean;
   readonly json?: boolean;
 }
@@ -47,6 +48,7 @@ async function runBuild(
       at: given.at === undefined ? undefined : pointOf(given.at),
       epoch: given.epoch === undefined ? undefined : epochFrom(given.epoch),
       ignoresDigests: given.ignoreDigests,
+      includesDropped: given.includeDropped,
       isDryRun: given.dryRun,
       nowMs: Date.now(),
       crcHelper,
@@ -58,10 +60,10 @@ async function runBuild(
   } catch (error) {
     progress.clear();
     if (!(error instanceof RecoverError)) throw error;
-    const { code, message, lastReachableZxid: last } = error;
+    const { code, message, lastReachableZxid: last, isUncertain } = error;
     process.exitCode = code === 'unreachable' || code === 'verification' ? 1 : 2;
     const lastReachableZxid = last === null ? null : formatZxid(last);
-    if (given.json) print([JSON.stringify({ error: { code, message, lastReachableZxid } })]);
+    if (given.json) print([JSON.stringify({ error: { code, message, lastReachableZxid, isUncertain } })]);
     complain(message);
   }
 }
@@ -78,6 +80,7 @@ export function addBuild(recover: Command, shell: CommandShell, crcHelper: CrcHe
     .option('--epoch <number>', "the new epoch (default: at least 10,000 above the source's)")
     .option('--log-dir <dir>', 'the dataLogDir, if it is a separate folder')
     .option('--ignore-digests', 'continue if the digests stop matching at an election')
+    .option('--include-dropped', 'also apply logged transactions that a later snapshot lacks')
     .option('--dry-run', 'only print what would be lost')
     .option('--json', 'print one JSON object')
     .action((source: string, given: BuildGiven) => runBuild(source, given, shell, crcHelper));

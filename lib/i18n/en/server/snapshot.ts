@@ -9,6 +9,14 @@ export const snapshot = {
   missingStart:
     'There is no snapshot, and the logs begin only at zxid {laterZxid}. Znodes from before that are missing, with all their descendants.',
   digestMismatch: 'The tree does not match the checksum in the last transaction. A log may be missing.',
+  uncertain:
+    "The tree is uncertain: the transactions from zxid {zxid} to {laterZxid} may never have been committed. A former leader's log can end with writes that no quorum got. Open the folder of another member, whose logs have no gap there.",
+  leaderChange:
+    'The tree is uncertain: the leader changed around the requested time, and the new one may already have had writes that these files lack. Open the folder of another member, whose logs have no gap there.',
+  dropped:
+    'The logged transactions from zxid {zxid} to {laterZxid} are left out, because {file} shows that the ensemble continued without them.',
+  unconfirmed:
+    'The logs end with the transactions from zxid {zxid} to {laterZxid}, and do not show whether those were committed. That is normal. But if other members continued without this one, open the folder of one of them.',
   fuzzy:
     'The snapshot is fuzzy: clients may have written while it was taken. It may have only parts of the changes around zxid {zxid} and after it.',
   noLogs:
