@@ -30,7 +30,8 @@ export function ChangeDetail({ cluster, change }: ChangeDetailProps) {
     return t(kind === 'import' ? 'fromBackup' : 'toTime', { count: items, time: clock(restoredTo) });
   if (change.itemKind !== undefined && outcome === 'done') return <Preview cluster={cluster} id={id} />;
   if (items !== null) return t('znodes', { count: items });
-  if (outcome !== 'done') return <span title={message ?? undefined}>{code}</span>;
+  if (outcome !== 'done' && recorded?.uncertain !== true)
+    return <span title={message ?? undefined}>{code}</span>;
   if (recorded?.sessionEnded === true) return t('sessionEnded');
   const { since = null, thinned = 0 } = recorded ?? {};
   const note =

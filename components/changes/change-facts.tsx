@@ -27,6 +27,7 @@ export interface ChangeFactsProps {
 
 export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
   const t = useTranslations('journal');
+  const status = useTranslations('changes.status');
   const { change, before, after } = data;
   const field = useMemo(() => changedField(before, after), [before, after]);
   return (
@@ -49,6 +50,9 @@ export function ChangeFacts({ cluster, data, valueChange }: ChangeFactsProps) {
           <Fact name={t('status')}>
             <OutcomeBadge change={change} />
             <UndoneLink cluster={cluster} change={change} />
+            {change.recorded?.uncertain === true && (
+              <span className="text-ink-2">{status('uncertainWhy')}</span>
+            )}
             {change.message !== null && (
               <span className="font-mono text-xs wrap-anywhere text-ink-2">{change.message}</span>
             )}
@@ -179,7 +183,10 @@ function Difference({ data, valueChange: Value }: Omit<ChangeFactsProps, 'cluste
         withValue={lines === null && !isValueUnknown}
         fallback={{
           before: t(isRecreated ? 'recreatedBefore' : 'noNode'),
-          after: change.outcome === 'done' ? t('noNode') : t(`noChange.${change.outcome}`),
+          after:
+            change.outcome === 'done' || change.recorded?.uncertain === true
+              ? t('noNode')
+              : t(`noChange.${change.outcome}`),
         }}
       />
     </>

@@ -29,14 +29,16 @@ export function UndoneLink({ cluster, change }: { readonly cluster: string; read
 }
 
 /** A change that succeeded has no badge. */
-export function OutcomeBadge({ change: { outcome, message } }: { readonly change: ChangeRow }) {
+export function OutcomeBadge({ change }: { readonly change: ChangeRow }) {
   const t = useTranslations('changes.status');
+  const { outcome, message, recorded } = change;
   if (outcome === 'done') return null;
+  const isUncertain = recorded?.uncertain === true;
   const [icon, tone] =
     outcome === 'failed' ? ([CircleX, 'danger'] as const) : ([CircleHelp, 'warn'] as const);
   return (
-    <Badge icon={icon} tone={tone} title={message ?? undefined}>
-      {t(outcome)}
+    <Badge icon={icon} tone={tone} title={isUncertain ? t('uncertainWhy') : (message ?? undefined)}>
+      {t(isUncertain ? 'uncertain' : outcome)}
     </Badge>
   );
 }

@@ -37,7 +37,8 @@ function factsOf(item: ChangeItem): Facts | null {
   const isEnded = recorded?.sessionEnded === true;
   const author = recorded ? [session, recorded.own, recorded.since, isEnded] : [];
   const origin = JSON.stringify([author, name, address, reason, job, outcome, undo]);
-  return { kind, path, origin, isDeletion: kind === 'delete' && outcome === 'done' && !isEnded };
+  const isApplied = outcome === 'done' || recorded?.uncertain === true;
+  return { kind, path, origin, isDeletion: kind === 'delete' && isApplied && !isEnded };
 }
 
 const pathOf = (item: ChangeItem): string =>

@@ -54,7 +54,7 @@ export function LastChange({ cluster, row, what }: LastChangeProps) {
   const isKnown = (name ?? address ?? session ?? client ?? recorded?.user ?? null) !== null;
   const verb = recorded?.sessionEnded === true ? 'ended' : what;
   const since = recorded?.since ?? null;
-  return t.rich(isKnown ? `${verb}By` : verb, {
+  const text = t.rich(isKnown ? `${verb}By` : verb, {
     who: () => (
       <span className="font-medium wrap-anywhere">
         {name !== null ? (
@@ -76,4 +76,10 @@ export function LastChange({ cluster, row, what }: LastChangeProps) {
       </Link>
     ),
   });
+  if (recorded?.uncertain !== true) return text;
+  return (
+    <>
+      {text} · <span className="text-warn-text">{t('uncertain')}</span>
+    </>
+  );
 }

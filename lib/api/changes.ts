@@ -46,7 +46,7 @@ export const undoOf = {
 export type ChangeKind = keyof typeof undoOf;
 export const changeKinds = Object.keys(undoOf) as ChangeKind[];
 
-/** `unknown`: the response was lost, or the console stopped before it arrived. */
+/** `unknown`: the response was lost, the console stopped before it arrived, or `recorded.uncertain` is set. */
 export const changeOutcome = z.enum(['done', 'failed', 'unknown']);
 export type ChangeOutcome = z.infer<typeof changeOutcome>;
 
@@ -121,6 +121,8 @@ export const changeRow = z.object({
       own: z.literal(true).optional(),
       /** Set on a gap if the ensemble then had an older state or another tree. */
       replaced: z.literal(true).optional(),
+      /** Set if the logs of an opened data folder do not show that the change was committed. */
+      uncertain: z.literal(true).optional(),
     })
     .nullable()
     .optional(),

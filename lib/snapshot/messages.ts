@@ -1,4 +1,4 @@
-import type { SourceFacts } from '@/lib/api/snapshots';
+import type { SourceFacts, SourceNote } from '@/lib/api/snapshots';
 
 /** The messages between the console and the process of an opened snapshot (server/snapshot/main.ts). */
 
@@ -37,5 +37,5 @@ export interface LoadProgress {
 export type FromSnapshot =
   | ({ readonly type: 'progress' } & LoadProgress)
   | { readonly type: 'loaded'; readonly facts: SourceFacts; readonly port: number }
-  | { readonly type: 'written'; readonly transactions: number }
+  | { readonly type: 'written'; readonly transactions: number; readonly notes: readonly SourceNote[] }
   | { readonly type: 'refused'; readonly reason: string };

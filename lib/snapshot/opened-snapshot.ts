@@ -3,7 +3,12 @@ import { mkdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import os from 'node:os';
 import path from 'node:path';
-import { snapshotClusterId, type SnapshotHistory, type SourceFacts } from '@/lib/api/snapshots';
+import {
+  snapshotClusterId,
+  type SnapshotHistory,
+  type SourceFacts,
+  type SourceNote,
+} from '@/lib/api/snapshots';
 import { clock } from '@/lib/config/clock';
 import { defaultHistorySettings } from '@/lib/config/history-schema';
 import { consoleHost } from '@/lib/config/host';
@@ -126,6 +131,15 @@ export class OpenedSnapshot {
     };
   }
 
+  /** The history also reads logs that the tree does not need. */
+  private addNotes(found: readonly SourceNote[]): void {
+    const { notes } = this.facts;
+    const added = found.filter(
+      ({ kind, zxid }) => !notes.some((one) => one.kind === kind && one.zxid === zxid),
+    );
+    this.facts = { ...this.facts, notes: [...notes, ...added] };
+  }
+
   /** Turns the logs into a history, in the background. */
   readHistory(source: SourceRequest): void {
     if (this.history.state !== 'reading' || this.isClosed) return;
@@ -136,7 +150,10 @@ export class OpenedSnapshot {
     const builder = new TaskProcess(task, ({ transactions }) => note('reading', transactions));
     this.historyProcess = builder;
     this.historyEnded = builder.outcome.then(
-      (outcome) => note('done', outcome.type === 'written' ? outcome.transactions : 0),
+      (outcome) => {
+        if (outcome.type === 'written') this.addNotes(outcome.notes);
+        note('done', outcome.type === 'written' ? outcome.transactions : 0);
+      },
       (error: unknown) => {
         note('failed', this.history.transactions);
         if (!this.isClosed)

@@ -6,8 +6,11 @@ import { imageAt } from '@/server/recorder/images';
 import { SessionLifetimes } from '@/server/recorder/session-lifetimes';
 import { TreeChanges } from '@/server/recorder/tree-changes';
 import { emptyBase, loadBase, type BaseTree } from '@/server/source/base-tree';
+import { droppedNotes } from '@/server/source/end-notes';
+import { commitOf } from '@/server/source/epoch-end';
 import { isFirstEver, readLogs, type LogJump } from '@/server/source/logs';
-import { knownTime, type ServerFiles } from '@/server/source/source';
+import { knownTime, type LogEnding, type ServerFiles } from '@/server/source/source';
+import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import type { DataFile } from '@/server/storage/files';
 import { skippedBetween } from '@/server/storage/jumps';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
@@ -18,6 +21,7 @@ import type { Txn } from '@/server/tree/txn';
 /**
  * Writes the transactions of a member's logs as a recorder's history. They are applied to the oldest snapshot before
  * them, which gives the state before each. For transactions that no snapshot precedes, that is mostly unknown.
+ * Transactions that the ensemble dropped are left out, and those that it may have dropped are marked by a period.
  */
 
 const bounds = { days: Infinity, bytes: historyDefaults.bytes, keepsEveryWrite: true };
@@ -32,6 +36,13 @@ function completed(change: ChangeDraft, later: DataTree | null): ChangeDraft {
   return known.stat.mzxid < zxid ? { ...change, after: { ...known, acl: after.acl } } : change;
 }
 
+interface BuiltHistory {
+  /** The number of transactions up to `lastZxid`. */
+  readonly transactions: number;
+  /** Those that were left out. */
+  readonly notes: ReturnType<typeof droppedNotes>;
+}
+
 class HistoryBuilder {
   private writer: HistoryWriter | null = null;
   private readonly sessions = new SessionLifetimes((period) => this.writer?.note(period));
@@ -39,6 +50,7 @@ class HistoryBuilder {
   private zxid = 0n;
   private timeMs = 0;
   private count = 0;
+  private ends: readonly LogEnding[] = [];
 
   constructor(
     private readonly files: ServerFiles,
@@ -47,10 +59,12 @@ class HistoryBuilder {
     private readonly onProgress: (transactions: number) => void,
   ) {}
 
-  async build(): Promise<number> {
+  async build(): Promise<BuiltHistory> {
+    this.ends = await findUncertainEnds(this.files, 0n, this.lastZxid);
     for (const file of this.files.snapshots) {
       const isPassed = this.count > 0 && file.zxid <= this.zxid;
-      const base = isPassed || file.zxid > this.lastZxid ? null : await readable(file);
+      const isDropped = commitOf(this.ends, file.zxid) === 'dropped';
+      const base = isPassed || isDropped || file.zxid > this.lastZxid ? null : await readable(file);
       if (base === null || base.zxid > this.lastZxid) continue;
       if (base.zxid >= (this.files.logs[0]?.zxid ?? 0n) && this.beginsEmpty(base.database.tree))
         this.addFrom(emptyBase());
@@ -62,7 +76,8 @@ class HistoryBuilder {
     this.addWithoutBase(this.lastZxid, null);
     this.writer?.flush(this.lastZxid, this.timeMs);
     this.writer?.close();
-    return this.count;
+    const passed = this.ends.filter(({ to }) => to <= this.lastZxid);
+    return { transactions: this.count, notes: passed.flatMap(droppedNotes) };
   }
 
   /** Whether nothing was added yet, and the logs begin with an empty tree. An older znode in `later` disproves that. */
@@ -82,15 +97,26 @@ class HistoryBuilder {
     return isAfterDamage || skippedBetween(last, next) > 1n || this.files.snapshots.some(isInside);
   }
 
-  /** Stops at a gap. */
+  /** Whether the history so far may have changes that the state before `zxid` lacks. */
+  private isAfterUncertain(zxid: bigint): boolean {
+    return this.ends.some(
+      ({ firstChange, to }) =>
+        firstChange !== null && firstChange <= this.zxid && this.zxid <= to && to < zxid,
+    );
+  }
+
+  /** Stops at a gap, and after an epoch whose end is not certain. */
   private addFrom(base: BaseTree): void {
     const changes = new TreeChanges(base.database);
     const isAfterGap = this.count > 0 && this.zxid < base.zxid && zxidCounter(base.zxid) !== 0n;
     let isFirst = true;
     readLogs(this.files.logs, base.zxid, (txn, jump) => {
       if (txn.zxid > this.lastZxid || (jump !== null && this.isGap(jump))) return false;
+      if (commitOf(this.ends, txn.zxid) === 'dropped') return false;
+      const isAfterUncertain = this.isAfterUncertain(txn.zxid);
+      if (isAfterUncertain && base.zxid <= this.zxid) return false;
       changes.isFuzzy = txn.zxid <= base.endZxid;
-      this.add(txn, changes.apply(txn, txn.timeMs), isFirst && isAfterGap);
+      this.add(txn, changes.apply(txn, txn.timeMs), isAfterUncertain || (isFirst && isAfterGap));
       isFirst = false;
       return true;
     });
@@ -104,7 +130,8 @@ class HistoryBuilder {
     if (this.zxid >= limit) return;
     readLogs(this.files.logs, this.zxid, (txn, jump) => {
       if (txn.zxid > limit) return false;
-      const isGap = this.count > 0 && jump !== null && this.isGap(jump);
+      if (commitOf(this.ends, txn.zxid) === 'dropped') return true;
+      const isGap = this.count > 0 && jump !== null && (this.isGap(jump) || this.isAfterUncertain(txn.zxid));
       if (isGap) changes = scratch();
       const drafts = changes.apply(txn, txn.timeMs).map((change) => completed(change, later));
       this.add(txn, drafts, isGap);
@@ -135,6 +162,8 @@ class HistoryBuilder {
   /** The first flush sets the start of the history. */
   private open(): HistoryWriter {
     const writer = new HistoryWriter(this.folder, bounds, () => this.timeMs);
+    for (const { from, to } of this.ends)
+      writer.note({ kind: 'uncertain', key: String(from), fromMs: null, toMs: null, detail: String(to) });
     writer.flush(this.zxid, this.timeMs);
     return writer;
   }
@@ -149,7 +178,6 @@ async function readable(file: DataFile): Promise<BaseTree | null> {
   }
 }
 
-/** Returns the number of transactions up to `lastZxid`. */
-export function buildHistory(...parts: ConstructorParameters<typeof HistoryBuilder>): Promise<number> {
+export function buildHistory(...parts: ConstructorParameters<typeof HistoryBuilder>): Promise<BuiltHistory> {
   return new HistoryBuilder(...parts).build();
 }

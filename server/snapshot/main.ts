@@ -71,13 +71,14 @@ async function run(task: SnapshotTask): Promise<void> {
   const source = await findSource(task.source.path, task.source);
   if (task.type === 'history') {
     if (source.kind === 'backup') throw new SourceError('A backup has no transactions.');
-    const transactions = await buildHistory(source, task.folder, BigInt(task.lastZxid), (count) =>
+    const built = await buildHistory(source, task.folder, BigInt(task.lastZxid), (count) =>
       report('', 0, count),
     );
-    return send({ type: 'written', transactions }, () => process.exit(0));
+    return send({ type: 'written', ...built }, () => process.exit(0));
   }
   const loaded = await load(source, task.source);
-  const { database, facts } = loaded;
+  const { database, unconfirmed } = loaded;
+  const facts = { ...loaded.facts, notes: [...loaded.facts.notes, ...(unconfirmed ? [unconfirmed] : [])] };
   if (task.type === 'serve') {
     const warn = (sentence: string): void => void process.stderr.write(`${sentence}\n`);
     serveTreeCopy(task.copySocket, { tree: database.tree, isCurrent: () => Promise.resolve(true), warn });

@@ -1,9 +1,11 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { ChangesResponse } from '@/lib/api/changes';
 import { openAcl } from '@/lib/protocol/data';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { pagePaths } from '@/lib/queries/paths';
+import { lostWrite } from '../server/source/former-leader';
 import { annAcl, MemberFolder } from '../server/source/histories';
 import { closePages, openPage, sharedBrowser } from '../support/browser';
 import { startChild, type Child } from '../support/child';
@@ -41,11 +43,11 @@ afterAll(async () => {
   await removeDir(home);
 });
 
-async function open(...args: string[]) {
+async function open(source: string, ...args: string[]) {
   const [port, serverPort] = (await freePorts(2)) as [number, number];
   const ports = ['--port', String(port), '--server-port', String(serverPort)];
   const env = { ...consoleEnv, TMPDIR: path.join(home, 'tmp') };
-  const child = startChild(path.join(root, 'server/bin/zoodeck'), ['open', 'zk1', ...ports, ...args], {
+  const child = startChild(path.join(root, 'server/bin/zoodeck'), ['open', source, ...ports, ...args], {
     cwd: home,
     env,
   });
@@ -63,14 +65,14 @@ const sourceFiles = () =>
 test('opens a damaged data folder read-only, copies from it to a sandbox, and replaces it by upload', async () => {
   const before = sourceFiles();
   const zxid = formatZxid(member.steps.at(-2)!.zxid);
-  const sandbox = await open('--sandbox', '--single', '--at', formatZxid(member.steps[3]!.zxid));
+  const sandbox = await open('zk1', '--sandbox', '--single', '--at', formatZxid(member.steps[3]!.zxid));
   const client = connectTo(sandbox.serverPort);
   await client.create('/mine', null, openAcl, 'persistent');
   await expect(client.getData('/shop')).rejects.toThrow('NOAUTH');
   const inSandbox = await new ConsoleApi(sandbox.url).get('/clusters/snapshot/node?path=/shop');
   expect(inSandbox).toMatchObject({ data: btoa('first') });
 
-  const { child, url } = await open('--connect', `127.0.0.1:${sandbox.serverPort}`);
+  const { child, url } = await open('zk1', '--connect', `127.0.0.1:${sandbox.serverPort}`);
   expect(child.output()).toContain(`It ends at zxid ${zxid}.`);
   const api = new ConsoleApi(url);
   expect(await api.send('POST', '/clusters/snapshot/sizes', { path: '/' })).toMatchObject({
@@ -117,4 +119,42 @@ test('opens a damaged data folder read-only, copies from it to a sandbox, and re
   expect(sourceFiles()).toEqual(before);
   expect(fs.readdirSync(home).sort()).toEqual(['tmp', 'zk1']);
   expect(fs.readdirSync(path.join(home, 'tmp')).filter((name) => name.startsWith('zoodeck-'))).toEqual([]);
+});
+
+test('marks the changes that a former leader may never have committed, and names dropped ones', async () => {
+  const [unknown, dropped] = [await lostWrite(true), await lostWrite(false)];
+  const { child, url } = await open(unknown.dataDir, '--at', '0x100000004');
+  expect(child.output()).toContain('Warning: The tree is uncertain');
+  const { page, faults } = await openPage(await sharedBrowser());
+  const main = page.getByRole('main');
+  await page.goto(url + pagePaths.changes('snapshot'));
+  await page.getByRole('banner').getByText('may never have been committed').waitFor();
+  await main.getByText('lost').first().waitFor();
+  await main.getByText('Uncertain', { exact: true }).first().waitFor();
+  expect(await axeFaults(page)).toEqual([]);
+  await page.goto(url + pagePaths.tree('snapshot', '/config'));
+  await page.getByRole('tab', { name: 'History' }).click();
+  await main.getByText('Uncertain', { exact: true }).first().waitFor();
+  expect(faults).toEqual([]);
+  await page.close();
+  const rows = async (address: string) =>
+    (await new ConsoleApi(address).get<ChangesResponse>('/clusters/snapshot/changes?path=/config')).changes
+      .filter(({ kind }) => kind !== 'gap')
+      .map(({ zxid, outcome }) => `${zxid} ${outcome}`);
+  expect(await rows(url)).toEqual(['0x100000004 unknown', '0x100000003 unknown', '0x100000002 done']);
+  await child.stop(20_000);
+
+  const whole = await open(dropped.dataDir);
+  expect(await rows(whole.url)).toEqual([
+    '0x200000005 unknown',
+    '0x200000003 done',
+    '0x100000003 done',
+    '0x100000002 done',
+  ]);
+  expect(await new ConsoleApi(whole.url).get('/clusters?id=snapshot')).toMatchObject({
+    clusters: [
+      { snapshot: { isDamaged: false, facts: { notes: [{ kind: 'unconfirmed' }, { kind: 'dropped' }] } } },
+    ],
+  });
+  await whole.child.stop(20_000);
 });

@@ -9,8 +9,9 @@ import type { Db } from '@/lib/store/sqlite/driver';
  * - `watch`: changes were recorded with watches, and only in the subtrees that `detail` lists, one per line.
  * - `unreadable`: the znode in the key had children that could not be read in watch mode.
  * - `replaced`: a gap after which the ensemble had an older state or another tree. The key is its end.
+ * - `uncertain`: the zxids from the key to `detail` may never have been committed. Only a member's logs have such.
  */
-export type PeriodKind = 'session' | 'thinned' | 'clock' | 'watch' | 'unreadable' | 'replaced';
+export type PeriodKind = 'session' | 'thinned' | 'clock' | 'watch' | 'unreadable' | 'replaced' | 'uncertain';
 
 export interface Period {
   readonly kind: PeriodKind;

@@ -32,6 +32,8 @@ export const changes = {
   status: {
     failed: 'Failed',
     unknown: 'Unknown',
+    uncertain: 'Uncertain',
+    uncertainWhy: 'This member logged the change, but its files do not show that the ensemble committed it.',
     undone: 'Undone',
     undoneAt: 'Undone at {time}',
     undoneBy: 'Undone by {who} at {time}',

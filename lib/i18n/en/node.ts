@@ -49,6 +49,7 @@ export const node = {
     endedBy: 'Deleted when the session of <who></who> ended · <time></time>',
     between: 'between <from></from> and <to></to>',
     console: 'this console ({address})',
+    uncertain: 'may not have been committed',
   },
   approval: {
     label: 'Approval',

@@ -35,6 +35,8 @@ export const changes: Translation<typeof source> = {
   status: {
     failed: '失败',
     unknown: '结果未知',
+    uncertain: '不确定',
+    uncertainWhy: '此成员已将该变更写入日志，但其文件无法证明集群已提交该变更。',
     undone: '已撤销',
     undoneAt: '已于 {time} 撤销',
     undoneBy: '{who} 已于 {time} 撤销',

@@ -45,6 +45,7 @@ export const node: Translation<typeof source> = {
     endedBy: '随 <who></who> 的会话结束而删除 · <time></time>',
     between: '<from></from> 至 <to></to> 之间',
     console: '本控制台（{address}）',
+    uncertain: '可能未被提交',
   },
   approval: {
     label: '审批',

@@ -178,7 +178,10 @@ test.each([10, 11, 12])('the changes built from the logs of history %i match the
   const { dataDir, steps } = member;
   const folder = temporaryFolder();
   const files = (await findSource(dataDir)) as ServerFiles;
-  expect(await buildHistory(files, folder, steps.at(-2)!.zxid, () => {})).toBe(steps.length - 1);
+  expect(await buildHistory(files, folder, steps.at(-2)!.zxid, () => {})).toEqual({
+    transactions: steps.length - 1,
+    notes: [],
+  });
   const expected = steps.slice(0, -1).flatMap(({ zxid, state }, index) => {
     const before = steps[index - 1]?.state ?? new Map<string, never>();
     return [...new Set([...before.keys(), ...state.keys()])]

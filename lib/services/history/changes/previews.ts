@@ -87,7 +87,7 @@ async function gatedPreview(
   found: Found,
 ): Promise<Preview | null> {
   const row = found.row && visibleChange(cluster.id, found.row);
-  if (row === null || row.outcome !== 'done') return null;
+  if (row === null || (row.outcome !== 'done' && row.recorded?.uncertain !== true)) return null;
   if (found.isLarge) return row.kind === 'acl' ? null : { omitted: 'tooLarge' };
   const entry = found.load();
   if (entry === null) return null;

@@ -1,6 +1,7 @@
 import 'server-only';
 import type { ChangeKind, ChangeRow, ChangesQuery, NodeImage } from '@/lib/api/changes';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { isFrozen } from '@/lib/config/snapshot';
 import { parseSessionId, formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage, RecordedKind } from '@/lib/data/history/changes';
@@ -28,12 +29,19 @@ const known = (id: bigint, format: (id: bigint) => string): string | null => (id
 const isReplacement = (cluster: ClusterSettings, { kind, atMs }: ReadChange): boolean =>
   kind === 'gap' && recordedHistoryOf(cluster).periods('replaced', String(atMs)).length > 0;
 
+const mayBeUncommitted = (cluster: ClusterSettings, { zxid }: ReadChange): boolean =>
+  isFrozen(cluster) &&
+  recordedHistoryOf(cluster)
+    .periods('uncertain')
+    .some(({ key, detail }) => BigInt(key) <= zxid && zxid <= BigInt(detail!));
+
 /** Returns null for a change outside the cluster's chroot. A gap affects all paths. */
 export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow | null {
   const path = change.kind === 'gap' ? '/' : belowChroot(cluster, change.path);
   if (path === null) return null;
   const session = known(change.session, formatSessionId);
   const client = session === null ? null : clientOf(cluster.id, session);
+  const isUncertain = mayBeUncommitted(cluster, change);
   return {
     id: change.id,
     at: change.atMs,
@@ -42,7 +50,7 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
     address: null,
     name: null,
     reason: null,
-    outcome: 'done',
+    outcome: isUncertain ? 'unknown' : 'done',
     code: null,
     message: null,
     job: null,
@@ -60,6 +68,7 @@ export function rowOf(cluster: ClusterSettings, change: ReadChange): ChangeRow |
       user: client?.user ?? null,
       ...(change.kind !== 'sessionEnd' && isOwnSession(cluster.id, change.session) && { own: true as const }),
       ...(isReplacement(cluster, change) && { replaced: true as const }),
+      ...(isUncertain && { uncertain: true as const }),
     },
   };
 }
