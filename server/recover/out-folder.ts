@@ -14,7 +14,7 @@ import { RecoverError } from './error';
 const stagingPrefix = 'unfinished-build-';
 /** Snapshots have secrets, so the folders are private. */
 export const folderMode = 0o750;
-/** As Apache's own files. Apache starts empty if root has copied a private snapshot into its version-2. */
+/** As Apache's own files. If root has copied them, Apache then refuses to start, whereas it skips a private snapshot. */
 export const fileMode = 0o644;
 
 const statOf = (file: string) => fs.statSync(file, { bigint: true, throwIfNoEntry: false });

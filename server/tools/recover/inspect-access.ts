@@ -2,8 +2,9 @@ import { spawnSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import { shellLine } from '@/lib/base/shell-line';
-import type { Folders } from '@/server/storage/files';
+import { snapshotFileName, type Folders } from '@/server/storage/files';
 import { counted } from '../data/progress';
+import { servers } from './inspect-report';
 import type { Findings } from './inspect-volume';
 
 /** Checks that the server's user can use its files. It reads the modes, because root could open any file. */
@@ -88,12 +89,15 @@ function listed(folder: string): string[] {
   }
 }
 
-/** A server truncates its newest logs for a leader, and overwrites the .tmp files. It replaces the other files. */
-function needsIn(folder: string): [string, number][] {
+const isLog = (file: string): boolean => /^log\.[0-9a-f]+$/.test(path.basename(file));
+
+/** A server truncates logs for a leader, and overwrites the .tmp files. Apache writes the snapshot of `lastZxid` again when it starts. */
+function needsIn(folder: string, lastZxid: bigint): [string, number][] {
   const files = listed(folder).filter((file) =>
     /^(log\.|snapshot\.|\w+Epoch(\.tmp)?$)/.test(path.basename(file)),
   );
-  const isWritten = (file: string): boolean => /^(log\.[0-9a-f]+|\w+\.tmp)$/.test(path.basename(file));
+  const isWritten = (file: string): boolean =>
+    isLog(file) || file.endsWith('.tmp') || path.basename(file) === snapshotFileName(lastZxid, 'none');
   return [
     [folder, read | write | enter],
     ...files.map((file): [string, number] => [file, isWritten(file) ? read | write : read]),
@@ -113,7 +117,7 @@ function ancestorsOf(file: string): string[] {
 }
 
 /** `incoming` are files that a later repair brings into the folders. */
-export function accessFindings(folders: Folders, incoming: readonly string[] = []): Findings {
+export function accessFindings(folders: Folders, lastZxid = 0n, incoming: readonly string[] = []): Findings {
   const user = serverUserOf(folders);
   if (user === null) return { faults: [], notes: [] };
   const inner = [...new Set([folders.snapDir, folders.logDir])].filter(
@@ -130,7 +134,7 @@ export function accessFindings(folders: Folders, incoming: readonly string[] = [
     ...incoming.map((file) => [file, read | write] as const),
     ...[...new Set(incoming.map((file) => path.dirname(file)))].map((one) => [one, read | enter] as const),
   ]);
-  const within = inner.map((folder) => [folder, denied(needsIn(folder))] as const);
+  const within = inner.map((folder) => [folder, denied(needsIn(folder, lastZxid))] as const);
   const closed = denied([...new Set(tops.flatMap(ancestorsOf))].map((folder) => [folder, enter]));
   const who = `The server's user (${user.uid}, the owner of ${user.folder})`;
   const notes = closed
@@ -149,13 +153,15 @@ export function accessFindings(folders: Folders, incoming: readonly string[] = [
     ];
     return files.length === 0 ? [] : [commands.map(shellLine).join(' && ')];
   };
+  const starts = all.every((file) => isLog(file) && user.can(file, read));
+  const effect = starts
+    ? 'A server starts, but fails when it must truncate a log.'
+    : 'A server may fail to start. Apache skips a snapshot that it cannot read, and may start with an empty tree.';
   const others = all.length > listedMax ? `, and ${counted(all.length - listedMax, 'more file')}` : '';
   const message = `${who} cannot ${all
     .slice(0, listedMax)
     .map((file) => describe(user, file))
-    .join(
-      ', ',
-    )}${others}. A server then fails, at once or later. Apache skips a snapshot that it cannot read, and may start with an empty tree.`;
+    .join(', ')}${others}. ${effect}`;
   const commands = [
     ...give([], 'u+rwX', single),
     ...give(
@@ -165,7 +171,10 @@ export function accessFindings(folders: Folders, incoming: readonly string[] = [
     ),
   ];
   const text = `As root, give the files to the server's user. If that is not the user ${user.uid}, use its name instead.`;
-  return { faults: [{ kind: 'access', message, startsOn: [], repair: { text, commands } }], notes };
+  return {
+    faults: [{ kind: 'access', message, startsOn: starts ? servers : [], repair: { text, commands } }],
+    notes,
+  };
 }
 
 /** Returns a sentence if the error is that inspect itself may not read a file. */

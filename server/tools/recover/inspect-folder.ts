@@ -144,7 +144,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
   if (isHealthy34(files, loaded, isPartial)) notes.push(upgradeNote);
   const earlier = found && loaded && !isPartial && !isRecorder ? await findEarlierTrees(found, loaded) : null;
   notes.push(...(earlier?.trees.map(earlierTreeText) ?? []), ...(earlier?.notes ?? []));
-  const access = accessFindings(files, incomingFiles(layout, files));
+  const access = accessFindings(files, lastZxid, incomingFiles(layout, files));
   const placement = await layoutFindings(layout, files, lastZxid);
   // The repairs must run in this order. They come before the other faults, which describe the repaired folder.
   faults.unshift(...access.faults, ...placement.faults);

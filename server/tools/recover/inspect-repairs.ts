@@ -214,11 +214,12 @@ class Repairs {
       (file) => !file.isRegular && (isLoadable(file) || unpackerOf(file) !== null),
     );
     if (files.length === 0) return [];
-    const { snapshots, logs, snapDir } = this.layout;
+    const { snapshots, logs, spare, snapDir } = this.layout;
     const base = snapshots.findLast((one) => isInPlace(one, this.layout))?.zxid ?? -1n;
     const isNeeded = (file: FoundFile): boolean =>
       file.kind === 'log'
-        ? !logs.some((log) => log.zxid > file.zxid && log.zxid <= base + 1n)
+        ? !logs.some((log) => log.zxid > file.zxid && log.zxid <= base + 1n) &&
+          !spare.some((twin) => twin.isRegular && twin.kind === 'log' && twin.zxid === file.zxid)
         : file.zxid > base && logs.every((log) => log.zxid <= file.zxid);
     const stopsZoodeck = files.some(
       (file) => !file.hasPrefix && isAtHome(file, this.layout) && isNeeded(file),
@@ -233,7 +234,7 @@ class Repairs {
         kind: 'renamed',
         message: `${namesOf(files)} ${files.length === 1 ? 'was' : 'were'} compressed or renamed.`,
         startsOn: this.lacksSnapshot && !hasApacheSnapshot ? [] : starts,
-        losesData: this.losesData && isMissed,
+        losesData: this.losesData && (isMissed || starts.includes('Zoodeck')),
         repair: {
           text: 'Give the files the names and the format that servers read.',
           commands: files.flatMap((file) => this.restore(file)),
