@@ -209,5 +209,5 @@ function HoverActions({ grid, group }: { readonly grid: ChangeGridProps; readonl
 /** Whether the details may offer an undo; they also check the znode. A bulk change is undone through its job. */
 function mayUndo({ kind, items, job, recorded }: ChangeRow): boolean {
   const isKept = (items === null || job !== null) && recorded?.sessionEnded !== true;
-  return isKept && !['reconfig', 'command', 'restart'].includes(kind);
+  return isKept && !['reconfig', 'command', 'restart', 'counter'].includes(kind);
 }

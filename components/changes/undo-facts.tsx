@@ -13,7 +13,7 @@ export interface UndoFactsProps {
 /** Says what an undo does and what it cannot restore, or why there is none. */
 export function UndoFacts({ data: { change, undo }, offer }: UndoFactsProps) {
   const t = useTranslations('journal.undo');
-  const isPlanned = offer?.kind === 'job' || offer?.kind === 'subtree';
+  const isPlanned = offer?.kind === 'job' || offer?.kind === 'subtree' || offer?.kind === 'planned';
   // The facts above say who undid it. A user who may change nothing has no use for the rest.
   if (offer === null && (change.undoneBy !== null || undo.block === null)) return null;
   return (
@@ -32,6 +32,11 @@ export function UndoFacts({ data: { change, undo }, offer }: UndoFactsProps) {
             {t(offer?.kind === 'approval' ? 'needsApproval' : 'checked')}
           </p>
           <ul className="mt-1 list-disc pl-4 text-xs">
+            {undo.counters?.map((counter) => (
+              <li key={counter.path} className="break-words">
+                {t('counter', counter)}
+              </li>
+            ))}
             {undo.loses.map((loss) => (
               <li key={loss}>{t(`loses.${loss}`)}</li>
             ))}

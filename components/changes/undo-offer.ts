@@ -5,7 +5,7 @@ import type { Restorable } from '@/lib/queries/deleted-subtree';
 /** The one way in which the details of a change offer to undo it: at once, or through a plan. */
 export type UndoOffer =
   | { readonly kind: 'direct' }
-  | { readonly kind: 'job' | 'approval'; readonly request: JobRequest }
+  | { readonly kind: 'job' | 'approval' | 'planned'; readonly request: JobRequest }
   | {
       readonly kind: 'subtree';
       readonly request: JobRequest;
@@ -26,6 +26,9 @@ export function undoOfferOf(data: ChangeResponse, deleted: Restorable | null): U
     return { kind: 'subtree', request, count: below + (undo.block === null ? 1 : 0), more };
   }
   if (undo.block !== null) return null;
-  if (needsApproval !== true) return { kind: 'direct' };
-  return { kind: 'approval', request: { kind: 'change', change: { op: 'undo', path, id } } };
+  if (needsApproval !== true && undo.needsPlan !== true) return { kind: 'direct' };
+  return {
+    kind: needsApproval === true ? 'approval' : 'planned',
+    request: { kind: 'change', change: { op: 'undo', path, id } },
+  };
 }

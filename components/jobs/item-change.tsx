@@ -33,6 +33,8 @@ export function ItemChange({ cluster, job, seq, valueChange }: ItemChangeProps) 
   if (!data.isKnown) return <p className="text-ink-2">{t('notKept')}</p>;
   const { before, after, item, fault } = data;
   if (item.state === 'failed') return <p className="text-ink-2">{t('notDone')}</p>;
+  if (item.op === 'counter' || item.op === 'finalAcl')
+    return <p className="text-ink-2">{t(`steps.${item.op}`)}</p>;
   const hasPreview = fault === null || after !== null || item.op === 'delete';
   const aclChanged = before === null || after === null || before.aclHash !== after.aclHash;
   return (

@@ -1,24 +1,14 @@
 'use client';
 
-import {
-  Copy,
-  EyeOff,
-  Gauge,
-  ListRestart,
-  Lock,
-  Repeat,
-  Replace,
-  Undo2,
-  Zap,
-  type LucideIcon,
-} from 'lucide-react';
+import { Copy, EyeOff, Gauge, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
 import { jobOpNames } from './op-names';
-import { PathList, type Line } from './path-list';
+import { FinishFacts } from './finish-facts';
+import { Warning } from './warning';
 import { ProgressBar } from '@/components/ui/progress-bar';
 import { TreeOriginNote } from '@/components/ui/tree-origin';
 import { jobKindOf } from '@/lib/api/job-kinds';
@@ -73,14 +63,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       {createsText !== undefined && view.ops.create > 0 && tenseOf(view) === 'ahead' && (
         <p className="text-ink-2">{t(createsText)}</p>
       )}
-      <Warning
-        icon={ListRestart}
-        count={view.counterCount}
-        words={t('counters', { count: view.counterCount })}
-        next={t('countersNext')}
-      >
-        {view.counters.map((path) => ({ path, note: null }))}
-      </Warning>
+      <FinishFacts view={view} isAhead={tenseOf(view) === 'ahead'} />
       <Warning
         icon={Repeat}
         count={tenseOf(view) === 'ahead' ? view.busyCount : 0}
@@ -209,8 +192,8 @@ function Summary({ view }: { readonly view: JobView }) {
           ? t('summaryDelete', { state: tenseOf(view), count: view.items, bytes })
           : t('summary', {
               counts: jobOpNames
-                .filter((op) => view.ops[op] > 0)
-                .map((op) => t(`counts.${op}`, { state: tenseOf(view), count: view.ops[op] }))
+                .filter((op) => (view.ops[op] ?? 0) > 0)
+                .map((op) => t(`counts.${op}`, { state: tenseOf(view), count: view.ops[op] ?? 0 }))
                 .join(' · '),
             })}
       </strong>{' '}
@@ -245,27 +228,4 @@ function undoCoverage({ undo, ops, items, lostCount, ...view }: JobView) {
   const ephemerals = jobKindOf(view.kind).ephemerals === 'delete' ? view.ephemeralCount : 0;
   const lost = lostCount + ephemerals;
   return lost === 0 ? 'all' : lost < items ? 'some' : 'none';
-}
-
-interface WarningProps {
-  readonly icon: LucideIcon;
-  readonly count: number;
-  readonly words: string;
-  /** The consequence or the next step. */
-  readonly next?: string | undefined;
-  readonly children: readonly Line[];
-}
-
-function Warning({ icon: Icon, count, words, next, children }: WarningProps) {
-  if (count === 0) return null;
-  return (
-    <div className="rounded-base bg-warn-soft px-3 py-2">
-      <p className="flex items-center gap-1.5 font-medium text-warn-text">
-        <Icon aria-hidden size={14} className="shrink-0" />
-        {words}
-      </p>
-      <PathList label={words} paths={children} />
-      {next !== undefined && <p className="mt-1 text-xs text-ink-2">{next}</p>}
-    </div>
-  );
 }

@@ -11,7 +11,7 @@ import { Skeleton } from '@/components/ui/panel';
 import { Segmented } from '@/components/ui/segmented';
 import { ErrorNote } from '@/components/ui/states';
 import { VisibleText } from '@/components/ui/visible-text';
-import type { JobItemRow, JobOp, JobView } from '@/lib/api/jobs';
+import type { ItemOp, JobItemRow, JobView } from '@/lib/api/jobs';
 import { itemsPerPage, useJobItems } from '@/lib/queries/jobs';
 import type { ValueChangeProps } from '@/components/ui/value-change';
 import { ItemChange } from './item-change';
@@ -27,14 +27,14 @@ export interface JobItemsProps {
 export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
-  const [op, setOp] = useState<JobOp | 'all'>('all');
+  const [op, setOp] = useState<ItemOp | 'all'>('all');
   /** The `seq` of each previous page's last item. */
   const [cursors, setCursors] = useState<readonly number[]>([]);
   // An approver sees the first diff without a click.
   const [chosen, setOpened] = useState<number | 'first' | null>(view.mayDecide ? 'first' : null);
   const query = useJobItems(cluster, view.id, { op: op === 'all' ? undefined : op, after: cursors.at(-1) });
-  const kinds = jobOpNames.filter((name) => view.ops[name] > 0);
-  const total = op === 'all' ? view.items : view.ops[op];
+  const kinds = jobOpNames.filter((name) => (view.ops[name] ?? 0) > 0);
+  const total = op === 'all' ? view.items : (view.ops[op] ?? 0);
   const items = query.data?.items ?? [];
   const opened = chosen === 'first' ? items[0]?.seq : chosen;
   const first = cursors.length * itemsPerPage + 1;
@@ -48,7 +48,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1">
         <h3 className="text-xs text-ink-2">{t(view.items === 1 ? 'one' : 'title')}</h3>
         {kinds.length > 1 && (
-          <Segmented<JobOp | 'all'>
+          <Segmented<ItemOp | 'all'>
             className="max-w-full overflow-x-auto"
             label={t('filter')}
             value={op}
@@ -58,7 +58,10 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             }}
             options={[
               { value: 'all', label: t('all') },
-              ...kinds.map((value) => ({ value, label: <KindLabel op={value} count={view.ops[value]} /> })),
+              ...kinds.map((value) => ({
+                value,
+                label: <KindLabel op={value} count={view.ops[value] ?? 0} />,
+              })),
             ]}
           />
         )}
@@ -77,7 +80,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
             <Item
               key={item.seq}
               item={item}
-              withOp={kinds.length > 1}
+              withOp={kinds.length > 1 || item.op === 'counter'}
               isOpen={view.items === 1 || opened === item.seq}
               onOpen={view.items === 1 ? null : (isOpen) => setOpened(isOpen ? item.seq : null)}
             >
@@ -110,7 +113,7 @@ export function JobItems({ cluster, view, valueChange }: JobItemsProps) {
   );
 }
 
-function KindLabel({ op, count }: { readonly op: JobOp; readonly count: number }) {
+function KindLabel({ op, count }: { readonly op: ItemOp; readonly count: number }) {
   const t = useTranslations('jobs.items');
   const { locale } = useDisplay();
   return (

@@ -1,6 +1,13 @@
-import type { JobOp } from '@/lib/api/jobs';
+import type { ItemOp } from '@/lib/api/jobs';
 
 /** In display order. The Record type makes a missing operation a compile error. */
-const order: Readonly<Record<JobOp, number>> = { create: 0, set: 1, acl: 2, delete: 3 };
+const order: Readonly<Record<ItemOp, number>> = {
+  create: 0,
+  counter: 1,
+  finalAcl: 2,
+  set: 3,
+  acl: 4,
+  delete: 5,
+};
 
-export const jobOpNames = Object.keys(order) as readonly JobOp[];
+export const jobOpNames = Object.keys(order) as readonly ItemOp[];

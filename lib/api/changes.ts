@@ -35,6 +35,8 @@ export const undoOf = {
   acl: 'acl',
   delete: 'create',
   quota: 'quota',
+  /** A sequence counter was advanced. */
+  counter: 'noWay',
   reconfig: 'noWay',
   command: 'noWay',
   restart: 'noWay',
@@ -267,6 +269,10 @@ export const changeResponse = z.object({
     does: z.enum(['create', 'set', 'acl', 'delete', 'quota']).nullable(),
     block: undoBlock.nullable(),
     loses: z.array(undoLoss),
+    /** The sequence counters that the undo advances, with the number of the next sequential child. */
+    counters: z.array(z.object({ path: z.string(), next: z.int() })).optional(),
+    /** Set if a counter needs a job, which advances it or says why it cannot. */
+    needsPlan: z.literal(true).optional(),
   }),
   /** Set if an undo must be planned as a job, and approved. */
   needsApproval: z.literal(true).optional(),

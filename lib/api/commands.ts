@@ -22,7 +22,9 @@ export type CommandResponse = z.infer<typeof commandResponse>;
 /** GET /jobs/:id/commands: the zkCli commands that are equivalent to a plan, as argument lists, or why there are none. */
 export const commandList = z.object({
   commands: z.array(z.array(z.string())),
-  why: z.enum(['noText', 'tooLarge', 'acl', 'hidden', 'tooMany', 'twoClusters', 'outdated']).nullable(),
+  why: z
+    .enum(['noText', 'tooLarge', 'acl', 'hidden', 'tooMany', 'twoClusters', 'outdated', 'finishSteps'])
+    .nullable(),
 });
 export type CommandList = z.infer<typeof commandList>;
 

@@ -24,8 +24,17 @@ export const jobNodesMax = 100_000;
 /** The maximum length of the lists in a view. The counts include the rest. */
 export const jobListedMax = 100;
 
-export const jobOps = ['create', 'set', 'acl', 'delete'] as const;
+const jobOps = ['create', 'set', 'acl', 'delete'] as const;
 export type JobOp = (typeof jobOps)[number];
+/** The steps after the creates: a sequence counter advances, or a new parent gets the ACL that would have kept its children out. */
+const finishOps = ['counter', 'finalAcl'] as const;
+export type FinishOp = (typeof finishOps)[number];
+const itemOp = z.enum([...jobOps, ...finishOps]);
+export type ItemOp = z.infer<typeof itemOp>;
+
+/** Why a sequence counter does not advance. With `maybeQuota`, the job tries, because members may not enforce the quota. */
+const counterGapReason = z.enum(['limit', 'acl', 'quota', 'maybeQuota', 'role']);
+export type CounterGapReason = z.infer<typeof counterGapReason>;
 
 export const jobState = z.enum([
   'planning',
@@ -191,7 +200,14 @@ export const jobView = z.object({
   read: z.int(),
   /** The total to read, or null if the members cannot count znodes. */
   expected: z.int().nullable().default(null),
-  ops: z.object({ create: z.int(), set: z.int(), acl: z.int(), delete: z.int() }),
+  ops: z.object({
+    create: z.int(),
+    set: z.int(),
+    acl: z.int(),
+    delete: z.int(),
+    counter: z.int().optional(),
+    finalAcl: z.int().optional(),
+  }),
   items: z.int(),
   /** The minimum remaining run time, at the console's highest rate. */
   leastSeconds: z.int(),
@@ -207,9 +223,19 @@ export const jobView = z.object({
   certainty: certainty.optional(),
   /** Containers and TTL znodes that become persistent because the members cannot create them. */
   madePersistent: z.int().default(0),
-  /** Imported znodes whose sequence counter restarts at a lower number than in the source. */
+  /** Parents whose sequence counter stays lower than in the source, or than the number of a restored child. */
   counterCount: z.int().default(0),
   counters: z.array(z.string()).default([]),
+  /** The details of `counters`. With `breaksOrder`, new sequential children sort before restored ones, or are refused. */
+  counterGaps: z
+    .array(z.object({ path: z.string(), next: z.int(), why: counterGapReason, breaksOrder: z.boolean() }))
+    .optional(),
+  /** The `counter` steps: how many numbers they skip in total, and the first parents with their next numbers. */
+  counterSteps: z
+    .object({ numbers: z.int(), listed: z.array(z.object({ path: z.string(), next: z.int() })) })
+    .optional(),
+  /** The first parents with a `finalAcl` step. `opensToAnyone`: the console has no identity that an ACL can name. */
+  temporaryAcls: z.object({ listed: z.array(z.string()), opensToAnyone: z.boolean() }).optional(),
   /** Znodes that an application writes all the time, and will soon write again. */
   busyCount: z.int().default(0),
   busy: z.array(z.string()).default([]),
@@ -256,7 +282,7 @@ export const jobView = z.object({
     .default({ bytes: 0, isTooLarge: false, kept: 'all' }),
   /** Permissions that the console itself would lose; running needs `allowLockout`. */
   lockout: z.array(z.enum(['ADMIN', 'READ'])),
-  sample: z.array(z.object({ op: z.enum(jobOps), path: z.string() })),
+  sample: z.array(z.object({ op: itemOp, path: z.string() })),
   /** It changes znodes that the configuration names under `approval`. */
   needsApproval: z.boolean().default(false),
   approval: approvalView.nullable().default(null),
@@ -283,7 +309,7 @@ export type JobView = z.infer<typeof jobView>;
 
 export const jobItemRow = z.object({
   seq: z.int(),
-  op: z.enum(jobOps),
+  op: itemOp,
   path: z.string(),
   state: z.enum(['pending', 'done', 'failed', 'skipped']),
   code: z.string().nullable(),
@@ -294,7 +320,7 @@ export type JobItemRow = z.infer<typeof jobItemRow>;
 /** GET /jobs/:id/items?after=&op=&limit= : the page after item `after`, in execution order. */
 export const jobItemsQuery = z.object({
   after: z.coerce.number().int().nonnegative().optional(),
-  op: z.enum(jobOps).optional(),
+  op: itemOp.optional(),
   limit: z.coerce.number().int().min(1).max(200).default(100),
 });
 export type JobItemsQuery = z.output<typeof jobItemsQuery>;

@@ -1,5 +1,5 @@
 import { useMutation, useQuery, useQueryClient, type QueryClient } from '@tanstack/react-query';
-import type { JobOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
+import type { ItemOp, JobRequest, JobRunRequest, JobView } from '@/lib/api/jobs';
 import { api, apiQuery, apiUrl, invalidate } from './api';
 import { pollBackoffMs } from './poll-backoff';
 import { listsKey, nodesKey } from './tree-keys';
@@ -49,7 +49,7 @@ export function useJob(cluster: string, id: string | undefined) {
 export const itemsPerPage = 100;
 
 export interface JobItemsFilter {
-  readonly op: JobOp | undefined;
+  readonly op: ItemOp | undefined;
   /** The `seq` of the previous page's last item. */
   readonly after: number | undefined;
 }

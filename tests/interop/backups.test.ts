@@ -127,7 +127,11 @@ test('restores a tree from Apache’s server to ours and back, and lists what ca
     { path: '/seed/alice', why: 'aclHidden' },
     { path: '/seed/session', why: 'ephemeral' },
   ]);
-  expect(there).toMatchObject({ madePersistent: 0, counters: ['/seed/queue', '/seed'] });
+  expect(there).toMatchObject({
+    madePersistent: 0,
+    counters: [],
+    counterSteps: { listed: [{ path: '/seed/queue' }] },
+  });
   expect(await treeOf(own, '/seed')).toEqual(source);
   const back = await restore('apache', '/back', await exported('/seed', 'backup', 'zoodeck'));
   expect(back.left).toEqual([]);

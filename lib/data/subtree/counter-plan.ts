@@ -35,6 +35,8 @@ export interface ParentCounter {
   isContainer: boolean;
   /** The children that the plan creates. Each of them advances the counter by one. */
   created: number;
+  /** The children without a number that the source has, and the plan leaves out. */
+  omitted: number;
   hasChildren: boolean;
   /** One more than the highest number in a child's name, below `timestampMin` and from there on. */
   afterNumbers: number;
@@ -47,7 +49,11 @@ function neededOf({ source, afterNumbers, afterTimestamps }: ParentCounter): num
   return areTimes ? afterNumbers : Math.max(afterNumbers, afterTimestamps);
 }
 
-const wantedOf = (parent: ParentCounter): number => Math.max(neededOf(parent), parent.source ?? 0);
+function wantedOf(parent: ParentCounter): number {
+  const source = parent.source ?? 0;
+  // If known children explain the whole counter, it gave no number to a child that is gone.
+  return Math.max(neededOf(parent), source > parent.created + parent.omitted ? source : 0);
+}
 
 /** Members delete an empty container as soon as its counter is above 0. */
 const mayBeBehind = (parent: ParentCounter): boolean =>
@@ -66,7 +72,8 @@ export class ParentCounters {
 
   /** Records a znode that exists after the plan. */
   noteChild(path: string, isCreated: boolean): void {
-    if (path === '/') return;
+    // The names below /zookeeper/quota only mirror those of other znodes.
+    if (path === '/' || path.startsWith('/zookeeper/quota/')) return;
     const parent = this.at(parentPath(path));
     parent.hasChildren = true;
     if (isCreated) parent.created += 1;
@@ -75,16 +82,22 @@ export class ParentCounters {
     parent[field] = Math.max(parent[field], next);
   }
 
+  /** Records a znode of the source that is not restored. */
+  noteOmitted(path: string): void {
+    if (path !== '/' && sequenceNumberOf(path) === null) this.at(parentPath(path)).omitted += 1;
+  }
+
   get(path: string): Readonly<ParentCounter> | undefined {
     return this.parents.get(path);
   }
 
-  /** Call this after a parent's last child, to save memory. Returns whether its counter may still need a step. */
-  close(path: string): boolean {
+  isBehind(path: string): boolean {
     const parent = this.parents.get(path);
-    if (parent !== undefined && mayBeBehind(parent)) return true;
+    return parent !== undefined && mayBeBehind(parent);
+  }
+
+  forget(path: string): void {
     this.parents.delete(path);
-    return false;
   }
 
   /** Returns the parents whose counters may be too low. Those with numbered children are first. */
@@ -96,7 +109,7 @@ export class ParentCounters {
   private at(path: string): ParentCounter {
     let parent = this.parents.get(path);
     if (parent === undefined) {
-      const numbers = { created: 0, afterNumbers: 0, afterTimestamps: 0 };
+      const numbers = { created: 0, omitted: 0, afterNumbers: 0, afterTimestamps: 0 };
       parent = { path, source: null, isContainer: false, hasChildren: false, ...numbers };
       this.parents.set(path, parent);
     }

@@ -14,6 +14,7 @@ export const changeRow = {
     deleteTree: 'Deleted subtree',
     deleteChildren: 'Deleted children',
     children: 'Changed children',
+    counter: 'Advanced sequence counter',
     quota: 'Changed quota',
     reconfig: 'Changed members',
     command: 'Reset statistics',

@@ -56,6 +56,10 @@ export const jobs = {
     '{count, plural, one {# znode} other {# znodes}} with {bytes} of data {state, select, ahead {will be deleted.} now {are being deleted.} over {were deleted.} other {were to be deleted.}}',
   summary: '{counts}.',
   counts: {
+    counter:
+      '{state, select, over {{count, plural, one {# sequence counter was advanced} other {# sequence counters were advanced}}} other {{count, plural, one {# sequence counter} other {# sequence counters}} to advance}}',
+    finalAcl:
+      '{state, select, over {{count, plural, one {# ACL was} other {# ACLs were}} set after the children} other {{count, plural, one {# ACL} other {# ACLs}} to set after the children}}',
     create:
       '{state, select, over {{count, plural, one {# znode was created} other {# znodes were created}}} other {{count, plural, one {# znode} other {# znodes}} to create}}',
     set: '{state, select, over {{count, plural, one {# value was set} other {# values were set}}} other {{count, plural, one {# value} other {# values}} to set}}',
@@ -63,7 +67,14 @@ export const jobs = {
     delete:
       '{state, select, over {{count, plural, one {# znode was deleted} other {# znodes were deleted}}} other {{count, plural, one {# znode} other {# znodes}} to delete}}',
   },
-  ops: { create: 'create', set: 'update', acl: 'ACL', delete: 'delete' },
+  ops: {
+    counter: 'counter',
+    finalAcl: 'final ACL',
+    create: 'create',
+    set: 'update',
+    acl: 'ACL',
+    delete: 'delete',
+  },
   unchanged: '{count, plural, one {# znode} other {# znodes}} unchanged.',
   undo: {
     all: 'Znodes that change in the meantime are skipped. You can undo this job later.',
@@ -149,9 +160,31 @@ export const jobs = {
   ignoredCopied:
     'Ignored fields are copied from the left side to {count, plural, one {# znode that has} other {# znodes that have}} no value yet:',
   beginAnew: 'New znodes get new versions, times and zxids.',
-  counters: 'Sequence numbers start again under {count, plural, one {# znode} other {# znodes}}:',
+  counters: 'The sequence counter of {count, plural, one {# znode} other {# znodes}} stays too low:',
   countersNext:
-    'A new sequential child there may get a number that was used before. It then sorts before the restored ones.',
+    'New sequential children there sort before the restored ones. When the counter reaches a restored name, sequential creates fail with NodeExists until that znode is deleted.',
+  finish: {
+    reused:
+      'New sequential children will reuse old numbers under {count, plural, one {# znode} other {# znodes}}:',
+    why: {
+      limit: 'too many numbers to skip',
+      acl: 'the ACL does not let the console create and delete children',
+      quota: 'a quota leaves no room for one more znode',
+      maybeQuota: 'if the members enforce quotas: no room for one more znode',
+      role: 'your role may not edit this znode',
+    },
+    counters:
+      '{count, plural, one {# sequence counter advances} other {# sequence counters advance}}, so that queues and locks continue:',
+    countersHow:
+      'The job skips {count, plural, one {# number} other {# numbers}} with transactions that leave nothing behind. Clients that watch these znodes are notified.',
+    next: 'to {next, number}',
+    acls: '{count, plural, one {# znode gets its ACL} other {# znodes get their ACLs}} after the children exist:',
+    aclsHow: 'Until then, one more entry lets the console create the children and set the ACL.',
+    aclsOpen:
+      'Until then, anyone may create children there and change the ACL. Give the console credentials for this cluster to prevent that.',
+    aclsNext:
+      'If the job stops, resume it to set the ACLs. Undo cannot delete children where the ACL forbids it.',
+  },
   busy: 'An application writes {count, plural, one {# of these znodes} other {# of these znodes}} constantly:',
   busyNext: 'It will probably overwrite what you restore. Stop the application first.',
   quotas: {
@@ -171,7 +204,19 @@ export const jobs = {
     one: 'Change',
     filter: 'Type of change',
     all: 'All',
-    kinds: { create: 'Create', set: 'Update', acl: 'Change ACL', delete: 'Delete' },
+    steps: {
+      counter:
+        'Transactions create and delete the child zoodeck-advance-counter until the next sequential child gets a new number. Nothing is left behind.',
+      finalAcl: 'The temporary ACL is replaced by the one that the creation of this znode shows.',
+    },
+    kinds: {
+      create: 'Create',
+      counter: 'Advance counter',
+      finalAcl: 'Set final ACL',
+      set: 'Update',
+      acl: 'Change ACL',
+      delete: 'Delete',
+    },
     pages: 'Pages of changes',
     range: '{from}–{to} of {total}',
     previous: 'Previous',
@@ -339,7 +384,7 @@ export const jobs = {
     toHelp: 'The new path of the znode. Its parent must exist, and the path itself must not.',
     toWrong: 'Enter a valid path outside the subtree.',
     copyNote:
-      'Values and ACLs are copied exactly. Ephemerals are not copied. Containers and TTL znodes become persistent, because members do not report these types. Versions, zxids and sequence counters start again.',
+      'Values and ACLs are copied exactly. Ephemerals are not copied. Containers and TTL znodes become persistent, because members do not report these types. Versions and zxids start again.',
     moveNote:
       'The znodes are copied first, and deleted here only after everything is copied. Ephemerals and their parents stay. Containers and TTL znodes become persistent, because members do not report these types.',
   },

@@ -78,9 +78,13 @@ export const journal = {
     direct: 'Undo change',
     job: 'Undo job…',
     approval: 'Request approval to undo…',
+    planned: 'Undo change…',
+    counter: 'The sequence counter of {path} advances to {next, number}.',
     subtree: 'Restore {count, plural, one {# znode} other {# znodes}}…',
     subtreeOrMore: 'Restore {count, number}+ znodes…',
     plans: {
+      planned:
+        'Undo recreates the znode, and a sequence counter has to advance. You review the plan before anything changes.',
       job: 'Undoing the job reverts all its changes. You review the plan before anything changes.',
       subtree:
         'The client deleted this znode and its descendants. Restore recreates them, after you review the plan.',

@@ -25,6 +25,7 @@ export const terminal = {
     acl: 'zkCli cannot write an ACL whose id has a comma or a control character.',
     hidden: 'A value or an ACL is masked or cannot be read, so no command is shown.',
     tooMany: 'Commands are shown for plans of up to {limit, number} changes.',
+    finishSteps: 'This plan advances a sequence counter or sets an ACL last, which zkCli cannot do safely.',
     twoClusters: 'This plan changes two clusters, and zkCli connects to one.',
     outdated: 'The plan is out of date. Create it again.',
   },

@@ -17,6 +17,7 @@ export const changeRow: Translation<typeof source> = {
     deleteTree: '删除子树',
     deleteChildren: '删除子 znode',
     children: '子 znode 变化',
+    counter: '推进顺序计数器',
     quota: '修改配额',
     reconfig: '变更成员',
     command: '重置统计',

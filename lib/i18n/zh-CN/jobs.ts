@@ -58,12 +58,15 @@ export const jobs: Translation<typeof source> = {
     '{state, select, ahead {将删除} now {正在删除} over {已删除} other {原计划删除}} {count, plural, other {#}} 个 znode，数据共 {bytes}。',
   summary: '{counts}。',
   counts: {
+    counter: '{state, select, over {已推进} other {推进}} {count, plural, other {#}} 个顺序计数器',
+    finalAcl:
+      '{state, select, over {已在创建子 znode 后设置} other {在创建子 znode 后设置}} {count, plural, other {#}} 个 ACL',
     create: '{state, select, over {已创建} other {创建}} {count, plural, other {#}} 个 znode',
     set: '{state, select, over {已设置} other {设置}} {count, plural, other {#}} 个值',
     acl: '{state, select, over {已设置} other {设置}} {count, plural, other {#}} 个 ACL',
     delete: '{state, select, over {已删除} other {删除}} {count, plural, other {#}} 个 znode',
   },
-  ops: { create: '创建', set: '修改值', acl: 'ACL', delete: '删除' },
+  ops: { counter: '计数器', finalAcl: '最终 ACL', create: '创建', set: '修改值', acl: 'ACL', delete: '删除' },
   unchanged: '{count, plural, other {#}} 个 znode 不变。',
   undo: {
     all: '期间被他人修改的 znode 会被跳过。此任务之后可以撤销。',
@@ -143,8 +146,27 @@ export const jobs: Translation<typeof source> = {
   substitutionsNext: '展开一项变更可查看每处替换。',
   ignoredCopied: '{count, plural, other {#}} 个 znode 尚无值，被忽略的字段将从左侧复制：',
   beginAnew: '新建 znode 的版本、时间和 zxid 将重新开始。',
-  counters: '{count, plural, other {# 个 znode}}的顺序子 znode 编号将重新开始：',
-  countersNext: '在那里新建的顺序子 znode 可能得到以前用过的编号，从而排在已恢复的 znode 之前。',
+  counters: '{count, plural, other {# 个 znode}}的顺序计数器仍然过低：',
+  countersNext:
+    '在那里新建的顺序子 znode 会排在已恢复的 znode 之前。计数器到达某个已恢复的名称时，顺序创建会一直以 NodeExists 失败，直到该 znode 被删除。',
+  finish: {
+    reused: '{count, plural, other {# 个 znode}}下新建的顺序子 znode 将重复使用旧编号：',
+    why: {
+      limit: '需要跳过的编号过多',
+      acl: 'ACL 不允许控制台创建和删除子 znode',
+      quota: '配额已容不下更多 znode',
+      maybeQuota: '如果成员强制执行配额：已容不下更多 znode',
+      role: '你的角色无权编辑此 znode',
+    },
+    counters: '将推进 {count, plural, other {# 个顺序计数器}}，使队列和锁能继续工作：',
+    countersHow:
+      '任务通过不留痕迹的事务跳过 {count, plural, other {# 个编号}}。监听这些 znode 的客户端会收到通知。',
+    next: '到 {next, number}',
+    acls: '{count, plural, other {# 个 znode}}的 ACL 将在创建子 znode 后设置：',
+    aclsHow: '在此之前，一个额外的条目允许控制台创建子 znode 并设置 ACL。',
+    aclsOpen: '在此之前，任何人都可以在那里创建子 znode 并修改 ACL。为控制台配置此集群的凭据即可避免。',
+    aclsNext: '如果任务停止，请继续运行它以设置 ACL。ACL 禁止删除子 znode 时，撤销无法删除它们。',
+  },
   busy: '有应用一直在写入其中 {count, plural, other {#}} 个 znode：',
   busyNext: '它可能会覆盖您恢复的内容。请先停止该应用。',
   quotas: {
@@ -163,7 +185,19 @@ export const jobs: Translation<typeof source> = {
     one: '变更内容',
     filter: '变更类型',
     all: '全部',
-    kinds: { create: '创建', set: '修改值', acl: '修改 ACL', delete: '删除' },
+    steps: {
+      counter:
+        '通过事务反复创建并删除子 znode zoodeck-advance-counter，直到下一个顺序子 znode 能得到新编号。不会留下任何内容。',
+      finalAcl: '将临时 ACL 替换为创建此 znode 的变更中所示的 ACL。',
+    },
+    kinds: {
+      create: '创建',
+      counter: '推进计数器',
+      finalAcl: '设置最终 ACL',
+      set: '修改值',
+      acl: '修改 ACL',
+      delete: '删除',
+    },
     pages: '变更分页',
     range: '第 {from}–{to} 项，共 {total} 项',
     previous: '上一页',
@@ -328,7 +362,7 @@ export const jobs: Translation<typeof source> = {
     toHelp: '该 znode 将位于此路径；其父 znode 须已存在，而此路径须不存在。',
     toWrong: '请输入该子树之外的有效路径。',
     copyNote:
-      '值和 ACL 会原样复制。临时 znode 不会复制。成员不报告哪些是容器 znode 或 TTL znode，因此它们会变为持久 znode。版本、zxid 与顺序计数器重新开始。',
+      '值和 ACL 会原样复制。临时 znode 不会复制。成员不报告哪些是容器 znode 或 TTL znode，因此它们会变为持久 znode。版本与 zxid 重新开始。',
     moveNote:
       '先复制，全部就位后才在此删除。临时 znode 及其上级保留在原处。成员不报告哪些是容器 znode 或 TTL znode，因此它们会变为持久 znode。',
   },

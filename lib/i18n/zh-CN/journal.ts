@@ -79,9 +79,12 @@ export const journal: Translation<typeof source> = {
     direct: '撤销变更',
     job: '撤销任务…',
     approval: '为撤销申请审批…',
+    planned: '撤销变更…',
+    counter: '{path} 的顺序计数器将推进到 {next, number}。',
     subtree: '恢复 {count, plural, other {#}} 个 znode…',
     subtreeOrMore: '恢复 {count, number}+ 个 znode…',
     plans: {
+      planned: '撤销会重新创建该 znode，并且需要推进顺序计数器。在任何变更之前，你会先审阅计划。',
       job: '撤销任务会还原它的全部变更。执行前可以先查看计划。',
       subtree: '该客户端删除了此 znode 及其子树。恢复会重新创建它们，执行前可以先查看计划。',
     },

@@ -28,6 +28,7 @@ export const terminal: Translation<typeof source> = {
     acl: 'zkCli 无法写入 id 含逗号或控制字符的 ACL。',
     hidden: '有值或 ACL 已脱敏或无法读取，因此不显示命令。',
     tooMany: '仅为不超过 {limit, number} 项变更的计划显示命令。',
+    finishSteps: '此计划会推进顺序计数器或最后设置 ACL，zkCli 无法安全地完成这些步骤。',
     twoClusters: '此计划会修改两个集群，而 zkCli 只连接一个。',
     outdated: '计划已过时，请重新生成。',
   },

@@ -85,6 +85,7 @@ class Restore {
         const why = selection.skipReason(node, path);
         if (why !== null) skipped?.add(why, path);
         sources?.add(path, why === null ? node.cversion : undefined);
+        if (sources !== undefined && why !== null) this.parents.counters.noteOmitted(path);
         return why === null ? [{ path, node }] : [];
       });
       for (let at = 0; at < wanted.length; at += batchSize) yield wanted.slice(at, at + batchSize);

@@ -104,7 +104,9 @@ export class RestoredParents {
     }
     this.acls.clear();
     return {
-      ...{ steps: this.steps, missed, unchecked },
+      steps: this.steps,
+      missed,
+      unchecked,
       lateAcls: [...new Set([...this.late.keys(), ...this.unfinished.keys()])],
       opensToAnyone: this.late.size > 0 && this.restorer?.grantee === anyone,
     };

@@ -5,13 +5,15 @@ import { isConnectionFault } from '@/lib/client/faults';
 import { type Acl, createdStat, type Stat } from '@/lib/protocol/data';
 import { isKeeperError, type ErrorName } from '@/lib/protocol/errors';
 import { failureOf, type MultiOp, type MultiResult } from '@/lib/protocol/multi';
+import { isEphemeral } from '@/lib/protocol/owners';
 import { isDescendant } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
 import { formatZxid } from '@/lib/protocol/zxid';
-import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
+import { aclOf, aclView, hiddenDigest } from '@/lib/protocol/acl';
+import { isTemporaryAcl, temporaryAcl, type Restorer } from '@/lib/services/core/acls/temporary-acl';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
-import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { aclHash, imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import { isRecreated, lostRace } from '@/lib/services/core/journal/recreated';
 import type { JobItem, NewItem } from './job-items';
 import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
@@ -50,6 +52,8 @@ interface PreparedItem {
   readonly item: JobItem;
   readonly now: ImageParts | null;
   readonly data: Buffer | null;
+  /** Set if a later step sets the item's own ACL. */
+  readonly temporaryAcl?: readonly Acl[];
 }
 
 export type ReadSource = (source: NonNullable<JobItem['args']['source']>) => Promise<ImageParts | null>;
@@ -118,11 +122,11 @@ async function prepareItem(
   return { item, now, data: from.data === null ? null : Buffer.from(from.data) };
 }
 
-function operationOf({ item, data }: PreparedItem): MultiOp {
+function operationOf({ item, data, temporaryAcl: acl }: PreparedItem): MultiOp {
   const { path, args } = item;
   if (item.op === 'delete') return { op: 'delete', path, version: args.version ?? 0 };
   if (item.op === 'set') return { op: 'setData', path, data, version: args.version ?? 0 };
-  const fields = { path, data, acl: aclOf(args.acl ?? []) };
+  const fields = { path, data, acl: acl ?? aclOf(args.acl ?? []) };
   if (args.kind?.kind === 'container')
     return { op: 'createContainer', ...fields, flags: createFlags.container };
   if (args.kind?.kind !== 'ttl') return { op: 'create', ...fields, flags: createFlags.persistent };
@@ -151,7 +155,12 @@ function notDone(one: PreparedItem, fault: ItemFailure): AppliedItem {
 }
 
 /** These errors concern the session or the member, not one item. */
-const sessionErrors: readonly ErrorName[] = ['NOTREADONLY', 'SESSIONEXPIRED', 'SESSIONMOVED', 'THROTTLEDOP'];
+export const sessionErrors: readonly ErrorName[] = [
+  'NOTREADONLY',
+  'SESSIONEXPIRED',
+  'SESSIONMOVED',
+  'THROTTLEDOP',
+];
 
 /** A transaction cannot contain setACL, so each is a separate request. */
 async function sendAcls(client: ZooKeeperClient, items: readonly PreparedItem[]): Promise<AppliedItem[]> {
@@ -254,6 +263,29 @@ export interface ChunkContext {
   readonly window: ReadWindow;
   /** Whether the plan warned that the console cannot read this znode. */
   readonly wasUnreadable?: (path: string) => boolean;
+  /** Whether an earlier attempt sent this item, and its reply was lost. */
+  readonly wasSent?: (item: JobItem) => boolean;
+  /** Needed for items with a temporary ACL. */
+  readonly restorer?: Restorer | undefined;
+}
+
+/** The ACL of a new znode may hide parts of it from the console. After a lost reply, the other parts must match. */
+function isOwnCreate({ item, now, data }: PreparedItem, { wasSent }: ChunkContext): boolean {
+  if (item.op !== 'create' || now === null) return false;
+  const { acl = [] } = item.args;
+  const isTemporary = item.args.temporaryAcl !== undefined && isTemporaryAcl(now.acl ?? [], aclOf(acl));
+  if (!isTemporary && wasSent?.(item) !== true) return false;
+  const isHidden = now.acl === null || hiddenDigest(now.acl) !== null;
+  if (!isTemporary && !isHidden && aclHash(aclView(now.acl)) !== aclHash(acl)) return false;
+  if (now.stat === null) return true;
+  if (isEphemeral(now.stat.ephemeralOwner) || now.stat.dataLength !== (data?.byteLength ?? 0)) return false;
+  return now.data === 'noAuth' || data === null || data.equals(now.data ?? Buffer.alloc(0));
+}
+
+function withTemporaryAcl(one: PreparedItem, { restorer }: ChunkContext): PreparedItem {
+  const { acl = [], temporaryAcl: purpose } = one.item.args;
+  if (purpose === undefined || restorer === undefined) return one;
+  return { ...one, temporaryAcl: temporaryAcl(aclOf(acl), restorer, purpose === 'counter') };
 }
 
 /** A znode whose Stat became hidden after planning has another ACL, or is another znode. */
@@ -276,8 +308,12 @@ export async function applyChunk(
       out.push({ item: items[index]!, fault: one, how: 'not', before: null, after: null });
       return;
     }
-    const verdict = becameHidden(one, context) ? changedFailure : checkItem(one);
-    if (verdict === 'send') sending.push(one);
+    const verdict = becameHidden(one, context)
+      ? changedFailure
+      : isOwnCreate(one, context)
+        ? 'done'
+        : checkItem(one);
+    if (verdict === 'send') sending.push(withTemporaryAcl(one, context));
     else if (verdict !== 'done') out.push(notDone(one, verdict));
     else out.push({ item: one.item, fault: null, how: 'stood', before: null, after: beforeOf(one) });
   });

@@ -1,6 +1,7 @@
 import type { Acl } from '@/lib/protocol/data';
 import { absolutePath, isDescendant, parentPath } from '@/lib/protocol/path';
 import type { ImportNode } from '@/lib/data/imports/imported';
+import { counterInFile } from '@/lib/data/subtree/counter-plan';
 
 /** Tracks the ancestors of the znode that an import is planning. Znodes arrive parents first, so no others are held. */
 
@@ -20,9 +21,8 @@ export interface Ancestor {
 interface Frame extends Ancestor {
   readonly path: string;
   readonly cversion: number | null;
-  /** The number of children in the file, and of those that will exist. */
+  /** The number of children in the file. */
   children: number;
-  made: number;
 }
 
 export class ImportAncestors {
@@ -32,8 +32,8 @@ export class ImportAncestors {
 
   constructor(
     private readonly target: string,
-    /** Called for each new znode whose sequence counter will be lower than it was in the source. */
-    private readonly onCounter: (path: string) => void,
+    /** Called after a znode's last child, with its sequence counter in the source, or 0 if that is not known. */
+    private readonly onEnd: (znode: Ancestor & { readonly path: string }, counter: number) => void,
   ) {}
 
   /** Returns a znode of the file, preceded by the ancestors that the file omits, with their destination paths. */
@@ -66,24 +66,16 @@ export class ImportAncestors {
 
   push({ path, cversion }: Pick<TargetNode, 'path' | 'cversion'>, ancestor: Ancestor): void {
     const parent = this.frames.at(-1);
-    if (parent !== undefined) {
-      parent.children += 1;
-      if (ancestor.canBeParent) parent.made += 1;
-    }
-    this.frames.push({ ...ancestor, path, cversion: cversion ?? null, children: 0, made: 0 });
+    if (parent !== undefined) parent.children += 1;
+    this.frames.push({ ...ancestor, path, cversion: cversion ?? null, children: 0 });
   }
 
   end(): void {
     while (this.frames.length > 0) this.pop();
   }
 
-  /**
-   * The sequence counter is the number of children ever created. `cversion` counts creates and deletes, so the counter
-   * is (`cversion` + remaining children) / 2.
-   */
   private pop(): void {
-    const { path, isNew, canBeParent, cversion, children, made } = this.frames.pop()!;
-    if (!isNew || !canBeParent || cversion === null) return;
-    if ((cversion + children) / 2 > made) this.onCounter(path);
+    const { cversion, children, ...frame } = this.frames.pop()!;
+    this.onEnd(frame, cversion === null ? 0 : counterInFile(cversion, children));
   }
 }

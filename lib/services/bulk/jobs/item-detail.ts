@@ -21,6 +21,9 @@ export async function readItem(cluster: ClusterSettings, id: string, seq: number
   const gate = new JobGate(job);
   const item = Number.isSafeInteger(seq) ? items.get(job.id, seq) : null;
   const [row] = items.page(job.id, { after: seq - 1, limit: 1 });
+  // A step changes no value, and the create of its znode shows the final ACL.
+  if (item === null && row?.seq === seq)
+    return { item: row, isKnown: true, before: null, after: null, fault: null };
   if (item === null || row === undefined)
     throw new ApiError('UNKNOWN_JOB', `The job has no item ${seq}.`, { id, seq });
   if (row.state !== 'pending') {

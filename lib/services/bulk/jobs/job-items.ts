@@ -1,7 +1,7 @@
 import 'server-only';
 import type { AclEntry } from '@/lib/api/common';
 import type { Substitution } from '@/lib/api/comparisons';
-import type { JobItemRow, JobOp } from '@/lib/api/jobs';
+import type { FinishOp, ItemOp, JobItemRow, JobOp } from '@/lib/api/jobs';
 import { parseStored } from '@/lib/base/stored-json';
 import { consoleHost } from '@/lib/config/host';
 import type { NodeKind } from '@/lib/protocol/owners';
@@ -12,8 +12,15 @@ import { storedItemArgs } from './stored-job';
 
 /** The items of all jobs. There may be millions, so each query reads a bounded range of an index. */
 
-/** Items run in sequence order. Each operation has its own range of numbers, and deletes are numbered downwards. */
-export const stages: Readonly<Record<JobOp, number>> = { create: 0, set: 1, acl: 2, delete: 3 };
+/** Items run in sequence order. Each change has its own range of numbers, and deletes are numbered downwards. */
+export const stages: Readonly<Record<ItemOp, number>> = {
+  create: 0,
+  counter: 0,
+  finalAcl: 0,
+  set: 1,
+  acl: 2,
+  delete: 3,
+};
 export const stageSize = 2 ** 40;
 
 export const itemStates = { pending: 0, done: 1, failed: 2, skipped: 3 } as const;
@@ -39,6 +46,12 @@ export interface ItemArgs {
   readonly reads?: number;
   /** The kind of znode to create. The default is persistent. */
   readonly kind?: NodeKind;
+  /** For a create: `acl` is set by a later step. Until then, the ACL also lets the console restore this. */
+  readonly temporaryAcl?: 'children' | 'counter';
+  /** For a counter: the number of the next sequential child. */
+  readonly next?: number;
+  /** For a final ACL: it was sent, so it may be set even if the reply was lost. */
+  readonly wasSent?: boolean;
   /** The value comes from a recorder, which is not restricted by ACLs. */
   readonly isRecorded?: boolean;
   /** For a set of a recorded value: the ACL that the znode had at that time. */
@@ -64,33 +77,44 @@ export interface NewItem {
   readonly path: string;
   readonly args: ItemArgs;
   readonly data?: Buffer | null;
+  /** For a create: the znode's sequence counter in the source. Only planning uses it. */
+  readonly counter?: number;
 }
 
 export interface JobItem extends NewItem {
   readonly seq: number;
 }
 
+/** An item that completes the creates before it. */
+export interface FinishStep extends Pick<JobItem, 'seq' | 'cluster' | 'path' | 'args'> {
+  readonly op: FinishOp;
+}
+
+const isStep = <Item extends { readonly op: ItemOp }>(item: Item): item is Item & { op: FinishOp } =>
+  item.op === 'counter' || item.op === 'finalAcl';
+
 export interface ItemResult {
   readonly seq: number;
   readonly fault: { readonly code: string; readonly message: string } | null;
 }
 
-interface StoredItem {
+interface StoredItem<Op = JobOp> {
   readonly seq: number;
   readonly cluster: string;
-  readonly op: JobOp;
+  readonly op: Op;
   readonly path: string;
   readonly args: string;
   readonly data: Buffer | null;
 }
 
+const stepColumns = 'seq, cluster, op, path, args, NULL AS data';
 const rowColumns = `seq, op, path, CASE state WHEN ${pending} THEN 'pending' WHEN ${succeeded} THEN 'done'
   WHEN ${skipped} THEN 'skipped' ELSE 'failed' END AS state, code, message`;
 
 export interface ItemsQuery {
   /** Returns items after this sequence number. Omitted for the first page. */
   readonly after?: number | undefined;
-  readonly op?: JobOp | undefined;
+  readonly op?: ItemOp | undefined;
   readonly limit: number;
 }
 
@@ -99,13 +123,15 @@ export class JobItems {
 
   constructor(private readonly db: Db) {}
 
-  add(job: string, items: readonly JobItem[]): void {
+  add(job: string, items: readonly (JobItem | FinishStep)[]): void {
     const insert = this.db.prepare(
       `INSERT INTO jobItems (job, seq, cluster, op, path, args, data, state) VALUES (?, ?, ?, ?, ?, ?, ?, ${pending})`,
     );
     this.db.transaction(() => {
-      for (const { seq, cluster, op, path, args, data = null } of items)
-        insert.run(job, seq, cluster, op, path, JSON.stringify(args), data);
+      for (const item of items) {
+        const { seq, cluster, op, path, args } = item;
+        insert.run(job, seq, cluster, op, path, JSON.stringify(args), ('data' in item && item.data) || null);
+      }
       this.db.prepare('UPDATE jobs SET items = items + ? WHERE id = ?').run(items.length, job);
     })();
   }
@@ -118,7 +144,38 @@ export class JobItems {
     })();
   }
 
-  /** Returns the next pending items. `bytes` limits the total size of their data, but never excludes the first one. */
+  /** Adds arguments to a stored item. */
+  amend(job: string, seq: number, args: ItemArgs): void {
+    this.db
+      .prepare('UPDATE jobItems SET args = json_patch(args, ?) WHERE job = ? AND seq = ?')
+      .run(JSON.stringify(args), job, seq);
+  }
+
+  /** Returns the next pending items if they are steps of one kind. */
+  nextSteps(job: string, limit: number): FinishStep[] {
+    const rows = this.db
+      .prepare(
+        `SELECT ${stepColumns} FROM ${byState} WHERE job = ? AND state = ${pending} ORDER BY seq LIMIT ?`,
+      )
+      .all(job, limit) as StoredItem<ItemOp>[];
+    const end = rows.findIndex(({ op }) => op !== rows[0]!.op);
+    return (end < 0 ? rows : rows.slice(0, end)).filter(isStep).map(itemOf);
+  }
+
+  *pendingSteps(job: string): Generator<FinishStep> {
+    const query = this.db.prepare(
+      `SELECT ${stepColumns} FROM ${byState} WHERE job = ? AND state = ${pending} AND seq > ?
+       AND op IN ('counter', 'finalAcl') ORDER BY seq LIMIT ${pageRows}`,
+    );
+    for (let after = -1; ;) {
+      const rows = query.all(job, after) as StoredItem<FinishOp>[];
+      yield* rows.map(itemOf);
+      if (rows.length < pageRows) return;
+      after = rows.at(-1)!.seq;
+    }
+  }
+
+  /** Returns the next pending changes, up to the first step. `bytes` limits the total size of their data, but never excludes the first one. */
   next(job: string, limit: number, bytes: number): JobItem[] {
     const first = (columns: string, count: number) =>
       this.db
@@ -128,7 +185,8 @@ export class JobItems {
         .all(job, count);
     const sizes = first('length(data) AS bytes', limit) as { bytes: number | null }[];
     const rows = first('seq, cluster, op, path, args, data', countWithin(sizes, bytes)) as StoredItem[];
-    return rows.map(itemOf);
+    const end = rows.findIndex(isStep);
+    return (end < 0 ? rows : rows.slice(0, end)).map(itemOf);
   }
 
   /** Stores the results. Each item must be settled only once. */
@@ -148,11 +206,12 @@ export class JobItems {
     })();
   }
 
+  /** Returns null for a step. */
   get(job: string, seq: number): JobItem | null {
     const row = this.db
       .prepare('SELECT seq, cluster, op, path, args, data FROM jobItems WHERE job = ? AND seq = ?')
       .get(job, seq) as StoredItem | undefined;
-    return row === undefined ? null : itemOf(row);
+    return row === undefined || isStep(row) ? null : itemOf(row);
   }
 
   page(job: string, { after = -1, op, limit }: ItemsQuery): JobItemRow[] {
@@ -166,7 +225,7 @@ export class JobItems {
   }
 
   /** Returns the first sequence number of an operation. A plan that undoes a job has all its items in the first stage. */
-  private firstOf(job: string, op: JobOp): number {
+  private firstOf(job: string, op: ItemOp): number {
     const first = stages[op] * stageSize;
     const own = this.db
       .prepare('SELECT seq FROM jobItems WHERE job = ? AND seq >= ? AND seq < ? LIMIT 1')
@@ -183,7 +242,7 @@ export class JobItems {
     }
   }
 
-  /** Yields all items with their values, one at a time. */
+  /** Yields all changes with their values, one at a time. */
   *all(job: string): Generator<JobItem> {
     for (const { seq } of this.report(job)) {
       const item = this.get(job, seq);
@@ -204,7 +263,8 @@ export class JobItems {
     );
     for (let after = -1; ;) {
       const rows = query.all(job, after) as { seq: number; cluster: string; op: JobOp; path: string }[];
-      for (const { cluster, op, path } of rows) if (withAcls || op !== 'acl') yield { cluster, path };
+      for (const { cluster, op, path } of rows)
+        if (withAcls || (op !== 'acl' && !isStep({ op }))) yield { cluster, path };
       if (rows.length < pageRows) return;
       after = rows.at(-1)!.seq;
     }
@@ -226,10 +286,10 @@ export class JobItems {
       .all(job, limit) as { path: string; code: string; message: string }[];
   }
 
-  sample(job: string, limit: number): { op: JobOp; path: string }[] {
+  sample(job: string, limit: number): { op: ItemOp; path: string }[] {
     return this.db
       .prepare('SELECT op, path FROM jobItems WHERE job = ? ORDER BY seq LIMIT ?')
-      .all(job, limit) as { op: JobOp; path: string }[];
+      .all(job, limit) as { op: ItemOp; path: string }[];
   }
 
   /** Deletes the items of pruned jobs in batches. If the database closes, a later sweep deletes the rest. */
@@ -272,7 +332,7 @@ export class JobItems {
   }
 }
 
-function itemOf({ args, data, ...row }: StoredItem): JobItem {
+function itemOf<Op>({ args, data, ...row }: StoredItem<Op>): Omit<JobItem, 'op'> & { readonly op: Op } {
   return {
     ...row,
     args: parseStored(storedItemArgs, args, 'job item'),

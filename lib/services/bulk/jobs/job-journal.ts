@@ -74,6 +74,10 @@ export class JobJournal {
       this.open.set(keyOf({ cluster, op: kind as JobItem['op'], path }), { id, before });
   }
 
+  wasSent(item: JobItem): boolean {
+    return this.open.has(keyOf(item));
+  }
+
   /** Opens the entries of a chunk. They replace those of an earlier attempt that did not apply these items. */
   begin(sending: readonly PendingItem[]): void {
     if (this.kept === 'nothing') return;

@@ -7,8 +7,11 @@ import { isDescendant } from '@/lib/protocol/path';
 import { readParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
+import { ownIdentities } from '@/lib/services/core/acls/identities';
+import { restorerOf } from '@/lib/services/core/acls/temporary-acl';
 import { meter } from '@/lib/services/core/meter/meter';
 import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
+import { FinishRun } from './finish-run';
 import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
 import type { JobRecord, JobStore } from './job-store';
@@ -85,8 +88,12 @@ export class JobRun {
     this.faults = store.counts(job.id).faults;
     const isMove = jobKindOf(job.kind).source === 'deleted';
     await this.journal.reserve();
+    const finish = new FinishRun(this.context);
     for (;;) {
       if (cancelled()) return 'cancelled';
+      const failedSteps = await finish.runNext();
+      this.faults += failedSteps ?? 0;
+      if (failedSteps !== null) continue;
       const next = store.items.next(job.id, chunkItems.delete, chunkBytes);
       const [first] = next;
       if (first === undefined) return this.faults === 0 ? 'done' : 'failed';
@@ -103,7 +110,9 @@ export class JobRun {
       await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
       await this.perform(cluster, chunk);
       load.noteBatch({ count: chunk.length, bytes: 0, roundTripMs: 0 });
-      if (this.faults >= faultsMax) return 'failed';
+      if (this.faults < faultsMax) continue;
+      await finish.runRest();
+      return 'failed';
     }
   }
 
@@ -130,6 +139,8 @@ export class JobRun {
       // A new session may connect to a replaced cluster, so wait for a reply before checking that.
       await client.exists('/');
       await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
+      const hasTemporaryAcl = items.some(({ args }) => args.temporaryAcl !== undefined);
+      const restorer = hasTemporaryAcl ? await restorerOf(client, ownIdentities(cluster, client)) : undefined;
       try {
         return await applyChunk(client, items, {
           source: ({ cluster: of, path }) =>
@@ -138,6 +149,8 @@ export class JobRun {
           keepsImages: this.journal.keepsImages,
           window: this.window,
           wasUnreadable: (path) => mayBeUnreadable(job, path),
+          wasSent: (item) => this.journal.wasSent(item),
+          restorer,
         });
       } catch (error) {
         this.mayBeBehind ||= isConnectionFault(error, 'outcomeUnknown');

@@ -28,6 +28,7 @@ import { JobRun } from './job-run';
 import type { JobRecord, JobStore } from './job-store';
 import { undoneEntryOf } from './job-origin';
 import { PlanBuilder } from './plan';
+import { finishCreates } from './plan-finish';
 import { plannerOf } from './planners';
 import { readJob } from './read-jobs';
 import {
@@ -41,7 +42,7 @@ import {
   trackJobWork,
   type ActiveJob,
 } from './registry';
-import { isSingle, requireItems, requireJobs, requireNeeded } from './touched';
+import { isSingle, permitsItem, requireItems, requireJobs, requireNeeded } from './touched';
 import { commonAncestorOf } from '@/lib/data/subtree/roots';
 import { snapshotClusterId } from '@/lib/api/snapshots';
 import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
@@ -88,6 +89,8 @@ export async function planJob(
         store.items.add(id, items);
       },
       remove: (seqs) => store.items.remove(id, seqs),
+      amend: (seq, args) => store.items.amend(id, seq, args),
+      permits: (item) => permitsItem(item, actor, request.kind),
     },
     () => active.stopAsked,
     pathNeedsApproval,
@@ -113,6 +116,7 @@ export async function planJob(
   planning().set(id, plan);
   const planned = planner
     .plan(cluster, request, plan)
+    .then(() => finishCreates(plan))
     .finally(() => plan.close())
     .then(async () => {
       plan.flush();

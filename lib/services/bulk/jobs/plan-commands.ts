@@ -49,6 +49,8 @@ export async function readPlanCommands(cluster: ClusterSettings, id: string): Pr
     const command = first && plannerOf(kind).subtreeCommand?.(path, first);
     if (command) return command;
   }
+  if (facts.ops.counter !== undefined || facts.ops.finalAcl !== undefined)
+    return noCommandsBecause('finishSteps');
   if (items > planCommandsMax) return noCommandsBecause('tooMany');
   const lists: CommandList[] = [];
   for (const item of store.items.all(id)) {

@@ -2,11 +2,11 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import type { JobRequestOf } from '@/lib/api/jobs';
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { commonAncestorOf, topmost } from '@/lib/data/subtree/roots';
 import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclView, hiddenDigest } from '@/lib/protocol/acl';
-import type { Acl } from '@/lib/protocol/data';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { isWithin, joinPath, nodeName, parentPath } from '@/lib/protocol/path';
 import { requireAllowed } from '@/lib/services/core/access/decide';
@@ -72,7 +72,6 @@ async function checkCopy(cluster: ClusterSettings, request: CopyRequest): Promis
 
 interface Copy {
   readonly path: string;
-  readonly acl: readonly Acl[];
 }
 
 async function planCopy(target: ClusterSettings, request: CopyRequest, plan: PlanBuilder): Promise<void> {
@@ -106,9 +105,8 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
     else if (!(await sourceAcls.mayRead(path, acl))) plan.skip(path, 'unreadable');
     else {
       const at = parent === null ? roots.get(path)! : parent.path + path.slice(path.lastIndexOf('/'));
-      const isAllowed =
-        parent === null ? await acls.parentAllows(at, 'CREATE') : acls.grants(parent.acl, 'CREATE');
-      if (!isAllowed) plan.noteDenied(at);
+      // A new parent gets its ACL after its children.
+      if (parent === null && !(await acls.parentAllows(at, 'CREATE'))) plan.noteDenied(at);
       await gate.recognise(path);
       plan.facts.bytes += stat.dataLength;
       const args = {
@@ -116,8 +114,12 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
         source: { cluster: source.id, path, ...zxidsOf(stat) },
         ...(await kinds.argsOf(nodeKindOf(stat.ephemeralOwner))),
       };
-      plan.addFound({ cluster: target.id, op: 'create', path: at, args }, stat.dataLength);
-      return { path: at, acl };
+      plan.addFound(
+        { cluster: target.id, op: 'create', path: at, args, counter: nextSequence(stat) },
+        stat.dataLength,
+      );
+      if (stat.numChildren === 0) plan.parents.close(at);
+      return { path: at };
     }
     return null;
   };
@@ -125,7 +127,9 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
   await plan.visit(source, [...roots.keys()], { acl: true }, async (node) => {
     plan.facts.read += 1;
     const copy = await copyOf(node);
+    const parent = node.place.parent && copied.get(node.place.parent);
     if (copy !== null) copied.set(node.place, copy);
+    else if (parent) plan.parents.counters.noteOmitted(joinPath(parent.path, nodeName(node.path)));
     if (copy === null) deletes?.keep(node.place);
     else await deletes?.add(node);
   });

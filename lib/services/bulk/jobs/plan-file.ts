@@ -2,10 +2,10 @@ import 'server-only';
 import { ApiError } from '@/lib/api/errors';
 import { jobKindOf } from '@/lib/api/job-kinds';
 import { BackupError } from '@/lib/data/backup/error';
-import { planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
+import { counterLineText, planEndLine, planHeadLine, planLineText } from '@/lib/data/compare/plan-file';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { importError } from '@/lib/data/imports/imported';
-import { relativePath } from '@/lib/protocol/path';
+import { absolutePath, isWithin, relativePath } from '@/lib/protocol/path';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -47,7 +47,12 @@ export async function planSaved(
   try {
     for await (const lines of parseFile('planLines', file))
       for (const line of lines) {
-        if (line.op === 'counter') continue;
+        if (line.op === 'counter') {
+          const at = absolutePath(path, line.path);
+          requirePath(at);
+          plan.parents.noteCounter(cluster.id, at, line.next);
+          continue;
+        }
         const item = itemOf(cluster, path, line);
         requirePath(item.path);
         items.push(item);
@@ -107,6 +112,10 @@ export async function planText(cluster: ClusterSettings, id: string): Promise<It
     const { certainty } = job.facts;
     const head = { cluster: cluster.id, root: job.path, at: new Date(job.at).toISOString() };
     yield planHeadLine(certainty?.level === 'approximate' ? { ...head, certainty } : head);
+    // Loading derives the other steps again: final ACLs, and the counter of a parent above the root.
+    for (const { op, path, args } of jobs().store.items.pendingSteps(job.id))
+      if (op === 'counter' && isWithin(path, job.path))
+        yield counterLineText(relativePath(job.path, path), args.next ?? 1);
     for (const item of jobs().store.items.all(job.id)) yield lineOf(item, job.path);
     yield planEndLine;
   }

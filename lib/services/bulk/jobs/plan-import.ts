@@ -73,7 +73,7 @@ class ImportComparison {
     private readonly acls: PlannedAcls,
     private readonly plan: PlanBuilder,
   ) {
-    this.ancestors = new ImportAncestors(options.path, (path) => plan.noteCounter(path));
+    this.ancestors = new ImportAncestors(options.path, (znode, counter) => this.noteEnd(znode, counter));
     this.kinds = new NewKinds(cluster, plan);
     this.gate = new ValueGate(cluster, { reveals: 'all' });
   }
@@ -92,6 +92,7 @@ class ImportComparison {
         const parent = ancestors.enter(node.path);
         const now = found.get(node.path) ?? null;
         const canBeParent = await this.compare(node, now, parent);
+        if (!canBeParent) plan.parents.counters.noteOmitted(node.path);
         ancestors.push(node, {
           canBeParent,
           isNew: now === null,
@@ -101,6 +102,15 @@ class ImportComparison {
       plan.facts.read += page.length;
     }
     ancestors.end();
+  }
+
+  private noteEnd({ path, isNew, canBeParent }: Ancestor & { readonly path: string }, counter: number): void {
+    const { parents, facts } = this.plan;
+    // A parent that stays takes over the counter only with numbered children, or when a backup is restored.
+    const isNumbered = (parents.counters.get(path)?.afterNumbers ?? 0) > 0;
+    if (canBeParent && path !== '/' && (isNew || isNumbered || facts.restoredTo !== undefined))
+      parents.noteCounter(this.cluster.id, path, counter);
+    parents.close(path);
   }
 
   /** ZooKeeper's system znodes are never changed. A znode with the same name deeper in the tree is an ordinary one. */
@@ -132,7 +142,13 @@ class ImportComparison {
       // Only its session should write an ephemeral.
       if (!node.implied) plan.skip(path, 'ephemeral');
       return false;
-    } else if (!node.implied) await this.change(node, now);
+    } else if (!node.implied) {
+      // Importing a backup again repairs a counter that an abandoned job left behind.
+      const args = node.kind === undefined ? {} : { kind: node.kind };
+      if (node.cversion !== undefined)
+        plan.parents.noteCreate({ cluster: this.cluster.id, op: 'create', path, args }, null);
+      await this.change(node, now);
+    }
     return now !== null;
   }
 
@@ -143,8 +159,11 @@ class ImportComparison {
       plan.skip(path, 'noParent');
       return false;
     }
+    // A new parent gets its ACL after its children.
     const isAllowed =
-      parent === null ? await acls.parentAllows(path, 'CREATE') : acls.grants(parent.acl, 'CREATE');
+      parent === null
+        ? await acls.parentAllows(path, 'CREATE')
+        : parent.isNew || acls.grants(parent.acl, 'CREATE');
     if (!isAllowed) plan.noteDenied(path);
     const kind = node.kind === undefined ? {} : await this.kinds.argsOf(node.kind);
     const args = { acl: node.acl ?? openEntries, ...kind };

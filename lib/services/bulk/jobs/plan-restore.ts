@@ -5,6 +5,7 @@ import type { JobRequestOf } from '@/lib/api/jobs';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import { needsLogin } from '@/lib/services/core/access/person';
+import { counterOf } from '@/lib/services/core/journal/image';
 import { journal } from '@/lib/services/core/journal/journal';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
@@ -14,6 +15,7 @@ import { lastingChangesOf } from './cleanup/lasting-changes';
 import type { ItemArgs, NewItem } from './job-items';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
+import { finishCreates } from './plan-finish';
 import { RestoreForecast } from './restore-forecast';
 import { undoesEntry } from './job-origin';
 import type { Planner } from './planner';
@@ -46,7 +48,14 @@ export function inverseOf({ cluster, row, before, after }: JournalEntry): NewIte
   switch (row.kind) {
     case 'delete':
       if (!isKept || acl === null) return null;
-      return { cluster, op: 'create', path, args: { acl, ...kindOf(before) }, data };
+      return {
+        cluster,
+        op: 'create',
+        path,
+        args: { acl, ...kindOf(before) },
+        data,
+        counter: counterOf(before),
+      };
     case 'create':
       if (after === null || after.version === null || after.czxid === null) return null;
       return {
@@ -97,12 +106,15 @@ async function planJobUndo(job: string, plan: PlanBuilder): Promise<void> {
 /** Returns the item that undoes a change. If that is impossible, records the reason in the plan and returns null. */
 function itemOf(change: JournalEntry, plan: PlanBuilder): NewItem | null {
   const { row, before } = change;
+  // A counter cannot go back, and it ends with its znode.
+  if (row.kind === 'counter') return null;
   plan.facts.read += 1;
   if (row.outcome === 'failed') return null;
   const wasEphemeral = row.kind === 'delete' && isEphemeral(BigInt(before?.ephemeralOwner ?? '0x0'));
   if (!wasEphemeral) lineageOf(change.cluster).requireSame(row.at, 'The job');
   const item = wasEphemeral ? null : inverseOf(change);
   if (item === null) plan.skip(row.path, wasEphemeral ? 'ephemeral' : 'notKept');
+  if (item === null && row.kind === 'delete') plan.parents.counters.noteOmitted(row.path);
   return item && { ...item, args: { ...item.args, undoes: row.id } };
 }
 
@@ -126,6 +138,11 @@ export async function addCheckedItems(
 ): Promise<void> {
   for (const [index, { outlook, held, loss }] of (await forecast.forecast(items)).entries()) {
     const item = items[index]!;
+    // The steps run before the next cluster's changes, and before a new ACL of their parent can prevent them.
+    const { cluster, counters } = plan.parents;
+    if ((cluster ?? item.cluster) !== item.cluster || (item.op === 'acl' && counters.isBehind(item.path)))
+      await finishCreates(plan);
+    if (outlook === 'stands' && item.op === 'create') plan.parents.noteCreate(item, null);
     if (outlook === 'stands') plan.facts.unchanged += 1;
     else if (outlook === 'go' || outlook === 'refused') {
       if (outlook === 'refused') plan.noteDenied(item.path);
@@ -134,7 +151,8 @@ export async function addCheckedItems(
       plan.facts.bytes += bytes;
       const { kind, ...args } = item.args;
       const made = kind === undefined ? {} : await kinds.argsOf(kind);
-      plan.add({ ...item, args: { ...args, ...made } }, bytes - held);
+      const planned = plan.add({ ...item, args: { ...args, ...made } }, bytes - held);
+      if (planned === null && item.op === 'create') plan.parents.counters.noteOmitted(item.path);
     } else plan.skip(item.path, outlook);
   }
 }

@@ -10,6 +10,7 @@ import { absolutePath, parentPath } from '@/lib/protocol/path';
 import type { Comparison } from '../compare/comparison';
 import { comparisonAnywhere } from '../compare/comparisons';
 import type { FoundList } from '../compare/found-list';
+import { SyncCounters } from './sync-counters';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { parseEach } from '@/lib/services/core/parser-pool/parse';
 import type { NewItem } from './job-items';
@@ -129,6 +130,8 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
   const { rules } = run.view;
   const { found } = run.pairs;
   const target = await targetOf(cluster, plan);
+  const counters = new SyncCounters(run.side('left'), request.path, plan);
+  const add = async (items: readonly NewItem[]) => addCheckedItems(await counters.addTo(items), target, plan);
   const slice = new TimeSlice();
   for (const is of ['left', 'different', 'right'] as const)
     for await (const rows of rowsOf(found, is)) {
@@ -151,10 +154,10 @@ async function planSync(cluster: ClusterSettings, request: SyncRequest, plan: Pl
         page.substitutions += brought.substitutions?.length ?? 0;
         page.bytes += brought.lines[0]?.data?.byteLength ?? 0;
         if (page.substitutions < pageSubstitutions && page.bytes < pageBytes) continue;
-        await addCheckedItems(page.items, target, plan);
+        await add(page.items);
         page = { items: [], substitutions: 0, bytes: 0 };
       }
-      await addCheckedItems(page.items, target, plan);
+      await add(page.items);
     }
 }
 

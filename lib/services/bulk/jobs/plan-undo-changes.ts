@@ -1,9 +1,10 @@
 import 'server-only';
 import type { UndoScope } from '@/lib/api/jobs';
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { aclOf, aclView } from '@/lib/protocol/acl';
 import { nodeKindOf } from '@/lib/protocol/owners';
-import { isSystem, parentPath, pathDepth } from '@/lib/protocol/path';
+import { isSystem, nodeName, parentPath, pathDepth } from '@/lib/protocol/path';
 import { formatSessionId, parseSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import type { ZnodeImage } from '@/lib/data/history/changes';
@@ -17,6 +18,7 @@ import { listedIdOf } from '@/lib/services/history/changes/undone';
 import { belowChroot } from '@/lib/services/core/clusters/chroot';
 import { requirePath } from '@/lib/services/core/clusters/views';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
+import { placeholderName } from '@/lib/data/subtree/advance-counter';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { busyPaths } from '@/lib/services/history/recorder/busy-paths';
 import { requireHistory } from '@/lib/services/history/recorder/history';
@@ -53,11 +55,14 @@ function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): S
   const steps: Steps = { deletes: [], creates: [], writes: [] };
   for (const full of rewind.paths()) {
     const path = belowChroot(cluster, full);
+    // It only exists within a transaction, even where the history of its many changes was thinned out.
+    if (nodeName(full) === placeholderName) continue;
     const past = rewind.at(full);
     const net = past.level === 'unknown' ? null : past.state;
     // Outside the chroot, or created and deleted again.
     if (path === null || (past.level === 'exact' && net?.before === null && net.after === null)) continue;
     plan.addDoubts(past.reasons);
+    if (net?.before?.isEphemeral === true) plan.parents.counters.noteOmitted(path);
     if (isSystem(path)) plan.skip(path, 'system');
     else if (net?.before?.isEphemeral === true || net?.after?.isEphemeral === true)
       plan.skip(path, 'ephemeral');
@@ -135,7 +140,7 @@ function itemsOf(cluster: ClusterSettings, { path, net, keepsAcl }: Step): NewIt
   if (after === null) {
     const kind = nodeKindOf(was.stat.ephemeralOwner);
     const args = { acl: aclView(was.acl), ...(kind.kind !== 'persistent' && { kind }), isRecorded: true };
-    return [{ ...base, op: 'create', args, data: was.data }];
+    return [{ ...base, op: 'create', args, data: was.data, counter: nextSequence(was.stat) }];
   }
   const is = recordedHistoryOf(cluster).get(net.newest)?.images().after;
   return is ? writesOf(base, after, was, is, keepsAcl) : null;

@@ -13,17 +13,22 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { TreeWalkOptions, WalkedZnode } from '@/lib/data/subtree/walk';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { JournalForecast } from './journal-forecast';
-import { stages, stageSize, type ItemArgs, type JobItem, type NewItem } from './job-items';
+import { stages, stageSize, type FinishStep, type ItemArgs, type JobItem, type NewItem } from './job-items';
 import type { JobFacts } from './job-store';
+import { PlannedParents } from './planned-parents';
 import { QuotaForecast } from './quota-forecast';
+import type { ItemAccess } from './touched';
 
-/** Collects the facts and items of a plan. Memory use does not grow with the size of the plan. */
+/** Collects the facts and items of a plan. Memory use grows only with the number of parents that it fills. */
 
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] };
 
 export interface PlanStore {
-  readonly add: (items: readonly JobItem[]) => void;
+  readonly add: (items: readonly (JobItem | FinishStep)[]) => void;
   readonly remove: (seqs: readonly number[]) => void;
+  readonly amend?: (seq: number, args: ItemArgs) => void;
+  /** Whether the user's role allows an item. */
+  readonly permits?: (item: ItemAccess) => boolean;
 }
 
 /** A handle with which an item can be removed from the plan. */
@@ -74,9 +79,10 @@ export class PlanBuilder {
     approval: null,
   };
   readonly quotas = new QuotaForecast();
+  parents = new PlannedParents();
   private readonly trees = new OpenTrees(() => this.cancelled());
   private readonly history = new JournalForecast();
-  private batch: JobItem[] = [];
+  private batch: (JobItem | FinishStep)[] = [];
   private batchedBytes = 0;
   private removed: number[] = [];
   /** The number of items in each stage. */
@@ -156,11 +162,37 @@ export class PlanBuilder {
     this.batch.push({ ...item, args: reads > largeReadBytes ? { ...item.args, reads } : item.args, seq });
     this.quotas.grow(item, bytes, stage);
     this.facts.ops[op] += 1;
+    if (op === 'create') this.parents.noteCreate(item, seq);
     this.noteRules(item);
     this.facts.undo = this.history.add(item, bytes);
     this.batchedBytes += item.data?.byteLength ?? 0;
     if (this.batch.length >= batchItems || this.batchedBytes >= batchBytes) this.flush();
     return { seq, item, bytes };
+  }
+
+  /** Returns the parents of the creates so far, and starts a new collection. */
+  takeParents(): PlannedParents {
+    const { parents } = this;
+    this.parents = new PlannedParents();
+    return parents;
+  }
+
+  /** Adds a step that runs after all creates so far. */
+  addStep(step: Omit<FinishStep, 'seq'>): void {
+    const { facts, counts } = this;
+    facts.needsApproval ||= this.needsApprovalAt(step.cluster, step.path);
+    facts.ops[step.op] = (facts.ops[step.op] ?? 0) + 1;
+    this.batch.push({ ...step, seq: counts[stages.create]!++ });
+    if (this.batch.length >= batchItems) this.flush();
+  }
+
+  permits(item: ItemAccess): boolean {
+    return this.store.permits?.(item) ?? true;
+  }
+
+  amend(seq: number, args: ItemArgs): void {
+    if (this.batch.some((item) => item.seq === seq)) this.flush();
+    this.store.amend?.(seq, args);
   }
 
   private noteRules({ path, args: { substitutions = [], copiesIgnored = false } }: NewItem): void {
@@ -218,12 +250,6 @@ export class PlanBuilder {
   noteLoss(path: string, why: IrreversibleReason): void {
     this.facts.lostCount += 1;
     if (this.facts.lost.length < jobListedMax) this.facts.lost.push({ path, why });
-  }
-
-  /** Records a new znode whose sequential children will reuse numbers, or get lower ones. */
-  noteCounter(path: string): void {
-    this.facts.counterCount += 1;
-    if (this.facts.counters.length < jobListedMax) this.facts.counters.push(path);
   }
 
   /** Records a znode that an application writes constantly. */

@@ -65,6 +65,17 @@ export class QuotaForecast {
     grow(sums.bytes, bytes);
   }
 
+  /** Whether a hard quota has no room for one more child after the creates so far, even one that is deleted at once. */
+  async isFullAt(cluster: ClusterSettings, parent: string, cancelled: () => boolean): Promise<boolean> {
+    const quotas = this.clusters.get(cluster.id);
+    let at = parent;
+    while (at !== '/' && quotas?.has(at) !== true) at = parentPath(at);
+    const stages = quotas?.get(at);
+    if (stages === undefined) return false;
+    const count = (stages.get(0)?.count.now ?? 0) + 1;
+    return (await excessesOf(cluster, at, { count, bytes: 0 }, cancelled)).length > 0;
+  }
+
   async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
     const result: QuotaExcess[] = [];
     for (const [id, quotas] of this.clusters) {

@@ -104,7 +104,10 @@ export function viewOf(job: JobRecord): JobView {
     items,
     done,
     faultCount: faults,
-    leastSeconds: leastSecondsOf(left, facts.ops.delete),
+    leastSeconds: leastSecondsOf(
+      left + (done === 0 ? (facts.counterSteps?.numbers ?? 0) : 0),
+      facts.ops.delete,
+    ),
     by: job.actor ?? backgroundActor,
     mayDecide: job.state === 'waiting' && mayDecide(job),
     isOwn: isOwnJob(job),

@@ -96,10 +96,13 @@ export class RestoreForecast {
     if (op === 'create' && !(await this.hasParent(path))) return 'noParent';
     if (op === 'delete' && (statOf(stat)?.numChildren ?? 0) + (this.children.get(path) ?? 0) > 0)
       return 'hasChildren';
+    // A new parent gets its ACL after its children.
     const isAllowed =
-      op === 'create' || op === 'delete'
-        ? await this.acls.parentAllows(path, permissionFor[op])
-        : await this.acls.allows(path, permissionFor[op]);
+      (op === 'create' && this.planned.get(parentPath(path)) === true) ||
+      (await this.acls.allows(
+        op === 'create' || op === 'delete' ? parentPath(path) : path,
+        permissionFor[op],
+      ));
     this.note(item);
     if (args.acl !== undefined) this.acls.note(path, aclOf(args.acl));
     return isAllowed ? 'go' : 'refused';

@@ -53,6 +53,9 @@ export const storedItemArgs = z.looseObject({
   reads: z.number().optional(),
   kind: storedNodeKind.optional(),
   undoes: z.int().optional(),
+  temporaryAcl: z.enum(['children', 'counter']).optional(),
+  next: z.int().optional(),
+  wasSent: z.boolean().optional(),
   isRecorded: z.boolean().optional(),
   recordedAcl: storedAcl.optional(),
   source: z

@@ -2,9 +2,9 @@ import 'server-only';
 import type { RolePermission } from '@/lib/access/permissions';
 import type { ClusterPermissions } from '@/lib/access/roles';
 import type { ChangeKind } from '@/lib/api/changes';
-import { ApiError } from '@/lib/api/errors';
+import { ApiError, isApiError } from '@/lib/api/errors';
 import { findJobKind, jobKindOf, type JobKind } from '@/lib/api/job-kinds';
-import type { JobOp } from '@/lib/api/jobs';
+import type { ItemOp } from '@/lib/api/jobs';
 import { consoleHost } from '@/lib/config/host';
 import type { Actor } from '@/lib/services/core/access/actor';
 import { currentPermissions, requirePermission } from '@/lib/services/core/access/decide';
@@ -19,11 +19,14 @@ import type { JobRecord, Touched } from './job-store';
 
 export type Needed = Touched & { readonly permissions: readonly RolePermission[] };
 
-export const permissionFor: Readonly<Record<JobOp, RolePermission>> = {
+export const permissionFor: Readonly<Record<ItemOp, RolePermission>> = {
   create: 'edit',
   set: 'edit',
   acl: 'acl',
   delete: 'delete',
+  // These complete a create, and leave nothing else behind.
+  counter: 'edit',
+  finalAcl: 'edit',
 };
 
 export const isSingle = (kind: ChangeKind): boolean => findJobKind(kind)?.access === 'singleChange';
@@ -77,12 +80,20 @@ function isMasked(id: string, path: string): boolean {
   return cluster !== undefined && isKnownMasked(cluster, path);
 }
 
+export type ItemAccess = Pick<JobItem, 'cluster' | 'path' | 'args'> & { readonly op: ItemOp };
+
+export function permitsItem(item: ItemAccess, actor: Actor | null, kind: JobKind): boolean {
+  try {
+    requireItems([item], actor, kind);
+    return true;
+  } catch (error) {
+    if (isApiError(error, 'FORBIDDEN')) return false;
+    throw error;
+  }
+}
+
 /** Checks the permissions for single items. Called when they are planned, and again when they run. */
-export function requireItems(
-  items: readonly Pick<JobItem, 'cluster' | 'op' | 'path' | 'args'>[],
-  actor: Actor | null,
-  kind: JobKind,
-): void {
+export function requireItems(items: readonly ItemAccess[], actor: Actor | null, kind: JobKind): void {
   if (!needsLogin()) return;
   if (actor !== null && !isAccountValid(actor))
     throw new ApiError(

@@ -2,6 +2,7 @@ import 'server-only';
 import { createHash } from 'node:crypto';
 import { journalAclEntriesMax, journalValueBytesMax, type NodeImage } from '@/lib/api/changes';
 import type { AclEntry } from '@/lib/api/common';
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import type { Acl, Stat } from '@/lib/protocol/data';
 import { isKeeperError } from '@/lib/protocol/errors';
@@ -53,7 +54,9 @@ export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
   const tooLarge = (bytes?.byteLength ?? 0) > journalValueBytesMax;
   const view = stat === null ? null : statView(stat);
   const entries = acl === null ? null : aclView(acl);
+  const counter = stat === null ? 0 : nextSequence(stat);
   return {
+    ...(counter > 0 && { counter }),
     data: tooLarge ? null : dataView(bytes),
     dataOmitted: hidden ? 'noAuth' : tooLarge ? 'tooLarge' : null,
     dataLength: bytes?.byteLength ?? view?.dataLength ?? 0,
@@ -66,6 +69,11 @@ export function imageOf({ stat, data, acl }: ImageParts): NodeImage {
     mzxid: view?.mzxid ?? null,
     ephemeralOwner: view?.ephemeralOwner ?? null,
   };
+}
+
+/** Returns the sequence counter, or 0 if it is not known. It is stored but not in the API, because it counts hidden children. */
+export function counterOf(image: NodeImage | null): number {
+  return image !== null && 'counter' in image && typeof image.counter === 'number' ? image.counter : 0;
 }
 
 async function unlessHidden<T, Hidden>(read: Promise<T>, hidden: Hidden): Promise<T | Hidden> {

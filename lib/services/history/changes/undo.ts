@@ -10,8 +10,9 @@ import { parentPath } from '@/lib/protocol/path';
 import { limitsPath, parseLimits } from '@/lib/protocol/quota';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { makerOf } from '@/lib/data/history/change-ids';
+import { currentActor } from '@/lib/services/core/access/actor';
 import { currentPermissions } from '@/lib/services/core/access/decide';
-import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
+import { pathNeedsApproval, requireNoApprovalNeeded } from '@/lib/services/core/access/second-person';
 import { soleChangeOf } from '@/lib/services/core/journal/change-facts';
 import { recordedHistoryOf } from '@/lib/services/core/journal/recorded-history';
 import { ValueGate } from '@/lib/services/core/redaction/gate';
@@ -35,6 +36,7 @@ import { keptChangeOf } from '../recorder/recorded-rows';
 import { journalEntryOf, withVisibleClient } from './own-rows';
 import { isOwnSession } from '@/lib/services/core/databases/own-sessions';
 import { withUndoAndJob } from './undone';
+import { advanceForUndo, undoCounters } from './undo-counters';
 import { planUndo, type UndoTargetState, type UndoView } from './undo-plan';
 
 /** Undoes a change, conditional on the version that it left, so that later changes are not overwritten. */
@@ -130,7 +132,15 @@ async function undoView(cluster: ClusterSettings, change: JournalEntry): Promise
   const isBusy = undo.block === null && (await busyPaths(cluster, path, 'own')).has(path);
   const lacksAcl = undo.block === null && doubtsOfChange(cluster, change).includes('acl');
   const more = [...(lacksAcl ? (['acl'] as const) : []), ...(isBusy ? (['busy'] as const) : [])];
-  return { ...undo, loses: [...more, ...undo.loses] };
+  if (undo.block !== null || undo.does !== 'create') return { ...undo, loses: [...more, ...undo.loses] };
+  const { parent, own, leftOut } = await undoCounters(cluster, change);
+  const counters = [parent, own].filter((one) => one !== null);
+  return {
+    ...undo,
+    loses: [...more, ...undo.loses.filter((loss) => loss !== 'sequence' || own === null)],
+    ...(counters.length > 0 && { counters }),
+    ...(leftOut !== null && { needsPlan: true as const }),
+  };
 }
 
 /** Keeps `change` in the response to a write only if the caller can undo it now. */
@@ -228,11 +238,8 @@ function asPlan(error: ApiError, plan: JobRequest): ApiError {
   return new ApiError(error.code, error.message, { ...error.details, plan }, { cause: error });
 }
 
-async function perform(
-  cluster: ClusterSettings,
-  { row, before, after }: JournalEntry,
-  undo: UndoView,
-): Promise<void> {
+async function perform(cluster: ClusterSettings, change: JournalEntry, undo: UndoView): Promise<void> {
+  const { row, before, after } = change;
   const { path, id } = row;
   const czxid = after?.czxid ?? undefined;
   if (undo.does === 'set') {
@@ -250,8 +257,25 @@ async function perform(
   } else if (undo.does === 'delete') {
     const left = { version: after?.version ?? 0, aversion: after?.aversion ?? 0, czxid: czxid ?? '' };
     await deleteNode(cluster, { path, ...left, undoes: id });
-  } else {
-    const { data = null, acl = null } = before ?? {};
-    await createNode(cluster, { path, data, acl, mode: 'persistent', ttlMs: null }, id);
+  } else await recreate(cluster, change, undo);
+}
+
+async function recreate(cluster: ClusterSettings, change: JournalEntry, undo: UndoView): Promise<void> {
+  const { path, id } = change.row;
+  const session = clusterSession(cluster);
+  const { parent, own, leftOut } = await withApiErrors(session, path, () => undoCounters(cluster, change));
+  if (leftOut === 'parent') {
+    const message = `Change ${id} of ${path} needs a job, because the sequence counter of its parent is behind its name. Plan the job, and review it.`;
+    throw new ApiError('CANNOT_UNDO', message, { id, path, plan: planFor(change, undo) });
   }
+  requireNoApprovalNeeded(cluster, path, currentActor());
+  // This goes first, so that an interruption cannot leave the znode in the way of a sequential create.
+  if (parent !== null)
+    await withApiErrors(session, parent.path, () =>
+      advanceForUndo(cluster, { ...parent, next: parent.next - 1 }),
+    );
+  const { data = null, acl = null } = change.before ?? {};
+  await createNode(cluster, { path, data, acl, mode: 'persistent', ttlMs: null }, id);
+  // The znode is back, and the step's own entry records a failure.
+  if (own !== null) await advanceForUndo(cluster, own).catch(() => undefined);
 }

@@ -104,7 +104,10 @@ test('a cleanup lists what it keeps, skips znodes changed after planning, and ca
     skipped: { children: 1, listed: [{ path: '/q/late', why: 'value' }] },
   });
   expect(await childrenOf('/q')).toEqual(['busy', 'held', 'late', 'new']);
-  expect(await run(await plan({ kind: 'restore', job: view.id }))).toMatchObject({ state: 'done', done: 3 });
+  expect(await run(await plan({ kind: 'restore', job: view.id }))).toMatchObject({
+    state: 'done',
+    ops: { create: 3, counter: 1 },
+  });
   expect((await client.getData('/q/old/a')).value.data?.toString()).toBe('a');
 });
 

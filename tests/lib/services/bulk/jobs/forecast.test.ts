@@ -38,7 +38,7 @@ async function refusedBy(view: JobView, confirm?: string): Promise<string[]> {
   return ended.faults.filter(({ code }) => code === 'NOAUTH').map(({ path }) => path);
 }
 
-test('a copy plan predicts creates denied by the target’s ACL or by a copied ACL', async () => {
+test('a copy plan predicts creates denied by the target’s ACL, and sets a copied ACL last', async () => {
   for (const path of ['/src', '/src/a', '/src/a/b', '/shut']) await make(path);
   await lock('/shut');
   const shut = await plan({ kind: 'copyTree', from: { cluster: 'c', paths: ['/src'] }, to: '/shut/copy' });
@@ -47,8 +47,8 @@ test('a copy plan predicts creates denied by the target’s ACL or by a copied A
   // A copied ACL takes effect before the znode's children are created.
   await lock('/src/a');
   const below = await plan({ kind: 'copyTree', from: { cluster: 'c', paths: ['/src'] }, to: '/copied' });
-  expect(below).toMatchObject({ items: 3, refusedCount: 1, refused: ['/copied/a/b'] });
-  expect(await refusedBy(below)).toEqual(['/copied/a/b']);
+  expect(below).toMatchObject({ ops: { create: 3, finalAcl: 1 }, refused: [] });
+  expect(await refusedBy(below)).toEqual([]);
 });
 
 test('a delete plan predicts that the parent’s ACL will deny deleting the root', async () => {

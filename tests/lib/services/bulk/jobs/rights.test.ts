@@ -17,6 +17,7 @@ import { until } from '../../../../support/wait';
 const roles = [
   { name: 'orders', who: ['user:ann'], on: { paths: ['/orders/**'] }, can: ['jobs', 'edit', 'delete'] },
   { name: 'payroll', who: ['user:ben'], on: { paths: ['/payroll/**'] }, can: ['all'] },
+  { name: 'item', who: ['user:cy'], on: { paths: ['/inbox/n-0000000009/**'] }, can: ['jobs', 'edit'] },
   { name: 'all', who: ['*'], on: { paths: ['/shared/**'] }, can: ['read'] },
   { name: 'operators', who: ['group:sre'], can: ['all'] },
 ];
@@ -141,4 +142,16 @@ test('a job stops when its token is revoked, and the token’s owner can resume 
   expect(ended.done).toBeLessThan(children);
   await run(everybody.ann, body.id, 'many');
   expect(await settled(everybody.ann, body.id)).toMatchObject({ state: 'done' });
+});
+
+test('the plan names a parent whose counter the user’s role may not advance', async () => {
+  for (const path of ['/inbox', '/shared/base/n-0000000009'])
+    await client.create(path, null, openAcl, 'persistent');
+  const planned = async (who: Who, to: string) =>
+    settled(who, (await ask(who, copy('copyTree', '/shared/base/n-0000000009', to))).body.id);
+  expect(await planned(asUser('cy'), '/inbox/n-0000000009')).toMatchObject({
+    items: 1,
+    counterGaps: [{ path: '/inbox', next: 10, why: 'role', breaksOrder: true }],
+  });
+  expect((await planned(everybody.ann, '/orders/n-0000000009')).ops.counter).toBe(1);
 });
