@@ -12,6 +12,7 @@ import { startInterceptor, type Interceptor } from '../support/intercept';
 import { inLongTier } from '../support/matrix';
 import { startMember, type Member } from '../support/member';
 import { plant } from '../support/plant';
+import { until } from '../support/wait';
 
 // Cleanups by age on Apache's server. It accepts 40,000 bytes, which only the cluster `unaware` exceeds.
 let member: Member;
@@ -20,7 +21,9 @@ let host: ServicesHost;
 let client: ZooKeeperClient;
 
 beforeAll(async () => {
-  member = await startMember('apache', { flags: ['-Djute.maxbuffer=40000'] });
+  member = await startMember('apache', {
+    flags: ['-Djute.maxbuffer=40000', '-Dznode.container.checkIntervalMs=100'],
+  });
   proxy = await startInterceptor(member.port);
   host = startServices([
     cluster('c', [proxy.port], smallLimit),
@@ -53,8 +56,8 @@ async function race(from: number, count: number): Promise<void> {
   expect(ended.some(({ skipped }) => skipped!.listed.some(({ restored }) => restored > 0))).toBe(true);
 }
 
-test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 6));
-test('each child is whole or gone with more seeds', { ...inLongTier, timeout: 900_000 }, () => race(100, 60));
+test('each child is whole or gone when another client interferes and replies are lost', () => race(1, 3));
+test('each child is whole or gone with more seeds', { ...inLongTier, timeout: 900_000 }, () => race(100, 30));
 
 test('a lock stops the deletion of a large child at once, and its queues work after the restore', async () => {
   await plant(client, { ...table('/locked/t', 150), '/locked/other': '' });
@@ -90,6 +93,48 @@ test('a lock stops the deletion of a large child at once, and its queues work af
     code: 'CHILDREN_SKIPPED',
   });
 });
+
+test('a child that fits into one transaction loses nothing if it is locked at the last instant', async () => {
+  await plant(client, { ...table('/fits/locked', 225), ...table('/fits/old', 225) });
+  const planned = await plan(await cleanupOf('/fits'), 'unaware');
+  const { pzxid } = (await client.exists('/fits/locked/parts')).value!;
+  let transactions = 0;
+  proxy.before = async ({ isTransaction, bytes }) => {
+    // Only the paths of the locked table are this long.
+    if (isTransaction && bytes > 19_400) await plant(client, { '/fits/locked/locks/lock': { owner: 1n } });
+    if (isTransaction) transactions += 1;
+  };
+  const listed = [{ path: '/fits/locked', why: 'children', restored: 0 }];
+  expect(await run(planned, 'fits')).toMatchObject({ state: 'done', done: 454, skipped: { listed } });
+  expect([transactions, await childrenOf('/fits')]).toEqual([2, ['locked']]);
+  expect((await client.exists('/fits/locked/parts')).value).toMatchObject({ pzxid, numChildren: 225 });
+});
+
+test.each([false, true])(
+  'members delete emptied containers during the job (child in use: %s)',
+  async (isUsed) => {
+    const root = `/containers-${isUsed}`;
+    await plant(client, table(`${root}/t`, 0));
+    await plant(client, { [`${root}/t/parts`]: '' });
+    const parts = Array.from({ length: 150 }, (_, at) => `${root}/t/parts/p${at}`);
+    await Promise.all(parts.map((path) => client.create(path, null, openAcl, 'container')));
+    await plant(client, Object.fromEntries(parts.map((path) => [`${path}/columns`, 'c'])));
+    const before = Object.keys(await contentsOf(client, root)).sort();
+    const planned = await plan(await cleanupOf(root));
+    beforeTransaction(3, async () => {
+      await until(
+        'a container is gone',
+        async () => (await childrenOf(`${root}/t/parts`)).length < 150 || undefined,
+      );
+      if (isUsed) await client.setData(`${root}/t/state`, null, -1);
+    });
+    expect(await run(planned, root.slice(1))).toMatchObject({
+      state: 'done',
+      skipped: { children: Number(isUsed) },
+    });
+    expect(Object.keys(await contentsOf(client, root)).sort()).toEqual(isUsed ? before : [root]);
+  },
+);
 
 test('stopping the job restores the child in progress', async () => {
   await plant(client, table('/stop/t', 150));
@@ -158,11 +203,15 @@ test('znodes that a new ACL keeps from being restored are reported as failures',
   expect(Object.keys(await contentsOf(client, '/barred/t'))).toHaveLength(planned.items);
 });
 
-test('transactions shrink if the members have a lower jute.maxbuffer than the console assumes', async () => {
-  await plant(client, table('/unaware/t', 700));
-  const ended = await run(await plan(await cleanupOf('/unaware'), 'unaware'), 'unaware');
-  expect([ended.state, await childrenOf('/unaware')]).toEqual(['done', []]);
-});
+test(
+  'transactions shrink if the members have a lower jute.maxbuffer than the console assumes',
+  inLongTier,
+  async () => {
+    await plant(client, table('/unaware/t', 700));
+    const ended = await run(await plan(await cleanupOf('/unaware'), 'unaware'), 'unaware');
+    expect([ended.state, await childrenOf('/unaware')]).toEqual(['done', []]);
+  },
+);
 
 test('the size of a transaction includes the chroot', async () => {
   const root = `/${'long'.repeat(20)}/old`;

@@ -155,6 +155,8 @@ class LargeChild {
     const change = findChange(child, [...reads, ...others]);
     if (change !== null) return change;
     const refusal = await writer.send(reads);
+    // Members may just have deleted an empty container, which is not a change.
+    if (refusal?.code === 'NONODE') return this.deletePart(seqs, alsoChecked);
     if (refusal !== null) return findChange(child, await writer.read(seqs, 'stats')) ?? this.fail(refusal);
     for (const { item } of reads) countBelow(child, item.path, -1);
     return null;

@@ -15,9 +15,11 @@ import { jobs as jobRegistry } from '@/lib/services/bulk/jobs/registry';
 import { accounts } from '@/lib/services/core/access/accounts';
 import { allConditions } from '@/lib/services/health/alerts/conditions';
 import { withApprovalOutcome } from '@/lib/services/health/alerts/approval-alerts';
+import { cleanupOf } from '../../../../support/cleanups';
 import { connectTo } from '../../../../support/connect';
 import { callRoute, cluster, startServices, type ServicesHost } from '../../../../support/console-host';
 import { startInProcess, type InProcessServer } from '../../../../support/in-process';
+import { plant } from '../../../../support/plant';
 import { removeDir, tempDir } from '../../../../support/temp';
 import { until } from '../../../../support/wait';
 import { asUser as as, rulesWith } from '../../../../support/people';
@@ -102,6 +104,25 @@ test('rejects a direct set, ACL change or create that needs approval', async () 
   ];
   expect(answers.map(({ body }) => body.error.code)).toEqual(answers.map(() => 'APPROVAL_REQUIRED'));
   expect(await value()).toBe('old');
+});
+
+test('a cleanup skips a child that was used while it waited for approval', async () => {
+  await plant(client, { '/live/used/state': 'a', '/live/used/input': 'b', '/live/old/state': 'c' });
+  const plan = await planned('ann', await cleanupOf('/live'));
+  expect((await run('ann', plan.id, { confirm: 'live', without: 'ask' })).body.state).toBe('waiting');
+  await client.setData('/live/used/state', null, -1);
+  await decide('bob', plan.id, 'approve');
+  const listed = [{ path: '/live/used', why: 'value' }];
+  expect(await settled('ann', plan.id, ['running'])).toMatchObject({
+    state: 'done',
+    done: 2,
+    skipped: { listed },
+  });
+  expect(await value('/live/used/input')).toBe('b');
+  const lines = accounts()
+    .audit.between(0, 1e9, {})
+    .filter(({ act }) => act === 'deleteChildren');
+  expect(lines.at(-1)).toMatchObject({ result: 'done', details: { items: 2, code: 'CHILDREN_SKIPPED' } });
 });
 
 test('a plan waits for approval, raises an alert, and runs when another user approves it', async () => {
