@@ -1,8 +1,8 @@
 import fs from 'node:fs';
 import path from 'node:path';
-import { logFileName, snapshotFileName, type DataFile } from '@/server/storage/files';
+import { logFileName, snapshotFileName, type DataFile, type Folders } from '@/server/storage/files';
 import { isLoadable, reading, type FoundFile } from './data-files';
-import { conflictText, layoutOf, neededPacked, type Layout } from './layout';
+import { conflictText, isInPlace, layoutOf, neededPacked, type Layout } from './layout';
 import type { GivenFolders } from './places';
 import { SourceError, type ServerFiles } from './source';
 
@@ -16,7 +16,7 @@ export const regularNameOf = ({ kind, zxid, format }: FoundFile): string =>
     ? logFileName(zxid)
     : snapshotFileName(zxid, format === 'gz' || format === 'snappy' ? format : 'none');
 
-export function packedText(file: FoundFile): string {
+function packedText(file: FoundFile): string {
   const state = file.format === 'unknown' ? 'cannot be read, or has an unknown format' : 'is compressed';
   return `${file.path} ${state}, and its transactions would be missing. Unpack it as ${regularNameOf(file)}; zkData recover inspect prints the commands.`;
 }
@@ -62,4 +62,14 @@ export function logsFor(snapshot: DataFile, logDir: string): DataFile[] {
   const refusal = refusalOf({ ...layout, snapshots: [base] }, undefined);
   if (refusal !== undefined) throw new SourceError(refusal);
   return loadable(layout.logs);
+}
+
+/** For a reader of only the regular logs. Throws if it would skip one, or returns a sentence if only the oldest. */
+export function skippedLogsIn({ snapDir, logDir }: Folders): string | null {
+  const layout = layoutOf({ dataDir: snapDir, dataLogDir: logDir });
+  const last = layout.logs.findLastIndex((log) => !isInPlace(log, layout));
+  if (last < 0) return null;
+  const text = `${layout.logs[last]!.path} was compressed, renamed or misplaced, so its transactions are missing. zkData recover inspect prints the commands that repair this.`;
+  if (layout.logs.findIndex((log) => isInPlace(log, layout)) > last) return text;
+  throw new SourceError(text);
 }

@@ -2,6 +2,7 @@ import { formatSessionId } from '@/lib/protocol/session-id';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { droppedNotes, endText, lastKept, uncertainNotes } from '@/server/source/end-notes';
 import { commitOf, endWith } from '@/server/source/epoch-end';
+import { skippedLogsIn } from '@/server/source/folder-source';
 import type { LogEnding } from '@/server/source/source';
 import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import { StorageError } from '@/server/storage/errors';
@@ -108,6 +109,8 @@ export async function printHistory(
   out: LineOutput,
   complain: Complain,
 ): Promise<boolean> {
+  const skipped = skippedLogsIn(location);
+  if (skipped !== null) complain(skipped);
   const database = await oldestTree(location, complain);
   const begin = database.lastApplied;
   const history = new ZnodeHistory(database, options.path);
@@ -120,7 +123,7 @@ export async function printHistory(
     options.to,
   );
   const explained = new Set<LogEnding>();
-  let isComplete = true;
+  let isComplete = skipped === null;
   // The walk begins before the snapshot, because earlier transactions are printed too.
   new LogWalk(logs, 0n, {
     onTxn(_log, payload, zxid, jump) {
