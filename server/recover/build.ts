@@ -5,14 +5,15 @@ import type { Database } from '@/server/processors/database';
 import type { LoadOptions } from '@/server/source/source';
 import { StorageError } from '@/server/storage/errors';
 import { listLogs } from '@/server/storage/files';
+import { earlierTreeWarnings } from './earlier-trees';
 import { checkedEpoch, defaultEpoch, exactEpochMax } from './epoch';
 import { RecoverError } from './error';
+import { loadPoint } from './lone-snapshot';
 import { lossesIn, type LaterLogs, type Losses } from './losses';
-import { writeMembers } from './member-folders';
+import { idsFor, writeMembers } from './member-folders';
 import { startEpoch } from './new-tree';
 import { originOf, type Origin } from './origin';
 import { OutFolder } from './out-folder';
-import { loadState } from './state';
 import { foldersOf, latest, survey, type Survey } from './survey';
 import { sourceWarnings, treeWarnings, warning, type BuildWarning } from './warnings';
 
@@ -24,6 +25,8 @@ export interface BuildRequest extends Omit<LoadOptions, 'isStrict'> {
   /** Only a dry run can do without it. */
   readonly out?: string | undefined;
   readonly ids: readonly number[];
+  /** `ids` are only a guess, which the members in the tree's configuration replace if it lacks one of them. */
+  readonly areIdsGuessed?: boolean | undefined;
   readonly epoch?: number | undefined;
   /** An epoch that the ensemble is known to have reached, although the source does not show it. */
   readonly seenEpoch?: number | undefined;
@@ -60,6 +63,7 @@ export interface BuildResult extends BuildPlan {
 interface Prepared {
   readonly plan: BuildPlan;
   readonly database: Database;
+  readonly ids: readonly number[];
   /** Apache 3.9 cannot load a snapshot with a digest if digests are disabled, so only a source with one gets one. */
   readonly hasDigest: boolean;
 }
@@ -83,7 +87,7 @@ async function prepare({ files, at, recorded }: Origin, request: BuildRequest): 
   const found = survey(files);
   const seenEpoch = Math.max(found.highestEpoch, epochOf(recorded?.newestZxid ?? 0n), request.seenEpoch ?? 0);
   if (request.epoch !== undefined) checkedEpoch(request.epoch, seenEpoch);
-  const loaded = await loadState(found, { ...request, at });
+  const loaded = await loadPoint(found, { ...request, at });
   const { database, facts } = loaded;
   const { tree, sessions, lastApplied: zxid } = database;
   const losses = lossesIn(laterLogs(zxid, found, recorded));
@@ -98,6 +102,8 @@ async function prepare({ files, at, recorded }: Origin, request: BuildRequest): 
   const hasDigest = database.drift() !== null || tree.pathEncoder !== null;
   const newZxid = makeZxid(BigInt(epoch), 0n);
   const warnings = sourceWarnings(loaded, found, at);
+  if (at === undefined && recorded === null) warnings.push(...(await earlierTreeWarnings(found, loaded)));
+  const ids = request.areIdsGuessed === true ? idsFor(tree, request.ids) : request.ids;
   startEpoch(database, newZxid);
   warnings.push(...treeWarnings(tree));
   if (epoch > exactEpochMax)
@@ -113,7 +119,7 @@ async function prepare({ files, at, recorded }: Origin, request: BuildRequest): 
     unconfirmed: last ? { from: last.zxid!, to: last.laterZxid! } : null,
   };
   const plan = { ...state, sourceEpoch, epoch, newZxid: formatZxid(newZxid), lost, ...doubts };
-  return { plan, database, hasDigest };
+  return { plan, database, ids, hasDigest };
 }
 
 async function prepareFrom(request: BuildRequest, checkOut: (sources: string[]) => void): Promise<Prepared> {
@@ -154,7 +160,7 @@ export async function build(request: BuildRequest): Promise<BuildResult> {
   const { out, isDryRun = false } = request;
   if (!isDryRun && !out) throw new RecoverError('arguments', '--out must name the folder to write.');
   const checkOut = (sources: string[]): void => void (out && withOut(out, (folder) => folder.check(sources)));
-  const { plan, database, hasDigest } = await prepareFrom(request, checkOut).catch((error: unknown) => {
+  const { plan, database, ids, hasDigest } = await prepareFrom(request, checkOut).catch((error: unknown) => {
     const isUnreadable =
       error instanceof StorageError || (error as NodeJS.ErrnoException).syscall !== undefined;
     throw isUnreadable ? new RecoverError('source', (error as Error).message) : error;
@@ -162,7 +168,7 @@ export async function build(request: BuildRequest): Promise<BuildResult> {
   request.onPlan?.(plan);
   if (isDryRun || !out) return { ...plan, folders: [] };
   const folder = withOut(out, (opened) => opened);
-  const names = request.ids.map(String);
+  const names = ids.map(String);
   try {
     folder.begin();
     await writeMembers(

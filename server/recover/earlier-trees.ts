@@ -1,8 +1,8 @@
 import fs from 'node:fs';
+import path from 'node:path';
 import { getLong } from '@/lib/base/ints';
 import { fileHeaderBytes } from '@/lib/protocol/txn';
 import { formatZxid } from '@/lib/protocol/zxid';
-import type { Database } from '@/server/processors/database';
 import { headOf } from '@/server/source/data-files';
 import { loadSource } from '@/server/source/load';
 import { searchLog } from '@/server/source/log-search';
@@ -11,8 +11,9 @@ import type { DataFile } from '@/server/storage/files';
 import { entryHeadBytes } from '@/server/storage/log-format';
 import { RecoverError } from './error';
 import { birthsOf, compareTrees, oldestZxidOf } from './lineage';
-import { loadState } from './state';
+import { loadPoint } from './lone-snapshot';
 import type { Survey } from './survey';
+import { warning, type BuildWarning } from './warnings';
 
 /**
  * Finds trees that a member had before another one replaced them. A tree is replaced by a snapshot that the logs do not
@@ -144,12 +145,15 @@ class Search {
   }
 
   private async load({ zxid, snapshot }: Candidate): Promise<[LoadedSource, DataFile | null] | null> {
-    const exact = await loadState(this.found, { at: { zxid } }).catch(async (error: unknown) => {
+    const exact = await loadPoint(this.found, { at: { zxid } }).catch(async (error: unknown) => {
       const last = error instanceof RecoverError ? error.lastReachableZxid : null;
       if (last === null || snapshot !== undefined || this.tried.has(last)) return refusal(error);
-      return loadState(this.found, { at: { zxid: last } }).catch(refusal);
+      return loadPoint(this.found, { at: { zxid: last } }).catch(refusal);
     });
-    if (snapshot === undefined || exact?.database.lastApplied === zxid) return exact && [exact, null];
+    if (snapshot === undefined || exact?.facts.file === path.basename(snapshot.path))
+      return exact && [exact, null];
+    // `--at` gives another state, from other files that have the same zxid.
+    exact?.database.tree.clear();
     const fuzzy = await loadAlone(snapshot);
     return fuzzy && [fuzzy, snapshot];
   }
@@ -167,15 +171,18 @@ class Search {
     const [earlier, later] = [loaded.database, this.current.database];
     const births = birthsOf(earlier);
     const isNew = earlier.lastApplied !== later.lastApplied && !births.some((one) => this.known.has(one));
-    if (isNew && (await this.isLost(earlier, isLogged))) {
+    if (isNew && (await this.isLost(loaded, isLogged))) {
       for (const birth of births) this.known.add(birth);
       this.record(loaded, onlyIn);
     }
     earlier.tree.clear();
   }
 
-  private async isLost(earlier: Database, isLogged: boolean): Promise<boolean> {
+  private async isLost({ database: earlier, facts }: LoadedSource, isLogged: boolean): Promise<boolean> {
     const { isReplaced, isDisjoint } = compareTrees(earlier, this.current.database);
+    // A higher zxid may also be the same history, behind a gap.
+    if (earlier.lastApplied > this.current.database.lastApplied)
+      return isDisjoint && (facts.at ?? Infinity) < (this.current.facts.at ?? 0);
     if (isReplaced || !isDisjoint || isLogged) return isReplaced;
     // Later writes can hide the difference, or may have deleted the znodes. The tree right after the break has neither.
     const next = this.files.snapshots.find(({ zxid }) => zxid > earlier.lastApplied);
@@ -190,7 +197,7 @@ class Search {
     if (onlyIn === null) this.trees.push(treeOf(loaded));
     else
       this.notes.push(
-        `${onlyIn.path} has another tree with ${facts.znodes.toLocaleString('en')} znodes, which was replaced. Its logs are gone, so name that file as the source of zkData recover build.`,
+        `${onlyIn.path} has another tree with ${facts.znodes.toLocaleString('en')} znodes, which was replaced. To restore it, name that file as the source of zkData recover build.`,
       );
   }
 
@@ -227,4 +234,11 @@ export async function findEarlierTrees(found: Survey, current: LoadedSource): Pr
   );
   const own = isOutlived ? [treeOf(current)] : [];
   return { trees: [...search.trees, ...own].sort((a, b) => a.znodes - b.znodes), notes: search.notes };
+}
+
+/** For a build of the last state. */
+export async function earlierTreeWarnings(found: Survey, current: LoadedSource): Promise<BuildWarning[]> {
+  const { trees, notes } = await findEarlierTrees(found, current);
+  const others = trees.filter(({ zxid }) => zxid !== current.database.lastApplied);
+  return [...others.map(earlierTreeText), ...notes].map((message) => warning('earlierTree', message));
 }

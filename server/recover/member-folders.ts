@@ -5,10 +5,12 @@ import { epochOf } from '@/lib/protocol/zxid';
 import { syncFileNow, syncFolderNow } from '@/lib/store/files/durable-file';
 import type { Database } from '@/server/processors/database';
 import { loadBase } from '@/server/source/base-tree';
+import { membersIn } from '@/server/source/members';
 import type { LoadOptions } from '@/server/source/source';
 import { systemDisk, type Disk } from '@/server/storage/disk';
 import { SnapshotDamage } from '@/server/storage/snapshot-reader';
 import { writeSnapshot } from '@/server/storage/snapshot-writer';
+import { specialPaths, type DataTree } from '@/server/tree/data-tree';
 import { RecoverError } from './error';
 import { fingerprintOf } from './new-tree';
 import { fileMode, folderMode } from './out-folder';
@@ -75,6 +77,14 @@ async function verify(file: string, zxid: bigint, fingerprint: string, options: 
 function writeNumber(file: string, text: string): void {
   fs.writeFileSync(file, text, { mode: fileMode, flag: 'wx' });
   syncFileNow(file);
+}
+
+/** Returns the ids in the tree's configuration, unless `guessed` has them all. */
+export function idsFor({ nodes }: DataTree, guessed: readonly number[]): readonly number[] {
+  const config = Buffer.from(nodes.data(nodes.find(specialPaths.config)) ?? []).toString();
+  const stored = membersIn(config).map(({ id }) => Number(id));
+  const isUsable = stored.every(Number.isSafeInteger) && stored.some((id) => !guessed.includes(id));
+  return isUsable ? [...new Set(stored)].sort((a, b) => a - b) : guessed;
 }
 
 /** Clears `database`, so that memory holds only one tree during the verification. */

@@ -3,6 +3,7 @@ import path from 'node:path';
 import { memberName } from '@/lib/base/connection-string';
 import { parseProperties } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
+import { reading } from './data-files';
 
 /** The members that a zoo.cfg, a dynamic configuration or /zookeeper/config lists. */
 
@@ -25,10 +26,12 @@ export function membersIn(text: string): ListedMember[] {
   });
 }
 
-/** A zoo.cfg that was copied from another host has its dynamic file next to it. Returns none if that is missing. */
+/** A zoo.cfg that was copied from another host has its dynamic file next to it. */
 export function configuredMembers(text: string, file: string): ListedMember[] {
   const named = parseProperties(text).get('dynamicConfigFile')?.trim();
   if (!named) return membersIn(text);
-  const dynamic = [named, path.join(path.dirname(file), path.basename(named))].find(fs.existsSync);
-  return membersIn(dynamic === undefined ? text : readTextFile(dynamic));
+  const dynamic = [named, path.join(path.dirname(file), path.basename(named))].find((one) =>
+    fs.existsSync(one),
+  );
+  return membersIn(dynamic === undefined ? text : reading(dynamic, () => readTextFile(dynamic)));
 }

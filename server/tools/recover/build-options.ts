@@ -1,10 +1,14 @@
 import { parseZxid } from '@/lib/protocol/zxid';
+import type { BuildRequest } from '@/server/recover/build';
 import { epochMax } from '@/server/recover/epoch';
 import { RecoverError } from '@/server/recover/error';
+import { zooCfgText } from '@/server/source/find';
+import { configuredMembers } from '@/server/source/members';
 import { shortened, type Point } from '@/server/source/source';
 
 const membersDefault = 3;
 const membersMax = 255;
+const idDigitsMax = 15;
 const timePattern =
   /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?(Z|[+-]\d\d(?::?\d\d)?)?$/i;
 
@@ -45,4 +49,18 @@ export function idsOf(members: string | undefined, ids: string | undefined): num
     refuse('--ids', `up to ${membersMax} different server ids, such as 1,2,5`, ids);
   if (members !== undefined && count !== list.length) refuse('--ids', `${count} ids, as --members says`, ids);
   return list;
+}
+
+/** Without options, the members are those of the source, including its observers. */
+export function membersOf(
+  source: string,
+  { members, ids }: { readonly members?: string; readonly ids?: string },
+): Pick<BuildRequest, 'ids' | 'areIdsGuessed'> {
+  if (members !== undefined || ids !== undefined) return { ids: idsOf(members, ids) };
+  const text = zooCfgText(source);
+  const listed = text === null ? [] : configuredMembers(text, source).map(({ id }) => id);
+  if (listed.length === 0) return { ids: idsOf(undefined, undefined), areIdsGuessed: true };
+  const long = listed.find((id) => id.length > idDigitsMax);
+  if (long !== undefined) refuse(`A server id in ${source}`, `at most ${idDigitsMax} digits long`, long);
+  return { ids: [...new Set(listed)].map(Number).sort((a, b) => a - b) };
 }

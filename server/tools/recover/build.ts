@@ -6,7 +6,7 @@ import type { CrcHelper } from '@/server/storage/snapshot-reader';
 import type { CommandShell } from '../data/backup-commands';
 import { OutputClosedError } from '../data/output';
 import { counted, Progress } from '../data/progress';
-import { epochFrom, idsOf, pointOf } from './build-options';
+import { epochFrom, membersOf, pointOf } from './build-options';
 import { planLines, resultLines } from './build-text';
 
 interface BuildGiven {
@@ -44,7 +44,7 @@ async function runBuild(
       source,
       logDir: given.logDir,
       out: given.out,
-      ids: idsOf(given.members, given.ids),
+      ...membersOf(source, given),
       at: given.at === undefined ? undefined : pointOf(given.at),
       epoch: given.epoch === undefined ? undefined : epochFrom(given.epoch),
       ignoresDigests: given.ignoreDigests,
@@ -74,7 +74,7 @@ export function addBuild(recover: Command, shell: CommandShell, crcHelper: CrcHe
     .description('write fresh data folders for all members, with the state at a point in time')
     .argument('<source>', "a data folder, a zoo.cfg, a snapshot, or the console's recorder/CLUSTER folder")
     .option('--out <dir>', 'a new or empty folder, which gets one folder per member')
-    .option('--members <count>', 'write the members 1 to count (default: 3)')
+    .option('--members <count>', 'write the members 1 to count (default: those that the source lists, or 3)')
     .option('--ids <ids>', 'write the members with these server ids, such as 1,2,5')
     .option('--at <point>', 'the last transaction to keep: 0x100000007, or 2026-01-31T14:02:00Z')
     .option('--epoch <number>', "the new epoch (default: at least 10,000 above the source's)")

@@ -135,6 +135,11 @@ export class MemberFolder {
     this.commit(ops.setData.code, session, { path: znode, data: Buffer.from(value), version });
   }
 
+  reconfigure(lines: string): void {
+    this.zxid += 1n;
+    this.commit(ops.reconfig.code, 1n, { path: '/zookeeper/config', data: Buffer.from(lines), version: -1 });
+  }
+
   private closeSession(session: bigint): void {
     const paths = [...this.state].flatMap(([znode, { owner }]) => (owner === session ? [znode] : []));
     for (const znode of paths) this.state.delete(znode);

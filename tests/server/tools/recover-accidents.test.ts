@@ -4,7 +4,12 @@ import { describe, expect, test } from 'vitest';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build, type BuildRequest } from '@/server/recover/build';
 import { findSource } from '@/server/source/find';
+import { newDatabase } from '@/server/source/source';
 import { listLogs } from '@/server/storage/files';
+import { printHistory } from '@/server/tools/data/history-print';
+import { dataLocationOf } from '@/server/tools/data/data-location';
+import { LineOutput } from '@/server/tools/data/output';
+import { membersOf } from '@/server/tools/recover/build-options';
 import { inspect, inspectionLines } from '@/server/tools/recover/inspect';
 import {
   accidents,
@@ -18,7 +23,7 @@ import {
   type Volumes,
 } from '@/tests/support/accidents';
 import { MemberFolder } from '../source/histories';
-import { temporaryFolder } from '../storage/folders';
+import { openStorage, storageSettings, temporaryFolder } from '../storage/folders';
 
 const lastOf = ({ steps }: MemberFolder): string => formatZxid(steps.at(-1)!.zxid);
 
@@ -152,12 +157,60 @@ test('a 3.4 folder without a snapshot is healthy, unless its first log is missin
   expect(await reportOn(member.dataDir)).toMatchObject({ loads: false, isPartial: true });
 });
 
-test('reports the observers of a zoo.cfg and of its dynamic file', async () => {
+test('the members of a zoo.cfg and its dynamic file are reported and built, with the observers', async () => {
   const { config, root } = await staged();
   const lines = 'server.0=a:1:2\nserver.5=b:1:2:participant;2181\nserver.9=c:1:2:observer;2181\n';
   fs.writeFileSync(path.join(root, 'zoo.cfg.dynamic.1'), lines);
   fs.appendFileSync(config, 'dynamicConfigFile=/elsewhere/zoo.cfg.dynamic.1\n');
   expect(await reportOn(config)).toMatchObject({ voters: [{ id: '0' }, { id: '5' }], observerIds: ['9'] });
+  expect([membersOf(config, {}), membersOf(config, { members: '1' })]).toEqual([
+    { ids: [0, 5, 9] },
+    { ids: [1] },
+  ]);
+});
+
+test.each([
+  ['server.0=a:1:2\nserver.9=c:1:2:observer', ['0', '9']],
+  ['server.2=a:1:2', ['1', '2', '3']],
+])('a build from a folder whose tree lists %j writes the members %j', async (lines, names) => {
+  const member = new MemberFolder(temporaryFolder()).write(3);
+  member.reconfigure(lines);
+  const out = path.join(temporaryFolder(), 'out');
+  await dryRun(member.dataDir, { ...membersOf(member.dataDir, {}), out, isDryRun: false });
+  expect(fs.readdirSync(out)).toEqual(names);
+});
+
+test('history is incomplete without its oldest log, and refused without a later one', async () => {
+  const scene = await staged();
+  const complaints: string[] = [];
+  const options = { path: '/unused', from: 0n, to: 1n << 60n, isJson: false };
+  const out = new LineOutput(1);
+  const history = () =>
+    printHistory(dataLocationOf(scene.config), options, out, (text) => void complaints.push(text));
+  gzip(logsOf(scene)[0]!);
+  expect([await history(), complaints[0]]).toEqual([false, expect.stringContaining('.gz was compressed')]);
+  gzip(logsOf(scene).at(-1)!);
+  await expect(history()).rejects.toThrow('log.200000001.gz was compressed');
+});
+
+test('the server refuses to start only without a renamed file that it needs', async () => {
+  const scene = await staged();
+  const start = async (): Promise<string> => {
+    const { storage } = openStorage(storageSettings(scene.dataDir, { dataLogDir: scene.logDir }));
+    try {
+      return formatZxid((await storage.recover(newDatabase(true))).zxid);
+    } finally {
+      await storage.close();
+    }
+  };
+  gzip(logsOf(scene)[0]!);
+  fs.copyFileSync(logsOf(scene).at(-1)!, `${logsOf(scene).at(-1)}.bak`);
+  expect(await start()).toBe(lastOf(scene.member));
+  fs.rmSync(logsOf(scene).at(-1)!);
+  await expect(start()).rejects.toThrow('log.200000001.bak was compressed or renamed');
+  fs.rmSync(scene.logDir, { recursive: true });
+  for (const file of snapshotsOf(scene)) fs.renameSync(file, `${file}.old`);
+  await expect(start()).rejects.toThrow('.old was compressed or renamed');
 });
 
 describe('a tree that was replaced', () => {
@@ -181,6 +234,8 @@ describe('a tree that was replaced', () => {
   async function expectEarlier({ dataDir }: MemberFolder, trees: [zxid: string, znodes: number][]) {
     const { earlierTrees, notes } = await reportOn(dataDir);
     expect(earlierTrees.map(({ zxid, znodes }) => [zxid, znodes])).toEqual(trees);
+    const { warnings } = await dryRun(dataDir);
+    expect(warnings.map(({ message }) => message).join()).toContain(`--at ${trees[0]![0]} `);
     for (const [zxid, znodes] of trees) {
       expect(notes.join()).toContain(`--at ${zxid} `);
       expect((await dryRun(dataDir, { at: { zxid: BigInt(zxid) } })).znodes).toBe(znodes);
@@ -215,6 +270,17 @@ describe('a tree that was replaced', () => {
       [lastOf(later), 5],
       [lastOf(member), 25],
     ]);
+  });
+
+  test('is found in a snapshot that was taken during writes, and is then uncertain', async () => {
+    const member = treeIn(1, '/app', 20);
+    const zxid = lastOf(member);
+    await member.snapshot(5);
+    for (const log of listLogs(member.folder)) fs.rmSync(log.path);
+    await join(member, treeIn(2, '/other', 3));
+    expect((await reportOn(member.dataDir)).earlierTrees).toMatchObject([{ zxid }]);
+    const { znodes, isUncertain } = await dryRun(member.dataDir, { at: { zxid: BigInt(zxid) } });
+    expect([znodes > 20, isUncertain]).toEqual([true, true]);
   });
 
   test('is found if an older build was copied over it', async () => {
