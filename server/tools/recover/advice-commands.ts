@@ -26,6 +26,13 @@ const sourceOf = (member: MemberReport): string[] => [
 
 const copyOf = (member: MemberReport, folder: string): string => `${folder}.copy-${stampFor(member)}`;
 
+/** The member as it is in the copy of its folders. */
+export function asCopied(member: MemberReport): MemberReport {
+  const copied = (folder: string | null) =>
+    folder !== null && member.folders.includes(folder) ? copyOf(member, folder) : folder;
+  return { ...member, snapDir: copied(member.snapDir), logDir: copied(member.logDir) };
+}
+
 /** `mkdir` refuses an existing folder, so that a second run cannot overwrite the first copy. */
 export function copyCommands(member: MemberReport): string[] {
   const isFull = hasFault(member, 'diskFull');
@@ -85,19 +92,13 @@ export function buildCommand(ensemble: Ensemble, source: MemberReport, out: stri
   return shellLine(['zkData', 'recover', 'build', folder!, '--out', out, ...options]);
 }
 
-/** `against` is a stopped member, or the copy of one that has been started since. */
 export function verifyCommand(
   ensemble: Ensemble,
   without: readonly MemberReport[],
-  against?: { readonly member: MemberReport; readonly isCopy: boolean },
+  against: MemberReport | null = null,
 ): string {
   const addresses =
     ensemble.addressesWithout(without) ?? (ensemble.isStandalone ? 'HOST:PORT' : 'HOST:PORT,HOST:PORT');
-  const command = ['zkData', 'recover', 'verify', addresses];
-  if (against === undefined) return shellLine(command);
-  const { member, isCopy } = against;
-  const source = sourceOf(member).map((word) =>
-    isCopy && member.folders.includes(word) ? copyOf(member, word) : word,
-  );
-  return shellLine([...command, '--against', ...source]);
+  const options = against === null ? [] : ['--against', ...sourceOf(against)];
+  return shellLine(['zkData', 'recover', 'verify', addresses, ...options]);
 }

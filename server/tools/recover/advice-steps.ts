@@ -1,6 +1,7 @@
 import { shellLine } from '@/lib/base/shell-line';
 import { counted } from '../data/progress';
 import {
+  asCopied,
   buildCommand,
   copyCommands,
   idOptions,
@@ -29,7 +30,7 @@ type StepKind =
   | 'install'
   | 'verify';
 
-/** `compared` and `notCompared` depend on the step `compare`. Only the operator can decide about `chosen`. */
+/** `compared` and `notCompared` depend on the last step `compare`. Only the operator can decide about `chosen`. */
 export type Condition = 'always' | 'compared' | 'notCompared' | 'chosen';
 
 export interface Step {
@@ -70,6 +71,12 @@ export class Steps {
     const withFiles = this.ensemble.members.filter((one) => !isLost(one));
     const stopped = withFiles.filter(({ isRunning }) => !isRunning);
     return stopped.length > 0 ? stopped : withFiles;
+  }
+
+  /** Whether later steps can name the copy. */
+  private hasCopy(member: MemberReport): boolean {
+    const isCopied = this.copied.includes(member) && member.folders.length > 0;
+    return isCopied && !member.isRunning && !hasFault(member, 'diskFull');
   }
 
   copy(): Step[] {
@@ -141,7 +148,7 @@ export class Steps {
     const { all, members } = this.ensemble;
     const stopped = all.filter((one) => hasData(one) && !one.isPartial && !one.isRunning);
     const member = stopped.includes(newest) || newest.isRecorder ? newest : null;
-    const command = verifyCommand(this.ensemble, without, member ? { member, isCopy: false } : undefined);
+    const command = verifyCommand(this.ensemble, without, member);
     const waiting = members.filter(({ isRunning }) => !isRunning);
     const keep = waiting.length === 0 ? '' : `Keep ${names(waiting)} stopped. `;
     const text = `${keep}Check whether the other members serve${member ? `, and have the data of ${labelOf(member)}` : ''}.`;
@@ -190,11 +197,31 @@ export class Steps {
     );
   }
 
+  /** For a member whose last writes the others' files neither show nor rule out. The serving tree can tell. */
+  lateCheck(member: MemberReport): Step[] {
+    if (!this.hasCopy(member)) return [];
+    const { ensemble } = this;
+    const copy = asCopied(member);
+    const check = `The other folders no longer show whether they have the last writes of ${labelOf(member)}. Compare the ensemble with its copy.`;
+    const build = `Only if that check fails, and the others had lost files or were restored from a backup: stop every member, build from that copy, and install the build on all of them. That gives up what they have written since.`;
+    return [
+      this.step('compare', [member], check, verifyCommand(ensemble, [], copy)),
+      {
+        ...this.step(
+          'build',
+          [member],
+          build,
+          buildCommand(ensemble, copy, `${this.out}-${ensemble.all.indexOf(member) + 1}`),
+        ),
+        when: 'notCompared',
+      },
+    ];
+  }
+
   /** `kept` is the member whose data the ensemble must have afterwards. */
   verify(kept: MemberReport | null): Step {
-    const isCopied = kept !== null && this.copied.includes(kept) && kept.faults.length === 0;
-    const member = isCopied && kept.folders.length > 0 && !kept.isRunning ? kept : null;
-    const command = verifyCommand(this.ensemble, [], member ? { member, isCopy: true } : undefined);
+    const member = kept !== null && this.hasCopy(kept) && kept.faults.length === 0 ? kept : null;
+    const command = verifyCommand(this.ensemble, [], member && asCopied(member));
     const text = `Check that all members serve the same data${member ? `, and that it includes the copy of ${labelOf(member)}` : ''}.`;
     return this.step('verify', member ? [member] : [], text, command);
   }

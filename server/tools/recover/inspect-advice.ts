@@ -12,7 +12,7 @@ import {
   names,
 } from './advice-warnings';
 import type { DroppedWrites } from './dropped-writes';
-import { droppedWrites, historiesOf, outsideEpochOf } from './inspect-newest';
+import { droppedWrites, historiesOf, outsideEpochOf, unconfirmed } from './inspect-newest';
 import { labelOf, type MemberReport } from './inspect-report';
 
 /** Plans the next steps, so that no member with writes that must be kept joins a leader without them. */
@@ -67,7 +67,14 @@ class Planner {
     if (outside.length >= ensemble.quorum) return this.twoEnsembles(newest, outside, warnings);
     const others = ensemble.unseenCount > 0 ? [this.steps.inspectOthers()] : [];
     const { action, steps } = this.keep(newest);
-    const rest = [...others, ...this.alternatives(newest, dropped), ...steps, this.steps.verify(newest)];
+    const late = unconfirmed(newest, ensemble.members).flatMap((one) => this.steps.lateCheck(one));
+    const rest = [
+      ...others,
+      ...this.alternatives(newest, dropped),
+      ...steps,
+      this.steps.verify(newest),
+      ...late,
+    ];
     return { action, warnings, steps: rest };
   }
 

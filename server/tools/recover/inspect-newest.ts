@@ -1,5 +1,12 @@
 import { epochOf } from '@/lib/protocol/zxid';
-import { droppedBy, isBlank, lacksChangesOf, lastChangeOf, type DroppedWrites } from './dropped-writes';
+import {
+  droppedBy,
+  hasTransaction,
+  isBlank,
+  lacksChangesOf,
+  lastChangeOf,
+  type DroppedWrites,
+} from './dropped-writes';
 import { hasData, type MemberReport } from './inspect-report';
 
 /** Finds the folder with the newest data, and the folders that have writes which it lacks. */
@@ -53,6 +60,13 @@ export function droppedWrites(winner: MemberReport, all: readonly MemberReport[]
     .sort((a, b) => (lastChangeOf(a) < lastChangeOf(b) ? 1 : -1))
     .map((one) => droppedBy(one, winner, all));
 }
+
+/** The folders whose last change is older than anything that the files of `winner` still show. */
+export const unconfirmed = (winner: MemberReport, all: readonly MemberReport[]): MemberReport[] =>
+  contenders(all).filter(
+    (one) =>
+      !one.isPartial && hasTransaction(winner, lastChangeOf(one)) === null && !lacksChangesOf(winner, one),
+  );
 
 /**
  * A later epoch wins, unless it has no change of its own and an earlier one has more: choosing that one loses nothing.
