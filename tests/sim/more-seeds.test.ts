@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { simulate, simulateClients } from './simulate';
+import { simulate, simulateAdvice, simulateClients } from './simulate';
 
 test('340 more seeds lose no acknowledged write, keep one history, and recover after the faults', async () => {
   const { code, output } = await simulate(['--seeds', '61..400'], { hasLowPriority: true });
@@ -10,5 +10,11 @@ test('340 more seeds lose no acknowledged write, keep one history, and recover a
 test('90 more seeds of the client and the recipes pass', async () => {
   const { code, output } = await simulateClients(['--seeds', '41..130'], { hasLowPriority: true });
   expect(output).toContain('90 seeds, 0 failed');
+  expect(code).toBe(0);
+});
+
+test('following the advice in every order loses no write in 135 more accidents', async () => {
+  const { code, output } = await simulateAdvice(['--seeds', '16..150'], { hasLowPriority: true });
+  expect(output).toContain('135 seeds, 0 failed');
   expect(code).toBe(0);
 });

@@ -20,3 +20,9 @@ export const simulateClients = (
   args: readonly string[],
   { hasLowPriority = false } = {},
 ): Promise<Simulated> => run(['tests/sim/clients/run.mjs', ...args], hasLowPriority);
+
+/** Runs `npm run sim:advice`. */
+export const simulateAdvice = (
+  args: readonly string[],
+  { hasLowPriority = false } = {},
+): Promise<Simulated> => run(['tests/sim/advice/run.mjs', ...args], hasLowPriority);

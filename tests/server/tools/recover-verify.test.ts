@@ -144,6 +144,16 @@ describe('running members', () => {
     return servers.map(({ port }) => port);
   }
 
+  async function startServer(): Promise<{ port: number; dataDir: string }> {
+    const dataDir = await tempDir('verify');
+    const server = await startInProcess(dataDir);
+    onTestFinished(async () => {
+      await server.close();
+      await removeDir(dataDir);
+    });
+    return { port: server.port, dataDir };
+  }
+
   const addressOf = (ports: readonly number[]): string => ports.map((port) => `127.0.0.1:${port}`).join();
 
   test('reports an empty tree, unreadable znodes and a stopped member', async () => {
@@ -161,6 +171,28 @@ describe('running members', () => {
     const all = await verifyMembers(addressOf([...ports, ...(await freePorts(1))]), { ...options, auth });
     expect(all).toMatchObject({ same: false, unread: [], compared: empty.compared + 2, differences: [] });
     expect(all.problems).toEqual([expect.stringContaining('does not serve')]);
+    expect(all.warnings).toEqual([expect.stringMatching(/^Before you start .*--against/)]);
+  });
+
+  test("finds out whether a server has a stopped member's data", async () => {
+    const [{ port, dataDir }, other] = [await startServer(), await startServer()];
+    const client = connectTo(port);
+    onTestFinished(() => void client.close());
+    const against = (server: number, folder: string) =>
+      verifyMembers(addressOf([server]), { ...options, against: [folder] });
+    await client.create('/app', null, openAcl, 'persistent');
+    await client.create('/app/名', null, openAcl, 'persistent');
+    const copy = `${dataDir}/version-2.copy`;
+    fs.cpSync(`${dataDir}/version-2`, copy, { recursive: true });
+    await client.setData('/app', Buffer.from('later'), -1);
+    await client.delete('/app/名', -1);
+    expect(await against(port, copy)).toMatchObject({ same: true, against: [{ verdict: 'included' }] });
+    const missing = await against(other.port, copy);
+    expect(missing).toMatchObject({ same: false, against: [{ verdict: 'missing' }] });
+    expect(missing.problems).toEqual([expect.stringMatching(/\/app from 0x\w+ is missing.*do not start/)]);
+    await client.delete('/app', -1);
+    expect(await against(port, copy)).toMatchObject({ same: false, against: [{ verdict: 'unknown' }] });
+    await expect(against(port, `${copy}-2`)).rejects.toThrow('does not exist');
   });
 
   test('standalone servers are not one ensemble', async () => {

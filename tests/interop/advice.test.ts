@@ -1,0 +1,41 @@
+import { expect, onTestFinished, test } from 'vitest';
+import { runTrial } from '../sim/advice/trial';
+import { simulateAdvice } from '../sim/simulate';
+import { testMatrix } from '../support/matrix';
+import { freePorts } from '../support/ports';
+import { removeDir, tempDir } from '../support/temp';
+import { ApacheStage } from './apache-stage';
+
+/** Follows the advice of `zkData recover inspect` after seeded accidents (tests/sim/advice). */
+
+test('following the advice in every order loses no write in 15 simulated accidents', async () => {
+  const { code, output } = await simulateAdvice(['--seeds', '1..15']);
+  expect(output).toContain('15 seeds, 0 failed');
+  expect(code).toBe(0);
+});
+
+/** The last choice is the advice's own course, without inspecting more members than it demands. */
+const lastChoice = (count: number): number => count - 1;
+
+const accidents = [
+  ['two members lose their logs', 34, 'whole'],
+  ['two empty members serve, and only the third is inspected', 4, 'chosen'],
+  ['two members serve without their logs', 59, 'whole'],
+  ['two members serve without their last log', 9, 'whole'],
+  ['two empty members served, but took no writes', 43, 'whole'],
+  ['two members are restored from old copies', 15, 'whole'],
+  ['two restored members have taken writes', 16, 'chosen'],
+  ['a log is compressed, and an epoch file is empty', 29, 'whole'],
+] as const;
+
+testMatrix(accidents, { long: accidents.slice(2).map(([name]) => name) })(
+  "following the advice keeps the data of Apache's members: %s",
+  async (_, seed, ending) => {
+    const stage = new ApacheStage(await tempDir('advice'), await freePorts(9));
+    onTestFinished(async () => {
+      await stage.stop(stage.running);
+      await removeDir(stage.home);
+    });
+    expect(await runTrial(stage, seed, lastChoice)).toBe(ending);
+  },
+);
