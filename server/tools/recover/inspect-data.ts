@@ -26,6 +26,14 @@ const digestFault: Fault = {
   startsOn: servers,
 };
 
+/** A snapshot is written while transactions go on, and only the logs make it whole. */
+const fuzzyFault = (last: bigint): Fault => ({
+  kind: 'gap',
+  message: `The newest snapshot has parts of transactions after ${formatZxid(last)}, which no log has.`,
+  startsOn: servers,
+  losesData: true,
+});
+
 function gapFault({ endZxid, lastEntry }: Survey, last: bigint, refusal: string): Fault {
   const hasLaterEntries = (lastEntry?.zxid ?? 0n) > last;
   const doubt = refusal.includes('--ignore-digests')
@@ -47,7 +55,7 @@ async function loadExactly(found: Survey): Promise<[LoadedSource, Fault[]]> {
     const zxid = error.lastReachableZxid;
     return [
       await loadState(found, { at: { zxid } }),
-      zxid < found.endZxid ? [gapFault(found, zxid, error.message)] : [],
+      [zxid < found.endZxid ? gapFault(found, zxid, error.message) : fuzzyFault(zxid)],
     ];
   }
 }

@@ -56,6 +56,10 @@ const harmlessDamage: typeof silentDamage = {
       fs.writeFileSync(`${file}.gz`, gzipSync(bytes));
       fs.rmSync(file);
     }),
+  'has its files one level too high': (place) => {
+    for (const file of [...filesOf(place, logs), ...filesOf(place, snapshots)])
+      fs.renameSync(file, path.join(path.dirname(file), '..', path.basename(file)));
+  },
   'has its logs in dataDir': (place) => {
     for (const file of filesOf(place, logs))
       fs.renameSync(file, path.join(place.dataDir, 'version-2', path.basename(file)));

@@ -2,7 +2,8 @@ import { imageAt } from '@/server/recorder/images';
 import type { Stat } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
 import { loadFolder } from '@/server/tools/recover/inspect-data';
-import { findMemberFiles } from '@/server/tools/recover/inspect-location';
+import { withUnpacked } from '@/server/tools/recover/inspect-unpack';
+import { layoutOf } from '@/server/source/layout';
 import type { DataTree } from '@/server/tree/data-tree';
 import type { Random } from '../random';
 
@@ -37,8 +38,8 @@ export async function writesIn(
   dataLogDir: string,
   writes: readonly Write[],
 ): Promise<Write[]> {
-  const files = await findMemberFiles({ dataDir, dataLogDir, maxBuffer: undefined, voters: [] });
-  const { loaded, isPartial } = await loadFolder(files);
+  const layout = layoutOf({ dataDir, dataLogDir });
+  const { loaded, isPartial } = await withUnpacked(layout, (files) => loadFolder({ ...layout, ...files }));
   return loaded === null || isPartial ? [] : foundIn(readerOf(loaded.database.tree), writes);
 }
 
