@@ -54,6 +54,6 @@ export function droppedBy(
   // The leader of the next epoch has logged the end of this one, unless its logs were removed.
   const hasLostLogs = all
     .filter((one) => hasData(one) && lacksChangesOf(one, member))
-    .every((one) => endBefore(one, lastChangeOf(member))?.isLogged !== true);
+    .every((one) => endBefore(one, lastChangeOf(member))?.lacksLog !== false);
   return { member, after: end.zxid, isAcknowledged: isCommitted || hasLostLogs };
 }

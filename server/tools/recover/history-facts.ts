@@ -23,8 +23,8 @@ const epochEnd = z.object({
   zxid: zxidText,
   /** Its history has nothing between this and the next listed epoch. */
   isFinal: z.boolean(),
-  /** A log has it, and not only a snapshot. */
-  isLogged: z.boolean(),
+  /** Only a snapshot has it, and no Stat shows a later transaction of its epoch. */
+  lacksLog: z.boolean(),
 });
 export type EpochEnd = z.infer<typeof epochEnd>;
 

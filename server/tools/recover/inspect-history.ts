@@ -102,15 +102,16 @@ function scanLogs(logs: readonly DataFile[], lastZxid: bigint): { scans: LogScan
 /** A snapshot between two epochs may have come from a leader, and may hide transactions that no log has. */
 function epochEndsOf(runs: readonly Run[], snapshots: readonly bigint[], stamps: bigint[]): EpochEnd[] {
   const logged = runs.map(({ to }) => to);
-  const known = [...logged, ...snapshots, ...stamps];
+  const known = [...logged, ...snapshots];
   const epochs = [...new Set(known.map(epochOf))].sort((a, b) => a - b).slice(-epochsMax);
   return epochs.map((epoch, at) => {
     const zxid = latest(known.filter((one) => epochOf(one) === epoch));
     const next = runs.find(({ from }) => epochOf(from) === epochs[at + 1] && zxidCounter(from) === 1n);
-    const isInFiles = logged.includes(zxid) || snapshots.includes(zxid);
+    // Old logs may have been removed later. But such a Stat may also be from a fuzzy snapshot, so it proves nothing.
+    const hasLater = stamps.some((one) => one > zxid && epochOf(one) < (epochs[at + 1] ?? 0));
     const isContinued = next !== undefined && !snapshots.some((one) => one > zxid && one < next.from);
-    const isFinal = at === epochs.length - 1 || (isInFiles && isContinued);
-    return { zxid: formatZxid(zxid), isFinal, isLogged: logged.includes(zxid) };
+    const isFinal = at === epochs.length - 1 || isContinued;
+    return { zxid: formatZxid(zxid), isFinal, lacksLog: !logged.includes(zxid) && !hasLater };
   });
 }
 

@@ -92,7 +92,8 @@ export class SimStage implements Stage {
     platter.atMost = 1n << 63n;
     for (const folder of new Set(Object.values(platter.folders))) {
       const real = path.join(this.home, `zk${id}`, folder);
-      for (const name of fs.existsSync(real) ? fs.readdirSync(real) : []) {
+      const entries = fs.existsSync(real) ? fs.readdirSync(real, { withFileTypes: true }) : [];
+      for (const { name } of entries.filter((entry) => entry.isFile())) {
         const file = new Inode();
         file.write(fs.readFileSync(path.join(real, name)), 0);
         file.sync();
