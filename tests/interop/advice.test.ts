@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { runTrial } from '../sim/advice/trial';
+import { runTrial, type Ending } from '../sim/advice/trial';
 import { simulateAdvice } from '../sim/simulate';
 import { testMatrix } from '../support/matrix';
 import { freePorts } from '../support/ports';
@@ -17,7 +17,7 @@ test('following the advice in every order loses no write in 15 simulated acciden
 /** The last choice is the advice's own course, without inspecting more members than it demands. */
 const lastChoice = (count: number): number => count - 1;
 
-const accidents = [
+const accidents: [string, number, Ending][] = [
   ['two members lose their logs', 34, 'whole'],
   ['two empty members serve, and only the third is inspected', 4, 'whole'],
   ['two members serve without their logs', 59, 'whole'],
@@ -27,7 +27,7 @@ const accidents = [
   ['two empty members have taken writes', 30, 'chosen'],
   ['two restored members have taken writes', 16, 'chosen'],
   ['files are one level too high, and an epoch file is empty', 29, 'whole'],
-] as const;
+];
 
 testMatrix(accidents, { long: accidents.slice(2).map(([name]) => name) })(
   "following the advice keeps the data of Apache's members: %s",

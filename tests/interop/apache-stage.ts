@@ -3,9 +3,8 @@ import path from 'node:path';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl } from '@/lib/protocol/data';
 import { KeeperError } from '@/lib/protocol/errors';
-import { reportsOn } from '@/server/tools/recover/inspect';
 import type { MemberReport } from '@/server/tools/recover/inspect-report';
-import { filesOf, inspectArguments, type Place, type Stage } from '../sim/advice/stage';
+import { filesOf, inspectPlaces, type Place, type Stage } from '../sim/advice/stage';
 import type { Write, ZnodeReader } from '../sim/advice/writes';
 import { startChild, type Child } from '../support/child';
 import { connectTo } from '../support/connect';
@@ -139,11 +138,9 @@ export class ApacheStage implements Stage {
   }
 
   inspect(ids: readonly number[], viaConfig: boolean): Promise<MemberReport[]> {
-    return reportsOn(
-      ...inspectArguments(
-        ids.map((id) => this.places[id - 1]!),
-        viaConfig,
-      ),
+    return inspectPlaces(
+      ids.map((id) => this.places[id - 1]!),
+      viaConfig,
     );
   }
 

@@ -12,7 +12,7 @@ import { SimMember } from '../member';
 import { SimNetwork } from '../network';
 import { World } from '../world';
 import { SimWriter } from './sim-writer';
-import { foldersOf, inspectArguments, type Place, type Stage } from './stage';
+import { foldersOf, inspectPlaces, type Place, type Stage } from './stage';
 import { readerOf, type Write, type ZnodeReader } from './writes';
 
 /** Simulated members, whose disks are copied to real folders when they stop, and back when they start. */
@@ -164,11 +164,9 @@ export class SimStage implements Stage {
 
   async inspect(ids: readonly number[], viaConfig: boolean): Promise<MemberReport[]> {
     for (const { serverId } of this.running) this.save(serverId);
-    const reports = await reportsOn(
-      ...inspectArguments(
-        ids.map((id) => this.places[id - 1]!),
-        viaConfig,
-      ),
+    const reports = await inspectPlaces(
+      ids.map((id) => this.places[id - 1]!),
+      viaConfig,
     );
     return reports.map((one, at) => ({ ...one, isRunning: this.isRunning(ids[at]!) }));
   }

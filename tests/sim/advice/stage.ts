@@ -1,5 +1,6 @@
 import fs from 'node:fs';
 import path from 'node:path';
+import { reportsOn } from '@/server/tools/recover/inspect';
 import type { MemberReport } from '@/server/tools/recover/inspect-report';
 import type { Write, ZnodeReader } from './writes';
 
@@ -46,7 +47,8 @@ export function filesOf(place: Place, pattern: RegExp): string[] {
     .sort((a, b) => (zxidOf(a) < zxidOf(b) ? -1 : 1));
 }
 
-export const inspectArguments = (places: readonly Place[], viaConfig: boolean) =>
-  viaConfig
-    ? ([places.map(({ config }) => config), {}] as const)
-    : ([places.map(({ dataDir }) => dataDir), { logDir: places.map(({ logDir }) => logDir) }] as const);
+export const inspectPlaces = (places: readonly Place[], viaConfig: boolean): Promise<MemberReport[]> =>
+  reportsOn(
+    places.map((place) => (viaConfig ? place.config : place.dataDir)),
+    viaConfig ? {} : { logDir: places.map(({ logDir }) => logDir) },
+  );
