@@ -3,6 +3,7 @@
 import { Copy, EyeOff, Gauge, Lock, Repeat, Replace, Undo2, Zap } from 'lucide-react';
 import { useTranslations } from 'use-intl';
 import { CertaintyNote } from '@/components/ui/certainty-note';
+import { MissingParts } from '@/components/ui/missing-parts';
 import { useDisplay } from '@/components/ui/display';
 import { formatBytes, formatDuration, formatList, formatNumber } from '@/lib/base/format';
 import { Skeleton } from '@/components/ui/panel';
@@ -57,6 +58,7 @@ export function JobFacts({ view }: { readonly view: JobView }) {
       <Warning icon={Undo2} count={view.lostCount} words={t('lost', { count: view.lostCount })}>
         {view.lost.map(({ path, why }) => ({ path, note: t(`lostWhy.${why}`) }))}
       </Warning>
+      {view.ops.create > 0 && <MissingParts missing={view.missing ?? []} />}
       {view.lacksAcls && view.ops.create > 0 && tenseOf(view) === 'ahead' && (
         <p className="text-ink-2">{t('lacksAcls')}</p>
       )}

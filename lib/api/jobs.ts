@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { backupPart } from './backups';
 import { certainty } from './certainty';
 import { settingState } from './quotas';
 import { readingHead } from './reading';
@@ -79,6 +80,11 @@ export const planSkipReason = z.enum([
   'masked',
   /** The tool that wrote the file decoded binary data as text. */
   'damaged',
+  /** Only its quota is left out: it has other limits, would be nested, cannot be set there, or the role forbids it. */
+  'quotaDiffers',
+  'quotaNested',
+  'quotaUnsupported',
+  'quotaRole',
   /** The export could not read it, so its absence from the file means nothing. */
   'unread',
   /** A metadata file of the operating system or an editor. */
@@ -217,6 +223,8 @@ export const jobView = z.object({
   ephemerals: z.array(z.object({ path: z.string(), owner: hexId })),
   /** The imported file has no ACLs, so new znodes get the open ACL. */
   lacksAcls: z.boolean().default(false),
+  /** What the imported backup lacks. */
+  missing: z.array(backupPart).optional(),
   leftCount: z.int(),
   left: z.array(z.object({ path: z.string(), why: planSkipReason })),
   /** Set for a plan that is based on the recorded history. */

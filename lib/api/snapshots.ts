@@ -39,6 +39,9 @@ const limitKinds = [
   /** A backup has versions and modification times. Its first format has no Stats at all. */
   'someStats',
   'noStats',
+  /** The backup lacks TTLs and containers, or quotas. */
+  'noKinds',
+  'noQuotas',
   /** The backup lacks `count` subtrees. `path` is the first. */
   'unread',
 ] as const;

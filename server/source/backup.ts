@@ -130,6 +130,8 @@ class BackupTree {
     database.tree.setLastZxid(zxid ?? 0n);
     const notes: SourceNote[] = [...damage, { kind: this.hasStats ? 'someStats' : 'noStats' }];
     if (unread !== null) notes.push({ kind: 'unread', ...unread });
+    if (head.missing?.includes('ttls') ?? true) notes.push({ kind: 'noKinds' });
+    if (head.missing?.includes('quotas') ?? true) notes.push({ kind: 'noQuotas' });
     if (unknownAcls > 0) notes.push({ kind: 'unknownAcls', count: unknownAcls });
     const known = { file: path.basename(this.file), at: knownTime(Date.parse(head.at)), sessions: null };
     const facts = factsOf(

@@ -1,10 +1,16 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { JobView } from '@/lib/api/jobs';
+import { snapshotClusterId } from '@/lib/api/snapshots';
 import type { ZooKeeperClient } from '@/lib/client/client';
 import { openAcl, permissions, type Acl } from '@/lib/protocol/data';
-import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
+import { isEphemeral, nodeKindOf, type NodeKind } from '@/lib/protocol/owners';
 import { Pacer } from '@/lib/data/subtree/pace';
 import { walkTree } from '@/lib/data/subtree/walk';
+import { scanSnapshotsDirectly } from '@/lib/services/core/trees/snapshot-scans';
+import { openedSnapshot, OpenedSnapshot } from '@/lib/snapshot/opened-snapshot';
+import { findSource } from '@/server/source/find';
+import { loadSource } from '@/server/source/load';
+import { column } from '@/server/tree/node-store';
 import { connectTo } from '../support/connect';
 import { cluster, startServices, type ServicesHost } from '../support/console-host';
 import { exported, plan, run, upload } from '../support/import-jobs';
@@ -29,6 +35,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const { client } of members.values()) client.close();
+  await openedSnapshot()?.discard();
   await host?.stop();
   await Promise.all([...members.values()].map(({ member }) => member.stop()));
 });
@@ -89,7 +96,7 @@ async function plant(client: ZooKeeperClient): Promise<void> {
   for (let index = 0; index < 3; index += 1) await client.delete(`/seed/queue/item-000000000${index}`, 0);
 }
 
-/** Returns each znode's data, ACL and type, without versions and times. Skips ephemerals. */
+/** Returns each znode's data and ACL, without versions and times. Skips ephemerals. */
 async function treeOf(client: ZooKeeperClient, root: string): Promise<Map<string, string>> {
   const tree = new Map<string, string>();
   const reader = {
@@ -100,11 +107,19 @@ async function treeOf(client: ZooKeeperClient, root: string): Promise<Map<string
     for (const { path, stat, acl, data } of nodes) {
       const owner = stat?.ephemeralOwner ?? 0n;
       if (isEphemeral(owner)) continue;
-      const is = { data: data?.toString('base64') ?? null, acl, kind: nodeKindOf(owner) };
+      const is = { data: data?.toString('base64') ?? null, acl };
       tree.set(path.slice(root.length), JSON.stringify(is));
     }
   }
   return tree;
+}
+
+/** Members report containers and TTL znodes as persistent, so only their files show the kinds. */
+async function kindsOf(kind: MemberKind, root: string): Promise<Record<string, NodeKind>> {
+  const { tree } = (await loadSource(await findSource(members.get(kind)!.member.dataDir))).database;
+  const paths = [...tree.containers, ...tree.ttls].filter((path) => path.startsWith(`${root}/`));
+  const ownerAt = (path: string): bigint => tree.nodes.getLong(tree.nodes.find(path), column.ephemeralOwner);
+  return Object.fromEntries(paths.map((path) => [path.slice(root.length), nodeKindOf(ownerAt(path))]));
 }
 
 /** Restores the file, and returns the plan that was run. */
@@ -136,4 +151,12 @@ test('restores a tree from Apache’s server to ours and back, and lists what ca
   const back = await restore('apache', '/back', await exported('/seed', 'backup', 'zoodeck'));
   expect(back.left).toEqual([]);
   expect(await treeOf(apache, '/back')).toEqual(source);
+
+  expect([there.missing, await kindsOf('zoodeck', '/seed')]).toEqual([['ttls', 'containers'], {}]);
+  scanSnapshotsDirectly();
+  const snapshot = new OpenedSnapshot('command', 'data');
+  await snapshot.show(await snapshot.serve({ path: members.get('apache')!.member.dataDir }));
+  const whole = await restore('zoodeck', '/whole', await exported('/seed', 'backup', snapshotClusterId));
+  const planted = { '/container': { kind: 'container' }, '/ttl': { kind: 'ttl', ttlMs: 86_400_000 } };
+  expect([whole.missing, await kindsOf('zoodeck', '/whole')]).toEqual([[], planted]);
 });

@@ -1,4 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
+import { text } from 'node:stream/consumers';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import * as oneSearch from '@/app/api/clusters/[cluster]/searches/[id]/route';
@@ -10,9 +11,12 @@ import type { ZooKeeperClient } from '@/lib/client/client';
 import { consoleHost } from '@/lib/config/host';
 import { openAccess } from '@/lib/config/resolve-access';
 import type { ClusterSettings } from '@/lib/config/settings';
+import { walkForBackup } from '@/lib/data/backup/subtrees';
+import { backupText } from '@/lib/data/backup/write';
 import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import type { TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { openAcl, type Acl } from '@/lib/protocol/data';
+import { readBackupExtras } from '@/lib/services/bulk/transfer/backup-extras';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { notHidden } from '@/lib/services/core/redaction/gate';
@@ -181,6 +185,32 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
         tree.children(path).then((found) => found?.toSorted(), String);
       for (const path of known) expect(await listed(copy, path)).toEqual(await listed(members, path));
       copy.close();
+    },
+  );
+
+  test.each(['whole', 'inner'] as const)(
+    'a backup from the copy has TTLs and containers (%s)',
+    async (name) => {
+      const of = clusters[name];
+      await client.create(`/top/box-${name}`, null, openAcl, 'container');
+      const copy = await copyOf(of);
+      const top = '/top'.slice(of.chroot.length);
+      const nodes = walkForBackup(copy, [`${top}/ttl`, `${top}/box-${name}`], { masked: 0 });
+      const source = {
+        cluster: of.id,
+        root: top || '/',
+        ...(await readBackupExtras(of, copy, top || '/')),
+        nodes,
+      };
+      const lines = (await text(backupText(source, { nodes: 0, unread: 0, bytes: 0 }))).trim().split('\n');
+      copy.close();
+      await client.delete(`/top/box-${name}`, -1);
+      expect(lines.map((line) => JSON.parse(line) as object)).toMatchObject([
+        { missing: name === 'whole' ? [] : ['quotas'] },
+        { path: '/ttl', ttlMs: 3_600_000 },
+        { container: true },
+        { end: true },
+      ]);
     },
   );
 

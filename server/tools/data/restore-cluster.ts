@@ -171,10 +171,8 @@ class Restore {
         throw error;
       }),
     );
-    const createAgain = async (client: ZooKeeperClient, one: RestoreItem): Promise<Done> =>
-      (await expiring.createWithParents(client, one.path, this.asWritten(one)))
-        ? 'created'
-        : createOne(client, one);
+    const createAgain = (client: ZooKeeperClient, one: RestoreItem): Promise<Done> =>
+      expiring.create(client, one.path, this.asWritten(one), () => createOne(client, one));
     for (const one of batch) if (!done.has(one)) await attempt(createAgain, [one]);
     expiring.keepAbove(batch.at(-1)!.path);
     return done;

@@ -4,6 +4,7 @@ import { missingPartsOf, noteParts, type BackupHead, type BackupNode } from '@/l
 import { probeCreateMode } from '@/lib/data/subtree/create-probe';
 import { aclOf } from '@/lib/protocol/acl';
 import { openAcl } from '@/lib/protocol/data';
+import { isKeeperError } from '@/lib/protocol/errors';
 import type { MultiOp } from '@/lib/protocol/multi';
 import { isWithin, parentPath } from '@/lib/protocol/path';
 import { createFlags } from '@/lib/protocol/proto';
@@ -87,14 +88,34 @@ export class ExpiringParents {
     return this.nodes.size === 0;
   }
 
-  /** Creates a znode in one transaction with its expired ancestors. Returns false if it has none. */
-  async createWithParents(client: ZooKeeperClient, path: string, node: BackupNode): Promise<boolean> {
-    const creates = [creationOf(path, node)];
+  /** Returns the creates of a znode's expired ancestors, topmost first. */
+  private async expiredAbove(client: ZooKeeperClient, path: string): Promise<MultiOp[]> {
+    const creates: MultiOp[] = [];
     for (let at = parentPath(path); at !== '/' && this.nodes.has(at); at = parentPath(at)) {
       if ((await readLiveZnode(client, at)) !== null) break;
       creates.unshift(creationOf(at, this.nodes.get(at)!));
     }
-    if (creates.length > 1) await client.multi(creates);
-    return creates.length > 1;
+    return creates;
+  }
+
+  /** Creates a znode in one transaction with its expired ancestors, or with `createAlone` if it has none. */
+  async create<Result>(
+    client: ZooKeeperClient,
+    path: string,
+    node: BackupNode,
+    createAlone: () => Promise<Result>,
+  ): Promise<Result | 'created'> {
+    for (let parents = await this.expiredAbove(client, path); ;) {
+      try {
+        if (parents.length === 0) return await createAlone();
+        await client.multi([...parents, creationOf(path, node)]);
+        return 'created';
+      } catch (error) {
+        // One more ancestor may have expired since it was read.
+        const now = isKeeperError(error, 'NONODE') ? await this.expiredAbove(client, path) : parents;
+        if (now.length <= parents.length) throw error;
+        parents = now;
+      }
+    }
   }
 }

@@ -154,11 +154,16 @@ test('a backup loads with its paths and stored Stats, even if it is truncated', 
   });
   expect(backup.state.get('/apps/shop/a')).toMatchObject({ value: 'hi', owner: 1n, acl: [{ perms: 1 }] });
   expect(backup.state.get('/apps/shop/c')).toMatchObject({ owner: 2n });
-  expect([[...tree.ttls], backup.kinds]).toEqual([['/apps/shop/b'], ['someStats', 'unknownAcls']]);
+  expect([[...tree.ttls], backup.kinds]).toEqual([
+    ['/apps/shop/b'],
+    ['someStats', 'noKinds', 'noQuotas', 'unknownAcls'],
+  ]);
   const cut = await open(saved('export', lines(1, {}).slice(0, 4).join('').slice(0, -9)));
   expect(cut.facts.notes).toMatchObject([
     { kind: 'fileDamaged', path: '/apps/shop/a', count: 2 },
     { kind: 'noStats' },
+    { kind: 'noKinds' },
+    { kind: 'noQuotas' },
   ]);
 });
 

@@ -28,6 +28,8 @@ export const snapshot = {
     'A backup has version, cversion and mtime. The other fields of each Stat are unknown and show as 0. The owners of ephemerals are unknown; each shows a serial number as its session.',
   noStats:
     'This export has no Stats. Versions, times and zxids are unknown and show as 0. The owners of ephemerals are unknown; each shows a serial number as its session.',
+  noKinds: 'The backup lacks TTLs and containers. Such znodes are persistent here.',
+  noQuotas: 'The backup lacks quotas.',
   unread:
     'The backup lacks {count, plural, one {# subtree} other {# subtrees}} that the console could not read, such as {path}.',
 } as const;

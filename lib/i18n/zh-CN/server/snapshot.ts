@@ -26,5 +26,7 @@ export const snapshot: Translation<typeof english> = {
     '备份包含 version、cversion 和 mtime。Stat 的其他字段未知，显示为 0。临时 znode 的所有者未知，各自以一个序号代替会话 ID。',
   noStats:
     '此导出文件不含 Stat。版本、时间和 zxid 未知，显示为 0。临时 znode 的所有者未知，各自以一个序号代替会话 ID。',
+  noKinds: '该备份不含 TTL 和容器信息。这类 znode 在此为持久 znode。',
+  noQuotas: '该备份不含配额。',
   unread: '备份缺少 {count, plural, other {# 棵}}控制台无法读取的子树，例如 {path}。',
 };

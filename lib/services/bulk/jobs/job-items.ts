@@ -21,6 +21,8 @@ export const stages: Readonly<Record<ItemOp, number>> = {
   acl: 2,
   delete: 3,
 };
+/** Quotas are set after everything else. */
+export const lastStage = 4;
 export const stageSize = 2 ** 40;
 
 export const itemStates = { pending: 0, done: 1, failed: 2, skipped: 3 } as const;
@@ -219,9 +221,10 @@ export class JobItems {
     if (op === undefined)
       return this.db.prepare(`${rows} ORDER BY seq LIMIT ?`).all(job, after, limit) as JobItemRow[];
     const first = this.firstOf(job, op);
-    return this.db
-      .prepare(`${rows} AND seq < ? AND op = ? ORDER BY seq LIMIT ?`)
-      .all(job, Math.max(after, first - 1), first + stageSize, op, limit) as JobItemRow[];
+    const query = this.db.prepare(`${rows} AND seq < ? AND op = ? ORDER BY seq LIMIT ?`);
+    const from = (start: number) =>
+      query.all(job, Math.max(after, start - 1), start + stageSize, op, limit) as JobItemRow[];
+    return [...from(first), ...from(lastStage * stageSize)].slice(0, limit);
   }
 
   /** Returns the first sequence number of an operation. A plan that undoes a job has all its items in the first stage. */

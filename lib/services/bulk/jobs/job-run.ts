@@ -11,6 +11,7 @@ import { ownIdentities } from '@/lib/services/core/acls/identities';
 import { restorerOf } from '@/lib/services/core/acls/temporary-acl';
 import { meter } from '@/lib/services/core/meter/meter';
 import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
+import { withFirstChildren } from './expiring-parents';
 import { FinishRun } from './finish-run';
 import { JobJournal } from './job-journal';
 import type { ItemResult, JobItem } from './job-items';
@@ -105,7 +106,10 @@ export class JobRun {
       const load = loadWatchOf(cluster);
       const { items, done, faults } = store.counts(job.id);
       // A transaction costs each member a disk write, so even on a busy ensemble it has more znodes than a batch of reads.
-      const chunk = chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults))));
+      const chunk = withFirstChildren(
+        chunkOf(next.slice(0, 4 * (await load.batchSize(items - done - faults)))),
+        next,
+      );
       requireItems(chunk, job.actor, job.kind);
       await pacesOf(cluster).writes.wait(chunk.length * (first.op === 'delete' ? deleteCost : 1));
       await this.perform(cluster, chunk);

@@ -6,6 +6,7 @@ import { counterLineText, planEndLine, planHeadLine, planLineText } from '@/lib/
 import type { ClusterSettings } from '@/lib/config/settings';
 import { importError } from '@/lib/data/imports/imported';
 import { absolutePath, isWithin, relativePath } from '@/lib/protocol/path';
+import { quotaRoot } from '@/lib/protocol/quota';
 import { requirePermission } from '@/lib/services/core/access/decide';
 import { setAuditPaths } from '@/lib/services/core/audit/context';
 import { findCluster } from '@/lib/services/core/clusters/find';
@@ -87,6 +88,11 @@ async function requireShownItems(job: JobRecord, revealed: Revealed): Promise<vo
   for (const item of jobs().store.items.all(job.id)) {
     await slice.yieldIfDue();
     const { path } = item;
+    if (isWithin(path, quotaRoot))
+      throw new ApiError(
+        'BAD_REQUEST',
+        'The plan cannot be saved, because it changes quotas, which a plan file cannot hold. Run the plan, or restore the backup with zkData.',
+      );
     const refusal = await gate.refusal(item);
     if (refusal === null) continue;
     if (refusal === 'masked') requirePermission(findCluster(item.cluster), 'reveal', { at: [path] });

@@ -19,6 +19,7 @@ import { ValueGate } from '@/lib/services/core/redaction/gate';
 import { readZnodes } from '@/lib/data/subtree/read-znodes';
 import { ImportAncestors, type Ancestor, type TargetNode } from './import-ancestors';
 import { pruneTrees } from './import-deletes';
+import { ImportQuotas } from './import-quotas';
 import { aclLoss, valueLoss } from './losses';
 import { NewKinds } from './new-kinds';
 import type { PlanBuilder } from './plan';
@@ -44,11 +45,12 @@ const openEntries: readonly AclEntry[] = aclView(openAcl);
 
 async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: PlanBuilder): Promise<void> {
   const work = async (staged: StagedImport): Promise<void> => {
-    const { staging, left, deletes, lacksAcls } = staged;
+    const { staging, left, deletes, lacksAcls, missing } = staged;
     const { path } = options;
     for (const one of left) plan.skip(absolutePath(path, one.path), one.why);
     for (const one of staging.unread()) plan.skip(absolutePath(path, one), 'unread');
     plan.facts.lacksAcls = lacksAcls;
+    plan.facts.missing = [...missing];
     plan.facts.expected = staging.count;
     const acls = await PlannedAcls.of(cluster, await plan.treeOf(cluster));
     await new ImportComparison(cluster, options, acls, plan).add(staging.pages());
@@ -65,6 +67,7 @@ async function planImport(cluster: ClusterSettings, options: ImportPlan, plan: P
 class ImportComparison {
   private readonly ancestors: ImportAncestors;
   private readonly kinds: NewKinds;
+  private readonly quotas: ImportQuotas;
   private readonly gate: ValueGate;
 
   constructor(
@@ -75,6 +78,7 @@ class ImportComparison {
   ) {
     this.ancestors = new ImportAncestors(options.path, (znode, counter) => this.noteEnd(znode, counter));
     this.kinds = new NewKinds(cluster, plan);
+    this.quotas = new ImportQuotas(cluster, options.overwrite, plan);
     this.gate = new ValueGate(cluster, { reveals: 'all' });
   }
 
@@ -91,6 +95,7 @@ class ImportComparison {
         await slice.yieldIfDue();
         const parent = ancestors.enter(node.path);
         const now = found.get(node.path) ?? null;
+        if (node.quota !== undefined) await this.quotas.add(node.path, node.quota);
         const canBeParent = await this.compare(node, now, parent);
         if (!canBeParent) plan.parents.counters.noteOmitted(node.path);
         ancestors.push(node, {

@@ -13,7 +13,15 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { TreeWalkOptions, WalkedZnode } from '@/lib/data/subtree/walk';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { JournalForecast } from './journal-forecast';
-import { stages, stageSize, type FinishStep, type ItemArgs, type JobItem, type NewItem } from './job-items';
+import {
+  lastStage,
+  stages,
+  stageSize,
+  type FinishStep,
+  type ItemArgs,
+  type JobItem,
+  type NewItem,
+} from './job-items';
 import type { JobFacts } from './job-store';
 import { PlannedParents } from './planned-parents';
 import { QuotaForecast } from './quota-forecast';
@@ -86,7 +94,7 @@ export class PlanBuilder {
   private batchedBytes = 0;
   private removed: number[] = [];
   /** The number of items in each stage. */
-  private readonly counts = [0, 0, 0, 0];
+  private readonly counts = [0, 0, 0, 0, 0];
   /** Skipped creates, by cluster and path. Their descendants cannot be created either. */
   private readonly absent = new LRUCache<string, true>({ max: absentMax });
 
@@ -142,6 +150,16 @@ export class PlanBuilder {
     return this.put(item, bytes, stages[item.op]);
   }
 
+  /** Adds an item that runs after all stages and steps. */
+  addLast(item: NewItem): void {
+    this.put(item, 0, lastStage);
+  }
+
+  /** Makes the plan need approval if a change at this path does. */
+  noteApprovalAt(cluster: string, path: string): void {
+    this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
+  }
+
   private put(item: NewItem, bytes: number, stage: number): Planned | null {
     const { cluster, op, path } = item;
     if (op === 'create' && this.absent.get(`${cluster}\n${parentPath(path)}`) === true) {
@@ -154,7 +172,7 @@ export class PlanBuilder {
       this.skip(path, 'aclHidden');
       return null;
     }
-    this.facts.needsApproval ||= this.needsApprovalAt(cluster, path);
+    this.noteApprovalAt(cluster, path);
     const count = this.counts[stage]!;
     this.counts[stage] = count + 1;
     const seq = stage === stages.delete ? (stage + 1) * stageSize - 1 - count : stage * stageSize + count;
@@ -162,7 +180,7 @@ export class PlanBuilder {
     this.batch.push({ ...item, args: reads > largeReadBytes ? { ...item.args, reads } : item.args, seq });
     this.quotas.grow(item, bytes, stage);
     this.facts.ops[op] += 1;
-    if (op === 'create') this.parents.noteCreate(item, seq);
+    if (op === 'create' && stage !== lastStage) this.parents.noteCreate(item, seq);
     this.noteRules(item);
     this.facts.undo = this.history.add(item, bytes);
     this.batchedBytes += item.data?.byteLength ?? 0;

@@ -43,6 +43,13 @@ export class QuotaForecast {
   /** The growth in each stage of the plan, by cluster, quota and stage. */
   private readonly clusters = new Map<string, Map<string, Map<number, Sums>>>();
 
+  /** The limits that the plan raises before it writes below them, by path. Only an import does that, in one cluster. */
+  private readonly raised = new Map<string, Limits>();
+
+  raise(path: string, limits: Limits): void {
+    this.raised.set(path, limits);
+  }
+
   /** Loads the quota paths of a cluster. Items that were added earlier are not counted. */
   async loadQuotas(cluster: ClusterSettings, tree: TreeSource): Promise<void> {
     // A connection with a chroot cannot reach the quotas.
@@ -73,7 +80,7 @@ export class QuotaForecast {
     const stages = quotas?.get(at);
     if (stages === undefined) return false;
     const count = (stages.get(0)?.count.now ?? 0) + 1;
-    return (await excessesOf(cluster, at, { count, bytes: 0 }, cancelled)).length > 0;
+    return (await excessesOf(cluster, at, { count, bytes: 0 }, cancelled, this.raised.get(at))).length > 0;
   }
 
   async excesses(cancelled: () => boolean): Promise<QuotaExcess[]> {
@@ -84,7 +91,7 @@ export class QuotaForecast {
         if (cancelled()) return [];
         const peak = peakOf(stages);
         if (peak.count > 0 || peak.bytes > 0)
-          found.push(...(await excessesOf(findCluster(id), path, peak, cancelled)));
+          found.push(...(await excessesOf(findCluster(id), path, peak, cancelled, this.raised.get(path))));
       }
       if (found.length === 0) continue;
       const enforced = await settingInForce(findCluster(id), 'enforceQuota');
@@ -118,6 +125,7 @@ async function excessesOf(
   path: string,
   peak: Peak,
   cancelled: () => boolean,
+  raised: Limits | undefined,
 ): Promise<Excess[]> {
   await pacesOf(cluster).reads.wait(2);
   const [hard, used] = await withReconnectRetry(cluster, cancelled, (client) => {
@@ -132,7 +140,7 @@ async function excessesOf(
     };
     return Promise.all([limitsAt(limitsPath(path)), limitsAt(statsPath(path))]);
   });
-  return hard === null || used === null ? [] : excessOf(path, peak, hard, used);
+  return hard === null || used === null ? [] : excessOf(path, peak, raised ?? hard, used);
 }
 
 function excessOf(path: string, peak: Peak, limits: Limits, usage: Limits): Excess[] {

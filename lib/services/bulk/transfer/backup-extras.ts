@@ -4,6 +4,7 @@ import type { ClusterSettings } from '@/lib/config/settings';
 import { readQuotas } from '@/lib/data/backup/quotas';
 import type { BackupExtras } from '@/lib/data/backup/write';
 import type { TreeSource } from '@/lib/data/subtree/source';
+import { openedSnapshot } from '@/lib/snapshot/opened-snapshot';
 
 /** Reads what a backup or an export holds besides values and ACLs. */
 export async function readBackupExtras(
@@ -12,9 +13,11 @@ export async function readBackupExtras(
   root: string,
   sight?: Visibility,
 ): Promise<BackupExtras> {
-  const hasKinds = tree.origin.source === 'recorder';
+  // An opened backup lacks what its file lacks.
+  const notes = openedSnapshot(cluster)?.facts.notes.map(({ kind }) => kind) ?? [];
+  const hasKinds = tree.origin.source === 'recorder' && !notes.includes('noKinds');
   // The console does not read outside of a chroot, where the quotas are.
-  const quotas = cluster.chroot === '' ? await readQuotas(tree, root) : null;
+  const quotas = cluster.chroot === '' && !notes.includes('noQuotas') ? await readQuotas(tree, root) : null;
   if (quotas === null || sight === undefined) return { hasKinds, quotas };
   // As on the tree page, a quota is shown only to users who may read its whole subtree.
   return { hasKinds, quotas: new Map([...quotas].filter(([path]) => sight.seesBelow(path))) };
