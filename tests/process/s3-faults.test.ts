@@ -136,6 +136,7 @@ test(
   },
 );
 
+// Stalls need a short timeout, which healthy requests would exceed beside the other faults' transfers.
 test(
   'a file is uploaded, listed, downloaded and deleted although each kind of request stalls once',
   { timeout: 120_000 },

@@ -134,6 +134,8 @@ export async function startS3Proxy(
       // SeaweedFS accepts the repeat, but MinIO does not.
       if (action === 'complete' && completed.has(path)) return errorReply(404, 'NoSuchUpload');
       const outgoing = httpRequest({ host: '127.0.0.1', port, method, path, headers, agent: false });
+      // The server may reset the connection after its reply.
+      outgoing.on('error', () => undefined);
       const [incoming] = (await once(outgoing.end(sent), 'response')) as [IncomingMessage];
       if (action === 'complete') completed.add(path);
       const { 'transfer-encoding': _, ...rest } = incoming.headers;

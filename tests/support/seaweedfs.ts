@@ -82,7 +82,9 @@ export async function startSeaweedFs(iam?: object): Promise<S3Server> {
   const isReady = async () => {
     await bucket.createBucket();
     // Small objects could be stored without a volume server.
-    return bucket.putObject('ready', Buffer.alloc(100_000));
+    await bucket.putObject('ready', Buffer.alloc(100_000));
+    // A new server can hold the next write for 13 s, which a test with a short timeout would take for a stall.
+    return bucket.putObject('steady', Buffer.alloc(100_000));
   };
   try {
     await until('SeaweedFS stores objects', isReady, 60_000);
