@@ -1,7 +1,7 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { getLong } from '@/lib/base/ints';
-import { fileHeaderBytes } from '@/lib/protocol/txn';
+import { fileHeaderBytes, logsAfter } from '@/lib/protocol/txn';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { headOf } from '@/server/source/data-files';
 import { loadSource } from '@/server/source/load';
@@ -144,11 +144,14 @@ class Search {
     return last === next.zxid - 1n ? [] : [{ zxid: last }];
   }
 
-  private async load({ zxid, snapshot }: Candidate): Promise<[LoadedSource, DataFile | null] | null> {
-    const exact = await loadPoint(this.found, { at: { zxid } }).catch(async (error: unknown) => {
+  private async load(
+    found: Survey,
+    { zxid, snapshot }: Candidate,
+  ): Promise<[LoadedSource, DataFile | null] | null> {
+    const exact = await loadPoint(found, { at: { zxid } }).catch(async (error: unknown) => {
       const last = error instanceof RecoverError ? error.lastReachableZxid : null;
       if (last === null || snapshot !== undefined || this.tried.has(last)) return refusal(error);
-      return loadPoint(this.found, { at: { zxid: last } }).catch(refusal);
+      return loadPoint(found, { at: { zxid: last } }).catch(refusal);
     });
     if (snapshot === undefined || exact?.facts.file === path.basename(snapshot.path))
       return exact && [exact, null];
@@ -162,20 +165,26 @@ class Search {
     const { zxid, isLogged = false } = candidate;
     if (zxid <= 0n || zxid === this.current.database.lastApplied || this.tried.has(zxid)) return;
     this.tried.add(zxid);
-    const base = this.files.snapshots.filter((file) => file.zxid <= zxid).slice(-1);
-    const logs = this.files.logs.filter((log) => log.zxid > (base[0]?.zxid ?? 0n) && log.zxid <= zxid);
-    if (!this.affords(zxid, [...base, ...logs])) return;
+    const snapshots = this.files.snapshots.filter((file) => file.zxid <= zxid).slice(-2);
+    const logsFrom = (base?: DataFile) =>
+      logsAfter(this.files.logs, base?.zxid ?? 0n).filter((log) => log.zxid <= zxid);
+    if (!this.affords(zxid, [...snapshots.slice(-1), ...logsFrom(snapshots.at(-1))])) return;
     this.loads += 1;
-    const [loaded, onlyIn = null] = (await this.load(candidate)) ?? [];
+    // A load that fails reads all its files, to describe what they have. So it gets only those near the point.
+    const near = { ...this.found, files: { ...this.files, snapshots, logs: logsFrom(snapshots[0]) } };
+    const [loaded] = (await this.load(near, candidate)) ?? [];
     if (loaded === undefined) return;
-    const [earlier, later] = [loaded.database, this.current.database];
-    const births = birthsOf(earlier);
-    const isNew = earlier.lastApplied !== later.lastApplied && !births.some((one) => this.known.has(one));
-    if (isNew && (await this.isLost(loaded, isLogged))) {
-      for (const birth of births) this.known.add(birth);
-      this.record(loaded, onlyIn);
-    }
-    earlier.tree.clear();
+    const births = birthsOf(loaded.database);
+    const isNew =
+      loaded.database.lastApplied !== this.current.database.lastApplied &&
+      !births.some((one) => this.known.has(one));
+    const isLost = isNew && (await this.isLost(loaded, isLogged));
+    loaded.database.tree.clear();
+    const built = isLost ? await this.load(this.found, candidate) : null;
+    if (built === null) return;
+    for (const birth of births) this.known.add(birth);
+    this.record(...built);
+    built[0].database.tree.clear();
   }
 
   private async isLost({ database: earlier, facts }: LoadedSource, isLogged: boolean): Promise<boolean> {

@@ -73,7 +73,7 @@ function serverUserOf({ snapDir, logDir }: Folders): ServerUser | null {
   return null;
 }
 
-/** The command that gives new files to the server's user, if whoever runs the repairs may be another one. */
+/** The command that gives new files to the server's user, because root may run the repairs. */
 export function ownerCommands(folders: Folders, files: readonly string[]): string[] {
   const uid = serverUserOf(folders)?.uid;
   return uid === undefined || uid === process.geteuid?.()
