@@ -90,7 +90,7 @@ export function dataWarnings(ensemble: Ensemble): string[] {
   for (const one of all)
     for (const { zxid, znodes } of one.earlierTrees)
       warnings.push(
-        `${labelOf(one)} still has an earlier tree with ${counted(znodes, 'znode')}, at ${zxid}. A running member will purge it.`,
+        `${labelOf(one)} still has an earlier tree with ${counted(znodes, 'znode')}, at ${zxid}. A running member may purge it.`,
       );
   return warnings;
 }

@@ -195,7 +195,7 @@ class Planner {
     return [
       steps.stop(
         waiting,
-        `Stop ${stopped}, and prevent automatic restarts. Until a leader serves, they must not vote.`,
+        `Stop ${stopped}, and prevent automatic restarts. Only the members of the next step may vote.`,
       ),
       ...steps.start(
         first,

@@ -111,6 +111,20 @@ export class Operator {
     const advice = inspectionOf(reports.map((one) => ({ ...one, inspectedAt })));
     this.transcript.push(...inspectionLines(advice), '');
     if (reports.some(({ lastZxid }) => lastZxid !== '0x0')) assert.equal(advice.steps[0]!.kind, 'copy');
+    // This operator reads the fields, and a person reads the text.
+    for (const { kind, text, members } of advice.steps.filter((one) =>
+      /^(stop|start|resync)$/.test(one.kind),
+    )) {
+      const named = reports.flatMap(({ folder }, at) => (text.includes(folder) ? at : []));
+      const isForAll = /every member|those of these members/.test(text);
+      assert.deepEqual(members.toSorted(), isForAll ? reports.map((_, at) => at) : named, `${kind}: ${text}`);
+    }
+    const [stop, start] = advice.steps.slice(advice.steps.findIndex(({ kind }) => kind === 'stop'));
+    if (stop!.kind === 'stop' && start?.kind === 'start')
+      assert.deepEqual(
+        [...stop!.members, ...start.members].sort(),
+        reports.map((_, at) => at),
+      );
     return advice;
   }
 
