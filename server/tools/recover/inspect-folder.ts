@@ -192,7 +192,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
       at: one.atMs === null ? null : new Date(one.atMs).toISOString(),
       znodes: one.znodes,
     })),
-    history: loaded && historyOf(files, loaded.database.tree, lastZxid),
+    history: loaded && found && (await historyOf(found.files, loaded.database.tree, lastZxid)),
     marks: { ...tree.marks, ...check.marks },
     topLevel: isPartial ? null : tree.topLevel,
   });

@@ -4,22 +4,20 @@ import { ops } from '@/lib/protocol/ops';
 import { epochOf, formatZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { latest } from '@/server/recover/survey';
 import { searchLog } from '@/server/source/log-search';
+import type { ServerFiles } from '@/server/source/source';
+import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import type { DataFile } from '@/server/storage/files';
 import type { DataTree } from '@/server/tree/data-tree';
 import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
 import type { EpochEnd, HistoryFacts } from './history-facts';
-import type { MemberFiles } from './inspect-location';
 import { isWitnessPath, treeStamps, witnessesOf } from './inspect-witnesses';
 
 /** Reads where a folder's epochs end, and what it changed last. */
 
 const epochsMax = 8;
 const recentMax = 16;
-const sessionsMax = 10_000;
 /** The logs of an idle ensemble may have nothing but sessions. */
 const searchBytesMax = 256 << 20;
-/** A leader steps down if a proposal waits longer than syncLimit, which is rarely above 30 s. */
-const commitMsMax = 120_000;
 
 interface Run {
   readonly from: bigint;
@@ -40,10 +38,6 @@ class LogScan {
   /** A Stat has no zxid for these. */
   readonly aclChanges: string[] = [];
   lastChange = 0n;
-  committed = 0n;
-  private readonly sessions = new Map<bigint, bigint>();
-  /** One transaction for each second that may not be committed yet. */
-  private readonly waiting: Txn[] = [];
 
   constructor(log: DataFile, lastZxid: bigint) {
     searchLog(log.path, 0, (payload, zxid) => {
@@ -61,22 +55,13 @@ class LogScan {
   }
 
   private visit(txn: Txn): void {
-    const { type, zxid, clientId, timeMs } = txn;
+    const { type, zxid } = txn;
     const parts = type === ops.multi.code ? txn.txns : [txn];
     const isDone = parts.every((part) => part.type !== ops.error.code);
     if (isDone && parts.some(isChange)) this.lastChange = zxid;
     for (const { path } of isDone ? parts.filter(isDelete) : [])
       if (this.deleted.push({ path, zxid }) > recentMax) this.deleted.shift();
     if (type === ops.setACL.code && this.aclChanges.push(txn.path) > recentMax) this.aclChanges.shift();
-    // A client sends requests only after its session was committed.
-    const opened = type === ops.closeSession.code ? 0n : (this.sessions.get(clientId) ?? 0n);
-    if (opened > this.committed) this.committed = opened;
-    if (this.sessions.size >= sessionsMax) this.sessions.clear();
-    if (type === ops.createSession.code) this.sessions.set(clientId, zxid);
-    const { waiting } = this;
-    while (waiting.length > 0 && timeMs - waiting[0]!.timeMs > commitMsMax)
-      this.committed = latest([this.committed, waiting.shift()!.zxid]);
-    if (timeMs - (waiting.at(-1)?.timeMs ?? -Infinity) >= 1_000) waiting.push(txn);
   }
 }
 
@@ -115,7 +100,7 @@ function epochEndsOf(runs: readonly Run[], snapshots: readonly bigint[], stamps:
   });
 }
 
-export function historyOf(files: MemberFiles, tree: DataTree, lastZxid: bigint): HistoryFacts {
+export async function historyOf(files: ServerFiles, tree: DataTree, lastZxid: bigint): Promise<HistoryFacts> {
   const { scans, runs } = scanLogs(files.logs, lastZxid);
   const isUnlogged = (zxid: bigint): boolean =>
     zxidCounter(zxid) !== 0n && !runs.some(({ from, to }) => from <= zxid && zxid <= to);
@@ -131,7 +116,8 @@ export function historyOf(files: MemberFiles, tree: DataTree, lastZxid: bigint):
       zxid > lastZxid ? lastZxid : zxid,
     ),
   ]);
-  const committed = [...scans.map((scan) => scan.committed), ...snapshots];
+  const ends = await findUncertainEnds(files, lastZxid, lastZxid);
+  const unproven = ends.find(({ from }) => epochOf(from) === epochOf(lastZxid))?.from;
   return {
     epochEnds: epochEndsOf(
       runs,
@@ -139,8 +125,7 @@ export function historyOf(files: MemberFiles, tree: DataTree, lastZxid: bigint):
       byEpoch.filter((zxid) => zxid <= lastZxid),
     ),
     lastChangeZxid: formatZxid(lastChange),
-    // A standalone server, in epoch 0, commits whatever it has logged.
-    committedZxid: formatZxid(epochOf(lastZxid) === 0 ? lastZxid : latest(committed)),
+    committedZxid: formatZxid(unproven === undefined ? lastZxid : unproven - 1n),
     isFuzzy: latest(byEpoch) > lastZxid,
     witnesses: witnessesOf(tree, [...changed, ...scans.flatMap((scan) => scan.aclChanges).slice(-recentMax)]),
     deleted: deleted.map(({ path, zxid }) => ({ path, zxid: formatZxid(zxid) })),
