@@ -20,3 +20,9 @@ export function nextSequence({
 }): number {
   return (cversion + numChildren) >>> 1;
 }
+
+/** Returns the number at the end of a sequential znode's name, or null. Its prefix may end in a digit too. */
+export function sequenceNumberOf(path: string): number | null {
+  const digits = /(?:(?<!\d)\d|0)\d{9}$/.exec(path.slice(-11))?.[0];
+  return digits === undefined || Number(digits) >= sequenceMax ? null : Number(digits);
+}

@@ -2,6 +2,7 @@ import { createReadStream } from 'node:fs';
 import path from 'node:path';
 import type { SourceNote } from '@/lib/api/snapshots';
 import { highHalf, highInt, lowHalf } from '@/lib/base/ints';
+import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import { BackupError } from '@/lib/data/backup/error';
 import {
   backupHead,
@@ -41,6 +42,7 @@ class BackupTree {
   lastPath = '/';
   private hasStats = false;
   private unknownAcls = 0;
+  private readonly counters = new Map<string, number>();
   private ephemerals = 0n;
   private unread: { readonly path: string; count: number } | null = null;
 
@@ -80,6 +82,16 @@ class BackupTree {
     return ephemeral === true ? (this.ephemerals += 1n) : 0n;
   }
 
+  /** Without a parent's Stat, only the names of its children show how far its counter was. */
+  private noteNumber(child: string): void {
+    const number = sequenceNumberOf(child);
+    if (number === null) return;
+    const { nodes } = this.database.tree;
+    const parent = parentPath(child);
+    if (nodes.get(nodes.find(parent), column.cversion) !== 0) return;
+    this.counters.set(parent, Math.max(this.counters.get(parent) ?? 0, number + 1));
+  }
+
   add(node: BackupNode): void {
     const { tree } = this.database;
     const { nodes } = tree;
@@ -97,6 +109,7 @@ class BackupTree {
       nodes.set(slot, column.ephemeralOwner + 1, lowHalf(owner));
     }
     tree.adopt(slot);
+    this.noteNumber(this.lastPath);
     if (node.quota !== undefined && this.lastPath !== '/') this.addQuota(this.lastPath, node.quota);
     this.count += 1;
     this.hasStats ||= node.mtime !== undefined;
@@ -123,6 +136,10 @@ class BackupTree {
       const children = nodes.get(slot, column.numChildren);
       const creates = Math.ceil((nodes.get(slot, column.cversion) + children) / 2);
       nodes.set(slot, column.cversion, nodes.get(slot, column.cversion) === 0 ? children : creates);
+    }
+    for (const [parent, next] of this.counters) {
+      const slot = nodes.find(parent);
+      nodes.set(slot, column.cversion, Math.max(nodes.get(slot, column.cversion), next));
     }
     database.tree.quotas.recountAll();
     const named = parseZxid(head.zxid ?? '');

@@ -68,7 +68,7 @@ test('kazoo’s queues and locks continue after every method of recreating them'
   );
 });
 
-test('the history names the steps, and restoring a point in time before them lists nothing for them', async () => {
+test('the history has one row for a job’s step and none for its transactions, and an earlier point can be restored', async () => {
   await make('/history');
   await makeQueue(scene.client, '/history/queue', 500, 1);
   await scene.level();
@@ -81,7 +81,8 @@ test('the history names the steps, and restoring a point in time before them lis
   const rows = async (at: string) =>
     (await callRoute(changes.GET, 'GET', 'c', { query: { by: 'all', path: at, limit: 1 } })).body.changes;
   expect(await rows('/history/copy')).toMatchObject([{ kind: 'counter', job: copy.id }]);
-  expect(await rows('/history/restored/zoodeck-advance-counter')).toMatchObject([{ kind: 'delete' }]);
+  // The recorder omits znodes that were never visible, so a long step cannot flood the history.
+  expect(await rows('/history/restored/zoodeck-advance-counter')).toEqual([]);
   const undone = await completed({ kind: 'undoChanges', path: '/history', from: copy.plannedAt }, 'c');
   expect(undone).toMatchObject({ left: [], ops: { create: 0, delete: 4 } });
 });

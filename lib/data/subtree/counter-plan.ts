@@ -1,4 +1,4 @@
-import { sequenceMax } from '@/lib/base/sequence-numbers';
+import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import { parentPath } from '@/lib/protocol/path';
 
 /**
@@ -20,12 +20,6 @@ export const counterLimits: Readonly<Record<'needed' | 'optional', CounterLimit>
 
 /** Larger numbers in names are far more often Unix times than sequence numbers. */
 const timestampMin = 1_000_000_000;
-
-/** Returns the number at the end of a sequential znode's name, or null. Its prefix may end in a digit too. */
-export function sequenceNumberOf(path: string): number | null {
-  const digits = /(?:(?<!\d)\d|0)\d{9}$/.exec(path.slice(-11))?.[0];
-  return digits === undefined || Number(digits) >= sequenceMax ? null : Number(digits);
-}
 
 /** What a plan does below one parent. */
 export interface ParentCounter {

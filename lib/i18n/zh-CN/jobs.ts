@@ -160,7 +160,7 @@ export const jobs: Translation<typeof source> = {
       acl: 'ACL 不允许控制台创建和删除子 znode',
       quota: '配额已容不下更多 znode',
       maybeQuota: '如果成员强制执行配额：已容不下更多 znode',
-      role: '你的角色无权编辑此 znode',
+      role: '当前角色无权编辑此 znode',
     },
     counters: '将推进 {count, plural, other {# 个顺序计数器}}，使队列和锁能继续工作：',
     countersHow:

@@ -84,7 +84,7 @@ export const journal: Translation<typeof source> = {
     subtree: '恢复 {count, plural, other {#}} 个 znode…',
     subtreeOrMore: '恢复 {count, number}+ 个 znode…',
     plans: {
-      planned: '撤销会重新创建该 znode，并且需要推进顺序计数器。在任何变更之前，你会先审阅计划。',
+      planned: '撤销会重新创建该 znode，并且需要推进顺序计数器。在任何变更之前会先显示计划供审阅。',
       job: '撤销任务会还原它的全部变更。执行前可以先查看计划。',
       subtree: '该客户端删除了此 znode 及其子树。恢复会重新创建它们，执行前可以先查看计划。',
     },

@@ -97,7 +97,7 @@ export function openClusterClient(options: ClusterClientOptions, readOnly: boole
   return {
     name: formatConnectionString(connection),
     pace: new Pacer(pace),
-    logins: [...digestLogins(credentials), ...saslLogins],
+    logins: [...digestLogins(credentials), ...saslLogins, ...(tls?.cert ? [{ scheme: 'x509', id: '' }] : [])],
     run(work) {
       const deadline = Date.now() + silenceMsMax;
       return retryOnConnectionLoss(

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { nextSequence } from '@/lib/base/sequence-numbers';
 import { HistoryReader } from '@/lib/data/history/reader';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { imageAt } from '@/server/recorder/images';
@@ -165,6 +166,16 @@ test('a backup loads with its paths and stored Stats, even if it is truncated', 
     { kind: 'noKinds' },
     { kind: 'noQuotas' },
   ]);
+});
+
+test('a backup without Stats gives each parent a counter beyond the numbers of its children', async () => {
+  const lines = [
+    { format: 'zoodeck', version: 1, root: '/queue' },
+    ...['', '/n-0000000007', '/n-0000000005'].map((at) => ({ path: at, data: null, acl: null })),
+    { end: true, nodes: 3 },
+  ];
+  const { database } = await open(saved('export', lines.map((line) => `${JSON.stringify(line)}\n`).join('')));
+  expect(nextSequence(imageAt(database.tree, '/queue')!.stat)).toBe(8);
 });
 
 test('rejects unrecognized input with an error that names it', async () => {

@@ -7,8 +7,7 @@ import { isDescendant } from '@/lib/protocol/path';
 import { readParts } from '@/lib/services/core/journal/image';
 import { lineageOf } from '@/lib/services/core/clusters/lineage';
 import { requireAllowed } from '@/lib/services/core/access/decide';
-import { ownIdentities } from '@/lib/services/core/acls/identities';
-import { restorerOf } from '@/lib/services/core/acls/temporary-acl';
+import { restorerIn } from '@/lib/services/core/acls/identities';
 import { meter } from '@/lib/services/core/meter/meter';
 import { applyChunk, dependencyFailure, type AppliedItem } from './apply';
 import { withFirstChildren } from './expiring-parents';
@@ -144,7 +143,7 @@ export class JobRun {
       await client.exists('/');
       await lineageOf(cluster.id).requireSameSince(job.at, 'The plan');
       const hasTemporaryAcl = items.some(({ args }) => args.temporaryAcl !== undefined);
-      const restorer = hasTemporaryAcl ? await restorerOf(client, ownIdentities(cluster, client)) : undefined;
+      const restorer = hasTemporaryAcl ? await restorerIn(cluster, client) : undefined;
       try {
         return await applyChunk(client, items, {
           source: ({ cluster: of, path }) =>

@@ -8,8 +8,8 @@ import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { aclOf, hiddenDigest } from '@/lib/protocol/acl';
 import { isEphemeral } from '@/lib/protocol/owners';
-import { ownIdentities } from '@/lib/services/core/acls/identities';
-import { anyone, needsTemporaryAcl, restorerOf, type Restorer } from '@/lib/services/core/acls/temporary-acl';
+import { restorerIn } from '@/lib/services/core/acls/identities';
+import { anyone, needsTemporaryAcl, type Restorer } from '@/lib/services/core/acls/temporary-acl';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { settingInForce } from '@/lib/services/ensemble/members/line-in-force';
@@ -116,7 +116,7 @@ class FinishPlanner {
   private async restorer(): Promise<Restorer> {
     const { cluster, plan } = this;
     return (this.known ??= await withReconnectRetry(cluster, plan.cancelled, (client) =>
-      restorerOf(client, ownIdentities(cluster, client)),
+      restorerIn(cluster, client),
     ));
   }
 }

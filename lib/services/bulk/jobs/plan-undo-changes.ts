@@ -55,7 +55,7 @@ function stepsOf(cluster: ClusterSettings, rewind: Rewind, plan: PlanBuilder): S
   const steps: Steps = { deletes: [], creates: [], writes: [] };
   for (const full of rewind.paths()) {
     const path = belowChroot(cluster, full);
-    // It only exists within a transaction, even where the history of its many changes was thinned out.
+    // It only exists within a transaction, but watches report it.
     if (nodeName(full) === placeholderName) continue;
     const past = rewind.at(full);
     const net = past.level === 'unknown' ? null : past.state;

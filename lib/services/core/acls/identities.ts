@@ -5,6 +5,7 @@ import { isFrozen } from '@/lib/config/snapshot';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { digestId } from './digest';
 import type { Identity } from './lockout';
+import { restorerOf, type Restorer } from './temporary-acl';
 
 /** Returns the console's identities that it knows without querying a member. */
 export function ownIdentities(cluster: ClusterSettings, client: ZooKeeperClient): Identity[] {
@@ -34,6 +35,14 @@ export async function reportedIdentities(client: ZooKeeperClient): Promise<Ident
     if (!isKeeperError(error, 'UNIMPLEMENTED')) throw error;
     return [];
   }
+}
+
+export function restorerIn(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Restorer> {
+  const schemes = [...(cluster.kerberos === null ? [] : ['sasl']), ...(cluster.tls?.cert ? ['x509'] : [])];
+  return restorerOf(client, [
+    ...ownIdentities(cluster, client),
+    ...schemes.map((scheme) => ({ scheme, id: '' })),
+  ]);
 }
 
 export async function identitiesOf(cluster: ClusterSettings, client: ZooKeeperClient): Promise<Identity[]> {

@@ -17,7 +17,7 @@ export interface Restorer {
 
 export const anyone: Identity = { scheme: 'world', id: 'anyone' };
 
-/** `own` are the identities that the client logs in with. */
+/** `own` are the identities that the client logs in with. Those of Kerberos and certificates have no id. */
 export async function restorerOf(client: ZooKeeperClient, own: readonly Identity[]): Promise<Restorer> {
   const reported = await client.whoAmI().then(
     ({ value }) => value,
@@ -26,7 +26,7 @@ export async function restorerOf(client: ZooKeeperClient, own: readonly Identity
       throw error;
     },
   );
-  const logins = own.filter(({ scheme }) => scheme !== 'ip');
+  const logins = own.filter(({ scheme, id }) => scheme !== 'ip' && (id !== '' || reported.length === 0));
   // Behind NAT or a tunnel, only the member knows the client's address. It reports a digest without its hash.
   const seen = reported.length > 0 ? reported : [{ scheme: 'ip', id: client.localAddress ?? '' }];
   const identities = [...logins, ...seen.filter(({ scheme }) => scheme !== 'digest')];

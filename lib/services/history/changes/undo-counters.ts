@@ -1,16 +1,15 @@
 import 'server-only';
-import { nextSequence } from '@/lib/base/sequence-numbers';
+import { nextSequence, sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import type { ClusterSettings } from '@/lib/config/settings';
 import { advanceCounter } from '@/lib/data/subtree/advance-counter';
-import { sequenceNumberOf } from '@/lib/data/subtree/counter-plan';
 import { aclOf } from '@/lib/protocol/acl';
 import type { Acl } from '@/lib/protocol/data';
 import { nodeKindOf } from '@/lib/protocol/owners';
 import { parentPath } from '@/lib/protocol/path';
 import { currentPermissions } from '@/lib/services/core/access/decide';
 import { pathNeedsApproval } from '@/lib/services/core/access/second-person';
-import { ownIdentities } from '@/lib/services/core/acls/identities';
-import { needsTemporaryAcl, restorerOf } from '@/lib/services/core/acls/temporary-acl';
+import { restorerIn } from '@/lib/services/core/acls/identities';
+import { needsTemporaryAcl } from '@/lib/services/core/acls/temporary-acl';
 import { pacesOf } from '@/lib/services/core/clusters/paces';
 import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
@@ -45,7 +44,7 @@ export async function undoCounters(
     acl !== null &&
     currentPermissions(cluster.id).at('edit', path) &&
     !pathNeedsApproval(cluster.id, path) &&
-    !needsTemporaryAcl(acl, await restorerOf(client, ownIdentities(cluster, client)), true);
+    !needsTemporaryAcl(acl, await restorerIn(cluster, client), true);
   const result: { -readonly [Key in keyof UndoCounters]: UndoCounters[Key] } = {
     parent: null,
     own: null,

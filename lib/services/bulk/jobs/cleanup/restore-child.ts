@@ -1,7 +1,7 @@
 import 'server-only';
 import type { SkippedChild } from '@/lib/api/jobs';
 import { advanceCounter } from '@/lib/data/subtree/advance-counter';
-import { sequenceNumberOf } from '@/lib/data/subtree/counter-plan';
+import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
 import { isKeeperError } from '@/lib/protocol/errors';
 import { parentPath } from '@/lib/protocol/path';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sequenceNumberOf } from '@/lib/data/subtree/counter-plan';
+import { sequenceNumberOf } from '@/lib/base/sequence-numbers';
 import { openAcl, permissions } from '@/lib/protocol/data';
 import { Random } from '../../../../sim/random';
 import { exported, plan } from '../../../../support/import-jobs';

@@ -12,11 +12,11 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { findCluster } from '@/lib/services/core/clusters/find';
 import { deleteNode } from '@/lib/services/tree/edit/delete-node';
-import { callRoute } from '../../../../support/console-host';
-import { plan, run } from '../../../../support/import-jobs';
-import { itemPath, makeQueue, nextNumber, worldAcl } from '../../../../support/queue-trees';
-import { completed } from '../../../../support/restore-methods';
-import { superuserScene } from '../../../../support/superuser-scene';
+import { callRoute } from '../support/console-host';
+import { plan, run } from '../support/import-jobs';
+import { itemPath, makeQueue, nextNumber, worldAcl } from '../support/queue-trees';
+import { completed } from '../support/restore-methods';
+import { superuserScene } from '../support/superuser-scene';
 
 /** The steps after a job's creates: how they are shown, resumed and undone. */
 const scene = superuserScene('finish-steps');
