@@ -42,8 +42,16 @@ function olderAspect(witness: Witness, stat: Stat): string | null {
 /** Null stands for a znode that does not exist. Unreadable ones are left out. */
 type Stats = ReadonlyMap<string, Stat | null>;
 
-function missingIn({ history, lastZxid }: MemberReport, stats: Stats): string[] {
-  const { witnesses, deleted } = history!;
+/** ZooKeeper's own znodes were never counted as created, so the deletions of their parents begin below zero. */
+const withoutDeletes = (witness: Witness): Witness => ({
+  ...witness,
+  deletes: witness.path === '/' ? -1 : witness.path === '/zookeeper' ? -2 : 0,
+});
+
+function missingIn({ history, lastZxid, isPartial }: MemberReport, stats: Stats): string[] {
+  const { deleted } = history!;
+  // In a part of a tree, the children that could not be read would count as deleted.
+  const witnesses = history!.witnesses.map((one) => (isPartial ? withoutDeletes(one) : one));
   const reasons: string[] = [];
   /** For each parent, how many children were deleted after the folder's last transaction. */
   const laterDeletes = new Map<string, number>();
