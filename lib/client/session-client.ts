@@ -407,27 +407,26 @@ export class SessionClient extends PackageClientClass {
   }
 
   /** Waits while the client connects or reconnects. Fails at once if the outage is longer than `reattachWaitMs`. */
-  protected async waitForSession(deadline: number): Promise<void> {
-    while (!this.connectionManager.attached) {
-      const refusal = this.refusal();
-      if (refusal !== null) throw refusal;
-      const leftMs = deadline - Date.now();
-      if (leftMs <= 0) {
-        throw new ConnectionFault('disconnected', this.status.fault ?? 'no member was reached in time');
-      }
-      await this.statusChange(Math.min(leftMs, reattachWaitMs / 10));
-    }
-  }
-
-  private statusChange(waitMs: number): Promise<void> {
-    return new Promise((resolve) => {
-      const done = () => {
+  protected waitForSession(deadline: number): Promise<void> {
+    return new Promise((resolve, reject) => {
+      let timer: NodeJS.Timeout | undefined;
+      const check = (): void => {
         clearTimeout(timer);
-        this.off('status', done);
-        resolve();
+        const { attached } = this.connectionManager;
+        const refusal = attached ? null : this.refusal();
+        const leftMs = deadline - Date.now();
+        if (!attached && refusal === null && leftMs > 0)
+          return void (timer = setTimeout(check, Math.min(leftMs, reattachWaitMs / 10)));
+        this.off('status', check);
+        if (attached) return resolve();
+        reject(
+          refusal ??
+            new ConnectionFault('disconnected', this.status.fault ?? 'no member was reached in time'),
+        );
       };
-      const timer = setTimeout(done, waitMs);
-      this.on('status', done);
+      // Each request listens only once, so that they all continue in the order in which they were made.
+      this.on('status', check);
+      check();
     });
   }
 }
