@@ -85,7 +85,10 @@ export class Steps {
     const room = copied.some((one) => hasFault(one, 'diskFull'))
       ? 'Set OTHER_DISK to a folder with enough room.'
       : 'If a disk has no room for that, copy to another one.';
-    const text = `Copy the folders before you start or change any member. A member that joins a leader drops every write that the leader lacks. ${room}`;
+    const asRoot = copied.some((one) => hasFault(one, 'access'))
+      ? ' Some files can be copied only by root.'
+      : '';
+    const text = `Copy the folders before you start or change any member. A member that joins a leader drops every write that the leader lacks. ${room}${asRoot}`;
     return [this.step('copy', copied, text, ...copied.flatMap(copyCommands))];
   }
 
@@ -197,7 +200,7 @@ export class Steps {
     );
   }
 
-  /** For a member whose last writes the others' files neither show nor rule out. The serving tree can tell. */
+  /** For a member whose last writes the others' files neither show nor rule out. The serving tree may show it. */
   lateCheck(member: MemberReport): Step[] {
     if (!this.hasCopy(member)) return [];
     const { ensemble } = this;

@@ -46,7 +46,7 @@ export function droppedWarning(
   const writes = `${labelOf(member)} has writes that ${labelOf(winner)} lacks (${range}).`;
   return isAcknowledged
     ? `${writes} They seem to have been acknowledged, so the other members went on after they had lost files.`
-    : `${writes} That is normal for a leader that lost its quorum, whose last writes were never acknowledged. But they were acknowledged if the others lost files, or were restored from a backup. The files do not tell which.`;
+    : `${writes} That is normal for a leader that lost its quorum, whose last writes were never acknowledged. But they were acknowledged if the others lost files, or were restored from a backup. The files look the same in both cases.`;
 }
 
 function newestWarnings({ all, members, broken }: Ensemble, newest: MemberReport): string[] {

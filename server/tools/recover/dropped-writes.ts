@@ -14,7 +14,7 @@ export const isBlank = ({ topLevel, isPartial }: MemberReport): boolean =>
 const endBefore = ({ history }: MemberReport, zxid: bigint): EpochEnd | undefined =>
   history?.epochEnds.findLast((end) => BigInt(end.zxid) < zxid);
 
-/** Whether the member has a transaction. Null if its files do not tell. */
+/** Whether the member has a transaction. Null if that is unknown. */
 export function hasTransaction(member: MemberReport, zxid: bigint): boolean | null {
   const last = BigInt(member.lastZxid);
   if (zxid > last) return false;

@@ -13,7 +13,7 @@ import {
 } from './advice-warnings';
 import type { DroppedWrites } from './dropped-writes';
 import { droppedWrites, historiesOf, outsideEpochOf, unconfirmed } from './inspect-newest';
-import { labelOf, type MemberReport } from './inspect-report';
+import { hasFault, labelOf, type MemberReport } from './inspect-report';
 
 /** Plans the next steps, so that no member with writes that must be kept joins a leader without them. */
 
@@ -55,6 +55,8 @@ class Planner {
   private plan(): Plan {
     const { ensemble } = this;
     const { all, newest } = ensemble;
+    const unknown = all.filter((one) => one.isUnread || hasFault(one, 'otherData'));
+    if (unknown.length > 0) return this.undecided(unknown);
     const histories = historiesOf(all);
     if (histories.length > 1) return { ...this.choose(histories), warnings: [conflictWarning(histories)] };
     const warnings = dataWarnings(ensemble);
@@ -76,6 +78,15 @@ class Planner {
       ...late,
     ];
     return { action, warnings, steps: rest };
+  }
+
+  private undecided(unknown: readonly MemberReport[]): Plan {
+    const text = `Do not start or replace any member yet. Solve the problems of ${names(unknown)}, and inspect the folders again.`;
+    return {
+      action: 'check',
+      warnings: [`Not all files of ${names(unknown)} could be used, and they may have the newest data.`],
+      steps: [this.steps.step('inspect', unknown, text)],
+    };
   }
 
   /** No folder has all writes, so only the operator can say which ones to give up. */

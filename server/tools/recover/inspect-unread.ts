@@ -2,15 +2,11 @@ import os from 'node:os';
 import path from 'node:path';
 import { placesOf } from '@/server/source/places';
 import type { Folders } from '@/server/storage/files';
-import { onHost } from './advice-commands';
-import type { Step } from './advice-steps';
-import { names } from './advice-warnings';
 import { accessFindings } from './inspect-access';
-import type { Advice } from './inspect-advice';
 import { existingFolders, type MemberSettings } from './inspect-location';
 import { faultFields, reportWith, type MemberReport } from './inspect-report';
 
-/** A folder whose files cannot be read may have the newest data, so nothing is decided about any member. */
+/** The report on a folder whose files cannot be read. It must not look like a lost one. */
 
 /** The folders that the server would read, if not even their parents can be listed. */
 function foldersFor(settings: MemberSettings): Folders {
@@ -41,40 +37,4 @@ export function unreadReport(folder: string, settings: MemberSettings, reason: s
     voters: settings.voters,
     observerIds: settings.observerIds,
   });
-}
-
-/** Returns null if all folders were read. */
-export function unreadAdvice(all: readonly MemberReport[]): Advice | null {
-  const unread = all.filter(({ isUnread }) => isUnread);
-  if (unread.length === 0) return null;
-  const step = (
-    kind: Step['kind'],
-    members: MemberReport[],
-    text: string,
-    commands: string[] = [],
-  ): Step => ({
-    kind,
-    when: 'always',
-    members: members.map((one) => all.indexOf(one)),
-    text,
-    commands,
-  });
-  const fixes = unread.flatMap((one) =>
-    one.faultDetails
-      .flatMap(({ repair }) => repair ?? [])
-      .map(({ text, commands }) =>
-        step(
-          'fix',
-          [one],
-          text,
-          commands.map((command) => onHost(one, command)),
-        ),
-      ),
-  );
-  const again = `Do not start or replace any member yet. Solve the problems of ${names(unread)}, and inspect the folders again.`;
-  return {
-    action: 'check',
-    warnings: [`${names(unread)} could not be read, and may have the newest data.`],
-    steps: [...fixes, step('inspect', unread, again)],
-  };
 }

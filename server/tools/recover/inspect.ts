@@ -10,7 +10,6 @@ import { inspectFolder } from './inspect-folder';
 import { settingsIn, type MemberSettings } from './inspect-location';
 import { newestOf } from './inspect-newest';
 import { hasData, hasFault, labelOf, parseReports, type MemberReport } from './inspect-report';
-import { unreadAdvice } from './inspect-unread';
 import { printable } from './printable';
 
 /** `zkData recover inspect`: which folders load, which has the newest data, and how to bring the members back with it. */
@@ -82,14 +81,13 @@ export async function reportsOn(given: readonly string[], options: InspectOption
 }
 
 export function inspectionOf(members: readonly MemberReport[]): Inspection {
-  const unread = unreadAdvice(members);
-  const newest = unread === null ? newestOf(members) : null;
+  const newest = members.some(({ isUnread }) => isUnread) ? null : newestOf(members);
   return {
     members,
     newest: newest?.folder ?? null,
     newestIndex: newest && members.indexOf(newest),
     newestHost: newest?.host ?? null,
-    ...(unread ?? adviceFor(members, newest)),
+    ...adviceFor(members, newest),
   };
 }
 

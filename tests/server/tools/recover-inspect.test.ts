@@ -152,7 +152,7 @@ describe('the newest data', () => {
     const members = await withDroppedWrite(2);
     const result = await inspectAll(members);
     expect(result).toMatchObject({ newest: members[1]!.dataDir, action: 'start' });
-    expect(result.warnings).toEqual([expect.stringMatching(/never acknowledged.*do not tell which/)]);
+    expect(result.warnings).toEqual([expect.stringMatching(/never acknowledged.*the same in both cases/)]);
     expect(result.steps.find(({ kind }) => kind === 'build')).toMatchObject({ when: 'chosen', members: [0] });
   });
 
@@ -331,6 +331,15 @@ describe('the next step', () => {
       ...['copy always', 'inspect always', 'compare always', 'start compared'],
       ...['stop notCompared', 'build notCompared', 'install notCompared', 'verify always'],
     ]);
+  });
+
+  test('replaces no member while some of its files are unread, or of another history', async () => {
+    const [first, ...others] = (await inspectAll(await ensemble([5, 5, 5]))).members;
+    const fault = { kind: 'otherData', startsOn: [], losesData: false, repair: null };
+    for (const change of [{ isUnread: true }, { faultDetails: [fault] }]) {
+      const { action, steps } = inspectionOf([{ ...first!, loads: false, ...change }, ...others]);
+      expect([action, ...steps.map(({ kind }) => kind)]).toEqual(['check', 'copy', 'inspect']);
+    }
   });
 
   test('builds for observers that were not inspected', async () => {

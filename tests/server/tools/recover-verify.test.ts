@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openAcl, type Stat } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
+import { inspect } from '@/server/tools/recover/inspect';
 import { verifyMembers } from '@/server/tools/recover/verify';
 import { compareMembers, type TreeReader } from '@/server/tools/recover/verify-trees';
 import { Random } from '@/tests/sim/random';
@@ -190,6 +191,15 @@ describe('running members', () => {
     const missing = await against(other.port, copy);
     expect(missing).toMatchObject({ same: false, against: [{ verdict: 'missing' }] });
     expect(missing.problems).toEqual([expect.stringMatching(/\/app from 0x\w+ is missing.*do not start/)]);
+    const [report] = (await inspect([copy])).members;
+    const withReport = (isPartial: boolean) => {
+      // The children that a damaged snapshot has lost look like deleted ones.
+      const witnesses = report!.history!.witnesses.map((one) => ({ ...one, deletes: one.deletes + 5 }));
+      const members = [{ ...report, isPartial, history: { ...report!.history, witnesses } }];
+      fs.writeFileSync(`${dataDir}/report.json`, JSON.stringify({ members }));
+      return against(port, `${dataDir}/report.json`);
+    };
+    expect([(await withReport(true)).same, (await withReport(false)).same]).toEqual([true, false]);
     await client.delete('/app', -1);
     expect(await against(port, copy)).toMatchObject({ same: false, against: [{ verdict: 'unknown' }] });
     await expect(against(port, `${copy}-2`)).rejects.toThrow('does not exist');
