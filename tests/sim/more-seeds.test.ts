@@ -13,8 +13,8 @@ test('90 more seeds of the client and the recipes pass', async () => {
   expect(code).toBe(0);
 });
 
-test('following the advice in every order loses no write in 135 more accidents', async () => {
-  const { code, output } = await simulateAdvice(['--seeds', '16..150'], { hasLowPriority: true });
-  expect(output).toContain('135 seeds, 0 failed');
+test('following the advice in every order loses no write in 235 more accidents', async () => {
+  const { code, output } = await simulateAdvice(['--seeds', '16..250'], { hasLowPriority: true });
+  expect(output).toContain('235 seeds, 0 failed');
   expect(code).toBe(0);
 });

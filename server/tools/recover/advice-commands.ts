@@ -86,6 +86,7 @@ export function buildCommand(ensemble: Ensemble, source: MemberReport, out: stri
   const options = [
     ...logs,
     ...(point === undefined ? [] : ['--at', point]),
+    ...(hasFault(source, 'digestBreak') ? ['--ignore-digests'] : []),
     ...(isBehind ? ['--epoch', String(highest + epochMargin)] : []),
     ...idOptions(ensemble),
   ];

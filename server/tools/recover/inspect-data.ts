@@ -26,6 +26,13 @@ const digestFault: Fault = {
   startsOn: servers,
 };
 
+const digestBreakFault: Fault = {
+  kind: 'digestBreak',
+  message:
+    'The digests show that transactions are missing before an election. The member went on without them.',
+  startsOn: servers,
+};
+
 /** A snapshot is written while transactions go on, and only the logs make it whole. */
 const fuzzyFault = (last: bigint): Fault => ({
   kind: 'gap',
@@ -79,6 +86,11 @@ export async function loadFolder({
   const last = loaded?.database.lastApplied ?? 0n;
   if (exact === null && loaded !== null && !isPartial && last < found.endZxid)
     faults.push(gapFault(found, last, ''));
+  else if (exact === null && loaded !== null && !isPartial && logs.length > 0) {
+    const forced = await loadState(found, { ignoresDigests: true }).catch(nothing);
+    if (forced !== null) faults.push(digestBreakFault);
+    forced?.database.tree.clear();
+  }
   if (kinds.has('digestMismatch')) faults.push(digestFault);
   return { loaded, isPartial, endZxid: found.endZxid, faults, found };
 }

@@ -7,6 +7,7 @@ import {
   lastChangeOf,
   type DroppedWrites,
 } from './dropped-writes';
+import type { Witness } from './history-facts';
 import { hasData, type MemberReport } from './inspect-report';
 
 /** Finds the folder with the newest data, and the folders that have writes which it lacks. */
@@ -98,11 +99,25 @@ function continues(higher: MemberReport, lower: MemberReport): boolean {
   return added.every((czxid) => BigInt(czxid) > zxidOf(lower)) && creates >= new Set(added).size;
 }
 
+/** A leader that started from a fuzzy snapshot without its logs has changes that its followers never get. */
+function hasOtherTree(a: MemberReport, b: MemberReport): boolean {
+  const isExact = ({ faultDetails, history }: MemberReport): boolean =>
+    faultDetails.every(({ kind }) => kind === 'digestBreak') && history?.isFuzzy === false;
+  if (a.lastZxid !== b.lastZxid || !isExact(a) || !isExact(b)) return false;
+  const others = new Map(b.history!.witnesses.map((one) => [one.path, one]));
+  const differs = ({ path, mzxid, aversion }: Witness): boolean => {
+    const other = others.get(path);
+    return other !== undefined && (other.mzxid !== mzxid || other.aversion !== aversion);
+  };
+  return a.znodes !== b.znodes || a.history!.witnesses.some(differs);
+}
+
 /** Why two folders cannot have the same history, or null. */
 export function conflictOf(a: MemberReport, b: MemberReport): string | null {
   const shared = Object.keys(a.marks).filter((zxid) => zxid in b.marks);
   const different = shared.find((zxid) => a.marks[zxid] !== b.marks[zxid]);
   if (different !== undefined) return `they have different transactions with the zxid ${different}`;
+  if (hasOtherTree(a, b)) return `they have different trees at the zxid ${a.lastZxid}`;
   if (shared.length > 0) return null;
   const peers = new Set(a.voters.map(({ peer }) => peer));
   if (peers.size > 0 && b.voters.length > 0 && !b.voters.some(({ peer }) => peers.has(peer)))

@@ -17,6 +17,7 @@ export type FaultKind =
   | 'logDamaged'
   | 'gap'
   | 'digestMismatch'
+  | 'digestBreak'
   | 'epoch'
   | 'myid'
   | 'maxBuffer'

@@ -82,6 +82,7 @@ export class Operator {
       ids: words.includes('--ids') ? optionOf(words, '--ids')!.split(',').map(Number) : this.all,
       at: at === undefined ? undefined : pointOf(at),
       epoch: epoch === undefined ? undefined : Number(epoch),
+      ignoresDigests: words.includes('--ignore-digests'),
       nowMs: Date.now(),
     });
     return out;
