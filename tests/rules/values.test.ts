@@ -38,6 +38,7 @@ const withoutGate: Readonly<Record<string, readonly string[]>> = {
     'core/acls/planned-acls',
     'core/trees/copy-access',
     'history/changes/own-rows',
+    'history/changes/undo-counters',
     'bulk/jobs/jobs',
     'core/redaction/recorded-acls',
     'entry/managed-clusters/session-test',
