@@ -17,6 +17,7 @@ import { membersSource, type TreeSource } from '@/lib/data/subtree/source';
 import type { TreeWalkOptions } from '@/lib/data/subtree/walk';
 import { openAcl, type Acl } from '@/lib/protocol/data';
 import { readBackupExtras } from '@/lib/services/bulk/transfer/backup-extras';
+import { nodeKindOf } from '@/lib/protocol/owners';
 import { digestId } from '@/lib/services/core/acls/digest';
 import { treeReader } from '@/lib/services/core/clusters/walk';
 import { notHidden } from '@/lib/services/core/redaction/gate';
@@ -25,6 +26,7 @@ import { setRecorder } from '@/lib/services/history/recorder/recorder';
 import { Random } from '../sim/random';
 import { callRoute, cluster, startServices, type ServicesHost } from '../support/console-host';
 import { MixedEnsemble } from '../support/ensemble-members';
+import { plan, run } from '../support/import-jobs';
 import { describeMatrix } from '../support/matrix';
 import { until } from '../support/wait';
 
@@ -213,6 +215,24 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
       ]);
     },
   );
+
+  test('a copy job that is planned from the recorder keeps TTLs and containers', async () => {
+    const { whole } = clusters;
+    await client.create('/kinds', null, openAcl, 'container');
+    await client.create('/kinds/ttl', null, openAcl, 'persistentWithTtl', 3_600_000);
+    const from = { cluster: whole.id, paths: ['/kinds'] };
+    const planned = await until('the plan is made from the recorder', async () => {
+      const view = await plan({ kind: 'copyTree', from, to: '/kinds-copy', into: false }, whole.id);
+      return view.source === 'recorder' ? view : undefined;
+    });
+    expect(await run(planned)).toMatchObject({ state: 'done' });
+    const copy = await copyOf(whole);
+    const kinds = [];
+    for await (const nodes of copy.walk(['/kinds-copy'], { kinds: true }))
+      kinds.push(...nodes.map(({ stat }) => nodeKindOf(stat!.ephemeralOwner).kind));
+    copy.close();
+    expect(kinds).toEqual(['container', 'ttl']);
+  });
 
   test('an opened copy has every earlier acknowledged write and no later write', async () => {
     for (let round = 0; round < 20; round += 1) {

@@ -84,7 +84,7 @@ class OldChildren {
     const kept = await this.keptOf(parents);
     for (const [path, why] of kept) this.keep(path, why);
     const old = parents.filter((path) => !kept.has(path));
-    for await (const nodes of this.tree.walk(old, { acl: true })) {
+    for await (const nodes of this.tree.walk(old, { acl: true, kinds: true })) {
       for (const node of nodes) {
         // Members may have changed the subtree between the two reads.
         if ((await this.reasonToKeep(node, node.place.parent === null)) === null)

@@ -124,7 +124,7 @@ async function planCopy(target: ClusterSettings, request: CopyRequest, plan: Pla
     return null;
   };
 
-  await plan.visit(source, [...roots.keys()], { acl: true }, async (node) => {
+  await plan.visit(source, [...roots.keys()], { acl: true, kinds: true }, async (node) => {
     plan.facts.read += 1;
     const copy = await copyOf(node);
     const parent = node.place.parent && copied.get(node.place.parent);
