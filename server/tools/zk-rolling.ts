@@ -39,6 +39,8 @@ async function main(): Promise<void> {
   });
   if (values.help) return print(usage);
   if (values.connect === undefined) throw new Error(usage);
+  if (values.exec?.trim() === '')
+    throw new Error('--exec is empty. Give a command, or leave the option out.');
   const waitSeconds = secondsOf('--wait', values.wait);
   const graceSeconds = secondsOf('--grace', values.grace);
   const connection = parseConnectionString(values.connect);

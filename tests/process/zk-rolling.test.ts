@@ -49,6 +49,12 @@ test('followers are replaced before the leader', async () => {
   expect(requests().map(([, , role]) => role)).toEqual(['follower', 'follower', 'leader']);
 });
 
+test('an empty command is refused', async () => {
+  start('--exec', '');
+  expect(await rolling.exited).toBe(1);
+  expect(rolling.output()).toContain('--exec is empty.');
+});
+
 test('a command that fails stops the run at the first member', async () => {
   start('--exec', 'exit 3', '--json');
   expect(await rolling.exited).toBe(1);

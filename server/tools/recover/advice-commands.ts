@@ -33,26 +33,28 @@ export function asCopied(member: MemberReport): MemberReport {
   return { ...member, snapDir: copied(member.snapDir), logDir: copied(member.logDir) };
 }
 
-/** `mkdir` refuses an existing folder, so that a second run cannot overwrite the first copy. */
+/** A copy gets its name when it is complete. So the command can be repeated, and never overwrites a complete copy. */
 export function copyCommands(member: MemberReport): string[] {
   const isFull = hasFault(member, 'diskFull');
   return member.folders.map((folder, at) => {
     const name = `${member.myid ?? 'member'}-${at === 0 ? 'data' : 'logs'}-${stampFor(member)}`;
     const target = isFull ? `"\${OTHER_DISK:?}"/${name}` : shellLine([copyOf(member, folder)]);
-    return onHost(member, `mkdir ${target} && ${shellLine(['cp', '-pR', `${folder}/.`])} ${target}`);
+    const copy = `${shellLine(['cp', '-pR', `${folder}/.`])} "$to.part" && mv "$to.part" "$to"`;
+    return onHost(member, `to=${target}; [ -d "$to" ] || { ${copy}; }`);
   });
 }
 
-const moveParts = (member: MemberReport): string[] =>
-  member.folders
-    .filter(isServersFolder)
-    .map(
-      (folder) =>
-        `${shellLine(['mv', folder, `${folder}.${stampFor(member)}`])} && ${shellLine(['mkdir', folder])}`,
-    );
+/** `mkdir` refuses the name at a second run, which would move the new data away. */
+function moveParts(member: MemberReport, folders: readonly string[]): string[] {
+  return folders.filter(isServersFolder).map((folder) => {
+    const create = member.folders.includes(folder) ? '' : 'mkdir -p "$dir" && ';
+    const aside = `"$dir.${stampFor(member)}"`;
+    return `dir=${shellLine([folder])} && ${create}mkdir ${aside} && rmdir ${aside} && mv "$dir" ${aside} && mkdir "$dir"`;
+  });
+}
 
 export const moveCommands = (member: MemberReport): string[] =>
-  moveParts(member).map((command) => onHost(member, command));
+  moveParts(member, member.folders).map((command) => onHost(member, command));
 
 /** Nothing is moved unless the new data can be read. An existing myid stays, because it may be a link to a file of root's. */
 export function installCommands(member: MemberReport, out: string): string[] {
@@ -62,8 +64,7 @@ export function installCommands(member: MemberReport, out: string): string[] {
   const dataDir = path.dirname(snapDir);
   const parts = [
     `cat ${built}/version-2/* >/dev/null`,
-    ...moveParts(member),
-    ...(member.folders.includes(snapDir) ? [] : [shellLine(['mkdir', '-p', snapDir])]),
+    ...moveParts(member, [...new Set([snapDir, ...member.folders])]),
     shellLine(['cp', '-R', `${built}/version-2`, ...(myid === null ? [`${built}/myid`] : []), dataDir]),
   ];
   return [onHost(member, parts.join(' &&\n'))];

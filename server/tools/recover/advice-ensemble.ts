@@ -122,7 +122,14 @@ export class Ensemble {
 
   /** The client addresses of the voters, or null if one is unknown. */
   addressesWithout(without: readonly MemberReport[]): string | null {
-    const others = this.configured.filter(({ id }) => !without.some(({ myid }) => myid === id));
+    const withPort = (voter: MemberReport['voters'][number]) => {
+      const port = this.members.find(({ myid }) => myid === voter.id)?.clientPort ?? null;
+      return {
+        ...voter,
+        client: voter.client ?? (port === null ? null : voter.peer.replace(/\d+:\d+$/, String(port))),
+      };
+    };
+    const others = this.configured.filter(({ id }) => !without.some(({ myid }) => myid === id)).map(withPort);
     const isKnown =
       others.every(({ client }) => client !== null) && without.every(({ myid }) => myid !== null);
     return others.length > 0 && isKnown ? others.map(({ client }) => client).join(',') : null;

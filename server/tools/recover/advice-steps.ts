@@ -12,6 +12,7 @@ import {
   verifyCommand,
 } from './advice-commands';
 import type { Ensemble } from './advice-ensemble';
+import { isBlank } from './dropped-writes';
 import { isLost, names } from './advice-warnings';
 import { hasData, hasFault, labelOf, type MemberReport } from './inspect-report';
 
@@ -133,6 +134,24 @@ export class Steps {
     return steps;
   }
 
+  /** Files that the operator may have forgotten. `isBuilding`: data is about to be given up. */
+  inspectMore(isBuilding: boolean): Step[] {
+    const { members, all } = this.ensemble;
+    const withoutLogs = members.filter(({ mayHaveLogDir }) => mayHaveLogDir);
+    const isGiven = (folder: string): boolean => all.some(({ snapDir }) => snapDir === folder);
+    const emptied = members.filter((one) => isBuilding && (isLost(one) || isBlank(one)));
+    const aside = emptied.flatMap(({ asideFolders }) =>
+      asideFolders.filter((one) => !isGiven(one)).slice(-3),
+    );
+    const texts = [
+      withoutLogs.length > 0 &&
+        `Check zoo.cfg for a dataLogDir of ${names(withoutLogs)}. If there is one, the steps below are wrong: inspect again with --log-dir.`,
+      aside.length > 0 &&
+        `These folders were moved aside or copied, and may have newer data: ${aside.join(', ')}. Add them to this command, each with its --log-dir if the logs are separate, and follow that advice instead.`,
+    ];
+    return texts.flatMap((text) => (text === false ? [] : this.step('inspect', [], text)));
+  }
+
   inspectOthers(): Step {
     const { configured, voters, size } = this.ensemble;
     const covered =
@@ -223,7 +242,8 @@ export class Steps {
 
   /** `kept` is the member whose data the ensemble must have afterwards. */
   verify(kept: MemberReport | null): Step {
-    const member = kept !== null && this.hasCopy(kept) && kept.faults.length === 0 ? kept : null;
+    const member =
+      kept !== null && this.hasCopy(kept) && kept.faults.length === 0 && !kept.mayHaveLogDir ? kept : null;
     const command = verifyCommand(this.ensemble, [], member && asCopied(member));
     const text = `Check that all members serve the same data${member ? `, and that it includes the copy of ${labelOf(member)}` : ''}.`;
     return this.step('verify', member ? [member] : [], text, command);

@@ -1,8 +1,9 @@
 import { formatList } from '@/lib/base/format';
 import { groupBy } from '@/lib/base/group-by';
+import { epochOf } from '@/lib/protocol/zxid';
 import { counted } from '../data/progress';
 import { isUsable, type Ensemble } from './advice-ensemble';
-import type { DroppedWrites } from './dropped-writes';
+import { hasTransaction, type DroppedWrites } from './dropped-writes';
 import { conflictOf } from './inspect-newest';
 import { hasFault, labelOf, type MemberReport } from './inspect-report';
 
@@ -65,11 +66,17 @@ function newestWarnings({ all, members, broken }: Ensemble, newest: MemberReport
       `${labelOf(newest)} has far fewer znodes than ${labelOf(larger)}. If you did not expect that, build from the larger folder.`,
     );
   const last = BigInt(newest.lastZxid);
+  const reached = Math.max(newest.currentEpoch ?? 0, epochOf(last));
+  const later = broken.filter((one) => !newest.isRecorder && (one.currentEpoch ?? 0) > reached);
+  if (later.length > 0)
+    warnings.push(
+      `${names(later)} served in an epoch that ${labelOf(newest)} has not seen. It lacks any writes from that time, so look for them in the console's recorder or a backup first.`,
+    );
   for (const one of all) {
     const isUnreadable = BigInt(one.seenZxid) > BigInt(one.lastZxid) || one.isPartial;
-    if (isUnreadable && BigInt(one.seenZxid) > last)
+    if (isUnreadable && hasTransaction(newest, BigInt(one.seenZxid)) === false)
       warnings.push(
-        `${labelOf(one)} had writes up to at least ${one.seenZxid}, but no given folder can restore a tree after ${newest.lastZxid}. Another member or the recorder may have them.`,
+        `${labelOf(one)} had writes up to at least ${one.seenZxid}, which ${labelOf(newest)} lacks, and cannot restore them alone. Keep its copy. Another member or the recorder may have them. Or copy its intact later logs and the files of an intact member into one new folder, and try zkData recover build --dry-run on that.`,
       );
     else if (one.history === null && BigInt(one.lastZxid) > last && !one.isPartial)
       warnings.push(

@@ -28,6 +28,8 @@ const epochEnd = z.object({
 });
 export type EpochEnd = z.infer<typeof epochEnd>;
 
+const loggedWrites = z.array(z.object({ path: z.string().startsWith('/'), zxid: zxidText })).max(1_000);
+
 export const historyFacts = z.object({
   /** In ascending order. */
   epochEnds: z.array(epochEnd),
@@ -40,6 +42,8 @@ export const historyFacts = z.object({
   /** The znodes that changed last, and their ancestors. */
   witnesses: z.array(witness).max(1_000),
   /** The last deletions. */
-  deleted: z.array(z.object({ path: z.string().startsWith('/'), zxid: zxidText })).max(1_000),
+  deleted: loggedWrites,
+  /** The last creates and updates in logs that cannot be applied. */
+  unreachable: loggedWrites,
 });
 export type HistoryFacts = z.infer<typeof historyFacts>;

@@ -1,3 +1,4 @@
+import { groupBy } from '@/lib/base/group-by';
 import type { StartOrder } from '@/lib/data/recovery/election';
 import { counted } from '../data/progress';
 import { stampOf, verifyCommand } from './advice-commands';
@@ -48,7 +49,12 @@ class Planner {
     return {
       action,
       warnings: [...inputWarnings(this.ensemble.all), ...warnings],
-      steps: [...this.steps.copy(), ...this.steps.fixes(), ...steps],
+      steps: [
+        ...this.steps.copy(),
+        ...this.steps.fixes(),
+        ...this.steps.inspectMore(action !== 'start' && action !== 'resync'),
+        ...steps,
+      ],
     };
   }
 
@@ -93,7 +99,7 @@ class Planner {
   private choose(sources: readonly MemberReport[]): Plan {
     const { steps, ensemble } = this;
     const text =
-      'Do not start these members together: one side would lose its writes. Check the paths, and whether members that had lost their data elected a leader of their own. Then choose the data to keep, and run one of the builds below. zoodeck open shows a folder, and can export what only the other side has.';
+      'Do not start these members together: one side would lose its writes. Check the paths, and whether members that had lost their data elected a leader of their own. Then choose the data to keep, and run one of the builds below. To choose again, remove its output first. zoodeck open shows a folder, and can export what only the other side has.';
     const builds = sources.map((one) => ({
       ...steps.build(one, `To keep the data of ${labelOf(one)} (${summaryOf(one)}), build from it.`),
       when: 'chosen' as const,
@@ -107,28 +113,35 @@ class Planner {
         steps.step('choose', sources, text),
         stop,
         ...builds,
+        ...this.earlierTrees().map((one) => ({ ...one, when: 'chosen' as const })),
         steps.install(),
         steps.verify(null),
       ],
     };
   }
 
+  /** One build for each tree that another one has replaced. */
+  private earlierTrees(): Step[] {
+    const trees = this.ensemble.all.flatMap((one) =>
+      one.earlierTrees.slice(-1).map((tree) => ({ one, ...tree })),
+    );
+    return [...groupBy(trees, ({ zxid, znodes }) => `${zxid} ${znodes}`).values()].map(([tree]) => {
+      const { one, zxid, znodes } = tree!;
+      const text = `Only if you need the earlier tree with ${counted(znodes, 'znode')}: stop every member, and build new folders from ${labelOf(one)} at ${zxid}. That gives up all later writes.`;
+      return this.steps.build(one, text, zxid);
+    });
+  }
+
   /** Data that the plan gives up, although the operator may want it. */
   private alternatives(newest: MemberReport, dropped: readonly DroppedWrites[]): Step[] {
-    const { steps, ensemble } = this;
-    const instead = 'stop every member, and build new folders';
+    const { steps } = this;
     const builds = dropped.map(({ member }) =>
       steps.build(
         member,
-        `Only if the others lost files, or were restored from a backup: ${instead} from ${labelOf(member)}. That gives up what they have written since.`,
+        `Only if the others lost files, or were restored from a backup: stop every member, and build new folders from ${labelOf(member)}. That gives up what they have written since.`,
       ),
     );
-    for (const one of ensemble.all)
-      for (const { zxid, znodes } of one.earlierTrees.slice(-1)) {
-        const text = `Only if you need the earlier tree with ${counted(znodes, 'znode')}: ${instead} from ${labelOf(one)} at ${zxid}. That gives up all later writes.`;
-        if (!builds.some(({ commands }) => commands[0]!.includes(`--at ${zxid} `)))
-          builds.push(steps.build(one, text, zxid));
-      }
+    builds.push(...this.earlierTrees());
     if (hasEmptyTree(newest))
       builds.push(
         steps.buildFromElsewhere(
@@ -139,7 +152,14 @@ class Planner {
     if (builds.length === 0) return [];
     const install = steps.install();
     const text = `Only after such a build, and instead of the steps below: ${install.text.replace(/^I/, 'i')}`;
-    return [...builds, { ...install, text }].map((one) => ({ ...one, when: 'chosen' }));
+    return [
+      ...builds,
+      { ...install, text },
+      {
+        ...steps.verify(null),
+        text: 'After that installation, check that all members serve the same data. You are then done.',
+      },
+    ].map((one) => ({ ...one, when: 'chosen' }));
   }
 
   /** The steps after which every member has the data of `newest`. */
@@ -193,7 +213,7 @@ class Planner {
     if (order.kind === 'any' && broken.length === 0) {
       const reason = hasEmptyTree(newest)
         ? 'Only if the tree is meant to be empty:'
-        : 'No folder has to be replaced, and whichever member leads has every write.';
+        : 'No folder has to be replaced, and whichever member leads has the newest data.';
       return steps.start(intact, `${reason} Start those of these members that are stopped.${assumption}`);
     }
     const first = order.kind === 'any' ? ensemble.intactVoters : order.first;
@@ -206,7 +226,7 @@ class Planner {
     return [
       steps.stop(
         waiting,
-        `Stop ${stopped}, and prevent automatic restarts. Only the members of the next step may vote.`,
+        `Make sure that ${stopped} cannot run, not even by an automatic restart. Only the members of the next step may vote.`,
       ),
       ...steps.start(
         first,

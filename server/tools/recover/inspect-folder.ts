@@ -3,7 +3,7 @@ import os from 'node:os';
 import path from 'node:path';
 
 import { earlierSpansFolder } from '@/lib/data/history/spans';
-import { epochOf, formatZxid, parseZxid } from '@/lib/protocol/zxid';
+import { epochOf, formatZxid, parseZxid, zxidCounter } from '@/lib/protocol/zxid';
 import { imageAt } from '@/server/recorder/images';
 import { earlierTreeText, findEarlierTrees } from '@/server/recover/earlier-trees';
 import { namesIn } from '@/server/source/data-files';
@@ -19,7 +19,13 @@ import { accessFindings, deniedIn } from './inspect-access';
 import { loadFolder } from './inspect-data';
 import { defaultMaxBuffer, FileCheck } from './inspect-files';
 import { historyOf } from './inspect-history';
-import { existingFolders, membership, type MemberFiles, type MemberSettings } from './inspect-location';
+import {
+  asideFoldersOf,
+  existingFolders,
+  membership,
+  type MemberFiles,
+  type MemberSettings,
+} from './inspect-location';
 import { incomingFiles, layoutFindings, memberFilesOf } from './inspect-repairs';
 import { faultFields, reportWith, servers, type Fault, type MemberReport } from './inspect-report';
 import { UnreadError, withUnpacked } from './inspect-unpack';
@@ -185,6 +191,14 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
     logDir: files.logDir,
     folders: existingFolders(files),
     logs: files.logs.length,
+    mayHaveLogDir:
+      files.snapshots.length > 0 &&
+      files.logs.length === 0 &&
+      files.logDir === files.snapDir &&
+      settings.isConfigured !== true &&
+      (lastZxid === 0n || zxidCounter(lastZxid) !== 0n),
+    asideFolders: asideFoldersOf(files),
+    clientPort: settings.clientPort,
     voters,
     observerIds,
     earlierTrees: (earlier?.trees ?? []).map((one) => ({
@@ -192,7 +206,7 @@ async function inspectFiles(folder: string, settings: MemberSettings, layout: La
       at: one.atMs === null ? null : new Date(one.atMs).toISOString(),
       znodes: one.znodes,
     })),
-    history: loaded && found && (await historyOf(found.files, loaded.database.tree, lastZxid)),
+    history: loaded && found && (await historyOf(found, loaded.database.tree, lastZxid)),
     marks: { ...tree.marks, ...check.marks },
     topLevel: isPartial ? null : tree.topLevel,
   });

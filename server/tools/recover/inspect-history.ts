@@ -2,14 +2,14 @@ import fs from 'node:fs';
 import { JuteError } from '@/lib/jute/error';
 import { ops } from '@/lib/protocol/ops';
 import { epochOf, formatZxid, zxidCounter } from '@/lib/protocol/zxid';
-import { latest } from '@/server/recover/survey';
+import { latest, type Survey } from '@/server/recover/survey';
 import { searchLog } from '@/server/source/log-search';
-import type { ServerFiles } from '@/server/source/source';
 import { findUncertainEnds } from '@/server/source/uncertain-ends';
 import type { DataFile } from '@/server/storage/files';
 import type { DataTree } from '@/server/tree/data-tree';
 import { isCreateType, readTxn, type Txn } from '@/server/tree/txn';
 import type { EpochEnd, HistoryFacts } from './history-facts';
+import { unreachableWrites } from './inspect-unreachable';
 import { isWitnessPath, treeStamps, witnessesOf } from './inspect-witnesses';
 
 /** Reads where a folder's epochs end, and what it changed last. */
@@ -100,7 +100,11 @@ function epochEndsOf(runs: readonly Run[], snapshots: readonly bigint[], stamps:
   });
 }
 
-export async function historyOf(files: ServerFiles, tree: DataTree, lastZxid: bigint): Promise<HistoryFacts> {
+export async function historyOf(
+  { files, endZxid }: Survey,
+  tree: DataTree,
+  lastZxid: bigint,
+): Promise<HistoryFacts> {
   const { scans, runs } = scanLogs(files.logs, lastZxid);
   const isUnlogged = (zxid: bigint): boolean =>
     zxidCounter(zxid) !== 0n && !runs.some(({ from, to }) => from <= zxid && zxid <= to);
@@ -129,5 +133,6 @@ export async function historyOf(files: ServerFiles, tree: DataTree, lastZxid: bi
     isFuzzy: latest(byEpoch) > lastZxid,
     witnesses: witnessesOf(tree, [...changed, ...scans.flatMap((scan) => scan.aclChanges).slice(-recentMax)]),
     deleted: deleted.map(({ path, zxid }) => ({ path, zxid: formatZxid(zxid) })),
+    unreachable: endZxid > lastZxid ? unreachableWrites(files.logs, lastZxid) : [],
   };
 }

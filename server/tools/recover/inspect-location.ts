@@ -3,6 +3,7 @@ import path from 'node:path';
 import { parseProperties } from '@/lib/base/properties';
 import { readTextFile } from '@/lib/store/files/text-file';
 import { findDataFolder } from '@/server/config/data-folder';
+import { hasNamesOf, namesIn } from '@/server/source/data-files';
 import { configuredMembers, type ListedMember } from '@/server/source/members';
 import type { GivenFolders } from '@/server/source/places';
 import type { DataFile, Folders } from '@/server/storage/files';
@@ -14,6 +15,7 @@ export interface MemberSettings extends GivenFolders {
   readonly maxBuffer: number | undefined;
   /** Apache ignores jute.maxbuffer in zoo.cfg. */
   readonly isMaxBufferInZooCfg?: boolean;
+  readonly clientPort?: number | undefined;
   readonly voters: MemberReport['voters'];
   readonly observerIds?: MemberReport['observerIds'];
 }
@@ -30,6 +32,19 @@ export interface MemberFiles extends Folders {
 export const existingFolders = ({ snapDir, logDir }: Folders): string[] =>
   [...new Set([snapDir, logDir])].filter((folder) => fs.existsSync(folder));
 
+/** Copies, and folders that were moved aside, as the steps of a recovery leave them. */
+export function asideFoldersOf({ snapDir }: Folders): string[] {
+  const dataDir = path.dirname(snapDir);
+  try {
+    const folders = namesIn(dataDir).filter((name) => name.startsWith('version-2.'));
+    const others = folders.map((name) => path.join(dataDir, name)).filter((folder) => folder !== snapDir);
+    return others.filter((folder) => hasNamesOf(folder, 'snapshot') || hasNamesOf(folder, 'log')).sort();
+  } catch {
+    // The member's own folder can be read without these.
+    return [];
+  }
+}
+
 export function membership(members: readonly ListedMember[]): Pick<MemberReport, 'voters' | 'observerIds'> {
   return {
     voters: members.flatMap(({ isObserver, ...voter }) => (isObserver ? [] : [voter])),
@@ -39,7 +54,7 @@ export function membership(members: readonly ListedMember[]): Pick<MemberReport,
 
 const textOrEmpty = (file: string): string => (fs.existsSync(file) ? readTextFile(file) : '');
 
-function byteCount(text: string | undefined): number | undefined {
+function positiveInteger(text: string | undefined): number | undefined {
   const count = Number(text);
   return Number.isSafeInteger(count) && count > 0 ? count : undefined;
 }
@@ -50,14 +65,15 @@ export function settingsIn(text: string, file: string): MemberSettings | null {
   if (dataDir === undefined) return null;
   const properties = parseProperties(text);
   const javaEnv = textOrEmpty(path.join(path.dirname(file), 'java.env'));
-  const flag = byteCount([...javaEnv.matchAll(/^[^#\n]*-Djute\.maxbuffer=(\w+)/gm)].at(-1)?.[1]);
-  const key = byteCount(properties.get('jute.maxbuffer'));
+  const flag = positiveInteger([...javaEnv.matchAll(/^[^#\n]*-Djute\.maxbuffer=(\w+)/gm)].at(-1)?.[1]);
+  const key = positiveInteger(properties.get('jute.maxbuffer'));
   return {
     dataDir,
     dataLogDir: findDataFolder(text, 'dataLogDir')?.path,
     maxBuffer: flag ?? key,
     isMaxBufferInZooCfg: flag === undefined && key !== undefined,
     isConfigured: true,
+    clientPort: positiveInteger(properties.get('clientPort')),
     ...membership(configuredMembers(text, file)),
   };
 }

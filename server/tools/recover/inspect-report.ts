@@ -92,6 +92,11 @@ const memberReport = z.object({
   /** Those of the two folders that exist. */
   folders: z.array(absolutePath).default([]),
   logs: optional(z.int()),
+  /** There are snapshots but no logs, and no zoo.cfg rules out a separate dataLogDir. */
+  mayHaveLogDir: z.boolean().default(false),
+  /** The `version-2.*` folders with data beside the member's own. */
+  asideFolders: z.array(absolutePath).default([]),
+  clientPort: optional(z.int()),
   /** From zoo.cfg, or else as stored in the tree. */
   voters: z.array(z.object({ id: serverId, peer: z.string(), client: z.string().nullable() })).default([]),
   /** Null if no tree can be read, and in reports of earlier releases. */

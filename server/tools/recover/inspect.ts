@@ -120,6 +120,9 @@ function memberLines(member: MemberReport): string[] {
   return [
     `${labelOf(member)}: ${state}`,
     ...(member.folder.endsWith('.cfg') ? member.folders.map((folder) => `  ${folder}`) : []),
+    ...(member.report !== null && member.inspectedAt !== null
+      ? [`  inspected at ${member.inspectedAt}`]
+      : []),
     `  ${identity.join(', ')}`,
     ...(hasData(member) ? [`  ${data.join(', ')}`] : []),
     ...problems,

@@ -1,8 +1,8 @@
 import type { Stat } from '@/lib/protocol/data';
-import { parentPath } from '@/lib/protocol/path';
+import { ancestorPaths, parentPath } from '@/lib/protocol/path';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { isBlank, lastChangeOf } from './dropped-writes';
-import type { Witness } from './history-facts';
+import type { HistoryFacts, Witness } from './history-facts';
 import { hasData, type MemberReport } from './inspect-report';
 import type { TreeReader } from './verify-trees';
 
@@ -13,6 +13,8 @@ export interface Inclusion {
   readonly verdict: 'included' | 'missing' | 'unknown';
   /** What is missing, or why that is unknown. */
   readonly reasons: readonly string[];
+  /** Nothing proves that the member's last writes were committed. */
+  readonly mayBeUnacknowledged?: boolean;
 }
 
 const reasonsMax = 5;
@@ -33,7 +35,7 @@ function olderAspect(witness: Witness, stat: Stat): string | null {
   if (isBehind(stat.aversion, witness.aversion)) return `${witness.path} has an older ACL`;
   // The cversion on the wire counts creates twice.
   if (isBehind(createsOf(stat) * 2, witness.creates * 2))
-    return `${witness.path} has had ${createsOf(stat)} children instead of ${witness.creates}`;
+    return `${witness.path} lacks ${witness.creates - createsOf(stat)} of ${witness.creates} creations of children`;
   if (isBehind(deletesOf(stat) * 2, witness.deletes * 2))
     return `${witness.path} lacks deletions of children`;
   return null;
@@ -77,22 +79,48 @@ function missingIn({ history, lastZxid, isPartial }: MemberReport, stats: Stats)
   return reasons;
 }
 
+/** A znode that has the write shows it in its mzxid. One that was deleted since shows in an ancestor's pzxid. */
+function missingAfterDamage({ unreachable }: HistoryFacts, stats: Stats): string[] {
+  return unreachable.flatMap(({ path, zxid }) => {
+    const nearest = [...ancestorPaths(path), path].findLast((one) => stats.get(one) !== null) ?? '/';
+    const last = stats.get(nearest)?.[nearest === path ? 'mzxid' : 'pzxid'];
+    return last !== undefined && last < BigInt(zxid)
+      ? `${path} lacks the write ${zxid}, which is in a log after the damage`
+      : [];
+  });
+}
+
 export async function inclusionOf(member: MemberReport, reader: TreeReader): Promise<Inclusion> {
   const { history } = member;
-  if (!hasData(member) || isBlank(member)) return { verdict: 'included', reasons: [] };
+  if (member.mayHaveLogDir)
+    return {
+      verdict: 'unknown',
+      reasons: [
+        "no transaction logs were found; pass its dataLogDir with --log-dir, or name the member's zoo.cfg",
+      ],
+    };
+  if ((!hasData(member) || isBlank(member)) && !history?.unreachable.length)
+    return { verdict: 'included', reasons: [] };
   if (history === null) return { verdict: 'unknown', reasons: ['the report is from an earlier release'] };
   const zxid = await reader.sync();
-  const paths = [...new Set([...history.witnesses, ...history.deleted].map(({ path }) => path))];
+  const later = history.unreachable.flatMap(({ path }) => [...ancestorPaths(path), path]);
+  const paths = [
+    ...new Set([...[...history.witnesses, ...history.deleted].map(({ path }) => path), ...later]),
+  ];
   const replies = await reader.read('exists', paths);
   const stats: Stats = new Map(
     replies.flatMap((reply, at): [string, Stat | null][] =>
       typeof reply !== 'string' ? [[paths[at]!, reply.stat]] : reply === 'NONODE' ? [[paths[at]!, null]] : [],
     ),
   );
-  const change = lastChangeOf(member);
+  const change = BigInt(history.unreachable.at(-1)?.zxid ?? lastChangeOf(member));
   const behind = zxid < change ? [`their zxid ${formatZxid(zxid)} is below ${formatZxid(change)}`] : [];
-  const reasons = [...behind, ...missingIn(member, stats)].slice(0, reasonsMax);
-  if (reasons.length > 0) return { verdict: 'missing', reasons };
+  const reasons = [...behind, ...missingIn(member, stats), ...missingAfterDamage(history, stats)].slice(
+    0,
+    reasonsMax,
+  );
+  const mayBeUnacknowledged = change > BigInt(history.committedZxid) && zxid > change;
+  if (reasons.length > 0) return { verdict: 'missing', reasons, mayBeUnacknowledged };
   if (stats.size < paths.length)
     return {
       verdict: 'unknown',

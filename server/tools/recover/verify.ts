@@ -131,14 +131,17 @@ async function compareTrees(
   }
 }
 
-function inclusionProblem({ folder, verdict, reasons }: FolderCheck): string[] {
+function inclusionProblem({ folder, verdict, reasons, mayBeUnacknowledged }: FolderCheck): string[] {
   if (verdict === 'included') return [];
   const finding =
     verdict === 'missing'
       ? `The serving members lack data of ${folder}`
       : `It is not known whether the serving members have the data of ${folder}`;
+  const doubt = mayBeUnacknowledged
+    ? ' If it was the leader when it lost its quorum, its last writes may never have been acknowledged.'
+    : '';
   return [
-    `${finding}: ${reasons.join('; ')}. Keep that folder, and do not start a member with it: the member would drop what they lack. Inspect all members together with zkData recover inspect.`,
+    `${finding}: ${reasons.join('; ')}.${doubt} Keep that folder, and do not start a member with it yet. Inspect all members together with zkData recover inspect. They may keep running.`,
   ];
 }
 
@@ -172,8 +175,8 @@ async function stoppedMembers({ against = [], logDir = [] }: VerifyOptions): Pro
 function folderWarnings(member: MemberReport): string[] {
   if (hasFault(member, 'noData')) return [`${labelOf(member)} has no data to compare.`];
   if (BigInt(member.seenZxid) > BigInt(member.lastZxid) || member.isPartial)
-    return [`${labelOf(member)} is damaged, and was compared only as far as it can be read.`];
-  return member.logs === 0
+    return [`${labelOf(member)} is damaged, and was compared only as far as it can be read. Keep its copy.`];
+  return member.logs === 0 && !member.mayHaveLogDir
     ? [
         `No transaction logs were found for ${labelOf(member)}. If it has a dataLogDir, pass it with --log-dir.`,
       ]
@@ -284,7 +287,7 @@ function verificationLines(result: Verification): string[] {
     ...(digest?.isSame === true ? [`The digests of the whole trees are the same at ${digest.zxid}.`] : []),
     ...against
       .filter(({ verdict }) => verdict === 'included')
-      .map(({ folder }) => `No write of ${folder} was found missing.`),
+      .map(({ folder }) => `No write that can be read in ${folder} was found missing.`),
     verdictOf(result),
   ].map(printable);
 }

@@ -138,7 +138,11 @@ test.each([
   gzip(logsOf(scene).at(-1)!, file);
   fs.writeFileSync(file, damage(fs.readFileSync(file)));
   const result = await inspect([scene.config, other.config]);
-  expect(result).toMatchObject({ action: 'check', newest: null, steps: [{ kind: 'inspect' }] });
+  expect(result).toMatchObject({
+    action: 'check',
+    newest: null,
+    steps: [{ kind: 'copy' }, { kind: 'inspect' }],
+  });
   expect(inspectionLines(result).join('\n')).toContain(
     `cannot be read\n  Problem: ${file} cannot be unpacked`,
   );

@@ -5,6 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { formatZxid } from '@/lib/protocol/zxid';
 import { build } from '@/server/recover/build';
 import { lockFolder } from '@/server/storage/lock';
+import { stampOf } from '@/server/tools/recover/advice-commands';
 import { inspect, inspectionLines, inspectionOf } from '@/server/tools/recover/inspect';
 import { Random } from '@/tests/sim/random';
 import { MemberFolder } from '../source/histories';
@@ -280,7 +281,12 @@ describe('the next step', () => {
       'resync 1',
       'verify 0',
     ]);
-    execFileSync('sh', ['-ec', ['copy', 'resync'].flatMap((kind) => commandsOf(result, kind)).join('\n')]);
+    // An interrupted copy is completed, and a complete one is never overwritten.
+    fs.mkdirSync(`${members[1]!.folder}.copy-${stampOf(result.members[1]!.inspectedAt!)}.part`);
+    execFileSync('sh', [
+      '-ec',
+      ['copy', 'resync', 'copy'].flatMap((kind) => commandsOf(result, kind)).join('\n'),
+    ]);
     const [, ...folders] = fs.readdirSync(members[1]!.dataDir).sort();
     expect(folders.map((name) => fs.readdirSync(path.join(members[1]!.dataDir, name)))).toEqual([
       [],
@@ -307,6 +313,8 @@ describe('the next step', () => {
       nowMs: Date.now(),
     });
     execFileSync('sh', ['-ec', installs.join('\n')], { cwd });
+    for (const install of installs)
+      expect(() => execFileSync('sh', ['-ec', install], { cwd, stdio: 'pipe' })).toThrow('File exists');
     const after = await inspectAll(members);
     expect([after.action, ...after.members.flatMap(({ faults }) => faults)]).toEqual(['start']);
   });
@@ -340,6 +348,59 @@ describe('the next step', () => {
       const { action, steps } = inspectionOf([{ ...first!, loads: false, ...change }, ...others]);
       expect([action, ...steps.map(({ kind }) => kind)]).toEqual(['check', 'copy', 'inspect']);
     }
+  });
+
+  test('names folders that were moved aside before it gives up their data', async () => {
+    const members = await ensemble([8, 8, 5]);
+    for (const { folder } of members.slice(0, 2)) fs.renameSync(folder, `${folder}.1`);
+    const { steps } = await inspectAll(members);
+    expect(steps[1]).toMatchObject({
+      kind: 'inspect',
+      text: expect.stringContaining(`${members[1]!.folder}.1`),
+    });
+    const again = await inspect([...members.map(({ dataDir }) => dataDir), `${members[1]!.folder}.1`]);
+    expect(commandsOf(again, 'build')).toEqual([expect.stringContaining(`build ${members[1]!.folder}.1 `)]);
+  });
+
+  test('warns if damaged members have seen a later epoch than the source', async () => {
+    const members = await ensemble([5, 5, 5]);
+    for (const member of members.slice(1)) addLog(setEpoch(member, 3), Buffer.alloc(0));
+    for (const { steps } of members.slice(1)) fs.rmSync(steps.at(-1)!.log);
+    expect((await inspectAll(members)).warnings.join()).toContain(
+      `an epoch that ${members[0]!.dataDir} has not seen`,
+    );
+  });
+
+  test('offers an earlier tree also among different histories', async () => {
+    const [member] = await ensemble([5]);
+    const [one, other] = (
+      await inspectAll([member!, new MemberFolder(temporaryFolder()).newEpoch().write(9)])
+    ).members;
+    const result = inspectionOf([
+      { ...one!, earlierTrees: [{ zxid: '0x12f', at: null, znodes: 300 }] },
+      other!,
+    ]);
+    expect([result.action, commandsOf(result, 'build').at(-1)]).toEqual([
+      'check',
+      expect.stringContaining('--at 0x12f'),
+    ]);
+  });
+
+  test("takes level members for one history, although one has a replaced tree's old logs", async () => {
+    const [first, ...others] = (await inspectAll(await ensemble([5, 5, 5]))).members;
+    const marks = Object.fromEntries(Object.keys(first!.marks).map((zxid) => [zxid, 1]));
+    expect(inspectionOf([{ ...first!, marks }, ...others]).action).toBe('start');
+  });
+
+  test("takes the members' addresses from their zoo.cfg", async () => {
+    const servers = [1, 2, 3]
+      .map((id) => `server.${id}=${id === 3 ? '[::1]' : `zk${id}`}:2888:3888\n`)
+      .join('');
+    const configs = (await ensemble([5, 5, 5])).map(({ dataDir }, at) => {
+      fs.writeFileSync(`${dataDir}.cfg`, `dataDir=${dataDir}\nclientPort=${2181 + at}\n${servers}`);
+      return `${dataDir}.cfg`;
+    });
+    expect(commandsOf(await inspect(configs), 'verify').join()).toContain('zk1:2181,zk2:2182,[::1]:2183');
   });
 
   test('builds for observers that were not inspected', async () => {

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { openAcl, type Stat } from '@/lib/protocol/data';
 import { parentPath } from '@/lib/protocol/path';
+import { adler32 } from '@/server/storage/adler32';
 import { inspect } from '@/server/tools/recover/inspect';
 import { verifyMembers } from '@/server/tools/recover/verify';
 import { compareMembers, type TreeReader } from '@/server/tools/recover/verify-trees';
@@ -203,6 +204,39 @@ describe('running members', () => {
     await client.delete('/app', -1);
     expect(await against(port, copy)).toMatchObject({ same: false, against: [{ verdict: 'unknown' }] });
     await expect(against(port, `${copy}-2`)).rejects.toThrow('does not exist');
+  });
+
+  test("looks for the writes after a folder's damage, and does not pass a folder without its logs", async () => {
+    const { port, dataDir } = await startServer();
+    const client = connectTo(port);
+    onTestFinished(() => void client.close());
+    for (const name of ['/first', '/damaged', '/last'])
+      await client.create(name, null, openAcl, 'persistent');
+    const copy = `${dataDir}/version-2.copy`;
+    fs.cpSync(`${dataDir}/version-2`, copy, { recursive: true });
+    const log = fs.readFileSync(`${copy}/log.1`);
+    const verdict = async () =>
+      (await verifyMembers(addressOf([port]), { ...options, against: [copy] })).against[0]!;
+    const damage = (bytes: Buffer) =>
+      fs.writeFileSync(
+        `${copy}/log.1`,
+        bytes.fill('x', bytes.indexOf('/damaged'), bytes.indexOf('/damaged') + 4),
+      );
+    damage(Buffer.from(log));
+    expect(await verdict()).toMatchObject({ verdict: 'included' });
+    // A write that the server never had, with the checksum that it needs.
+    const start = log.lastIndexOf('/last') - 36;
+    const end = start + log.readInt32BE(start - 4);
+    log.write('/lost', start + 36);
+    log.writeBigInt64BE(log.readBigInt64BE(start + 12) + 1n, start + 12);
+    log.writeUInt32BE(adler32(log, start, end), start - 8);
+    damage(log);
+    expect(await verdict()).toMatchObject({
+      verdict: 'missing',
+      reasons: [expect.stringMatching(/^\/lost lacks/)],
+    });
+    fs.rmSync(`${copy}/log.1`);
+    expect(await verdict()).toMatchObject({ verdict: 'unknown' });
   });
 
   test('standalone servers are not one ensemble', async () => {

@@ -163,6 +163,8 @@ export class Operator {
         if (kind === 'resync') await this.start(idsOf(step));
       } else if (kind === 'inspect') {
         if (when === 'notCompared') await stage.stop(this.running);
+        // This operator has not forgotten any folder.
+        if (/^(Check zoo.cfg|These folders)/.test(step.text)) continue;
         // Only some advice has a way on for an operator who cannot reach the other members.
         const canGoOn =
           when === 'always' && action !== 'check' && action !== 'restore' && choice === undefined;

@@ -8,9 +8,9 @@ import { formatZxid } from '@/lib/protocol/zxid';
 import type { Stat } from '@/lib/protocol/data';
 import { hiddenDigest } from '@/lib/protocol/acl';
 import type { ClusterSettings } from '@/lib/config/settings';
-import type { TreeSource } from '@/lib/data/subtree/source';
+import type { SourceWalkOptions, TreeSource } from '@/lib/data/subtree/source';
 import { TimeSlice } from '@/lib/data/subtree/time-slice';
-import type { TreeWalkOptions, WalkedZnode } from '@/lib/data/subtree/walk';
+import type { WalkedZnode } from '@/lib/data/subtree/walk';
 import { OpenTrees } from '@/lib/services/core/trees/open-trees';
 import { JournalForecast } from './journal-forecast';
 import {
@@ -116,7 +116,7 @@ export class PlanBuilder {
   async visit(
     cluster: ClusterSettings,
     roots: readonly string[],
-    options: TreeWalkOptions,
+    options: SourceWalkOptions,
     visit: (node: WalkedZnode) => void | Promise<void>,
   ): Promise<void> {
     const slice = new TimeSlice();
