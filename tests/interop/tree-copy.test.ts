@@ -216,16 +216,24 @@ describeMatrix(['zoodeck', 'apache'] as const, { long: ['zoodeck'] })('with a me
     },
   );
 
-  test('a copy job that is planned from the recorder keeps TTLs and containers', async () => {
+  test('a copy, and the undo of a deletion, keep TTLs and containers if they are planned from the recorder', async () => {
     const { whole } = clusters;
     await client.create('/kinds', null, openAcl, 'container');
     await client.create('/kinds/ttl', null, openAcl, 'persistentWithTtl', 3_600_000);
     const from = { cluster: whole.id, paths: ['/kinds'] };
-    const planned = await until('the plan is made from the recorder', async () => {
-      const view = await plan({ kind: 'copyTree', from, to: '/kinds-copy', into: false }, whole.id);
-      return view.source === 'recorder' ? view : undefined;
-    });
-    expect(await run(planned)).toMatchObject({ state: 'done' });
+    const runFromCopy = async (request: Parameters<typeof plan>[0]) => {
+      const planned = await until('the plan is made from the recorder', async () => {
+        const view = await plan(request, whole.id);
+        return view.source === 'recorder' ? view : undefined;
+      });
+      const done = await run(planned, 'kinds-copy');
+      expect(done).toMatchObject({ state: 'done' });
+      return done;
+    };
+    await runFromCopy({ kind: 'copyTree', from, to: '/kinds-copy', into: false });
+    const { id } = await runFromCopy({ kind: 'deleteTree', paths: ['/kinds-copy'] });
+    const undo = await plan({ kind: 'restore', job: id }, whole.id);
+    expect(await run(undo)).toMatchObject({ state: 'done', done: 2 });
     const copy = await copyOf(whole);
     const kinds = [];
     for await (const nodes of copy.walk(['/kinds-copy'], { kinds: true }))

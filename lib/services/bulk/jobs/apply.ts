@@ -15,6 +15,7 @@ import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import type { JournaledWrite } from '@/lib/services/core/clusters/journaled-writes';
 import { aclHash, imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import { isRecreated, lostRace } from '@/lib/services/core/journal/recreated';
+import { imageBefore } from './image-before';
 import type { JobItem, NewItem } from './job-items';
 import { checkPlannedWrite } from '@/lib/data/subtree/planned-write';
 import type { ReadWindow } from '@/lib/data/subtree/read-window';
@@ -139,7 +140,7 @@ function afterOf({ item, now, data }: PreparedItem, stat: ImageParts['stat']): N
   return imageOf({ stat, data: item.op === 'acl' ? (now?.data ?? null) : data, acl });
 }
 
-const beforeOf = ({ now }: PreparedItem): NodeImage | null => (now === null ? null : imageOf(now));
+const beforeOf = ({ item, now }: PreparedItem): NodeImage | null => now && imageBefore(item, now);
 
 function sent(one: PreparedItem, stat: Stat | null, place: JournaledWrite): AppliedItem {
   const before = beforeOf(one);

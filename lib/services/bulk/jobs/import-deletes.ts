@@ -32,25 +32,30 @@ export async function pruneTrees(
   const deletes = new TreeDeletes(cluster, acls, plan);
   const client = clusterSession(cluster).use();
   const isUnread = (at: string): boolean => !isExplicit && (!staging.isUnreadKnown || staging.isUnread(at));
-  await plan.visit(cluster, roots, { acl: true, skip: (path) => client.isSystem(path) }, async (node) => {
-    const { path, place, stat, acl, readable } = node;
-    const at = pathSuffix(target, path);
-    const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
-    const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
-    // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
-    const isLive = !isExplicit && stat !== null && isEphemeral(stat.ephemeralOwner);
-    if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
-      if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
-      return deletes.add(node);
-    }
-    deletes.keep(place);
-    acls.note(path, acl);
-    // Its children are missing from the plan, even though it is kept.
-    if (isKept && node.isTooWide !== true) return;
-    if (isLive) plan.skip(path, 'ephemeral');
-    else if (node.isTooWide === true) plan.skip(path, 'tooWide');
-    else if (!isUnread(at)) plan.skip(path, loss === 'aclHidden' ? loss : 'unreadable');
-    // Paths that the file lists as unread were already reported.
-    else if (!staging.isNamedUnread(at)) plan.skip(path, 'unread');
-  });
+  await plan.visit(
+    cluster,
+    roots,
+    { acl: true, kinds: true, skip: (path) => client.isSystem(path) },
+    async (node) => {
+      const { path, place, stat, acl, readable } = node;
+      const at = pathSuffix(target, path);
+      const loss = readable && (await acls.mayRead(path, acl)) ? aclLoss(acl) : 'unreadable';
+      const isKept = path === '/' || (!isExplicit && path === target) || staging.has(at);
+      // Files do not contain the ephemerals of live sessions, so a missing one is not a reason to delete it.
+      const isLive = !isExplicit && stat !== null && isEphemeral(stat.ephemeralOwner);
+      if (stat !== null && !isKept && loss === null && !isUnread(at) && !isLive) {
+        if (isEphemeral(stat.ephemeralOwner)) plan.noteEphemeral(path, stat.ephemeralOwner);
+        return deletes.add(node);
+      }
+      deletes.keep(place);
+      acls.note(path, acl);
+      // Its children are missing from the plan, even though it is kept.
+      if (isKept && node.isTooWide !== true) return;
+      if (isLive) plan.skip(path, 'ephemeral');
+      else if (node.isTooWide === true) plan.skip(path, 'tooWide');
+      else if (!isUnread(at)) plan.skip(path, loss === 'aclHidden' ? loss : 'unreadable');
+      // Paths that the file lists as unread were already reported.
+      else if (!staging.isNamedUnread(at)) plan.skip(path, 'unread');
+    },
+  );
 }

@@ -46,7 +46,7 @@ export interface ItemArgs {
   readonly acl?: readonly AclEntry[];
   /** The bytes of other or older values that running this item reads. Set if that is a lot. */
   readonly reads?: number;
-  /** The kind of znode to create. The default is persistent. */
+  /** The kind of znode to create, or that a delete removes. The default is persistent. */
   readonly kind?: NodeKind;
   /** For a create: `acl` is set by a later step. Until then, the ACL also lets the console restore this. */
   readonly temporaryAcl?: 'children' | 'counter';

@@ -166,7 +166,11 @@ async function planCleanup(
   const acls = await PlannedAcls.of(cluster, tree);
   const deletes = new TreeDeletes(cluster, acls, plan, cleanup && wholeChildArgs);
   const old = cleanup === undefined ? null : new OldChildren(tree, path, cleanup, plan, deletes);
-  for await (const nodes of tree.walk([path], { acl: true, ...(old !== null && { depth: 1 }) })) {
+  for await (const nodes of tree.walk([path], {
+    acl: true,
+    kinds: true,
+    ...(old !== null && { depth: 1 }),
+  })) {
     plan.facts.read += nodes.length;
     const hasParent = nodes[0]!.path === path;
     if (hasParent) requireListed(nodes[0]!);

@@ -29,7 +29,7 @@ async function planDelete(
   const roots = topmost(paths);
   plan.facts.expected = await expectedReads(cluster, roots, plan);
   const deletes = new TreeDeletes(cluster, await PlannedAcls.of(cluster, await plan.treeOf(cluster)), plan);
-  await plan.visit(cluster, roots, { acl: true }, (node) => {
+  await plan.visit(cluster, roots, { acl: true, kinds: true }, (node) => {
     plan.facts.read += 1;
     if (node.path === roots[0] && isRecreated(czxid, node.stat)) throw recreatedError(node.path);
     return deletes.addOrKeep(node);

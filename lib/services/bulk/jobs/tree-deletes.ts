@@ -2,7 +2,7 @@ import 'server-only';
 import type { ClusterSettings } from '@/lib/config/settings';
 import type { IrreversibleReason } from '@/lib/api/jobs';
 import type { Acl, Stat } from '@/lib/protocol/data';
-import { isEphemeral } from '@/lib/protocol/owners';
+import { isEphemeral, nodeKindOf } from '@/lib/protocol/owners';
 import type { WalkPosition, WalkedZnode } from '@/lib/data/subtree/walk';
 import type { PlannedAcls } from '@/lib/services/core/acls/planned-acls';
 import type { ItemArgs } from './job-items';
@@ -52,10 +52,12 @@ export class TreeDeletes {
     const isAllowed =
       parent === undefined ? await acls.parentAllows(path, 'DELETE') : acls.grants(parent.acl, 'DELETE');
     if (!isAllowed) plan.noteDenied(path);
+    const kind = nodeKindOf(stat.ephemeralOwner);
     const args = {
       version: stat.version,
       aversion: stat.aversion,
       ...zxidsOf(stat),
+      ...((kind.kind === 'container' || kind.kind === 'ttl') && { kind }),
       ...this.moreArgs?.(stat),
     };
     const planned = plan.addFound({ cluster: cluster.id, op: 'delete', path, args }, -stat.dataLength);

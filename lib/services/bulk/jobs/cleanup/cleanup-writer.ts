@@ -15,10 +15,11 @@ import { clusterSession } from '@/lib/services/core/clusters/sessions';
 import { shownStat } from '@/lib/services/core/clusters/shown-stat';
 import { withReconnectRetry } from '@/lib/services/core/clusters/walk';
 import { countWithin } from '@/lib/services/core/databases/within-bytes';
-import { imageOf, readParts, type ImageParts } from '@/lib/services/core/journal/image';
+import { readParts, type ImageParts } from '@/lib/services/core/journal/image';
 import { journalSafely } from '@/lib/services/core/journal/journal';
 import { meter } from '@/lib/services/core/meter/meter';
 import type { AppliedItem } from '../apply';
+import { imageBefore } from '../image-before';
 import type { JobItem } from '../job-items';
 import { JobJournal } from '../job-journal';
 import { deleteCost, type RunContext } from '../job-run';
@@ -136,7 +137,9 @@ export class CleanupWriter {
   /** Deletes the znodes in one transaction. Those that no longer exist count as done. */
   async send(reads: readonly ReadItem[]): Promise<Refusal | null> {
     const { cluster, context, journal, store } = this;
-    const sending = reads.flatMap(({ item, now }) => (now === null ? [] : { item, before: imageOf(now) }));
+    const sending = reads.flatMap(({ item, now }) =>
+      now === null ? [] : { item, before: imageBefore(item, now) },
+    );
     const items = sending.map(({ item }) => item);
     // The cluster may have become read-only since the run began, and its actor may have lost permissions.
     requireAllowed(cluster, 'prepare');
