@@ -76,7 +76,7 @@ function newestWarnings({ all, members, broken }: Ensemble, newest: MemberReport
     const isUnreadable = BigInt(one.seenZxid) > BigInt(one.lastZxid) || one.isPartial;
     if (isUnreadable && hasTransaction(newest, BigInt(one.seenZxid)) === false)
       warnings.push(
-        `${labelOf(one)} had writes up to at least ${one.seenZxid}, which ${labelOf(newest)} lacks, and cannot restore them alone. Keep its copy. Another member or the recorder may have them. Or copy its intact later logs and the files of an intact member into one new folder, and try zkData recover build --dry-run on that.`,
+        `${labelOf(one)} had writes up to at least ${one.seenZxid}, but they cannot be restored from any one of these folders. Keep its copy. Another member or the recorder may have them. Or copy its intact later logs and the files of an intact member into one new folder, and try zkData recover build --dry-run on that.`,
       );
     else if (one.history === null && BigInt(one.lastZxid) > last && !one.isPartial)
       warnings.push(
